@@ -197,17 +197,24 @@ def cancelled(message: Delivered) -> JobCancelled:
 class Attempt:
     """A delivery to a worker: the state that the worker shares with the function that handles the message."""
 
+    progress: bytes | None = None
+    """What the function has reported last, as JSON."""
+    sent_progress: bytes | None = None
+    is_extending = False
+    interruption: JobCancelled | TimeLimitExceeded | None = None
+    """Why the function must stop."""
+    time_limit_s: float | None = None
+    is_finished = False
+    """Whether the cluster has confirmed that no retry follows."""
+
     def __init__(self, message: Delivered, worker_name: str) -> None:
         self.message = message
         self.delivery = message._delivery
         self.worker_name = worker_name
-        self.progress: bytes | None = None
-        """What the function has reported last, as JSON."""
-        self.interruption: JobCancelled | TimeLimitExceeded | None = None
-        """Why the function must stop."""
-        self.time_limit_s: float | None = None
-        self.is_finished = False
-        """Whether a child process has reported a failure, and the cluster has replied that no retry follows."""
+
+    @property
+    def unsent_progress(self) -> bytes | None:
+        return None if self.progress == self.sent_progress else self.progress
 
     def cancel(self) -> JobCancelled:
         self.interruption = cancelled(self.message)

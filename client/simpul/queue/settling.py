@@ -51,11 +51,11 @@ class _Response(msgspec.Struct):
 
 
 def ack(message: Delivered, result: bytes | None) -> Call:
-    return _request(message, AckRequest(**_delivery_of(message), result=_raw(result)))
+    return _request(message, AckRequest(**delivery_of(message), result=_raw(result)))
 
 
 def extend(message: Delivered, visibility: float, progress: bytes | None = None) -> Call:
-    request = ExtendRequest(**_delivery_of(message), visibility_ms=to_ms(visibility), progress=_raw(progress))
+    request = ExtendRequest(**delivery_of(message), visibility_ms=to_ms(visibility), progress=_raw(progress))
     return _request(message, request)
 
 
@@ -66,7 +66,7 @@ def is_cancelling(body: bytes) -> bool:
 
 def nack(message: Delivered, failure: Failure, default_delay: float | None = None) -> Call:
     """Requeues a message, or buries it if it is rejected. `default_delay` applies if the topic has no back-off."""
-    fields: dict[str, Any] = _delivery_of(message) | {
+    fields: dict[str, Any] = delivery_of(message) | {
         "traceback": _tail(failure.traceback),
         "request_id": new_request_id(),
     }
@@ -123,7 +123,7 @@ def retry_delay(failure: Failure, body: bytes) -> float | None:
     return response.delay_ms / 1000 if response.delay_ms is not None else failure.delay or 0.0
 
 
-def _delivery_of(message: Delivered) -> dict[str, Any]:
+def delivery_of(message: Delivered) -> dict[str, Any]:
     return {"topic": message.topic, "subscription": message.subscription, "receipt": message.receipt}
 
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import hashlib
 import re
+from collections import defaultdict
 from collections.abc import Awaitable, Callable, Coroutine, Iterable, Iterator
 from contextlib import contextmanager
-from functools import partial
 from types import FunctionType
 from typing import Any, NamedTuple, Self, get_args, get_origin
 from weakref import WeakKeyDictionary
@@ -14,33 +14,23 @@ from weakref import WeakKeyDictionary
 import msgspec
 
 from simpul import api_types
-from simpul.api_types import (
-    DELAY_S_MAX,
-    STEP_BYTES_MAX,
-    STEPS_MAX,
-    Step,
-    StepRequest,
-    StepsRequest,
-    SuspendRequest,
-)
-from simpul.common.clock import steady_s
-from simpul.common.payload import decode, encode
+from simpul.api_types import DELAY_S_MAX, STEPS_MAX, Step, StepsRequest, SuspendRequest
+from simpul.common.payload import decode
 from simpul.common.require_list import require_list
 from simpul.common.seconds import to_ms
 from simpul.common.value_changes import warn_of_change
-from simpul.error import SimpulError
-from simpul.errors import FieldInvalid, FieldUnknown, JournalFull, ScriptAbsent
+from simpul.errors import FieldUnknown, ScriptAbsent
 from simpul.queue import settling
 from simpul.queue.failure import Failure, Reject
+from simpul.steps.progress import flush_progress
 from simpul.steps.run import Activity, Run
 from simpul.steps.step_order import StepOrder
-from simpul.steps.waits import Flow, Shielded, Wait
+from simpul.steps.writer import StepWriter
 from simpul.tasks.functions import TaskFunction
-from simpul.transport.call import Call, call
+from simpul.transport.call import Call, Flow, call
 from simpul.transport.request_id import new_request_id
 
 WAIT_FOR_ANY = "wait for one of several signals"
-_RETRY_PAUSE_S = 0.5
 _NAME_BYTES_MAX = 512
 _SIGNALS_MAX = 100
 _CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f]")
@@ -66,21 +56,23 @@ class Journal:
     def __init__(self, run: Run) -> None:
         self._run = run
         self._steps: dict[str, Step] = {}
+        """Those of earlier runs."""
         self._signals: dict[str, msgspec.Raw] = {}
         self._is_loaded = False
-        self._order: StepOrder
+        self._positions: dict[str, int] = {}
+        self._orders: dict[object, StepOrder] = defaultdict(StepOrder)
+        """By event loop."""
         self._used_names: dict[str, object] = {}
-
-    @property
-    def _delivery(self) -> dict[str, Any]:
-        message = self._run.attempt.message
-        return {"topic": message.topic, "subscription": message.subscription, "receipt": message.receipt}
+        self._returned_signals: dict[str, str] = {}
+        """For each signal that this run has received, the first wait that returned it."""
+        self._delivery = settling.delivery_of(run.attempt.message)
+        self._writer = StepWriter(run, self._positions)
 
     def begin(self, step: Activity) -> Flow[Step | None]:
         """Returns the stored step. Without one, the step is running, and `running` must follow."""
         try:
             if (stored := (yield from self._reserve(step))) is not None:
-                yield from self._order.replay(step)
+                yield from self._in_order(step)
         except BaseException:
             self._run.end(step)
             raise
@@ -101,13 +93,16 @@ class Journal:
 
     def store(self, step: Activity, result: Any) -> Flow[Step]:
         """Raises Reject for a result that cannot be stored: the work is done, and a retry would only repeat it."""
-        requests = self._order.storing(step, self._store(step.name, result))
-        stored: Step = yield Shielded(requests, partial(self._on_stored, step))
-        return stored
+        try:
+            stored = yield from self._writer.store(step, result)
+            yield from self._in_order(step)
+            return stored
+        finally:
+            self._run.end(step)
 
-    def _on_stored(self, step: Activity) -> None:
-        self._order.on_stored(step)
-        self._run.end(step)
+    def _in_order(self, step: Activity) -> Flow[None]:
+        if step.task is not None:
+            yield from self._orders[step.task.get_loop()].wait(self._positions[step.name], step.task)
 
     def pause(self, pause: Activity, seconds: float | None, signals: list[str] | None = None) -> Flow[Signal | None]:
         """Returns the signal that has ended a wait. Raises Suspended until the step is over, and TimeoutError."""
@@ -116,24 +111,37 @@ class Journal:
         if step is None or step.state in ("sleeping", "waiting"):
             step = yield from self._run.pause(pause, self._suspend(pause, duration_ms, signals))
         else:
-            yield from self._order.replay(pause)
+            yield from self._in_order(pause)
         if step.state == "timed_out":
             names = " or ".join(map(repr, signals or [pause.name]))
             raise TimeoutError(f"The job received no signal {names} before its timeout.")
         if step.state != "received":
             return None
-        return Signal(winner := step.signal or step.name, decode(self._signals[winner]))
+        winner = step.signal or step.name
+        if (first := self._returned_signals.setdefault(winner, pause.name)) != pause.name:
+            self._run.warn_once(
+                "got the signal %r in its wait %r, and again in %r, because a wait does not consume its signal. In a "
+                "loop, put the round into the names of the signals.",
+                *(winner, first, pause.name),
+            )
+        return Signal(winner, decode(self._signals[winner]))
 
     def _reserve(self, activity: Activity) -> Flow[Step | None]:
         """Reserves a name for this run, and returns its stored step."""
         name, kind = activity.name, activity.kind
         _require_name(name)
         if not self._is_loaded:
-            yield from self._run.exclusively(self._load(), unless=lambda: self._is_loaded)
-        yield from self._run.until_idle()
+            order = self._orders[activity.task and activity.task.get_loop()]
+            order.loading += 1
+            try:
+                yield from self._run.exclusively(self._load(), unless=lambda: self._is_loaded)
+            finally:
+                order.loading -= 1
+        yield from self._run.until_decided()
+        self._run.require_open()
         step = self._steps.get(name)
         if name not in self._used_names:
-            if step is None and len(self._steps) >= STEPS_MAX:
+            if step is None and len(self._positions) >= STEPS_MAX:
                 raise Reject(
                     f"step {name} did not run: a job can have {STEPS_MAX} steps. Continue the work in a new job"
                 )
@@ -141,7 +149,9 @@ class Journal:
                 raise ValueError(f"{name!r} is stored as a {stored_kind} of this job. Give the {kind} another name.")
         if self._used_names.setdefault(name, claim := object()) is not claim:
             advice = (
-                "Give each wait its own name=." if kind == WAIT_FOR_ANY else "In a loop, add the item's id to the name."
+                "In a loop, put the round into the signals' names. Otherwise give each wait its own name=."
+                if kind == WAIT_FOR_ANY
+                else "In a loop, add the item's id to the name."
             )
             raise ValueError(f"The step {name!r} is used twice in this job. {advice}")
         return step
@@ -151,24 +161,13 @@ class Journal:
         if stored.postpone_ms is not None:
             # Redis is nearly full. Refusing the first step's result instead would repeat that step.
             postponement = Failure("", delay=stored.postpone_ms / 1000, count_attempt=False)
-            request = settling.nack(self._run.attempt.message, postponement).with_reused_id()
-            yield from self._write(request, "the job cannot be postponed")
+            request = settling.nack(self._run.attempt.message, postponement)
+            yield from self._end_delivery(request, "the job cannot be postponed")
             raise self._run.suspend()
         self._steps = {step.name: step for step in stored.steps}
         self._signals = {signal.name: signal.data for signal in stored.signals}
-        self._order = StepOrder(self._run.driver, (step.name for step in stored.steps))
+        self._positions.update((name, position) for position, name in enumerate(self._steps))
         self._is_loaded = True
-
-    def _store(self, name: str, result: Any) -> Flow[Step]:
-        problem = f"result of step {name} cannot be stored"
-        try:
-            request = StepRequest(name=name, result=_encoded(result, problem), **self._delivery)
-            body = yield from self._write(call(request), problem)
-        except Reject as rejection:
-            self._run.on_unstorable(rejection)
-            raise
-        step = self._steps[name] = msgspec.json.decode(body, type=Step)
-        return step
 
     def _suspend(self, pause: Activity, duration_ms: int | None, signals: list[str] | None) -> Flow[Step]:
         request = SuspendRequest(
@@ -180,7 +179,7 @@ class Journal:
             **self._delivery,
         )
         try:
-            body = yield from self._write(call(request).with_reused_id(), f"{pause.kind} {pause.name} cannot be stored")
+            body = yield from self._end_delivery(call(request), f"{pause.kind} {pause.name} cannot be stored")
         except (FieldUnknown, ScriptAbsent) as error:
             if signals is not None:
                 error.add_note("A wait for one of several signals needs release 0.6.0 on all nodes. Upgrade them.")
@@ -190,25 +189,14 @@ class Journal:
             raise self._run.suspend()
         if response.data is not msgspec.UNSET:
             self._signals[response.step.signal or pause.name] = response.data
-        self._steps[pause.name] = response.step
+        self._positions.setdefault(pause.name, len(self._positions))
         return response.step
 
-    def _write(self, request: Call, problem: str) -> Flow[bytes]:
-        """Outlasts the client's timeout in an outage, because giving up would repeat the step."""
-        ends_at = steady_s() + self._run.patience_s
-        while True:
-            try:
-                body: bytes = (yield request).body
-            except (FieldInvalid, JournalFull) as error:
-                raise Reject(f"{problem}: {error.detail}") from error
-            except SimpulError as error:
-                needs_upgrade = isinstance(error, ScriptAbsent) and request.path == SuspendRequest.path
-                if error.retry == "no" or needs_upgrade or steady_s() >= ends_at or self._run.is_stopping:
-                    self._run.on_store_error(error)
-                    raise
-            else:
-                return body
-            yield Wait(lambda: False, _RETRY_PAUSE_S)
+    def _end_delivery(self, request: Call, problem: str) -> Flow[bytes]:
+        """Sends the request of a suspension or a postponement."""
+        if refusal := (yield from flush_progress(self._run.attempt, self._run.visibility_s)):
+            self._run.warn_once("could not store its progress: %s", refusal)
+        return (yield from self._writer.write(request.with_reused_id(), problem))
 
 
 def _kind_of(step: Step) -> str:
@@ -234,16 +222,6 @@ def name_of_wait(signals: list[str]) -> str:
     listed = msgspec.json.encode(signals)
     is_short = len(b"any:" + listed) <= _NAME_BYTES_MAX
     return f"any:{listed.decode() if is_short else hashlib.sha256(listed).hexdigest()}"
-
-
-def _encoded(result: Any, problem: str) -> msgspec.Raw:
-    try:
-        raw = encode(result)
-    except (TypeError, ValueError, RecursionError) as error:
-        raise Reject(f"{problem}: {error}") from None
-    if len(raw) > STEP_BYTES_MAX:
-        raise Reject(f"{problem}: it has {len(raw)} bytes, and the limit is {STEP_BYTES_MAX}")
-    return msgspec.Raw(raw)
 
 
 def result_of(step: Step, function: Callable[..., Any], returned: Any = msgspec.UNSET) -> Any:

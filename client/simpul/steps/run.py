@@ -9,6 +9,7 @@ import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
+from functools import partial
 from types import TracebackType
 from typing import Any
 
@@ -17,8 +18,10 @@ from simpul.error import SimpulError
 from simpul.errors import StoreNearlyFull, StoreOutOfMemory
 from simpul.queue.failure import Reject, Retry, drop_tracebacks
 from simpul.queue.message import Attempt, task_name_of
-from simpul.steps.waits import Driver, Flow, LetOthersRun, Result, Shielded, Wait
-from simpul.transport.call import in_step
+from simpul.steps.run_states import Phase, Status, after
+from simpul.steps.waits import LetOthersRun, Pending, Start, Wait, Waiters
+from simpul.transport.call import Flow, Result, in_step
+from simpul.transport.flow_driver import run_flow, run_flow_async
 
 PATIENCE_S_MIN = 30.0
 """A run waits for a leftover step as long as its worker's visibility timeout, but at least this many seconds."""
@@ -31,8 +34,8 @@ _THREAD_START_S = 0.001
 _THREAD_CONTINUE_S = 0.05
 """How long a sleep or a wait lets a thread whose step has ended start the next one, or pass on its error."""
 _log = logging.getLogger("simpul")
-_warned_of_races: set[tuple[str, str | None]] = set()
-"""Topics and tasks."""
+_warned: set[tuple[str, str, str | None]] = set()
+"""Texts, with the topics and tasks for which they were logged."""
 
 
 class Suspended(BaseException):
@@ -50,38 +53,34 @@ class RunEnded(BaseException):
 class Activity:
     """A step, a sleep or a wait that is in progress."""
 
-    __slots__ = ("is_abandoned", "kind", "name", "parents", "task")
-
     def __init__(self, name: str, kind: str, task: asyncio.Task[Any] | None) -> None:
         self.name = name
         self.kind = kind
         self.task = task
         self.parents = _enclosing_steps.get()
+        self.scope = _resumed_scope.get()
         self.is_abandoned = False
+        self.blocked_by: set[Activity] = set()
+        """The sleeps, waits and refused calls inside this step that wait for the other steps."""
 
 
 _enclosing_steps: ContextVar[tuple[Activity, ...]] = ContextVar("simpul_steps", default=())
-_permit: ContextVar[object] = ContextVar("simpul_permit")
-"""Lets the hooks run steps after the function has ended. Tasks and threads that it has left behind lack this."""
+_resumed_scope: ContextVar[object] = ContextVar("simpul_scope", default=None)
+"""Marks the code that continues after the function. Tasks and threads that the function has left behind lack this."""
 
 
 class Run:
-    """Decides when a step may start and when the job may be suspended.
+    """Decides when a step may start and when the job may be suspended. `run_states` has its states.
 
-    It is a context manager, blocking or async, around the function and again around the hooks. Its exit waits for the
-    steps that are still running.
+    It is a context manager, blocking or async, around the function and again around the hooks. The exit of each such
+    scope waits for the steps that are still running.
     """
 
+    phase = Phase.RUNNING
+    status = Status.OPEN
     is_visible = False
     """Whether the function has asked for its job, and so may have created tasks for steps."""
-    _depth = 0
-    _is_busy = False
-    """Whether a request is in flight that may end the delivery."""
-    _is_suspended = False
-    _is_ending = False
-    _has_returned = False
-    _is_out_of_time = False
-    _permit: object = None
+    _function_error: type[BaseException] | None = None
     _store_error: SimpulError | None = None
     _rejection: str | None = None
     _refused_step: str | None = None
@@ -89,15 +88,24 @@ class Run:
 
     def __init__(self, attempt: Attempt, client: Any, visibility_s: float) -> None:
         self.attempt = attempt
-        self.driver = Driver(client)
+        self.client = client
+        self.visibility_s = visibility_s
         self.patience_s = max(visibility_s, PATIENCE_S_MIN)
         self._began_at = steady_s()
         self._lock = threading.Lock()
-        self._steps: list[Activity] = []
+        self._waiters = Waiters()
+        self._scopes: list[object] = []
+        self._steps: dict[Activity, int] = {}
+        """The running steps, each with the number of calls of `end` that are still due."""
         self._pauses: list[Activity] = []
-        self._refused: list[Activity] = []
         self._tasks: set[asyncio.Task[Any]] = set()
         """The tasks that have called for a step, a sleep or a wait."""
+
+    def warn_once(self, text: str, *values: object) -> None:
+        """Logs a mistake of the program, once for each task in this process."""
+        if (key := (text, self.attempt.message.topic, task_name_of(self.attempt.message))) not in _warned:
+            _warned.add(key)
+            _log.warning(f"%s {text} This is logged once.", self.attempt, *values)
 
     # -- steps
 
@@ -106,41 +114,38 @@ class Run:
         activity = Activity(name, kind, task)
         try:
             with self._lock:
+                if task is not None and task not in self._tasks:
+                    self._tasks.add(task)
+                    task.add_done_callback(self._tasks.discard)
                 self._require_admitted(activity, is_nested=any(step in self._steps for step in activity.parents))
                 if kind == "step":
-                    self._steps.append(activity)
-                self._track(task)
+                    self._steps[activity] = 1
         except RunEnded:
-            if kind == "step" and self._has_returned and not self._is_suspended:
+            if kind == "step" and self._function_error is None and self.status is not Status.SUSPENDED:
                 text = "%s: step %r did not run, because the job's function had returned. Await every step"
                 _log.warning(text, self.attempt, name)
             raise
         return activity
 
-    def _track(self, task: asyncio.Task[Any] | None) -> None:
-        if task is not None and task not in self._tasks:
-            self._tasks.add(task)
-            task.add_done_callback(self._tasks.discard)
+    def retain(self, step: Activity) -> None:
+        """The step counts as running until one more `end`."""
+        self._steps[step] += 1
+
+    def end(self, step: Activity) -> None:
+        with self._lock:
+            self._steps[step] -= 1
+            if not self._steps[step]:
+                del self._steps[step]
+        self._waiters.notify()
 
     def delay_refusal(self, task: asyncio.Task[Any] | None) -> Flow[None]:
         """Waits before a task gets RunEnded, on which its task group would cancel the steps that run beside it. Half
         the time is left for a step that needs a lock which this task holds.
         """
-        refused = Activity("", "refusal", task)
-        self._track(task)
         if task is not None:
             task.add_done_callback(_retrieve_refusal)
-        self._refused.append(refused)
-        self.driver.notify()
-        try:
-            yield Wait(lambda: self._depth == 0 or not self._awaited_steps(refused), self.patience_s / 2)
-        finally:
-            self._refused.remove(refused)
-
-    def end(self, step: Activity) -> None:
-        with self._lock:
-            self._steps.remove(step)
-        self.driver.notify()
+        with self._blocking(refused := Activity("", "refusal", task)):
+            yield from self._wait_for_steps(refused, self.patience_s / 2, lambda: self.phase is Phase.ENDED)
 
     @contextmanager
     def inside(self, step: Activity) -> Iterator[None]:
@@ -161,133 +166,153 @@ class Run:
         """Raises Suspended, or the error with which a step could not be stored. Otherwise a handler would take that for
         a failure of the step, and undo its work while another worker continues the job.
         """
-        if self._is_suspended:
+        if self.status is Status.SUSPENDED:
             raise Suspended
         if self._store_error is not None:
             raise self._store_error
 
-    @property
-    def _is_leftover(self) -> bool:
-        """Whether the caller is a task or thread that the function has left behind."""
-        return self._is_ending and (self._depth == 0 or _permit.get(self) is not self._permit)
+    def _is_leftover(self, activity: Activity) -> bool:
+        """Whether it belongs to a task or thread that the function has left behind."""
+        return self.phase is not Phase.RUNNING and not (self.phase is Phase.IN_HOOKS and activity.scope in self._scopes)
 
     def _require_admitted(self, activity: Activity, *, is_nested: bool = False) -> None:
         """Refusing a nested step would interrupt the running one. But nothing may suspend a run that is ending."""
-        if self._is_leftover and not (is_nested and self._depth > 0):
+        if self._is_leftover(activity) and (not is_nested or self.phase is Phase.ENDED):
             raise RunEnded(f"The job's function has ended, so its {activity.kind} {activity.name!r} does not start.")
         self.require_open()
 
     @property
     def is_stopping(self) -> bool:
         """Whether the worker no longer waits for a request of this run."""
-        return self._depth == 0 or self._is_suspended or self.attempt.poll_interruption() is not None
+        return self.phase is Phase.ENDED or self.status is Status.SUSPENDED or bool(self.attempt.poll_interruption())
 
     def on_store_error(self, error: SimpulError) -> None:
         self.require_open()
-        if self._depth > 0:
+        if self.phase is not Phase.ENDED:
             self._store_error = error
 
-    def on_unstorable(self, rejection: Reject) -> None:
-        """Nobody sees the error of a leftover step, and each retry would repeat its work."""
-        if self._is_ending and self._depth > 0:
-            self._rejection = rejection.reason
+    def reject(self, reason: str) -> Reject:
+        """The error for what cannot be stored. Nobody sees that of a leftover step, so the run's end raises it too."""
+        if self.phase is not Phase.RUNNING:
+            self._rejection = reason
+        return Reject(reason)
 
     # -- suspension
 
-    def until_idle(self) -> Flow[None]:
-        """Waits for the response that says whether the delivery continues. Raises what `require_open` raises."""
-        if self._is_busy:
-            yield Wait(lambda: not self._is_busy)
-        self.require_open()
+    def until_decided(self) -> Flow[None]:
+        """Waits for the response that says whether the delivery continues."""
+        if self.status is Status.DECIDING:
+            yield Wait(self._waiters, lambda: self.status is not Status.DECIDING)
 
-    def exclusively(self, requests: Flow[None], unless: Callable[[], bool]) -> Flow[None]:
-        """Sends requests that may end the delivery. No step's function begins meanwhile."""
+    def exclusively(self, requests: Flow[Result], unless: Callable[[], object]) -> Flow[Result | None]:
+        """Sends requests that may end the delivery. They continue if the caller is cancelled."""
         while True:
-            yield from self.until_idle()
+            yield from self.until_decided()
             with self._lock:
+                self.require_open()
                 if unless():
-                    return
-                if not self._is_busy:
-                    self.require_open()
-                    self._is_busy = True
+                    return None
+                if self.status is Status.OPEN:
+                    self.status = after(self.status, "request")
                     break
-        yield Shielded(requests, self._become_idle)
+        response: Pending[Result] = Pending()
+        yield Start(self.client, self._decide(requests, response))
+        return (yield from response.get())
+
+    def _decide(self, requests: Flow[Result], response: Pending[Result]) -> Flow[None]:
+        outcome: list[Result | BaseException] = []  # an error must not stay in the frame that it refers to
+        try:
+            outcome.append((yield from requests))
+        except BaseException as error:
+            outcome.append(error)
+        self.status = after(self.status, "response")
+        response.set(outcome.pop())
+        self._waiters.notify()
 
     def pause(self, pause: Activity, requests: Flow[Result]) -> Flow[Result]:
         """Sends the requests of a sleep or a wait, after earlier ones and when no step runs beside it."""
-        with self._lock:
+
+        def steps_beside() -> list[Activity]:
+            self._require_admitted(pause)
+            return self._awaited_steps(pause)
+
+        with self._blocking(pause):
             self._pauses.append(pause)
-            first = self._pauses[0]
-        try:
-            if first is not pause:
-                self._warn_of_race(first, pause)
-                self.driver.notify()  # it need not wait for a step that encloses this one
-                yield Wait(lambda: self._pauses[0] is pause or self._is_leftover)
-            while True:
-                has_waited = yield from self._await_steps(pause)
-                yield LetOthersRun(_THREAD_CONTINUE_S if has_waited else _THREAD_START_S)
-                yield from self.until_idle()
-                with self._lock:
-                    self._require_admitted(pause)
-                    if not self._is_busy and not self._awaited_steps(pause):
-                        self._is_busy = True
-                        break
-            result: Result = yield Shielded(requests, self._become_idle)
-            return result
-        finally:
-            with self._lock:
+            try:
+                if (first := self._pauses[0]) is not pause and {first.kind, pause.kind} != {"sleep"}:
+                    self.warn_once(
+                        "waits for %r and %r concurrently, and wakes only for one at a time. That is correct if it "
+                        "needs all of them. To continue with the first, use wait_for_any() or await_any_signal(), with "
+                        "a timeout in place of a sleep.",
+                        *(first.name, pause.name),
+                    )
+                yield Wait(self._waiters, lambda: self._pauses[:1] == [pause] or self._is_leftover(pause))
+                while True:
+                    has_waited = yield from self._drain(pause)
+                    yield LetOthersRun(_THREAD_CONTINUE_S if has_waited else _THREAD_START_S)
+                    if (result := (yield from self.exclusively(requests, unless=steps_beside))) is not None:
+                        return result
+            finally:
                 self._pauses.remove(pause)
-            self.driver.notify()
 
     def suspend(self) -> Suspended:
         """Notes that the delivery has ended."""
-        self._is_suspended = self.attempt.message.is_settled = True
+        self.attempt.message.is_settled = True
+        self.status = after(self.status, "suspend")
         return Suspended()
 
-    def _become_idle(self) -> None:
-        self._is_busy = False
-        self.driver.notify()
+    # -- waiting for the running steps
 
-    def _warn_of_race(self, first: Activity, second: Activity) -> None:
-        message = self.attempt.message
-        key = message.topic, task_name_of(message)
-        if {first.kind, second.kind} != {"sleep"} and key not in _warned_of_races:
-            _warned_of_races.add(key)
-            _log.warning(
-                "%s waits for %r and %r concurrently, and wakes only for one at a time. That is correct if it needs "
-                "all of them. To continue with the first, use wait_for_any() or await_any_signal(), with a timeout "
-                "in place of a sleep. This is logged once.",
-                *(self.attempt, first.name, second.name),
-            )
+    @contextmanager
+    def _blocking(self, waiter: Activity) -> Iterator[None]:
+        """The steps around a waiter cannot end before it does, so in this block no waiter waits for them."""
+        for step in waiter.parents:
+            step.blocked_by.add(waiter)
+        self._waiters.notify()
+        try:
+            yield
+        finally:
+            for step in waiter.parents:
+                step.blocked_by.remove(waiter)
+            self._waiters.notify()
 
-    # -- leftover steps
+    def _is_awaited(self, step: Activity, waiter: Activity | None) -> bool:
+        is_abandoned = any(outer.is_abandoned for outer in (step, *step.parents))
+        return step in self._steps and not is_abandoned and not (waiter and step.blocked_by)
 
-    def _awaited_steps(self, pause: Activity | None) -> list[Activity]:
-        """A step that encloses a sleep or a wait cannot end before the suspension."""
-        paused = [parent for waiting in self._pauses + self._refused for parent in waiting.parents] if pause else []
-        return [
-            step
-            for step in self._steps.copy()
-            if step not in paused and not any(outer.is_abandoned for outer in (step, *step.parents))
-        ]
+    def _awaited_steps(self, waiter: Activity | None) -> list[Activity]:
+        return [step for step in self._steps.copy() if self._is_awaited(step, waiter)]
 
-    def _await_steps(self, pause: Activity | None = None) -> Flow[bool]:
+    def _wait_for_steps(
+        self, waiter: Activity | None, timeout_s: float, is_needless: Callable[[], bool]
+    ) -> Flow[list[Activity]]:
+        """Waits for the steps that run now, and returns the late ones. A notification checks only one step."""
+
+        def is_over(step: Activity) -> bool:
+            return is_needless() or not self._is_awaited(step, waiter)
+
+        ends_at, steps = steady_s() + timeout_s, self._awaited_steps(waiter)
+        for step in reversed(steps):
+            yield Wait(self._waiters, partial(is_over, step), ends_at - steady_s())
+        return [step for step in steps if not is_over(step)] if steady_s() >= ends_at else []
+
+    def _drain(self, pause: Activity | None = None) -> Flow[bool]:
         """Waits for the running steps, before a pause or at the end. Returns whether there were any."""
-        steps: set[Activity] = set()
 
-        def remaining() -> list[Activity]:
-            is_needed = pause is None or not self._is_leftover
-            return [step for step in self._awaited_steps(pause) if step in steps] if is_needed else []
+        def is_needless() -> bool:
+            return pause is not None and self._is_leftover(pause)
 
         has_waited = False
-        while (steps := set(self._awaited_steps(pause))) and remaining():
-            has_waited, began_at = True, steady_s()
-            left_s, margin_s = self._time_left()
-            yield Wait(lambda: not remaining(), min(self.patience_s, left_s - margin_s))
-            if late := remaining():
+        while self._awaited_steps(pause) and not is_needless():
+            has_waited, began_at, (left_s, margin_s) = True, steady_s(), self._time_left()
+            if late := (yield from self._wait_for_steps(pause, min(self.patience_s, left_s - margin_s), is_needless)):
                 self._abandon(late, steady_s() - began_at)
-                self._is_out_of_time |= left_s - margin_s < self.patience_s
         return has_waited
+
+    @property
+    def _is_out_of_time(self) -> bool:
+        left_s, margin_s = self._time_left()
+        return left_s <= margin_s
 
     def _time_left(self) -> tuple[float, float]:
         """The seconds until the worker interrupts the job for its time limit, and the margin to keep from that."""
@@ -299,37 +324,39 @@ class Run:
     def _abandon(self, steps: list[Activity], waited_s: float) -> None:
         for step in steps:
             step.is_abandoned = True
-        self.driver.notify()
+        self._waiters.notify()
         _log.warning(
             "%s has waited %.0f s for its steps %s, and continues without them. Their results may not be stored, so "
             "they may run again",
             *(self.attempt, waited_s, ", ".join(repr(step.name) for step in steps)),
         )
 
+    # -- the end
+
     def _begin_ending(self, error: BaseException | None) -> bool:
         """Returns whether there is something to wait for."""
         with self._lock:
-            if not self._is_ending:
-                self._is_ending, self._has_returned = True, error is None
-            self._permit = None
-            is_active = bool(self._steps or self._pauses or self._tasks or self._is_busy)
+            if error is not None and self.phase is Phase.RUNNING:
+                self._function_error = type(error)
+            self.phase = after(self.phase, "leave")
+            is_active = bool(self._steps or self._pauses or self._tasks or self.status is Status.DECIDING)
         if is_active:
-            self.driver.notify()
+            self._waiters.notify()
         return is_active and not isinstance(error, (KeyboardInterrupt, GeneratorExit))
 
     def _await_end(self) -> Flow[None]:
         if self.attempt.interruption is not None:
-            _interrupt(self._steps.copy())
-        yield from self._await_steps()
+            _interrupt(list(self._steps))
+        yield from self._drain()
         if self._is_out_of_time:
-            _interrupt(self._steps.copy())
-        yield Wait(lambda: not self._is_busy)
+            _interrupt(list(self._steps))
+        yield from self.until_decided()
 
     def _finish_ending(self, error: BaseException | None) -> None:
-        self._depth -= 1
-        if self._depth > 0:
-            self._permit = object()
-            _permit.set(self._permit)
+        self._scopes.pop()
+        self.phase = after(self.phase, "resume" if self._scopes else "finish")
+        if self._scopes:
+            _resumed_scope.set(self._scopes[-1])
         else:
             self._store_error = None  # it refers to the function's frames, which refer to this run
         if not isinstance(error, Exception) or isinstance(error, Reject):
@@ -344,19 +371,19 @@ class Run:
             raise Retry(MEMORY_RETRY_S, count_attempt=False) from error
 
     def __enter__(self) -> None:
-        self._depth += 1
+        self._scopes.append(object())
 
     def __exit__(
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
     ) -> None:
         try:
             if self._begin_ending(error):
-                self.driver.run(self._await_end())
+                run_flow(self.client, self._await_end())
         finally:
             self._finish_ending(error)
 
     async def __aenter__(self) -> None:
-        self._depth += 1
+        self._scopes.append(object())
 
     async def __aexit__(
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
@@ -373,11 +400,14 @@ class Run:
             self._finish_ending(error)
 
     async def _end_async(self, error: BaseException | None) -> None:
-        if self.is_visible and not self._is_ending and not isinstance(error, GeneratorExit):
-            await asyncio.sleep(0)  # a task that was just created starts its step
+        if self.is_visible and self.phase is Phase.RUNNING and not isinstance(error, GeneratorExit):
+            try:
+                await asyncio.sleep(0)  # a task that was just created starts its step
+            finally:
+                self._begin_ending(error)
         if not self._begin_ending(error):
             return
-        await self.driver.run_async(self._await_end())
+        await run_flow_async(self.client, self._await_end())
         loop = asyncio.get_running_loop()
         hung = set() if self._is_out_of_time else {step.task for step in self._steps.copy()}
         tasks = {task for task in self._tasks.copy() if task.get_loop() is loop} - hung - {asyncio.current_task()}

@@ -15,7 +15,8 @@ from simpul.error import JobCancelled
 from simpul.queue.message import Delivered, cancelled, task_name_of
 from simpul.steps.journal import WAIT_FOR_ANY, Journal, Signal, name_of_wait, result_of, signal_names
 from simpul.steps.run import Activity, Run, RunEnded
-from simpul.steps.waits import Flow
+from simpul.transport.call import Flow
+from simpul.transport.flow_driver import run_flow, run_flow_async
 
 Arguments = ParamSpec("Arguments")
 Result = TypeVar("Result")
@@ -97,10 +98,10 @@ class RunningJob:
         the name, and Reject if the result cannot be stored.
         """
         step = self._start(name, "step")
-        if (stored := self._run.driver.run(self._journal.begin(step))) is None:
+        if (stored := self._run_blocking(self._journal.begin(step))) is None:
             with self._journal.running(step):
                 result = finished(function, function(*args, **kwargs))
-            stored = self._run.driver.run(self._journal.store(step, result))
+            stored = self._run_blocking(self._journal.store(step, result))
             return cast(Result, result_of(stored, function, result))
         return cast(Result, result_of(stored, function))
 
@@ -110,23 +111,23 @@ class RunningJob:
         Meanwhile the job needs no worker and uses no attempt, but it keeps its ordering key. Steps that run beside
         this call finish first.
         """
-        self._run.driver.run(self._journal.pause(self._start(name, "sleep"), seconds))
+        self._run_blocking(self._journal.pause(self._start(name, "sleep"), seconds))
 
     def wait_for(self, name: str, timeout: float | None = None) -> Any:
         """The data of the signal with this name. Until `Job.signal` has sent it, the job stops as in `sleep`.
 
         Raises TimeoutError after `timeout` seconds, and then on every later run, too.
         """
-        return cast(Signal, self._run.driver.run(self._journal.pause(self._start(name, "wait"), timeout))).data
+        return cast(Signal, self._run_blocking(self._journal.pause(self._start(name, "wait"), timeout))).data
 
     def wait_for_any(self, names: Iterable[str], timeout: float | None = None, *, name: str | None = None) -> Signal:
         """Like `wait_for`, for the first of several signals. Returns its `name` and `data`, in every later run too.
 
-        The other signals stay for later waits. To wait for the same signals twice, give each wait a `name`.
+        A wait consumes no signal, so in a loop put the round into the signals' names. `name` is that of the step.
         """
         signals = signal_names(names)
         wait = self._start(name_of_wait(signals) if name is None else name, WAIT_FOR_ANY)
-        return cast(Signal, self._run.driver.run(self._journal.pause(wait, timeout, signals)))
+        return cast(Signal, self._run_blocking(self._journal.pause(wait, timeout, signals)))
 
     async def astep(
         self,
@@ -170,7 +171,7 @@ class RunningJob:
 
     def _start(self, name: str, kind: str) -> Activity:
         self.check()
-        if self._run.driver.has_async_client:
+        if inspect.iscoroutinefunction(self._run.client._run):
             raise TypeError(
                 "This is an async job: await job.astep(), job.asleep(), job.await_signal() or job.await_any_signal()."
             )
@@ -181,14 +182,17 @@ class RunningJob:
         try:
             return self._run.start(name, kind, asyncio.current_task())
         except RunEnded:
-            await self._run.driver.run_async(self._run.delay_refusal(asyncio.current_task()))
+            await run_flow_async(self._run.client, self._run.delay_refusal(asyncio.current_task()))
             raise
+
+    def _run_blocking(self, flow: Flow[Result]) -> Result:
+        return run_flow(self._run.client, flow)
 
     async def _run_async(self, flow: Flow[Result]) -> Result:
         try:
-            return await self._run.driver.run_async(flow)
+            return await run_flow_async(self._run.client, flow)
         except RunEnded:
-            await self._run.driver.run_async(self._run.delay_refusal(asyncio.current_task()))
+            await run_flow_async(self._run.client, self._run.delay_refusal(asyncio.current_task()))
             raise
 
 

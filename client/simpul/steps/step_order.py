@@ -1,59 +1,47 @@
-"""Makes concurrent async steps end in the same order in every run, so that a race of steps keeps its winner."""
+"""Makes concurrent async steps return in the same order in every run, so that a race of steps keeps its winner."""
 
 from __future__ import annotations
 
-import bisect
-from collections import deque
-from collections.abc import Iterable
+import asyncio
+import heapq
 
-from simpul.steps.run import Activity
-from simpul.steps.waits import Driver, Flow, LetOthersRun, Result, Wait
+from simpul.steps.waits import LOOP_ITERATIONS, Pending
+from simpul.transport.call import Flow
 
 
 class StepOrder:
-    """Results are stored one at a time, and replayed in the order of the journal. Threads are left out, because no
-    order of returning decides which of them continues first.
+    """Lets the steps of one event loop return by their position in the journal, whether they were just stored or are
+    replayed. Threads are left out, because no order of returning decides which of them continues first.
     """
 
-    def __init__(self, driver: Driver, stored_names: Iterable[str]) -> None:
-        self._driver = driver
-        self._positions = {name: position for position, name in enumerate(stored_names)}
-        self._storing: deque[Activity] = deque()
-        self._replaying: list[int] = []
-        """Positions, sorted."""
+    def __init__(self) -> None:
+        self.loading = 0
+        """How many steps wait for the journal, and so do not know their position yet."""
+        self._waiting: list[tuple[int, int, Pending[None]]] = []
+        """A heap of positions, each with the id of its task."""
         self._last: tuple[int, int | None] = -1, None
-        """The position that was replayed last, and the id of its task."""
+        self._iterations = 0
+        """How often the event loop has run since a step has returned."""
 
-    def storing(self, step: Activity, requests: Flow[Result]) -> Flow[Result]:
-        """Takes a place in the queue now. `on_stored` must follow."""
-        if step.task is None:
-            return requests
-        self._storing.append(step)
-        return self._after_earlier(step, requests)
-
-    def _after_earlier(self, step: Activity, requests: Flow[Result]) -> Flow[Result]:
-        if self._storing[0] is not step:
-            yield Wait(lambda: self._storing[0] is step)
-        return (yield from requests)
-
-    def on_stored(self, step: Activity) -> None:
-        if step.task is not None:
-            self._storing.remove(step)
-
-    def replay(self, step: Activity) -> Flow[None]:
-        """Waits until the earlier steps that other tasks replay have returned, and the program has seen that."""
-        if step.task is None:
+    def wait(self, position: int, task: asyncio.Task[object]) -> Flow[None]:
+        """Waits until the earlier steps of other tasks have returned, and the program has seen that."""
+        if self._last in ((position - 1, id(task)), (position - 1, None)):
+            self._last, self._iterations = (position, id(task)), 0
             return
-        position = self._positions[step.name]
-        if self._last not in ((position - 1, id(step.task)), (position - 1, None)):
-            bisect.insort(self._replaying, position)
-            try:
-                last = None
-                while self._replaying[0] != position or self._last is not last:
-                    yield Wait(lambda: self._replaying[0] == position)
-                    last = self._last
-                    yield LetOthersRun(0)
-            finally:
-                self._replaying.remove(position)
-                self._driver.notify()
-        self._last = position, id(step.task)
+        if not self._waiting:
+            task.get_loop().call_soon(self._release_next, task.get_loop())
+        released: Pending[None] = Pending()
+        heapq.heappush(self._waiting, (position, id(task), released))
+        yield from released.get()
+
+    def _release_next(self, loop: asyncio.AbstractEventLoop) -> None:
+        """Runs in each iteration of the event loop while a step waits."""
+        self._iterations += 1
+        # With no other callback ready, the program has seen all that it will. Only the loops of asyncio show that.
+        is_due = self._waiting[0][0] == self._last[0] + 1 and not getattr(loop, "_ready", True)
+        if not self.loading and (is_due or self._iterations > LOOP_ITERATIONS):
+            position, task_id, released = heapq.heappop(self._waiting)
+            self._last, self._iterations = (position, task_id), 0
+            released.set(None)
+        if self._waiting:
+            loop.call_soon(self._release_next, loop)

@@ -1,8 +1,4 @@
-"""Logic of a job's steps that is written once, for threads and for async code.
-
-A flow is a generator like `Steps`, which may also yield waits. A `Driver` performs what it yields, and passes the
-outcome back or raises the error in the flow.
-"""
+"""The effects with which the flows of a job's steps wait for each other, in any threads and event loops."""
 
 from __future__ import annotations
 
@@ -11,25 +7,67 @@ import inspect
 import math
 import threading
 import time
-from collections.abc import Callable, Generator
+from collections.abc import Callable
 from contextlib import suppress
-from contextvars import Context, copy_context
-from typing import Any, NamedTuple, TypeVar, cast
+from contextvars import copy_context
+from functools import partial
+from typing import Any, Generic, NamedTuple
 
 from simpul.common.clock import steady_s
-from simpul.transport.call import Call
+from simpul.transport.call import Flow, Result
 
-_LOOP_ITERATIONS = 20
+LOOP_ITERATIONS = 20
 """Enough for a result or an error to pass through nested calls of `gather`, `wait_for` and task groups."""
+_background: set[asyncio.Future[Any]] = set()
+"""An event loop has only weak references to its tasks."""
 
-Result = TypeVar("Result")
+
+class Waiters(dict[Callable[[], None], Callable[[], object]]):
+    """For each waiting flow, the function that wakes it and its condition."""
+
+    def notify(self) -> None:
+        for wake, until in self.copy().items():
+            if until() and self.pop(wake, None):
+                wake()
 
 
 class Wait(NamedTuple):
-    """Waits until a condition holds, or for the timeout. The condition is checked again after each `Driver.notify`."""
+    """Waits until a condition holds, or for the timeout. The condition is checked again at each `Waiters.notify`."""
 
+    waiters: Waiters
     until: Callable[[], object]
     timeout_s: float = math.inf
+
+    def perform(self) -> None:
+        ends_at = steady_s() + self.timeout_s
+        while not self.until() and (left_s := ends_at - steady_s()) > 0:
+            self.waiters[(woken := threading.Event()).set] = self.until
+            if not self.until():  # another thread may have notified meanwhile
+                woken.wait(min(left_s, threading.TIMEOUT_MAX))
+            self.waiters.pop(woken.set, None)
+
+    async def perform_async(self) -> None:
+        ends_at = steady_s() + self.timeout_s
+        while not self.until() and (left_s := ends_at - steady_s()) > 0:
+            woken = asyncio.get_running_loop().create_future()
+            self.waiters[wake := partial(_wake, woken, threading.get_ident())] = self.until
+            try:
+                if not self.until():
+                    await (woken if left_s == math.inf else asyncio.wait([woken], timeout=left_s))
+            finally:
+                self.waiters.pop(wake, None)
+
+
+def _wake(future: asyncio.Future[None], thread: int | None = None) -> None:
+    with suppress(RuntimeError):  # the loop is closed
+        if thread not in (None, threading.get_ident()):
+            future.get_loop().call_soon_threadsafe(_wake, future)
+        elif not future.done():
+            future.set_result(None)
+
+
+def sleep(seconds: float) -> Wait:
+    return Wait(Waiters(), lambda: False, seconds)
 
 
 class LetOthersRun(NamedTuple):
@@ -37,143 +75,51 @@ class LetOthersRun(NamedTuple):
 
     thread_s: float
 
+    def perform(self) -> None:
+        time.sleep(self.thread_s)
 
-class Shielded(NamedTuple):
-    """A flow that continues if the caller is cancelled. `on_end` is called however it ends."""
-
-    flow: Flow[Any]
-    on_end: Callable[[], None]
-
-
-Flow = Generator[Call | Wait | LetOthersRun | Shielded, Any, Result]
-
-
-class Driver:
-    """Runs flows that share state, in any threads and event loops. The client may be blocking or async."""
-
-    __slots__ = ("_client", "_is_async", "_shielded", "_waiters")
-
-    def __init__(self, client: Any) -> None:
-        self._client = client
-        self._is_async: bool | None = None
-        self._waiters: list[tuple[Callable[[], object], Context, Callable[[], None]]] = []
-        self._shielded: set[asyncio.Future[Any]] = set()
-        """An event loop has only weak references to its tasks."""
-
-    @property
-    def has_async_client(self) -> bool:
-        if self._is_async is None:  # most jobs have no steps, and never ask
-            self._is_async = inspect.iscoroutinefunction(self._client._run)
-        return self._is_async
-
-    def notify(self) -> None:
-        """Wakes only those whose condition holds, because a thousand steps may wait in turn."""
-        for until, context, wake in self._waiters.copy():
-            with suppress(IndexError):  # another thread has just ended that wait
-                if context.copy().run(until):
-                    wake()
-
-    def run(self, flow: Flow[Result]) -> Result:
-        try:
-            effect = next(flow)
-            while True:
-                try:
-                    outcome = self._perform(effect)
-                except BaseException as error:
-                    effect = flow.throw(error)
-                else:
-                    effect = flow.send(outcome)
-        except StopIteration as end:
-            return cast(Result, end.value)
-
-    async def run_async(self, flow: Flow[Result]) -> Result:
-        try:
-            effect = next(flow)
-            while True:
-                try:
-                    outcome = await self._perform_async(effect)
-                except BaseException as error:
-                    effect = flow.throw(error)
-                else:
-                    effect = flow.send(outcome)
-        except StopIteration as end:
-            return cast(Result, end.value)
-
-    def _perform(self, effect: Call | Wait | LetOthersRun | Shielded) -> Any:
-        if isinstance(effect, Call):
-            return self._client._call(effect)
-        if isinstance(effect, Wait):
-            return self._wait(effect)
-        if isinstance(effect, LetOthersRun):
-            return time.sleep(effect.thread_s)
-        try:
-            return self.run(effect.flow)
-        finally:
-            effect.on_end()
-
-    async def _perform_async(self, effect: Call | Wait | LetOthersRun | Shielded) -> Any:
-        if isinstance(effect, Call):
-            return await self._client._call(effect)
-        if isinstance(effect, Wait):
-            return await self._wait_async(effect)
-        if isinstance(effect, Shielded):
-            return await self._shield(effect)
-        for _ in range(_LOOP_ITERATIONS):
+    async def perform_async(self) -> None:
+        for _ in range(LOOP_ITERATIONS):
             await asyncio.sleep(0)
-        return None
 
-    def _wait(self, wait: Wait) -> None:
-        ends_at, changed = steady_s() + wait.timeout_s, threading.Event()
-        self._waiters.append(waiter := (wait.until, copy_context(), changed.set))
-        try:
-            while not wait.until() and (left_s := ends_at - steady_s()) > 0:
-                changed.wait(min(left_s, threading.TIMEOUT_MAX))
-                changed.clear()
-        finally:
-            self._waiters.remove(waiter)
 
-    async def _wait_async(self, wait: Wait) -> None:
-        if wait.until():
-            return
-        ends_at, changed, loop = steady_s() + wait.timeout_s, asyncio.Event(), asyncio.get_running_loop()
+class Start(NamedTuple):
+    """Runs a flow that no cancellation of the caller stops: in the background, or at once in a thread. Async functions
+    send their requests only in this way, because they may have a blocking client, as in Django.
+    """
 
-        def wake() -> None:
-            with suppress(RuntimeError):  # the loop is closed
-                loop.call_soon_threadsafe(changed.set)
+    client: Any
+    flow: Flow[None]
 
-        self._waiters.append(waiter := (wait.until, copy_context(), wake))
-        try:
-            while not wait.until() and (left_s := ends_at - steady_s()) > 0:
-                with suppress(TimeoutError):
-                    async with asyncio.timeout(None if left_s == math.inf else left_s):
-                        await changed.wait()
-                changed.clear()
-        finally:
-            self._waiters.remove(waiter)
+    def perform(self) -> None:
+        self.client._run(self.flow)
 
-    async def _shield(self, effect: Shielded) -> Any:
-        """Flows send requests only from here, because an async function may have a blocking client, as in Django."""
-        loop, is_async = asyncio.get_running_loop(), self.has_async_client
-        ended = loop.create_future()
-
-        def on_done(future: asyncio.Future[Any]) -> None:
-            self._shielded.discard(future)
-            if is_async:
-                effect.on_end()
-            if not future.cancelled():
-                future.exception()  # if the caller was cancelled, the flow has recorded what matters
-            if not ended.done():
-                ended.set_result(None)
-
-        future: asyncio.Future[Any] = (
-            loop.create_task(self.run_async(effect.flow))
-            if is_async
-            else loop.run_in_executor(None, copy_context().run, self._perform, effect)
+    async def perform_async(self) -> None:
+        future: asyncio.Future[None] = (
+            asyncio.create_task(self.client._run(self.flow))
+            if inspect.iscoroutinefunction(self.client._run)
+            else asyncio.get_running_loop().run_in_executor(None, copy_context().run, self.perform)
         )
-        self._shielded.add(future)
-        future.add_done_callback(on_done)
+        _background.add(future)
+        future.add_done_callback(_background.discard)
+
+
+class Pending(Generic[Result]):
+    """A result or an error that one flow passes to another, once."""
+
+    def __init__(self) -> None:
+        self._outcome: list[Result | BaseException] = []
+        self._waiters = Waiters()
+
+    def set(self, outcome: Result | BaseException) -> None:
+        self._outcome.append(outcome)
+        self._waiters.notify()
+
+    def get(self) -> Flow[Result]:
+        yield Wait(self._waiters, self._outcome.__len__)
         try:
-            await ended
-            return future.result()
+            if isinstance(outcome := self._outcome.pop(), BaseException):
+                raise outcome
+            return outcome
         finally:
-            del future  # its error refers to this frame
+            del outcome  # an error refers to this frame

@@ -20,6 +20,7 @@ from simpul.outbox.relay import Sweeper, check_blocking
 from simpul.queue import settling
 from simpul.queue.failure import Reject, Retry, failure_of
 from simpul.queue.message import Attempt
+from simpul.steps.progress import flush_progress
 from simpul.transport.call import Flow
 from simpul.worker import task_schedules
 from simpul.worker.execution import run, start_async
@@ -173,8 +174,7 @@ class _RetryPolicy:
         message = attempt.message
         if message.is_settled:
             return
-        if attempt.progress is not None:
-            yield settling.extend(message, _EXTENDED_S, attempt.progress)
+        yield from flush_progress(attempt, _EXTENDED_S)
         if not isinstance(outcome, Exception):
             yield settling.ack(message, outcome)
             return

@@ -17,10 +17,11 @@ from contextlib import suppress
 import msgspec
 
 from simpul.common import stop_signals
-from simpul.error import JobCancelled, SimpulError, TimeLimitExceeded
+from simpul.error import JobCancelled, TimeLimitExceeded
 from simpul.queue import settling
 from simpul.queue.failure import Failure
 from simpul.queue.message import Attempt, Delivered
+from simpul.steps.progress import flush_progress
 from simpul.transport.call import Flow
 from simpul.worker.execution import Outcome, logged_failure, release, run, start_async
 from simpul.worker.registration import RegisteredWorker
@@ -155,9 +156,7 @@ def _handle(
 
 def _report(worker: RegisteredWorker, attempt: Attempt, failure: Failure) -> Flow[None]:
     message = attempt.message
-    if attempt.progress is not None:
-        with suppress(SimpulError):
-            yield settling.extend(message, worker.options.visibility, attempt.progress).as_optional()
+    yield from flush_progress(attempt, worker.options.visibility)
     reply = yield from settling.report_failure(message, failure)
     message.is_settled, attempt.is_finished = True, settling.is_finished(failure, reply.body)
 

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 from simpul import AsyncSimpul, Job, JobCancelled, JobFailed, NoAnswer, Reject, RunningJob, Simpul, current_job
-from simpul.steps import journal, run
+from simpul.steps import run, writer
 from simpul.transport.call import Call, Reply
 
 from tests.client.worker.running import result_of, until, until_waiting, warnings_of, workers_of
@@ -416,7 +416,7 @@ async def test_step_is_stored_after_an_outage_that_outlasts_the_timeout_of_the_c
             raise outages.pop()
         return send(call, **options)
 
-    monkeypatch.setattr(journal, "_RETRY_PAUSE_S", 0.001)
+    monkeypatch.setattr(writer, "_RETRY_PAUSE_S", 0.001)
     monkeypatch.setattr(sp, "_call", unreliable)
     job = enqueue(sp, lambda: current_job().step("pay", payments.pay))
     async with workers_of(sp):

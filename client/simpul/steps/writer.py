@@ -1,0 +1,117 @@
+"""Stores the results of a run's steps. Async steps that are ready together share a request, and keep their order."""
+
+from __future__ import annotations
+
+import threading
+from collections import deque
+from typing import Any, NamedTuple
+
+import msgspec
+
+from simpul.api_types import STEP_BYTES_MAX, FollowingStep, Step, StepRequest, SuspendRequest
+from simpul.common.clock import steady_s
+from simpul.common.payload import encode
+from simpul.error import SimpulError
+from simpul.errors import FieldInvalid, JournalFull, ScriptAbsent
+from simpul.queue.settling import delivery_of
+from simpul.steps.run import Activity, Run
+from simpul.steps.waits import Pending, Start, sleep
+from simpul.transport.call import Call, Flow, call
+
+_RETRY_PAUSE_S = 0.5
+_BATCH_MAX = 101
+
+
+class _Write(NamedTuple):
+    step: Activity
+    result: msgspec.Raw
+    stored: Pending[Step]
+
+
+class _Stored(Step, kw_only=True):
+    following: list[Step] | None = None
+
+
+class StepWriter:
+    def __init__(self, run: Run, positions: dict[str, int]) -> None:
+        self._run = run
+        self._positions = positions
+        """The position of each step in the journal. The writer adds those that it stores."""
+        self._lock = threading.Lock()
+        self._queue: deque[_Write] = deque()
+        self._is_flushing = False
+        self._batch_max = _BATCH_MAX
+
+    def store(self, step: Activity, result: Any) -> Flow[Step]:
+        """The write continues if the caller is cancelled, and the step counts as running until it has ended."""
+        write = _Write(step, self._encoded(step, result), Pending())
+        self._run.retain(step)
+        if step.task is None:  # threads send their requests in parallel
+            yield from self._send([write])
+        else:
+            with self._lock:
+                self._queue.append(write)
+                was_flushing, self._is_flushing = self._is_flushing, True
+            if not was_flushing:
+                yield Start(self._run.client, self._flush())
+        return (yield from write.stored.get())
+
+    def _encoded(self, step: Activity, result: Any) -> msgspec.Raw:
+        try:
+            if len(raw := encode(result)) > STEP_BYTES_MAX:
+                raise ValueError(f"it has {len(raw)} bytes, and the limit is {STEP_BYTES_MAX}")
+        except (TypeError, ValueError, RecursionError) as error:
+            raise self._run.reject(f"result of step {step.name} cannot be stored: {error}") from None
+        return msgspec.Raw(raw)
+
+    def _flush(self) -> Flow[None]:
+        while batch := self._next_batch():
+            yield from self._send(batch)
+
+    def _next_batch(self) -> list[_Write]:
+        batch, left_bytes = list[_Write](), STEP_BYTES_MAX
+        with self._lock:
+            while self._queue and len(batch) < self._batch_max and len(self._queue[0].result) <= left_bytes:
+                batch.append(self._queue.popleft())
+                left_bytes -= len(batch[-1].result)
+            self._is_flushing = bool(batch)
+        return batch
+
+    def _send(self, batch: list[_Write]) -> Flow[None]:
+        name, following = batch[0].step.name, [FollowingStep(name=step.name, result=raw) for step, raw, _ in batch[1:]]
+        delivery = delivery_of(self._run.attempt.message)
+        request = call(StepRequest(name=name, result=batch[0].result, following=following or None, **delivery))
+        try:
+            body = yield from self.write(request, f"result of step {name} cannot be stored", is_shared=bool(following))
+            stored = msgspec.json.decode(body, type=_Stored)
+        except BaseException as error:
+            if following and isinstance(error, SimpulError) and error.retry == "no":
+                # Nodes before 0.7.0 refuse the field. Any other refusal belongs to the step that has caused it.
+                self._batch_max = 1
+                self._queue.extendleft(reversed(batch))
+                return
+            for write in batch:
+                write.stored.set(error)
+        else:
+            for write, step in zip(batch, (stored, *(stored.following or ())), strict=True):
+                self._positions[step.name] = len(self._positions)
+                write.stored.set(step)
+        for write in batch:
+            self._run.end(write.step)
+
+    def write(self, request: Call, problem: str, *, is_shared: bool = False) -> Flow[bytes]:
+        """Outlasts the client's timeout in an outage, because giving up would repeat the step."""
+        ends_at = steady_s() + self._run.patience_s
+        while True:
+            try:
+                return (yield request).body
+            except SimpulError as error:
+                if is_shared and error.retry == "no":
+                    raise
+                if isinstance(error, (FieldInvalid, JournalFull)):
+                    raise self._run.reject(f"{problem}: {error.detail}") from error
+                needs_upgrade = isinstance(error, ScriptAbsent) and request.path == SuspendRequest.path
+                if error.retry == "no" or needs_upgrade or steady_s() >= ends_at or self._run.is_stopping:
+                    self._run.on_store_error(error)
+                    raise
+            yield sleep(_RETRY_PAUSE_S)
