@@ -4,16 +4,14 @@ from __future__ import annotations
 
 import logging
 import re
-from collections import deque
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, TypeVar
 
 import msgspec
 
 from simpul.api_types import (
     ACK_BATCH_MAX,
-    BODY_BYTES_MAX,
     NACK_ERROR_LENGTH_MAX,
     TRACEBACK_CHARS_MAX,
     AckRequest,
@@ -27,7 +25,7 @@ from simpul.api_types import (
 from simpul.common.seconds import to_ms
 from simpul.errors import FieldUnknown
 from simpul.queue.failure import Failure, encodable
-from simpul.queue.message import Attempt, Delivered, Source, back_off_s, in_job_context, label_of, requeue_request
+from simpul.queue.message import Delivered, Source, back_off_s, in_job_context, label_of, requeue_request
 from simpul.transport.call import Call, Flow, Reply, call
 from simpul.transport.request_id import new_request_id
 from simpul.transport.tracing import contexts_of
@@ -35,7 +33,6 @@ from simpul.transport.tracing import contexts_of
 Settled = TypeVar("Settled", bound=Delivered[Any])
 
 _REASON_BYTES_MAX = 512
-_RESULTS_BYTES_MAX = BODY_BYTES_MAX // 4
 _CONTROL = re.compile("[\x00-\x1f\x7f-\x9f]+")
 _log = logging.getLogger("simpul")
 
@@ -147,24 +144,6 @@ def _valid_reason(reason: str) -> str:
 
 
 # -- many messages of one topic
-
-
-class Success(NamedTuple):
-    """An attempt that waits for its acknowledgement."""
-
-    attempt: Attempt
-    result: bytes | None
-
-
-def next_acks(pending: deque[Success]) -> list[Success]:
-    """Removes and returns as many as one request can acknowledge with their results."""
-    batch, size_bytes = list[Success](), 0
-    while pending and len(batch) < ACK_BATCH_MAX:
-        size_bytes += len(pending[0].result or b"")
-        if batch and size_bytes > _RESULTS_BYTES_MAX:
-            break
-        batch.append(pending.popleft())
-    return batch
 
 
 def ack_batch(source: Source, messages: Sequence[Delivered], results: Sequence[bytes | None] = ()) -> Flow[BatchAcked]:

@@ -38,7 +38,7 @@ async def _workers_of(
     name = stack.enter_context(heartbeat.named())
     workers = {worker.topic.name: Worker(crew.client, worker, crew.pool, name, health) for worker in heartbeat.workers}
     concurrency = crew.processes or sum(worker.options.concurrency for worker in heartbeat.workers)
-    running = heartbeat.beating(name, concurrency, lambda topic, ids: workers[topic].check_cancelled(ids), stop)
+    running = heartbeat.beating(name, concurrency, lambda topic, ids: workers[topic].leases.check_cancelled(ids), stop)
     await stack.enter_async_context(running)
     return list(workers.values())
 

@@ -19,7 +19,8 @@ from typing import Protocol
 from simpul.common.clock import steady_s
 from simpul.error import TimeLimitExceeded
 from simpul.queue.failure import Failure, described, drop_tracebacks, encodable
-from simpul.queue.message import Attempt, in_job_context
+from simpul.queue.message import in_job_context
+from simpul.worker.delivery import Delivery
 from simpul.worker.execution import Outcome, log_failed, logged_failure, release, run, start_async
 from simpul.worker.registration import RegisteredWorker
 
@@ -29,7 +30,7 @@ _log = logging.getLogger("simpul")
 class Owner(Protocol):
     """The worker for which a pool runs a function. The pool calls it in the event loop."""
 
-    def handled(self, attempt: Attempt, outcome: Outcome, took_s: float) -> None: ...
+    def handled(self, delivery: Delivery, outcome: Outcome, took_s: float) -> None: ...
 
     def wake(self) -> None:
         """The concurrency of the pool may have grown."""
@@ -42,17 +43,17 @@ class HandlerPool(Protocol):
     def concurrency(self) -> int:
         """How many messages it can handle at a time."""
 
-    def begin(self, attempt: Attempt) -> None:
+    def begin(self, delivery: Delivery) -> None:
         """Handle a message as soon as a slot is free."""
 
-    def running(self) -> Mapping[Attempt, float]:
+    def running(self) -> Mapping[Delivery, float]:
         """The messages whose functions run, and since when by `steady_s`."""
 
-    def interrupt(self, attempt: Attempt) -> None:
+    def interrupt(self, delivery: Delivery) -> None:
         """Stop the function of a message for its `interruption`, as far as that is possible."""
 
-    def withdraw_waiting(self) -> Iterator[Attempt]:
-        """Remove and return the attempts whose handling has not started."""
+    def withdraw_waiting(self) -> Iterator[Delivery]:
+        """Remove and return the deliveries whose handling has not started."""
 
     def end(self) -> None: ...
 
@@ -71,26 +72,26 @@ class Tasks:
         self._owner = owner
         self._context = copy_context()
         self._is_over = False
-        self._waiting: deque[Attempt] = deque()
-        self._running: dict[Attempt, tuple[float, asyncio.Task[bytes | None]]] = {}
+        self._waiting: deque[Delivery] = deque()
+        self._running: dict[Delivery, tuple[float, asyncio.Task[bytes | None]]] = {}
         """Since when each function runs, and in which task."""
 
-    def begin(self, attempt: Attempt) -> None:
+    def begin(self, delivery: Delivery) -> None:
         if len(self._running) >= self.concurrency:
-            self._waiting.append(attempt)
+            self._waiting.append(delivery)
             return
-        task = start_async(self._worker, attempt, self._context)
-        self._running[attempt] = steady_s(), task
-        task.add_done_callback(partial(self._on_done, attempt))
+        task = start_async(self._worker, delivery, self._context)
+        self._running[delivery] = steady_s(), task
+        task.add_done_callback(partial(self._on_done, delivery))
 
-    def running(self) -> Mapping[Attempt, float]:
-        return {attempt: began_at for attempt, (began_at, _) in self._running.items()}
+    def running(self) -> Mapping[Delivery, float]:
+        return {delivery: began_at for delivery, (began_at, _) in self._running.items()}
 
-    def interrupt(self, attempt: Attempt) -> None:
-        if attempt in self._running:
-            self._running[attempt][1].cancel(str(attempt.interruption))
+    def interrupt(self, delivery: Delivery) -> None:
+        if delivery in self._running:
+            self._running[delivery][1].cancel(str(delivery.interruption))
 
-    def withdraw_waiting(self) -> Iterator[Attempt]:
+    def withdraw_waiting(self) -> Iterator[Delivery]:
         while self._waiting:
             yield self._waiting.popleft()
 
@@ -99,8 +100,8 @@ class Tasks:
         for _, task in self._running.values():
             task.cancel()
 
-    def _on_done(self, attempt: Attempt, task: asyncio.Task[bytes | None]) -> None:
-        began_at, _ = self._running.pop(attempt)
+    def _on_done(self, delivery: Delivery, task: asyncio.Task[bytes | None]) -> None:
+        began_at, _ = self._running.pop(delivery)
         if self._is_over:
             return
         outcome: Outcome
@@ -108,14 +109,14 @@ class Tasks:
             outcome = task.result()
         except asyncio.CancelledError as error:
             # Without an interruption, the function itself has raised this.
-            outcome = logged_failure(attempt, (attempt.interruption or error).with_traceback(error.__traceback__))
-            if attempt.interruption is not None:
+            outcome = logged_failure(delivery, (delivery.interruption or error).with_traceback(error.__traceback__))
+            if delivery.interruption is not None:
                 drop_tracebacks(error)
         except BaseException as error:
-            outcome = logged_failure(attempt, error)
+            outcome = logged_failure(delivery, error)
         if self._waiting:
             self.begin(self._waiting.popleft())
-        self._owner.handled(attempt, outcome, steady_s() - began_at)
+        self._owner.handled(delivery, outcome, steady_s() - began_at)
 
 
 class Threads:
@@ -131,10 +132,10 @@ class Threads:
         self._context = _context_for_threads()
         self._owner = owner
         self._loop = asyncio.get_running_loop()
-        self._waiting: SimpleQueue[Attempt | None] = SimpleQueue()
-        self._running: dict[Attempt, tuple[float, int]] = {}
+        self._waiting: SimpleQueue[Delivery | None] = SimpleQueue()
+        self._running: dict[Delivery, tuple[float, int]] = {}
         """Since when each function runs, and in which thread. Whoever removes an entry reports the end."""
-        self._ended: deque[tuple[Attempt, Outcome, float]] = deque()
+        self._ended: deque[tuple[Delivery, Outcome, float]] = deque()
         self._is_woken = False
         self._numbers = itertools.count(1)
         for _ in range(self.concurrency):
@@ -144,28 +145,28 @@ class Threads:
         name = f"simpul-worker-{next(self._numbers)}"
         threading.Thread(target=self._context.copy().run, args=(self._run,), name=name, daemon=True).start()
 
-    def begin(self, attempt: Attempt) -> None:
-        self._waiting.put(attempt)
+    def begin(self, delivery: Delivery) -> None:
+        self._waiting.put(delivery)
 
-    def running(self) -> Mapping[Attempt, float]:
-        return {attempt: began_at for attempt, (began_at, _) in self._running.copy().items()}
+    def running(self) -> Mapping[Delivery, float]:
+        return {delivery: began_at for delivery, (began_at, _) in self._running.copy().items()}
 
-    def interrupt(self, attempt: Attempt) -> None:
-        error = attempt.interruption
-        if not isinstance(error, TimeLimitExceeded) or (entry := self._running.pop(attempt, None)) is None:
+    def interrupt(self, delivery: Delivery) -> None:
+        error = delivery.interruption
+        if not isinstance(error, TimeLimitExceeded) or (entry := self._running.pop(delivery, None)) is None:
             return
         began_at, thread = entry
         self._start_thread()
         frame = sys._current_frames().get(thread)
         stack = encodable("".join(traceback.format_stack(frame))) if frame else None
         text = f"{described(error)} Its thread keeps running, because only a process can be stopped."
-        in_job_context(attempt.message, lambda: log_failed(attempt, f"{text} See `simpul worker --processes`."))
-        self._owner.handled(attempt, Failure(text, stack, exception=error), steady_s() - began_at)
+        in_job_context(delivery.message, lambda: log_failed(delivery, f"{text} See `simpul worker --processes`."))
+        self._owner.handled(delivery, Failure(text, stack, exception=error), steady_s() - began_at)
 
-    def withdraw_waiting(self) -> Iterator[Attempt]:
+    def withdraw_waiting(self) -> Iterator[Delivery]:
         with contextlib.suppress(Empty):
-            while (attempt := self._waiting.get_nowait()) is not None:
-                yield attempt
+            while (delivery := self._waiting.get_nowait()) is not None:
+                yield delivery
 
     def end(self) -> None:
         for _ in range(self.concurrency):
@@ -177,24 +178,24 @@ class Threads:
 
     def _handle_next(self) -> bool:
         """Returns whether the thread continues. An idle thread has no variable that refers to its last job."""
-        if (attempt := self._waiting.get()) is None:
+        if (delivery := self._waiting.get()) is None:
             return False
         began_at = steady_s()
         outcome: Outcome = None
-        self._running[attempt] = began_at, threading.get_ident()
+        self._running[delivery] = began_at, threading.get_ident()
         try:
-            outcome = run(self._worker, attempt)
+            outcome = run(self._worker, delivery)
         except BaseException as error:
             # This includes sys.exit(), which would only end the thread.
-            if attempt in self._running:
-                outcome = logged_failure(attempt, error)
+            if delivery in self._running:
+                outcome = logged_failure(delivery, error)
             else:
                 drop_tracebacks(error)
-        if self._running.pop(attempt, None) is None:
-            _log.info("%s: the abandoned thread has ended", attempt)
-            release(attempt, outcome)
+        if self._running.pop(delivery, None) is None:
+            _log.info("%s: the abandoned thread has ended", delivery)
+            release(delivery, outcome)
             return False
-        self._ended.append((attempt, outcome, steady_s() - began_at))
+        self._ended.append((delivery, outcome, steady_s() - began_at))
         if not self._is_woken:
             self._is_woken = True
             self._loop.call_soon_threadsafe(self._collect)

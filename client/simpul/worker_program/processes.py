@@ -19,11 +19,11 @@ from typing import NamedTuple, cast
 from simpul.common.clock import steady_s
 from simpul.error import JobCancelled
 from simpul.queue.failure import Failure
-from simpul.queue.message import Attempt
+from simpul.worker.delivery import Delivery
+from simpul.worker.dispatcher import STUCK_S
 from simpul.worker.execution import Outcome, log_failed
 from simpul.worker.handler_pool import Owner
 from simpul.worker.registration import RegisteredWorker
-from simpul.worker.worker import STUCK_S
 from simpul.worker_program import guardian
 from simpul.worker_program.child import main as run_child
 from simpul.worker_program.frames import READ_BYTES, Cancel, Ended, Load, Progress, Reader, Ready, Reporting, Work
@@ -53,7 +53,7 @@ _log = logging.getLogger("simpul")
 
 class _Job(NamedTuple):
     share: Share
-    attempt: Attempt
+    attempt: Delivery
 
 
 class _Child(asyncio.BufferedProtocol):
@@ -115,14 +115,14 @@ class _Child(asyncio.BufferedProtocol):
         work = Work(attempt.message.topic, attempt.message.subscription, attempt.worker_name, attempt.delivery)
         self._transport.write(work.encoded())
 
-    def interrupt(self, attempt: Attempt) -> None:
+    def interrupt(self, attempt: Delivery) -> None:
         if isinstance(attempt.interruption, JobCancelled):
             self._transport.write(Cancel().encoded())
             asyncio.get_running_loop().call_later(CANCELLED_WITHIN_S, self._kill_for, attempt)
         else:
             self._kill_for(attempt)
 
-    def _kill_for(self, attempt: Attempt) -> None:
+    def _kill_for(self, attempt: Delivery) -> None:
         if self.job is not None and self.job.attempt is attempt and not self.gone.is_set():
             self._pool.forget(self)
             guardian.kill(self.process.pid)
@@ -156,7 +156,7 @@ class Share:
         self.began_at = 0.0
         """When a job of this topic began last."""
         self._pool = pool
-        self._running: dict[Attempt, tuple[float, _Child]] = {}
+        self._running: dict[Delivery, tuple[float, _Child]] = {}
 
     @property
     def concurrency(self) -> int:
@@ -165,28 +165,28 @@ class Share:
         own = len(self._running) + len(pool.idle)
         return own or int(steady_s() < pool.last_free_at + STUCK_S)
 
-    def begin(self, attempt: Attempt) -> None:
+    def begin(self, attempt: Delivery) -> None:
         if self._pool.idle:
             self._pool.idle.pop().begin(_Job(self, attempt))
         else:
             self._pool.waiting.append(_Job(self, attempt))
 
-    def began(self, attempt: Attempt, child: _Child) -> None:
+    def began(self, attempt: Delivery, child: _Child) -> None:
         self.began_at = steady_s()
         self._running[attempt] = self.began_at, child
 
-    def ended(self, attempt: Attempt, outcome: Outcome) -> None:
+    def ended(self, attempt: Delivery, outcome: Outcome) -> None:
         began_at, _ = self._running.pop(attempt)
         self.owner.handled(attempt, outcome, steady_s() - began_at)
 
-    def running(self) -> Mapping[Attempt, float]:
+    def running(self) -> Mapping[Delivery, float]:
         return {attempt: began_at for attempt, (began_at, _) in self._running.items()}
 
-    def interrupt(self, attempt: Attempt) -> None:
+    def interrupt(self, attempt: Delivery) -> None:
         if attempt in self._running:
             self._running[attempt][1].interrupt(attempt)
 
-    def withdraw_waiting(self) -> Iterator[Attempt]:
+    def withdraw_waiting(self) -> Iterator[Delivery]:
         waiting = self._pool.waiting
         self._pool.waiting = deque(job for job in waiting if job.share is not self)
         return (job.attempt for job in waiting if job.share is self)
@@ -364,7 +364,7 @@ def serve_if_rerun() -> None:
         sys.exit()
 
 
-def _failure_of(attempt: Attempt, code: int) -> Failure:
+def _failure_of(attempt: Delivery, code: int) -> Failure:
     """Logs and returns the failure of a job whose process has ended."""
     if attempt.interruption is None:
         text = f"ProcessDied: the process of this job {_end_of(code)}"

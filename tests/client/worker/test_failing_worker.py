@@ -116,7 +116,7 @@ async def test_no_task_outlives_a_worker_whose_nodes_hang(
     monkeypatch: pytest.MonkeyPatch,
     caplog: pytest.LogCaptureFixture,
 ) -> None:
-    monkeypatch.setattr(worker, "_LAST_ACK_S", 0.1)
+    monkeypatch.setattr(worker, "LAST_ACK_S", 0.1)
     before = asyncio.all_tasks()
     async with AsyncSimpul(urls) as sp:
         topic = sp.topic(name())

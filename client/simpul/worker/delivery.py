@@ -1,0 +1,94 @@
+"""The deliveries that a worker holds. Its fetcher, dispatcher, leases and settler share this state."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import Callable, Coroutine, Sequence
+from http import HTTPStatus
+from typing import Any, Literal
+
+from simpul.error import NoAnswer, SimpulError
+from simpul.queue.message import Attempt
+from simpul.worker.execution import Outcome, release
+from simpul.worker.registration import RegisteredWorker
+from simpul.worker.sender import Sender
+
+State = Literal["fetched", "dispatched", "settling", "ended"]
+RETRY_PAUSE_S = 1.0
+"""The pause before a rejected request is retried, because the retry may be rejected, too."""
+_log = logging.getLogger("simpul")
+
+
+class Delivery(Attempt):
+    """Everything that a worker knows about a message, from its fetch until its end."""
+
+    state: State = "fetched"
+    lease: Literal["held", "late", "lost"] = "held"
+    """A late lease has run out, but an extension may still succeed. A node has refused to extend a lost one."""
+    hidden_until = 0.0
+    """Until when, by `steady_s`, other consumers do not get the message."""
+    outcome: Outcome = None
+
+    @property
+    def is_extendable(self) -> bool:
+        return self.state != "ended" and self.lease != "lost" and not self.message.is_settled
+
+
+class Deliveries:
+    def __init__(self, client: Sender, worker: RegisteredWorker) -> None:
+        self.client = client
+        self.worker = worker
+        self.held: set[Delivery] = set()
+        """Those that have not ended."""
+        self.counts: dict[State, int] = {"fetched": 0, "dispatched": 0, "settling": 0, "ended": 0}
+        self.changed = asyncio.Event()
+        self.tasks: set[asyncio.Task[None]] = set()
+        self._problems: dict[str, str] = {}
+        """Problems that have been logged and still exist, with their error codes."""
+
+    def add(self, deliveries: Sequence[Delivery]) -> None:
+        self.held.update(deliveries)
+        self.counts["fetched"] += len(deliveries)
+
+    def move(self, deliveries: Sequence[Delivery], state: State) -> None:
+        for delivery in deliveries:
+            self.counts[delivery.state] -= 1
+            delivery.state = state
+        self.counts[state] += len(deliveries)
+        self.changed.set()
+
+    def end(self, deliveries: Sequence[Delivery]) -> None:
+        """The only end of a delivery: after an ack, a nack, a requeue, a suspension or a postponement."""
+        self.move(deliveries, "ended")
+        self.held.difference_update(deliveries)
+        for delivery in deliveries:
+            release(delivery, delivery.outcome)
+            delivery.outcome = None
+        if finished := [delivery.message.id for delivery in deliveries if delivery.is_finished]:
+            self.worker.on_ended(finished)
+
+    async def until(self, condition: Callable[[], object]) -> None:
+        while not condition():
+            self.changed.clear()
+            await self.changed.wait()
+
+    def spawn(self, work: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
+        """Starts a task that ends with the worker at the latest."""
+        self.tasks.add(task := asyncio.create_task(work))
+        task.add_done_callback(self._on_done)
+        return task
+
+    def _on_done(self, task: asyncio.Task[None]) -> None:
+        self.tasks.discard(task)
+        if not task.cancelled() and (error := task.exception()) is not None:
+            _log.error("A request of the worker of %s has failed", self.worker.topic.name, exc_info=error)
+
+    def report(self, problem: str, error: SimpulError | None) -> None:
+        """Logs a problem once while it lasts. None ends it. `Nodes` logs that no node responds, for all requests."""
+        if error is None:
+            self._problems.pop(problem, None)
+        elif not isinstance(error, NoAnswer) and self._problems.get(problem) != error.code:
+            self._problems[problem] = error.code
+            level = logging.ERROR if error.status == HTTPStatus.FORBIDDEN else logging.WARNING
+            _log.log(level, f"{problem}: %s", self.worker.topic.name, error)

@@ -1,0 +1,132 @@
+"""Decides how many messages a worker fetches, passes them to its handler pool, and their outcomes to the settler."""
+
+from __future__ import annotations
+
+import asyncio
+from functools import partial
+
+from simpul.api_types import CONSUME_BATCH_MAX
+from simpul.common.clock import steady_s
+from simpul.error import TimeLimitExceeded
+from simpul.worker.delivery import Deliveries, Delivery
+from simpul.worker.execution import Outcome
+from simpul.worker.fetcher import Fetcher
+from simpul.worker.handler_pool import MakePool
+from simpul.worker.leases import Leases
+from simpul.worker.pace import Pace
+from simpul.worker.settler import Settler
+
+FETCHED_AHEAD_S = 0.1
+"""Workers prefetch messages for this many seconds of work. So fast handlers never wait for messages, and other programs
+still get their share."""
+STUCK_S = 1.0
+"""Prefetched messages are requeued if no function has ended for this many seconds, or if they would last longer."""
+_ACKS_GATHER_S = 0.02
+_CHECK_EVERY_S = 0.1
+"""How often running functions are checked for their time limits and for new progress."""
+
+
+class Dispatcher:
+    def __init__(self, deliveries: Deliveries, settler: Settler, pool: MakePool) -> None:
+        self._deliveries = deliveries
+        self._settler = settler
+        self._is_stopping = False
+        self._pace = Pace()
+        self._last_activity_at = steady_s()
+        """When messages were last fetched or handled."""
+        self.handlers = pool(deliveries.worker, self)
+
+    @property
+    def dispatched(self) -> int:
+        """How many messages run, or wait for a slot."""
+        return self._deliveries.counts["dispatched"]
+
+    def _room(self) -> int:
+        """How many messages to fetch now: a few more than can be handled at once if the function is fast."""
+        concurrency = self.handlers.concurrency
+        ahead = int(concurrency * FETCHED_AHEAD_S * self._pace.per_s)
+        wanted = concurrency + min(ahead, CONSUME_BATCH_MAX)
+        return 0 if ahead and self.dispatched > wanted // 2 else wanted - self.dispatched
+
+    def _ahead_s(self) -> float:
+        """For about how many seconds the prefetched messages last."""
+        concurrency = self.handlers.concurrency
+        return (self.dispatched - concurrency) / max(concurrency * self._pace.per_s, 1)
+
+    def ack_delay_s(self) -> float:
+        """How long an acknowledgement may wait for others, because prefetched messages keep the function busy."""
+        return min(_ACKS_GATHER_S, self._ahead_s() / 4) if self.dispatched > 2 * self.handlers.concurrency else 0
+
+    async def dispatch(self, fetcher: Fetcher) -> None:
+        """Runs until `stop`."""
+        until = self._deliveries.until
+        while True:
+            await until(lambda: self._is_stopping or self._room() > 0)
+            if self._is_stopping:
+                return
+            fetched = await fetcher.fetch(max(self._room(), 1))
+            if is_alone := any(delivery.message.handle_alone for delivery in fetched):
+                await until(partial(self._needs_no_wait, fetched[0]))
+            # Longer work may have begun since, or the message was cancelled while it waited.
+            if self._is_stopping or self._room() <= 0 or (is_alone and fetched[0].interruption is not None):
+                self._settler.requeue(fetched)
+            elif fetched:
+                self._last_activity_at = steady_s()
+                self._deliveries.move(fetched, "dispatched")
+                for delivery in fetched:
+                    self.handlers.begin(delivery)
+                if is_alone:
+                    await until(lambda: self._is_stopping or not self.dispatched)
+
+    def _needs_no_wait(self, alone: Delivery) -> bool:
+        return self._is_stopping or not self.dispatched or alone.interruption is not None
+
+    def stop(self) -> None:
+        self._is_stopping = True
+        self._settler.requeue(list(self.handlers.withdraw_waiting()))
+        self.wake()
+
+    def wake(self) -> None:
+        self._deliveries.changed.set()
+
+    def handled(self, delivery: Delivery, outcome: Outcome, took_s: float) -> None:
+        self._last_activity_at = steady_s()
+        self._pace.add(took_s)
+        self._settler.settle(delivery, outcome)
+
+    def cancel(self, delivery: Delivery) -> None:
+        delivery.cancel()
+        self.wake()
+        if delivery in self.handlers.running():
+            self.handlers.interrupt(delivery)
+            return
+        for waiting in list(self.handlers.withdraw_waiting()):
+            if waiting is delivery:
+                self._settler.requeue([delivery])
+            else:
+                self.handlers.begin(waiting)
+
+    async def watch_running(self, leases: Leases) -> None:
+        """Interrupts the functions that exceed their time limit, and sends the progress of the others."""
+        while True:
+            await self._deliveries.until(lambda: self.dispatched)
+            await asyncio.sleep(_CHECK_EVERY_S)
+            now = steady_s()
+            for delivery, began_at in self.handlers.running().items():
+                if (limit_s := delivery.time_limit_s) is not None and now >= began_at + limit_s:
+                    delivery.time_limit_s = None
+                    delivery.interruption = TimeLimitExceeded(f"The function has run for more than {limit_s:g} s.")
+                    self.handlers.interrupt(delivery)
+                elif delivery.unsent_progress is not None:
+                    leases.extend(delivery)
+
+    async def requeue_stuck(self) -> None:
+        """Requeues the messages that wait behind unexpectedly long work, so that other programs can handle them."""
+        while True:
+            await asyncio.sleep(STUCK_S)
+            stuck_s = steady_s() - self._last_activity_at
+            if stuck_s >= STUCK_S and self.dispatched > self.handlers.concurrency:
+                self._pace.add(stuck_s)
+            elif self._ahead_s() <= STUCK_S:
+                continue
+            self._settler.requeue(list(self.handlers.withdraw_waiting()))

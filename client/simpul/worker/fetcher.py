@@ -1,0 +1,96 @@
+"""Requests messages for a worker, so that none is lost with a response."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from contextlib import suppress
+from typing import NamedTuple
+
+from simpul.common.clock import steady_s
+from simpul.error import SimpulError
+from simpul.queue import message
+from simpul.queue.topic_settings import read_topic
+from simpul.queue.topic_status import status_of
+from simpul.transport.request_id import new_request_id
+from simpul.worker.delivery import RETRY_PAUSE_S, Deliveries, Delivery
+from simpul.worker.health import Health
+
+WAIT_S = 20.0
+"""How many seconds one request waits for messages."""
+_FIRST_WAIT_S = 0.1
+"""The wait at the start and after an error, so that probes soon see whether requests succeed."""
+_NO_MESSAGES = "no messages of %s"
+_log = logging.getLogger("simpul")
+
+
+class _PendingFetch(NamedTuple):
+    """A request for messages whose response is not known yet. If it is repeated, the response has the same messages."""
+
+    most: int
+    request_id: str
+    sent_at: float
+    """When the request was first sent, by `steady_s`. The messages are hidden from then on."""
+
+
+class Fetcher:
+    def __init__(self, deliveries: Deliveries, consumer: str, health: Health) -> None:
+        self._deliveries, self._client, self._topic = deliveries, deliveries.client, deliveries.worker.topic
+        self._consumer = consumer
+        self._health = health
+        self._pending: _PendingFetch | None = None
+        self._had_messages = True
+        health.on_start(self)
+
+    async def fetch(self, most: int) -> list[Delivery]:
+        """The next messages. After an error it pauses, and returns none."""
+        try:
+            await self._client._send_settings(self._topic)
+            self._pending = self._pending or _PendingFetch(most, new_request_id(), steady_s())
+            fetched = await self._request(self._pending, WAIT_S if self._health.is_ok(self) else _FIRST_WAIT_S)
+        except SimpulError as error:
+            self._health.on_error(self, error)
+            self._deliveries.report(_NO_MESSAGES, error)
+            await asyncio.sleep(RETRY_PAUSE_S)
+            return []
+        self._health.on_success(self)
+        self._deliveries.report(_NO_MESSAGES, None)
+        if not fetched and self._had_messages and self._topic.subscription is None:
+            await self._warn_of_subscriptions()
+        self._had_messages = bool(fetched)
+        return fetched
+
+    async def recover_lost_response(self) -> list[Delivery]:
+        """The messages of a request that was cancelled while its response may have been in flight."""
+        try:
+            return await self._request(self._pending, 0) if self._pending else []
+        except SimpulError:
+            return []
+
+    async def _request(self, pending: _PendingFetch, wait_s: float) -> list[Delivery]:
+        worker, (most, request_id, sent_at) = self._deliveries.worker, pending
+        visibility = worker.options.visibility
+        request = message.consuming(self._topic, self._consumer, most, wait_s, visibility, request_id=request_id)
+        request = request.with_reused_id(visibility)
+        try:
+            reply = await self._client._call(request if wait_s else request.as_optional())
+        except SimpulError as error:
+            if error.retry != "same-id":
+                self._pending = None
+            raise
+        self._pending = None
+        fetched = [Delivery(worker.message_of(fields), self._consumer) for fields in message.deliveries(reply.body)]
+        for delivery in fetched:
+            delivery.time_limit_s, delivery.hidden_until = worker.time_limit_of(delivery), sent_at + visibility
+        self._deliveries.add(fetched)
+        return fetched
+
+    async def _warn_of_subscriptions(self) -> None:
+        """Warns if no messages come because somebody has added a subscription to the topic."""
+        with suppress(SimpulError):
+            if subscriptions := status_of((await self._client._call(read_topic(self._topic.name))).body).subscriptions:
+                _log.warning(
+                    "%s has no new messages for this worker, because it has subscriptions: %s. Name the one to "
+                    "work on with topic(..., subscription=...).",
+                    *(self._topic.name, ", ".join(subscriptions)),
+                )

@@ -1,0 +1,81 @@
+"""Keeps the deliveries of a worker hidden from other consumers, whether they wait, run or are being settled."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import Callable, Collection
+
+from simpul.common.clock import steady_s
+from simpul.error import NoAnswer, SimpulError
+from simpul.queue import settling
+from simpul.worker.delivery import RETRY_PAUSE_S, Deliveries, Delivery
+
+NO_PROGRESS = "the progress of messages of %s is not stored"
+_EXTENSIONS_AT_ONCE = 256
+_log = logging.getLogger("simpul")
+
+
+class Leases:
+    def __init__(self, deliveries: Deliveries, on_cancelled: Callable[[Delivery], None]) -> None:
+        self._deliveries = deliveries
+        self._visibility = deliveries.worker.options.visibility
+        self._on_cancelled = on_cancelled
+        self._may_extend = asyncio.Semaphore(_EXTENSIONS_AT_ONCE)
+
+    async def renew(self) -> None:
+        while True:
+            await asyncio.sleep(self._visibility / 6)
+            soon = steady_s() + self._visibility * 2 / 3
+            for delivery in self._deliveries.held:
+                if delivery.hidden_until < soon:
+                    self.extend(delivery)
+
+    def check_cancelled(self, ids: Collection[str]) -> None:
+        """An extension shows by the receipt whether a message is cancelled. Its id may belong to a new one by now."""
+        for delivery in self._deliveries.held:
+            if delivery.message.id in ids and delivery.interruption is None:
+                self.extend(delivery)
+
+    def extend(self, delivery: Delivery) -> None:
+        """Each extension has a task of its own, so that a slow response delays no other message."""
+        if delivery.is_extendable and not delivery.is_extending:
+            delivery.is_extending = True
+            self._deliveries.spawn(self._extend(delivery))
+
+    async def _extend(self, delivery: Delivery) -> None:
+        """In an outage, this retries for as long as the delivery is valid."""
+        try:
+            while (error := await self._request(delivery)) is not None and delivery.is_extendable:
+                if error.retry == "no" or delivery.hidden_until <= steady_s():
+                    # The function in a child process may have acknowledged it.
+                    if delivery.lease == "held" and error.code != "already_acked":
+                        _log.warning("%s may be delivered again by now: %s", delivery, error)
+                    delivery.lease = "lost" if error.retry == "no" else "late"
+                    return
+                await asyncio.sleep(min(self._visibility / 20, RETRY_PAUSE_S))
+        finally:
+            delivery.is_extending = False
+
+    async def _request(self, delivery: Delivery, *, with_progress: bool = True) -> SimpulError | None:
+        # A node that hangs must leave time to try another one.
+        timeout_s = max((delivery.hidden_until - steady_s()) / 3, min(self._visibility / 6, RETRY_PAUSE_S))
+        try:
+            async with self._may_extend:
+                progress = delivery.unsent_progress if with_progress else None
+                request = settling.extend(delivery.message, self._visibility, progress)
+                reply = await self._deliveries.client._call(request, timeout_s=timeout_s)
+        except SimpulError as error:
+            if progress is None or isinstance(error, NoAnswer) or not delivery.is_extendable:
+                return error
+            # A full Redis refuses progress, and the delivery must continue without it.
+            delivery.sent_progress = progress
+            self._deliveries.report(NO_PROGRESS, error)
+            return await self._request(delivery, with_progress=False)
+        if progress is not None:
+            delivery.sent_progress = progress
+            self._deliveries.report(NO_PROGRESS, None)
+        delivery.hidden_until = reply.sent_at + self._visibility
+        if delivery.state != "ended" and delivery.interruption is None and settling.is_cancelling(reply.body):
+            self._on_cancelled(delivery)
+        return None
