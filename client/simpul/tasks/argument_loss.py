@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from enum import Enum
 from typing import Any
 
+from simpul.common.orm_rows import LOAD_ADVICE, unloaded_columns
 from simpul.common.value_changes import fields_of, first_change
 
 __all__ = ["first_change", "is_plain", "losses"]
@@ -39,14 +40,17 @@ def losses(given: Any, arrived: Any, path: str) -> Iterator[str]:
         for (key, part), copy in zip(given.items(), arrived.values(), strict=False):
             yield from losses(part, copy, f"{path}.{key}")
     else:
+        unloaded = unloaded_columns(given)  # reading an attribute loads them
         for name in fields_of(arrived):
             if not hasattr(given, name):
                 continue
             part, copy = getattr(given, name), getattr(arrived, name)
             if _was_not_read(given, arrived, name) and part != copy:
-                yield (
-                    f"{path}.{name} would be lost: {type(arrived).__name__} does not read it under the name that it "
-                    "writes. Give the field one alias for both"
+                yield f"{path}.{name} would be lost: " + (
+                    f"the column is expired or not loaded. {LOAD_ADVICE}"
+                    if name in unloaded
+                    else f"{type(arrived).__name__} does not read it under the name that it writes. Give the field "
+                    "one alias for both"
                 )
             yield from losses(part, copy, f"{path}.{name}")
 

@@ -13,6 +13,7 @@ from typing import Any
 
 import msgspec
 
+from simpul.common.flask_context import warn_of_shared_flask_context
 from simpul.common.function_checks import finished
 from simpul.error import AlreadyDone, JobCancelled
 from simpul.queue.failure import Failure, Reject, Retry, UnknownTask, drop_tracebacks, failure_of, why_to_retry
@@ -106,6 +107,7 @@ def _begin(worker: RegisteredWorker, attempt: Attempt) -> RunningJob:
 
 
 def _invocation(worker: RegisteredWorker, attempt: Attempt) -> Invocation:
+    warn_of_shared_flask_context()
     if attempt.time_limit_s is not None:
         attempt.message._job_context = copy_context()  # a thread that exceeds the limit is reported while it runs
     return worker.invocation(attempt)
