@@ -7,13 +7,17 @@ the work ends, one of them is removed, which needs no memory in Redis.
 
 from __future__ import annotations
 
+import logging
 from datetime import UTC, datetime
 
 from simpul.cache import cache_calls
 from simpul.common.name_template import fitted, name_of
+from simpul.common.signal_exits import is_caused_by_stop_signal
 from simpul.error import AlreadyDone
 from simpul.lock.hold import Hold
 from simpul.transport.call import Flow
+
+_log = logging.getLogger("simpul")
 
 _DAY_S = 86_400.0
 KEPT_S = 364 * _DAY_S
@@ -25,6 +29,7 @@ _WORK_BYTES_MAX = 487
 
 def begin(held: Hold) -> Flow[None]:
     """Store the markers before the work begins. Raises AlreadyDone."""
+    _warn_about_constant_period(held)
     note = _marker_of(held)
     # Earlier releases name every period by its text, also one that the text does not identify.
     for key in dict.fromkeys((note, _marker_of(held, format(held._once)))):
@@ -33,6 +38,18 @@ def begin(held: Hold) -> Flow[None]:
     yield cache_calls.put(note + _UNFINISHED, held.owner, ttl=KEPT_S + _DAY_S)
     began = datetime.now(UTC).isoformat(sep=" ", timespec="seconds")
     yield cache_calls.put(note, f"{held.owner}, begun at {began}", ttl=KEPT_S)
+
+
+def _warn_about_constant_period(held: Hold) -> None:
+    """An unset variable gives an empty period, or the next option. Without a shell, `$(date)` stays as it is."""
+    period = held._once
+    if isinstance(period, str) and (not period.strip() or period.startswith(("--", "$", "`"))):
+        _log.warning(
+            "The period of the lock %s is %r, as from a variable that is unset or not expanded. After one success, "
+            "every later run is skipped. Give `once` a period such as 2031-05-01.",
+            held.names[0],
+            period,
+        )
 
 
 def _require_undone(held: Hold, note: str) -> Flow[None]:
@@ -52,8 +69,10 @@ def mark_done(held: Hold) -> Flow[None]:
 
 
 def has_succeeded(kind: type[BaseException] | None, error: BaseException | None) -> bool:
-    """Whether the work succeeded. A program that exits with code 0 has succeeded, too."""
-    return kind is None or (isinstance(error, SystemExit) and error.code in (None, 0))
+    """Whether the work succeeded. An exit with code 0 is a success, too, unless a stop signal has caused it."""
+    if isinstance(error, SystemExit):
+        return error.code in (None, 0) and not is_caused_by_stop_signal(error)
+    return kind is None
 
 
 def _marker_of(held: Hold, period: str | None = None) -> str:
