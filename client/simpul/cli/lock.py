@@ -70,7 +70,7 @@ def lock(
 
     The lock is renewed while COMMAND runs. The exit code is that of COMMAND, 75 if another owner has the lock, or 69 if
     no node responds. If the lock is lost, COMMAND and all processes that it has started are ended before the lease
-    expires, and the exit code is not 0.
+    expires, and the exit code is not 0. COMMAND finds the fencing token in SIMPUL_LOCK_TOKEN.
 
     With --once, COMMAND does not run if it has already succeeded with this NAME and PERIOD. The exit code is then 0.
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Sequence
+from contextlib import suppress
 
 from simpul.cli.main import EXIT_MISUSED
 from simpul.cli.output import echo
@@ -33,5 +34,11 @@ def exit_code_for_start(error: OSError, name: str, command: Sequence[str]) -> in
     return NOT_FOUND if isinstance(error, FileNotFoundError) else CANNOT_BE_RUN
 
 
+def report(text: str) -> None:
+    """Prints a message. A terminal or log pipe that has closed must not end a process that guards the command."""
+    with suppress(OSError):
+        echo(f"simpul: {text}", err=True)
+
+
 def report_lock_lost(name: str, command: Sequence[str]) -> None:
-    echo(f"simpul: {name} is lost, so this is terminated: {' '.join(command)}", err=True)
+    report(f"{name} is lost, so this is terminated: {' '.join(command)}")

@@ -12,6 +12,13 @@ from simpul.error import AlreadyDone, SimpulError
 from simpul.lock.hold import LockOptions
 from simpul.lock.once import mark_done
 
+OWNER_VARIABLE = "SIMPUL_LOCK_OWNER"
+
+
+def variables_of(held: Held) -> dict[str, str]:
+    """The environment variables that describe the hold to the command."""
+    return {"SIMPUL_LOCK_TOKEN": str(held.token), OWNER_VARIABLE: held.owner}
+
 
 def run_while_held(sp: Simpul, options: LockOptions, work: Callable[[Held], int]) -> int:
     """Takes the lock, does the work and releases the lock. Both this and `work` return an exit code."""

@@ -7,6 +7,7 @@ Windows ends them together if this process is killed. So the command never runs 
 from __future__ import annotations
 
 import ctypes
+import os
 import shutil
 import signal
 import subprocess
@@ -17,7 +18,7 @@ from msgspec.structs import replace
 
 from simpul.blocking import Held, Simpul
 from simpul.cli.lock_exits import EXIT_LOST, exit_code_for_start, report_lock_lost
-from simpul.cli.lock_holding import run_while_held
+from simpul.cli.lock_holding import run_while_held, variables_of
 from simpul.lock.hold import LockOptions
 
 _POLL_INTERVAL_S = 0.02
@@ -75,7 +76,8 @@ def run(sp: Simpul, command: tuple[str, ...], options: LockOptions) -> int:
     """Run the command with the lock. Returns the exit code."""
     is_lost = Event()
 
-    def work(_: Held) -> int:
+    def work(held: Held) -> int:
+        os.environ.update(variables_of(held))
         try:
             return _run_until(is_lost, options.names[0], command)
         except OSError as error:

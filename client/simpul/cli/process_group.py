@@ -1,25 +1,39 @@
-"""Runs a command in its own process group: starts it, lends it the terminal, waits for it and ends it."""
+"""Runs a command in its own process group: starts it, forwards signals, lends it the terminal and waits for it."""
 
 from __future__ import annotations
 
 import contextlib
+import errno
+import math
 import os
+import shutil
 import signal
 import subprocess
 import sys
 import termios
 import threading
 import time
-from collections import defaultdict
-from collections.abc import Callable, Iterator, Sequence
-from pathlib import Path
+from collections.abc import Callable, Mapping, Sequence
 from types import FrameType
 from typing import Any
 
+from simpul.cli.command_processes import CommandProcesses, signal_groups
+from simpul.cli.lock_exits import report
+from simpul.cli.lock_holding import OWNER_VARIABLE
+
 assert sys.platform != "win32"  # noqa: S101 - for mypy
 
-_FORWARDED = ("SIGTERM", "SIGINT", "SIGHUP", "SIGQUIT", "SIGUSR1", "SIGUSR2", "SIGWINCH")
+_STOP_SIGNALS = (signal.SIGTERM, signal.SIGINT, signal.SIGQUIT)
+FORWARDED = (*_STOP_SIGNALS, signal.SIGHUP, signal.SIGUSR1, signal.SIGUSR2, signal.SIGWINCH)
 _POLL_INTERVAL_S = 0.02
+_BROADCAST_WAIT_S = 0.2
+"""How long a SIGTERM is held back, to learn whether its sender has sent it to the command, too."""
+_BROADCAST_VALID_S = 5.0
+_REPORT_AFTER_S = 0.2
+
+
+def processes_of(group: int, session: int, variables: Mapping[str, str]) -> CommandProcesses:
+    return CommandProcesses(group, session, f"{OWNER_VARIABLE}={variables[OWNER_VARIABLE]}")
 
 
 class ProcessGroup:
@@ -27,12 +41,15 @@ class ProcessGroup:
     exec.
     """
 
-    def __init__(self, command: Sequence[str], before_exec: Callable[[], object]) -> None:
-        """Start the command. Raises OSError if there is no such command."""
-
-        forwarded = [getattr(signal, name) for name in _FORWARDED]
+    def __init__(self, command: Sequence[str], variables: Mapping[str, str], before_exec: Callable[[], object]) -> None:
+        """Start the command with further environment variables. Raises OSError if there is no such command."""
+        self.has_ended = False
+        self.stop_signal: int | None = None
+        """The last signal that asked the command to stop. SIGHUP and SIGUSR1 may ask for a reload instead."""
+        self._broadcast_at = -math.inf
+        self._signalled_groups: set[int] = set()
         # Blocks signals until they can be forwarded to the command.
-        before = signal.pthread_sigmask(signal.SIG_BLOCK, forwarded)
+        before = signal.pthread_sigmask(signal.SIG_BLOCK, FORWARDED)
 
         def prepare() -> None:
             os.setpgrp()
@@ -40,24 +57,69 @@ class ProcessGroup:
             signal.pthread_sigmask(signal.SIG_SETMASK, before)
 
         try:
-            self._process = subprocess.Popen(command, preexec_fn=prepare)  # noqa: PLW1509
+            self._process = _start(command, {**os.environ, **variables}, prepare)
             self.id = self._process.pid
-            for number in forwarded:
+            self.processes = processes_of(self.id, os.getsid(0), variables)
+            self._signalled_groups.add(self.id)
+            for number in FORWARDED:
                 signal.signal(number, self._forward)
         finally:
             signal.pthread_sigmask(signal.SIG_SETMASK, before)
-        self.has_ended = False
         self._terminal: int | None = None
         """The terminal; opened when the command first needs it."""
         self._modes: list[Any] = []
         # A stopped process cannot renew a lock.
         signal.signal(signal.SIGTSTP, lambda *_: None)
 
+    def record_broadcast(self) -> None:
+        """Records that a supervisor has sent SIGTERM to every process. Many services take a second one as an order to
+        quit at once, so it is not forwarded.
+        """
+        self._broadcast_at = time.monotonic()
+
     def _forward(self, number: int, _: FrameType | None) -> None:
-        _signal({self.id}, number)
+        if number in _STOP_SIGNALS:
+            self.stop_signal = number
+        if number == signal.SIGTERM and self._is_broadcast():
+            self._broadcast_at = -math.inf
+            self._signalled_groups |= {process.group for process in self.processes.running()}
+        else:
+            signal_groups(tuple(self._signalled_groups), number)
+
+    def _is_broadcast(self) -> bool:
+        received_at = time.monotonic()
+        while self._broadcast_at < received_at - _BROADCAST_VALID_S:
+            if time.monotonic() >= received_at + _BROADCAST_WAIT_S:
+                return False
+            time.sleep(_POLL_INTERVAL_S)
+        return True
 
     def wait(self) -> int:
-        """Wait for the end of the command. Returns the exit code as shells do: 128 + N for signal N."""
+        """Wait for the end of the command's work. Returns the exit code as shells do: 128 + N for signal N."""
+        self._process.returncode = code = self._wait_for_command()
+        # A wrapper script that a signal has ended leaves its service running.
+        if self.stop_signal or code < 0 or code - 128 in (*FORWARDED, signal.SIGKILL):
+            self._wait_for_remaining_processes()
+        self.has_ended = True
+        with contextlib.suppress(OSError, termios.error):  # the terminal may have hung up
+            self._reclaim_terminal(code)
+        return code if code >= 0 else 128 - code
+
+    def _wait_for_remaining_processes(self) -> None:
+        report_at = time.monotonic() + _REPORT_AFTER_S
+        for processes in self.processes.poll():
+            # A process gets the stop signal from its parent, unless that has ended.
+            ids = {process.id for process in processes}
+            orphaned = {process.group for process in processes if process.parent not in ids} - self._signalled_groups
+            self._signalled_groups |= orphaned
+            if self.stop_signal:
+                signal_groups(orphaned, self.stop_signal)
+            if time.monotonic() >= report_at:
+                report_at = math.inf
+                names = ", ".join(f"{process.id} ({process.name})" for process in processes)
+                report(f"the command was stopped. The lock is held until these processes have ended: {names}")
+
+    def _wait_for_command(self) -> int:
         while True:
             _, status = os.waitpid(self.id, os.WUNTRACED)
             if not os.WIFSTOPPED(status):
@@ -66,11 +128,8 @@ class ProcessGroup:
                 status = last
                 break
             if os.WSTOPSIG(status) != signal.SIGSTOP:
-                self._forward(signal.SIGCONT, None)
-        self.has_ended = True
-        self._process.returncode = code = os.waitstatus_to_exitcode(status)
-        self._reclaim_terminal(code)
-        return code if code >= 0 else 128 - code
+                signal_groups([self.id], signal.SIGCONT)
+        return os.waitstatus_to_exitcode(status)
 
     def _lend_terminal(self) -> int | None:
         """Lends the terminal to the command after it was stopped for using the terminal from the background.
@@ -101,13 +160,29 @@ class ProcessGroup:
             os.killpg(os.getpgrp(), signal.SIGINT)
 
 
-def start_thread_without_signals(target: Callable[[], None]) -> None:
+def _start(command: Sequence[str], env: Mapping[str, str], prepare: Callable[[], None]) -> subprocess.Popen[bytes]:
+    """Starts a command as a shell does: with the caller's open files, and a script without #! by /bin/sh."""
+    try:
+        return subprocess.Popen(command, env=env, close_fds=False, preexec_fn=prepare)  # noqa: PLW1509
+    except OSError as error:
+        script = shutil.which(command[0])
+        if error.errno != errno.ENOEXEC or script is None:
+            raise
+        with open(script, "rb") as file:
+            if b"\0" in file.readline(80):
+                raise
+    return _start(["/bin/sh", script, *command[1:]], env, prepare)
+
+
+def start_thread_without_signals(target: Callable[[], None]) -> threading.Thread:
     """Start a daemon thread that blocks all signals. Python runs handlers only in the main thread, which would stay
     in `waitpid` if the kernel delivered a signal to another thread.
     """
     before = signal.pthread_sigmask(signal.SIG_BLOCK, signal.valid_signals())
     try:
-        threading.Thread(target=target, daemon=True).start()
+        thread = threading.Thread(target=target, daemon=True)
+        thread.start()
+        return thread
     finally:
         signal.pthread_sigmask(signal.SIG_SETMASK, before)
 
@@ -121,55 +196,3 @@ def _set_foreground(terminal: int, group: int) -> None:
         os.tcsetpgrp(terminal, group)
     finally:
         signal.signal(signal.SIGTTOU, before)
-
-
-def end(group: int, grace_s: float) -> None:
-    """Ask the processes of a group, and those that they have started, to end. Kill those that still run after
-    `grace_s`.
-    """
-    ends_at = time.monotonic() + grace_s
-    groups = {group, *_descendant_groups(group)}
-    _signal(groups, signal.SIGTERM)
-    _signal(groups, signal.SIGCONT)
-    while _signal(groups, 0) and time.monotonic() < ends_at:
-        time.sleep(_POLL_INTERVAL_S)
-    _signal(groups, signal.SIGKILL)
-
-
-def _signal(groups: set[int], number: int) -> bool:
-    """Sends a signal. Returns whether any process was there to receive it."""
-    reached = False
-    for group in groups:
-        with contextlib.suppress(ProcessLookupError, PermissionError):
-            os.killpg(group, number)
-            reached = True
-    return reached
-
-
-def _descendant_groups(process: int) -> set[int]:
-    """The process groups of its descendants: an interactive shell creates one for each job."""
-    children: defaultdict[int, list[tuple[int, int]]] = defaultdict(list)
-    for ids in _processes():
-        child, parent, group = map(int, ids)
-        children[parent].append((child, group))
-    found: set[int] = set()
-    below = [process]
-    while below:
-        for child, group in children[below.pop()]:
-            below.append(child)
-            found.add(group)
-    return found
-
-
-def _processes() -> Iterator[list[str]]:
-    """The id, the parent and the group of each process."""
-    if not os.path.exists("/proc/self/stat"):
-        with contextlib.suppress(OSError):
-            ps = ["ps", "-A", "-o", "pid=", "-o", "ppid=", "-o", "pgid="]
-            yield from map(
-                str.split, subprocess.run(ps, capture_output=True, text=True, check=False).stdout.splitlines()
-            )
-        return
-    for stat in Path("/proc").glob("[0-9]*/stat"):
-        with contextlib.suppress(OSError):
-            yield [stat.parent.name, *stat.read_text(errors="replace").rpartition(")")[2].split()[1:3]]

@@ -1,0 +1,207 @@
+"""`simpul lock` behind wrapper scripts and supervisors, and beside `flock`."""
+
+import os
+import shutil
+import signal
+import subprocess
+import sys
+from contextlib import suppress
+from pathlib import Path
+
+import pytest
+
+from tests.client.cli.test_command_line import PROGRAM, pids, run, running, runs
+from tests.harness.support import DEADLINE_S, wait_until
+
+pytestmark = pytest.mark.slow
+
+SERVICE = """
+import os, signal, sys
+handled = {signal.SIGTERM, signal.SIGHUP, signal.SIGUSR2, signal.SIGWINCH}
+signal.pthread_sigmask(signal.SIG_BLOCK, handled)
+print(os.getpid(), os.getppid(), sep="\\n", flush=True)
+while (received := signal.sigtimedwait(handled, 600)) and received.si_signo != signal.SIGUSR2:
+    print(signal.Signals(received.si_signo).name, flush=True)
+sys.exit(7)
+"""
+"""Prints its id, its parent's id and each signal. SIGUSR2 stands for the end of its graceful shutdown."""
+
+
+@pytest.fixture(autouse=True)
+def _environment(urls, monkeypatch, tmp_path):
+    monkeypatch.setenv("SIMPUL_URL", ",".join(urls))
+    monkeypatch.chdir(tmp_path)
+    for file, text in (("service", f"#!{sys.executable}{SERVICE}"), ("no-shebang", 'echo "ran $1"\n')):
+        Path(file).write_text(text)
+        Path(file).chmod(0o755)
+
+
+def descendants(pid):
+    for children in Path(f"/proc/{pid}/task").glob("*/children"):
+        for child in map(int, children.read_text().split()):
+            yield from descendants(child)
+            yield child
+
+
+def assert_held_until_service_ends(lock, process, service):
+    try:
+        wait_until(lambda: process.poll() is not None or f"{service} (service)" in read_now(process.stderr), "the log")
+        assert lock.locked()
+        assert process.poll() is None
+    finally:
+        os.kill(service, signal.SIGUSR2)
+    process.wait(DEADLINE_S)
+    assert not lock.locked()
+
+
+def read_now(pipe):
+    os.set_blocking(pipe.fileno(), False)
+    with suppress(BlockingIOError):
+        return os.read(pipe.fileno(), 65536).decode()
+    return ""
+
+
+@pytest.mark.parametrize(
+    ("wrapper", "number", "code"),
+    [
+        ("./service; true", signal.SIGTERM, 143),
+        ("./service; true", signal.SIGHUP, 129),
+        ("trap 'exit 0' TERM; ./service & wait", signal.SIGTERM, 0),
+        ("trap : HUP; ./service & wait", signal.SIGHUP, 129),
+        ("timeout 600 ./service; true", signal.SIGTERM, 143),
+        ("set -m; ./service & wait", signal.SIGTERM, 143),
+    ],
+)
+def test_lock_is_held_until_the_service_of_a_stopped_wrapper_has_ended(sp, name, wrapper, number, code):
+    lock = name()
+    with running("lock", lock, "--", "bash", "-c", wrapper) as process:
+        service, _ = pids(process, 2)
+        process.send_signal(number)
+        wait_until(lambda: process.poll() is not None or number.name in read_now(process.stdout), "the signal")
+        assert_held_until_service_ends(sp.lock(lock), process, service)
+        assert process.returncode == code
+
+
+def test_lock_is_held_until_the_service_of_a_killed_wrapper_has_ended(sp, name):
+    lock = name()
+    with running("lock", lock, "--", "sh", "-c", "./service; true") as process:
+        service, wrapper = pids(process, 2)
+        os.kill(wrapper, signal.SIGKILL)
+        assert_held_until_service_ends(sp.lock(lock), process, service)
+
+
+@pytest.mark.parametrize("wrapper", ["./service; true", "timeout 600 ./service; true"])
+def test_service_of_a_stopped_wrapper_is_killed_when_the_lock_is_lost(name, wrapper):
+    lock = name()
+    with running("lock", "--ttl", "8", lock, "--", "sh", "-c", wrapper) as process:
+        service, _ = pids(process, 2)
+        process.terminate()
+        run("unlock", lock, "--reason", "a test")
+        assert process.wait(DEADLINE_S) != 0
+        assert not runs(service)
+
+
+def test_sigterm_for_every_process_reaches_the_service_once_and_lets_it_finish(sp, name):
+    lock = name()
+    with running("lock", lock, "--", "./service") as process:
+        service, _ = pids(process, 2)
+        others = list(descendants(process.pid))
+        for pid in others:
+            os.kill(pid, signal.SIGTERM)
+        assert process.stdout.readline() == "SIGTERM\n"
+        wait_until(lambda: not all(Path(f"/proc/{pid}").exists() for pid in others), "the end of the canary")
+        process.terminate()
+        process.send_signal(signal.SIGWINCH)
+        assert process.stdout.readline() == "SIGWINCH\n"
+        assert sp.lock(lock).locked()
+        os.kill(service, signal.SIGUSR2)
+        assert process.wait(DEADLINE_S) == 7
+        assert not sp.lock(lock).locked()
+        assert (process.stdout.read(), process.stderr.read()) == ("", "")
+
+
+def test_sigterm_for_the_processes_named_simpul_is_forwarded(name):
+    with running("lock", name(), "--", "sh", "-c", "echo $$; exec sleep 600") as process:
+        pids(process, 1)
+        for pid in [*descendants(process.pid), process.pid]:
+            if Path(f"/proc/{pid}/comm").read_text() == "simpul\n":
+                os.kill(pid, signal.SIGTERM)
+        assert process.wait(DEADLINE_S) == 143
+
+
+@pytest.mark.parametrize(
+    ("script", "number", "code"),
+    [
+        ("trap 'reloaded=1' HUP; ./service & until [ $reloaded ]; do sleep 0.01; done; true", signal.SIGHUP, 0),
+        ("setsid ./service & wait", signal.SIGTERM, 143),
+    ],
+    ids=["normal end after a reload", "own session"],
+)
+def test_background_process_outlives_the_lock(sp, name, script, number, code):
+    lock = name()
+    with running("lock", lock, "--", "sh", "-c", script) as process:
+        service, _ = pids(process, 2)
+        process.send_signal(number)
+        assert process.wait(DEADLINE_S) == code
+        assert (runs(service), sp.lock(lock).locked()) == (True, False)
+        os.kill(service, signal.SIGUSR2)
+
+
+def test_zombie_in_the_process_group_does_not_keep_the_lock(name):
+    with running("lock", name(), "--", "sh", "-c", "echo $$; exec sleep 600") as process:
+        zombie = subprocess.Popen(["true"], process_group=pids(process, 1)[0])
+        process.terminate()
+        assert process.wait(DEADLINE_S) == 143
+        zombie.wait()
+
+
+def test_once_warns_when_a_stopped_command_exits_with_0(name):
+    once = ("lock", name(), "--once", "2031", "--")
+    with running(*once, "sh", "-c", "trap 'exit 0' TERM; echo $$; while :; do sleep 0.01; done") as process:
+        pids(process, 1)
+        process.terminate()
+        assert "counts as done" in process.communicate(timeout=DEADLINE_S)[1]
+        assert process.returncode == 0
+    assert run(*once, "echo", "again").stdout == ""
+
+
+@pytest.mark.parametrize("period", ['"$UNSET"', "$UNSET", "'$(date +%F)'"])
+def test_once_warns_at_every_run_about_a_period_that_never_changes(name, period):
+    line = f"{PROGRAM} lock {name()} --once {period} -- echo ran"
+    done = subprocess.run(["sh", "-c", f"{line} && {line}"], capture_output=True, text=True, check=True)
+    assert (done.stdout, done.stderr.count("every later run is skipped")) == ("ran\n", 2)
+
+
+def test_command_has_the_fencing_token_in_its_environment(name):
+    lock = name()
+    script = f'echo "$SIMPUL_LOCK_TOKEN"; {PROGRAM} locks {lock} --json'
+    token, listed = run("lock", lock, "--", "sh", "-c", script).stdout.splitlines()
+    assert f'"token":{int(token)}' in listed
+
+
+@pytest.mark.skipif(not shutil.which("flock"), reason="flock is not installed")
+@pytest.mark.parametrize(
+    "line",
+    [
+        "echo in | $LOCK sh -c 'cat; echo error >&2; exit 7'",
+        "$LOCK printf '[%s]' '' 'a b' '*' --wait -- $'\\xff'",
+        "$LOCK cat <(echo substituted)",
+        "$LOCK sh -c 'echo logged >&5' 5>&1",
+        "$LOCK ./no-shebang 'a b'",
+        "PATH=$PWD:$PATH $LOCK no-shebang",
+        "$LOCK yes | head -1; echo ${PIPESTATUS[0]}",
+        "$LOCK sh -c 'kill -9 $$'",
+        "$LOCK echo closed <&- 2>&-",
+        "printf '1\\n2\\n' | { $LOCK true; cat; }",
+        "nohup $LOCK grep -E 'Sig(Ign|Blk)' /proc/self/status & wait",
+        "umask 27; ulimit -Sn 99; A=$'\\xff' nice $LOCK sh -c 'umask; ulimit -n; nice; pwd; echo $A'",
+        "$LOCK false || $LOCK echo retried",
+    ],
+)
+def test_shell_line_behaves_as_under_flock(name, line):
+    def outcome(lock):
+        env = {**os.environ, "LOCK": lock}
+        done = subprocess.run(["bash", "-c", line], env=env, input=b"", capture_output=True, check=False)
+        return done.returncode, done.stdout, done.stderr
+
+    assert outcome(f"{PROGRAM} lock {name()} --") == outcome("flock -n lock-file")
