@@ -27,7 +27,7 @@ from simpul.queue.topic_admin import DeadGroups, Found, Peeked, RestingState, St
 from simpul.queue.topic_settings import TopicSettings, read_topic
 from simpul.queue.topic_status import TopicStatus
 from simpul.queue.transfer import Exported, Imported
-from simpul.steps.running_job import cancel
+from simpul.steps.running_job import cancel, settle
 from simpul.tasks import jobs
 from simpul.worker.registration import RegisteredWorker, options_of, register
 
@@ -51,7 +51,7 @@ class AsyncMessage(Delivered[Data]):
         again.
         """
         try:
-            await self._client._call(settling.ack(self, None if result is None else encode(result)))
+            await self._client._run(settle(self, settling.ack(self, None if result is None else encode(result))))
         except AlreadyAcked as error:
             if not error.is_repeat:
                 raise
@@ -107,7 +107,7 @@ class AsyncMessage(Delivered[Data]):
         return group
 
     async def _fail(self, failure: Failure) -> None:
-        reply = await self._client._call(settling.nack(self, failure))
+        reply = await self._client._run(settle(self, settling.nack(self, failure)))
         self.is_settled = True
         settling.log_if_dead(self, failure, reply.body)
 

@@ -10,7 +10,6 @@ from typing import Any
 import msgspec
 
 from simpul.api_types import DELAY_S_MAX
-from simpul.common.error_chain import error_chain
 from simpul.common.seconds import not_seconds, to_ms
 
 _FRAMES_MAX = 20
@@ -101,14 +100,6 @@ def failure_of(error: BaseException) -> Failure:
     except (TypeError, AttributeError):
         return failure(type(error).__name__)
     return failure(encodable(described(error)))
-
-
-def drop_tracebacks(error: BaseException | None) -> None:
-    """Frees the local variables of a function that has raised an error. Its futures often refer to the error in turn,
-    and an idle worker never runs the garbage collector.
-    """
-    for linked in error_chain(error):
-        BaseException.with_traceback(linked, None)
 
 
 def encodable(text: str) -> str:

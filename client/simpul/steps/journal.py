@@ -22,7 +22,6 @@ from simpul.common.value_changes import warn_of_change
 from simpul.errors import FieldUnknown, ScriptAbsent
 from simpul.queue import settling
 from simpul.queue.failure import Failure, Reject
-from simpul.steps.progress import flush_progress
 from simpul.steps.run import Activity, Run
 from simpul.steps.step_order import StepOrder
 from simpul.steps.writer import StepWriter
@@ -194,8 +193,7 @@ class Journal:
 
     def _end_delivery(self, request: Call, problem: str) -> Flow[bytes]:
         """Sends the request of a suspension or a postponement."""
-        if refusal := (yield from flush_progress(self._run.attempt, self._run.visibility_s)):
-            self._run.warn_once("could not store its progress: %s", refusal)
+        yield from self._run.flush_progress()
         return (yield from self._writer.write(request.with_reused_id(), problem))
 
 

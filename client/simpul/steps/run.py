@@ -14,10 +14,12 @@ from types import TracebackType
 from typing import Any
 
 from simpul.common.clock import steady_s
+from simpul.common.tracebacks import free_locals
 from simpul.error import SimpulError
 from simpul.errors import StoreNearlyFull, StoreOutOfMemory
-from simpul.queue.failure import Reject, Retry, drop_tracebacks
+from simpul.queue.failure import Reject, Retry
 from simpul.queue.message import Attempt, task_name_of
+from simpul.steps.progress import flush_progress
 from simpul.steps.run_states import Phase, Status, after
 from simpul.steps.waits import LetOthersRun, Pending, Start, Wait, Waiters
 from simpul.transport.call import Flow, Result, in_step
@@ -255,6 +257,10 @@ class Run:
             finally:
                 self._pauses.remove(pause)
 
+    def flush_progress(self) -> Flow[None]:
+        if error := (yield from flush_progress(self.attempt, self.visibility_s)):
+            self.warn_once("could not store its progress: %s", error)
+
     def suspend(self) -> Suspended:
         """Notes that the delivery has ended."""
         self.attempt.message.is_settled = True
@@ -420,7 +426,7 @@ class Run:
 def _retrieve_refusal(task: asyncio.Task[Any]) -> None:
     """Nobody awaits a leftover task, so asyncio would log its error."""
     if not task.cancelled() and isinstance(error := task.exception(), RunEnded):
-        drop_tracebacks(error)
+        free_locals(error)
 
 
 def _is_lack_of_memory(error: BaseException) -> bool:

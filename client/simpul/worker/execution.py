@@ -15,8 +15,9 @@ import msgspec
 
 from simpul.common.flask_context import warn_of_shared_flask_context
 from simpul.common.function_checks import finished
+from simpul.common.tracebacks import free_locals
 from simpul.error import AlreadyDone, JobCancelled
-from simpul.queue.failure import Failure, Reject, Retry, UnknownTask, drop_tracebacks, failure_of, why_to_retry
+from simpul.queue.failure import Failure, Reject, Retry, UnknownTask, failure_of, why_to_retry
 from simpul.queue.message import Attempt, in_job_context
 from simpul.steps.run import Run, Suspended
 from simpul.steps.running_job import RunningJob, make_current
@@ -130,28 +131,28 @@ class _KeepContext:
 
 def _on_suspended(attempt: Attempt, suspension: BaseException) -> None:
     _log.debug("%s is suspended", attempt)
-    drop_tracebacks(suspension)
+    free_locals(suspension)
 
 
 def _on_already_done(attempt: Attempt, done: AlreadyDone) -> None:
     in_job_context(attempt.message, lambda: _log.info("%s needs no work: %s", attempt, done.detail))
-    drop_tracebacks(done)
+    free_locals(done)
 
 
 def release(attempt: Attempt, outcome: Outcome) -> None:
     """Frees what the function has left in an attempt whose outcome is reported."""
     attempt.message._job_context = None
     if attempt.interruption is not None:
-        drop_tracebacks(attempt.interruption)
+        free_locals(attempt.interruption)
     if isinstance(outcome, Failure):
-        drop_tracebacks(outcome.exception)
+        free_locals(outcome.exception)
 
 
 def logged_failure(attempt: Attempt, error: BaseException) -> Failure:
     """Logs what a worker's function has raised, in the process that ran it, and returns the failure to report."""
     failure = in_job_context(attempt.message, lambda: _logged_failure(attempt, error))
     if error is not failure.exception:
-        error.with_traceback(None)  # `release` does not see a Retry or Reject that only wraps an error
+        free_locals(error, with_causes=False)  # `release` does not see a Retry or Reject that only wraps an error
     return failure
 
 

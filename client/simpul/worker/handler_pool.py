@@ -17,8 +17,9 @@ from queue import Empty, SimpleQueue
 from typing import Protocol
 
 from simpul.common.clock import steady_s
+from simpul.common.tracebacks import free_locals
 from simpul.error import TimeLimitExceeded
-from simpul.queue.failure import Failure, described, drop_tracebacks, encodable
+from simpul.queue.failure import Failure, described, encodable
 from simpul.queue.message import in_job_context
 from simpul.worker.delivery import Delivery
 from simpul.worker.execution import Outcome, log_failed, logged_failure, release, run, start_async
@@ -111,7 +112,7 @@ class Tasks:
             # Without an interruption, the function itself has raised this.
             outcome = logged_failure(delivery, (delivery.interruption or error).with_traceback(error.__traceback__))
             if delivery.interruption is not None:
-                drop_tracebacks(error)
+                free_locals(error)
         except BaseException as error:
             outcome = logged_failure(delivery, error)
         if self._waiting:
@@ -190,7 +191,7 @@ class Threads:
             if delivery in self._running:
                 outcome = logged_failure(delivery, error)
             else:
-                drop_tracebacks(error)
+                free_locals(error)
         if self._running.pop(delivery, None) is None:
             _log.info("%s: the abandoned thread has ended", delivery)
             release(delivery, outcome)

@@ -6,12 +6,12 @@ frames and causes, which is what log formatters and error trackers read. It has 
 
 from __future__ import annotations
 
-import sys
 import traceback
-from types import TracebackType
+from typing import NamedTuple
 
 import msgspec
 
+from simpul.common.tracebacks import place
 from simpul.queue.failure import encodable, text_of
 
 _FRAMES_MAX = 100
@@ -19,20 +19,13 @@ _DEPTH_MAX = 5
 _MEMBERS_MAX = 5
 """Of an exception group."""
 _TEXT_CHARS_MAX = 10_000
-_OWN_FRAME = compile("getframe()", "", "eval")
 
 
-class _Frame(msgspec.Struct, array_like=True):
+class _Frame(NamedTuple):
     module: str
     file: str
     function: str
     line: int
-
-    def traceback(self, inner: TracebackType | None) -> TracebackType:
-        # Only running code makes a frame, so this runs a constant expression under the names of the original.
-        code = _OWN_FRAME.replace(co_filename=self.file, co_name=self.function, co_firstlineno=self.line)
-        frame = eval(code, {"__name__": self.module, "getframe": sys._getframe})  # noqa: S307
-        return TracebackType(inner, frame, -1, self.line)
 
 
 class ExceptionCopy(msgspec.Struct, omit_defaults=True):
@@ -67,8 +60,8 @@ class ExceptionCopy(msgspec.Struct, omit_defaults=True):
         members = [member.rebuilt() for member in self.members]
         kind = type(self.name, (ExceptionGroup if members else Exception,), {"__module__": self.module})
         error: Exception = kind(self.text, members) if members else kind(self.text)
-        for frame in reversed(self.frames):
-            error.__traceback__ = frame.traceback(error.__traceback__)
+        for module, file, function, line in reversed(self.frames):
+            error.__traceback__ = place({"__name__": module}, file, function, line, error.__traceback__)
         if self.cause is not None:
             error.__cause__ = self.cause.rebuilt()
         if self.context is not None:

@@ -3,6 +3,7 @@
 import asyncio
 import gc
 import threading
+import traceback
 import weakref
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -10,7 +11,7 @@ from contextlib import asynccontextmanager, suppress
 from typing import Any
 
 import pytest
-from simpul import AsyncSimpul, Job, JobCancelled, JobFailed, NoAnswer, Reject, RunningJob, Simpul, current_job
+from simpul import AsyncSimpul, Job, JobCancelled, JobFailed, NoAnswer, Reject, Retry, RunningJob, Simpul, current_job
 from simpul.steps import run, writer
 from simpul.transport.call import Call, Reply
 
@@ -541,3 +542,54 @@ async def test_local_variables_are_freed_when_a_run_ends(
         await until(lambda: job.status().state in ("dead", "cancelled") or job.status().steps, "the end of the run")
         await until(lambda: all(reference() is None for reference in kept), "the variable to be freed")
     assert kept
+
+
+@pytest.mark.usefixtures("without_collector")
+@pytest.mark.parametrize("is_wrapped", [False, True])
+async def test_kept_exception_has_its_places_but_no_local_variables(
+    sp: Simpul, enqueue: Enqueue, is_wrapped: bool
+) -> None:
+    errors, kept = list[Exception](), list[weakref.ref[Large]]()
+
+    def fulfil() -> None:
+        kept.append(weakref.ref(large := Large()))  # noqa: F841
+        try:
+            fail_once(current_job())
+        except ConnectionError as error:
+            errors.append(Retry(0) if is_wrapped else error)
+            raise errors[0] from (error if is_wrapped else None)
+
+    job = enqueue(sp, fulfil)
+    async with workers_of(sp):
+        await result_of(job)
+    text = "".join(traceback.format_exception(errors[0]))
+    assert 'in fail_once\n    raise ConnectionError("the mail server is down")' in text
+    assert "in fulfil\n    raise errors[0]" in text
+    assert kept[0]() is None
+
+
+@pytest.mark.parametrize("ending", ["wait", "sleep", "ack", "nack"])
+async def test_last_progress_is_stored_however_the_delivery_ends(sp: Simpul, enqueue: Enqueue, ending: str) -> None:
+    def fulfil() -> None:
+        job: Any = current_job()
+        job.progress("awaiting approval")
+        if ending in ("ack", "nack"):
+            getattr(job.message, ending)(3600)
+        else:
+            (job.wait_for if ending == "wait" else job.sleep)("approved", 3600)
+
+    job = enqueue(sp, fulfil)
+    async with workers_of(sp):
+        await until(lambda: job.status().state in ("delayed", "done"), "the end of the delivery")
+    assert job.status().progress == "awaiting approval"
+
+
+async def test_wait_that_returns_a_signal_again_warns_once(
+    sp: Simpul, enqueue: Enqueue, caplog: pytest.LogCaptureFixture
+) -> None:
+    job = enqueue(sp, lambda: [current_job().wait_for_any(["yes", "no"], name=name).name for name in "abc"])
+    job.signal("no")
+    async with workers_of(sp):
+        assert await result_of(job) == ["no"] * 3
+    (warning,) = warnings_of(job, caplog)
+    assert "got the signal 'no' in its wait 'a', and again in 'b'" in warning
