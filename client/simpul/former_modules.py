@@ -6,7 +6,7 @@ import sys
 from collections.abc import Sequence
 from importlib import import_module
 from importlib.machinery import ModuleSpec
-from types import ModuleType
+from types import CodeType, ModuleType
 
 _MOVED = {
     "simpul.aio.background_workers": "simpul.aio.workers",
@@ -62,3 +62,7 @@ class FormerModules:
 
     def exec_module(self, module: ModuleType) -> None:
         sys.modules[module.__name__] = import_module(_MOVED[module.__name__])
+
+    def get_code(self, name: str) -> CodeType:
+        """For `python -m`: a worker that keeps running during an upgrade starts its children by the former name."""
+        return compile(f"import runpy; runpy.run_module({_MOVED[name]!r}, run_name='__main__')", name, "exec")
