@@ -19,6 +19,7 @@ from simpul.tasks.functions import TaskCall, TaskFunction, name_of_task
 from simpul.tasks.jobs import BatchStatus, JobStatus
 from simpul.tasks.origin import Origin, origin_of
 from simpul.worker.registration import tasks_of
+from simpul.worker.result_wait import wait_for_result
 
 Arguments = ParamSpec("Arguments")
 Result = TypeVar("Result")
@@ -43,7 +44,7 @@ class AsyncJob(Generic[Result]):
         Raises JobFailed, JobCancelled, or JobPending if the job is still pending. Raises MessageNotKept or
         MessageUnknown if neither the task nor the topic has a `keep`, or that time is over.
         """
-        result: Result = await self._topic._client._run(jobs.result(self._topic, self.id, wait, self._kind))
+        result: Result = await self._topic._client._run(wait_for_result(self._topic, self.id, wait, self._kind))
         return result
 
     async def status(self) -> JobStatus:
