@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import asyncio
+import os
+import sys
 import threading
 from collections.abc import Iterator, Sequence
 from concurrent.futures import Future
@@ -65,10 +67,13 @@ def running_workers(client: BaseClient, workers: Sequence[RegisteredWorker]) -> 
         else:
             ended.set_result(None)
 
+    pid = os.getpid()
     threading.Thread(target=copy_context().run, args=(run,), name="simpul-workers", daemon=True).start()
     try:
         started.result()
         yield
     finally:
-        stop.set_result(None)
-        ended.result()
+        # The thread does not run in a forked child, nor while the interpreter shuts down.
+        if os.getpid() == pid and not sys.is_finalizing():
+            stop.set_result(None)
+            ended.result()
