@@ -15,6 +15,7 @@ from simpul.worker.registration import RegisteredWorker
 from simpul.worker.sender import Sender
 
 _RETRY_S = 2.0
+_COMPARE_EVERY_S = 30.0
 _log = logging.getLogger("simpul")
 
 
@@ -38,17 +39,31 @@ async def running_services(sender: Sender, workers: Sequence[RegisteredWorker]) 
 
 async def _set_schedules(sender: Sender, worker: RegisteredWorker) -> None:
     """No error stops the worker."""
-    topic = worker.topic.name
-    for task in task_schedules.scheduled_tasks(worker):
+    topic, tasks = worker.topic.name, task_schedules.scheduled_tasks(worker)
+    known = await sender._run(task_schedules.other_times(worker))
+    for task in tasks:
         try:
             await _retry(sender, partial(task_schedules.declare, worker, task))
         except Exception as error:
             is_from_hook = not isinstance(error, SimpulError)
             _log.error("The schedule %r of %r is not declared: %s", task.name, topic, error, exc_info=is_from_hook)
+        else:
+            if times := known.pop(task.name, None):
+                text = "The schedule %r of %r has other times now, for all programs: %s (was %s)."
+                _log.warning(text, task.name, topic, *reversed(times))
     try:
         await _retry(sender, partial(task_schedules.warn_of_leftovers, worker))
     except SimpulError as error:
         _log.debug("The schedules of %r are not checked: %s", topic, error)
+    while tasks:  # this only warns, because the workers of two releases would overwrite each other for ever
+        await asyncio.sleep(_COMPARE_EVERY_S)
+        logged, known = known, await sender._run(task_schedules.other_times(worker))
+        for name, times in known.items() - logged.items():
+            _log.warning(
+                "The schedule %r of %r publishes at other times: %s, but this worker declares %s. Another program has "
+                "changed it, such as a worker of another release. Restart a worker that declares the right times.",
+                *(name, topic, *times),
+            )
 
 
 async def _retry(sender: Sender, flow: Callable[[], Flow[None]]) -> None:

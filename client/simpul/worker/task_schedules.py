@@ -4,10 +4,13 @@ from __future__ import annotations
 
 import logging
 import shlex
+from contextlib import suppress
 
 from simpul import api_types
 from simpul.common.payload import decode
+from simpul.error import SimpulError
 from simpul.queue import schedules
+from simpul.queue.cron import normalised
 from simpul.tasks.functions import TaskCall, TaskFunction, TaskTable
 from simpul.transport.call import Flow
 from simpul.worker.registration import RegisteredWorker
@@ -28,6 +31,25 @@ def declare(worker: RegisteredWorker, task: TaskFunction) -> Flow[None]:
     request = schedules.request(topic, task.name, TaskCall(task.name), headers=headers, **task.schedule)
     yield from client._declared.send(worker.topic)
     yield from client._declared.schedule(topic, request)
+
+
+def other_times(worker: RegisteredWorker) -> Flow[dict[str, tuple[str, str]]]:
+    """The stored and the declared times of each task for which they differ. Empty if they cannot be read."""
+    topic, differing = worker.topic.name, {}
+    tasks = {task.name: task for task in scheduled_tasks(worker)}
+    with suppress(SimpulError):
+        for stored in (yield from schedules.stored(topic)) if tasks else ():
+            if task := tasks.get(stored.name):
+                times = _times(stored), _times(schedules.request(topic, task.name, None, **task.schedule))
+                if len({text.lower().replace(" ", "_") for text in times}) > 1:  # nodes respell a time zone
+                    differing[task.name] = times
+    return differing
+
+
+def _times(schedule: api_types.Schedule | api_types.ScheduleRequest) -> str:
+    if schedule.every_ms:
+        return f"every {schedule.every_ms / 1000:.15g} s"
+    return f"{normalised(schedule.cron or '')!r} in {schedule.time_zone or 'UTC'}"
 
 
 def warn_of_leftovers(worker: RegisteredWorker) -> Flow[None]:
