@@ -124,6 +124,8 @@ class SimpulFixture(blocking.Simpul):
 
         A job that sleeps or waits for a signal continues in a later `drain`, after `advance` or `Job.signal`.
         As workers do, this declares the schedules of tasks, and relays the outbox rows that the test has committed.
+        If workers run in this process, as in the lifespan of a web application, it also waits up to 10 s for their
+        jobs, but does not count them or raise their errors.
         """
         return Drain(self, retry=retry, pauses=pauses).run()
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import logging
 import sys
 import time
 from collections.abc import Callable
@@ -25,14 +26,18 @@ from simpul.transport.call import Flow
 from simpul.worker import task_schedules
 from simpul.worker.execution import run, start_async
 from simpul.worker.registration import RegisteredWorker
+from simpul.worker.worker import Worker, running
 
 Result = TypeVar("Result")
 
 TICK_S = 0.001
 """The server counts milliseconds."""
 _MOVED_WITHIN_S = 10.0
+_WORKERS_TIMEOUT_S = 10.0
+_PEEK_MAX = 100
 _EXTENDED_S = 1.0
 _POLL_INTERVAL_S = 0.01
+_log = logging.getLogger("simpul")
 before_drain: set[Callable[[], None]] = set()
 """Functions that `drain` calls before each round. With them, an integration publishes the jobs that it holds back."""
 
@@ -44,6 +49,8 @@ class Drain:
         self._fixture = fixture
         self._policy = _RetryPolicy(retry=retry or pauses, pauses=pauses)
         self._handled = self._handled_before = 0
+        self._ended_by_workers = _ended_by_workers()
+        self._workers_deadline: float | None = None
 
     def run(self) -> int:
         while True:
@@ -115,7 +122,7 @@ class Drain:
 
     def _prepare_next_round(self) -> bool:
         """Returns False if there is no work left."""
-        if self._handled == self._handled_before:
+        if self._handled == self._handled_before and not self._await_workers():
             if not self._policy.due_at:
                 return False
             self._fixture.advance(max(self._policy.next_due_at() - clock.steady_s(), 0) + TICK_S)
@@ -124,6 +131,29 @@ class Drain:
         for topic in {(worker.topic.name, worker.topic.subscription) for worker in workers}:
             self._await_moves(*topic)
         return True
+
+    def _await_workers(self) -> bool:
+        """Waits for the jobs of the workers that run in this process. Returns whether any has ended, because that may
+        have published more. The workers of an event loop that this call blocks cannot continue.
+        """
+        blocked = asyncio._get_running_loop()
+        workers = [worker for worker, loop in running.copy().items() if loop.is_running() and loop is not blocked]
+        self._workers_deadline = self._workers_deadline or time.monotonic() + _WORKERS_TIMEOUT_S
+        while any(map(self._is_fetching, workers)) or any(worker.deliveries.held for worker in workers):
+            if time.monotonic() > self._workers_deadline:
+                _log.warning(
+                    "drain() returns although workers of this process still run jobs after %g s", _WORKERS_TIMEOUT_S
+                )
+                return False
+            time.sleep(_POLL_INTERVAL_S)
+        before, self._ended_by_workers = self._ended_by_workers, _ended_by_workers()
+        return before != self._ended_by_workers and time.monotonic() <= self._workers_deadline
+
+    def _is_fetching(self, worker: Worker) -> bool:
+        """Only the node knows of a delivery whose response is in flight."""
+        topic = worker.deliveries.worker.topic
+        inflight = self._fixture.topic(topic.name, subscription=topic.subscription).peek("inflight", _PEEK_MAX)
+        return any(message.consumer == worker.name for message in inflight)
 
     def _await_moves(self, topic: str, subscription: str | None) -> None:
         """Wait until the cluster has sent the dead letters of a topic to its `dead_letter_topic`, if it has one."""
@@ -134,6 +164,10 @@ class Drain:
                     f"the dead letters of {topic} were not sent to {status.settings['dead_letter_topic']}"
                 )
             time.sleep(_POLL_INTERVAL_S)
+
+
+def _ended_by_workers() -> int:
+    return sum(worker.deliveries.counts["ended"] for worker in running.copy())
 
 
 def _blocking_workers() -> list[RegisteredWorker]:

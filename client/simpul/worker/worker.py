@@ -20,11 +20,15 @@ _LAST_RESPONSE_S = 0.5
 """How many seconds a stopping program waits for the response to its last fetch, which may still bring messages."""
 _LOG_STOPPING_AFTER_S = 5.0
 """When a stopping program logs which functions still run. One may hang, and a supervisor may kill the program soon."""
+running: dict[Worker, asyncio.AbstractEventLoop] = {}
+"""The workers of this process; `simpul.testing` waits for their jobs."""
 _log = logging.getLogger("simpul")
 
 
 class Worker:
     def __init__(self, client: Sender, registered: RegisteredWorker, pool: MakePool, name: str, health: Health) -> None:
+        self.name = name
+        """Its name as a consumer."""
         self.deliveries = Deliveries(client, registered)
         self._fetcher = Fetcher(self.deliveries, name, health)
         self._settler = Settler(self.deliveries)
@@ -41,11 +45,13 @@ class Worker:
             self.leases.renew(),
         )
         tasks = [asyncio.create_task(work) for work in (*loops, stop.wait())]
+        running[self] = asyncio.get_running_loop()
         try:
             for task in (await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED))[0]:
                 task.result()  # a loop ends only by an error
             await self._stop(tasks[0])
         finally:
+            del running[self]
             self._dispatcher.handlers.end()
             tasks += self.deliveries.tasks
             for task in tasks:

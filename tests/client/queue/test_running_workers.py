@@ -4,6 +4,8 @@ import asyncio
 import logging
 import shlex
 import signal
+import subprocess
+import sys
 import threading
 from collections.abc import Callable
 from typing import Any
@@ -12,6 +14,7 @@ import pytest
 from click.testing import CliRunner
 from simpul import AsyncSimpul, NoAnswer, Simpul, TaskCall
 from simpul.cli.main import cli
+from simpul.testing import SimpulFixture, draining
 from simpul.transport.call import Call
 from simpul.worker import services as worker_services
 from simpul.worker.worker import Worker
@@ -123,21 +126,22 @@ async def test_declaration_outlasts_an_outage_and_an_invalid_one_is_logged(
     async def work() -> str:
         return "done"
 
-    topic, outage, is_checked = asp.topic(name(), keep=60), [NoAnswer()], asyncio.Event()
+    topic, outage, is_declared = asp.topic(name(), keep=60), [NoAnswer()], asyncio.Event()
     asp.task(topic, name="invalid", cron="61 * * * *")(work)
     task = asp.task(topic, name="valid", cron=YEARLY)(work)
 
     async def call(call: Call, send: Any = asp._call, **options: Any) -> Any:
         if call.path == "/queue/schedule" and b'"valid"' in call.body and outage:
             raise outage.pop()
-        if call.path.startswith("/schedules"):
-            is_checked.set()
-        return await send(call, **options)
+        reply = await send(call, **options)
+        if call.path == "/queue/schedule":
+            is_declared.set()
+        return reply
 
     monkeypatch.setattr(asp, "_call", call)
     monkeypatch.setattr(worker_services, "_RETRY_S", 0)
     async with asp.running_workers():
-        await is_checked.wait()
+        await is_declared.wait()
         assert await (await task.enqueue()).result(DEADLINE_S) == "done"
     assert ([one.name for one in await topic.schedules()], outage) == (["valid"], [])
     (logged,) = (record for record in caplog.records if record.levelno >= logging.WARNING)
@@ -172,3 +176,97 @@ def test_worker_whose_key_may_only_consume_runs_and_logs_the_missing_scope(
 def test_invalid_schedule_is_refused_by_the_decorator(options: dict, function: Any, message: str) -> None:
     with pytest.raises((TypeError, ValueError), match=message):
         Simpul().task("reports", name="report", **options)(function)
+
+
+def test_worker_warns_when_another_release_has_changed_its_schedule(
+    sp: Simpul, urls: list[str], name: Name, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(worker_services, "_COMPARE_EVERY_S", 0.01)
+    topic = sp.topic(name())
+    sp.task(topic, name="report", cron=YEARLY)(lambda: None)
+    sp.task(topic, name="same", cron="@yearly", time_zone="europe/berlin")(lambda: None)
+    with sp.running_workers(), Simpul(urls) as old:
+        wait_until(lambda: len(topic.schedules()) == 2, "the schedules")
+        old.task(topic.name, name="report", every=86400)(lambda: None)
+        with old.running_workers():
+            wait_until(lambda: caplog.text.count("The schedule 'report'") >= 2, "the warnings of both workers")
+    changed, noticed = sorted(message for message in caplog.messages if " times" in message)
+    assert f"for all programs: every 86400 s (was '{YEARLY}' in UTC)" in changed
+    assert f"every 86400 s, but this worker declares '{YEARLY}' in UTC" in noticed
+
+
+@pytest.mark.parametrize(("concurrency", "key"), [(1, None), (2, "customer-7")])
+def test_job_that_blocks_the_job_whose_result_it_awaits_warns(
+    *,
+    sp: Simpul,
+    name: Name,
+    caplog: pytest.LogCaptureFixture,
+    monkeypatch: pytest.MonkeyPatch,
+    concurrency: int,
+    key: Any,
+) -> None:
+    monkeypatch.setattr("simpul.worker.result_wait._UNSTARTED_S", 0.01)
+    topic = sp.topic(name(), keep=60, max_deliveries=1)
+    inner = sp.task(topic, name="inner", concurrency=concurrency)(lambda: 1).options(key=key, id="inner")
+    sp.task(topic, name="outer")(lambda: inner.enqueue().result(DEADLINE_S)).options(key=key).enqueue()
+    with sp.running_workers():
+        wait_until(lambda: "keeps its slot and its ordering key" in caplog.text, "the warning")
+        topic.cancel("inner")
+    assert caplog.text.count(f"waits for the result of job inner of {topic.name}") == 1
+
+
+@pytest.mark.parametrize("hangs", [False, True])
+def test_drain_waits_for_the_jobs_of_running_workers_for_a_bounded_time(
+    urls: list[str], name: Name, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch, hangs: bool
+) -> None:
+    has_begun, may_end, done = threading.Event(), threading.Event(), list[int]()
+    with SimpulFixture(urls) as sp:
+        monkeypatch.setattr(draining, "clients", [sp])
+        monkeypatch.setattr(draining, "async_clients", [])
+        monkeypatch.setattr(draining, "_WORKERS_TIMEOUT_S", 0 if hangs else DEADLINE_S)
+        follow_up = sp.task(name(), name="follow up")(lambda: done.append(1))
+
+        @sp.task(name())
+        def first() -> None:
+            has_begun.set()
+            assert may_end.wait(DEADLINE_S)
+            for _ in range(20):  # more round trips than a drain of empty topics has
+                sp.get("nothing")
+            follow_up.enqueue()
+
+        with sp.running_workers():
+            first.enqueue()
+            assert has_begun.wait(DEADLINE_S)
+            if not hangs:
+                may_end.set()
+            sp.drain()
+            seen = done.copy()
+            may_end.set()
+    assert (seen, "drain() returns although" in caplog.text) == ([] if hangs else [1], hangs)
+
+
+PRELOADED = """
+import atexit, os, signal, sys
+from simpul import Simpul
+
+sp = Simpul(sys.argv[1])
+task = sp.task(sys.argv[2], name="pid", keep=60)(lambda: os.getpid())
+sys.workers = sp.running_workers()  # there, the interpreter finalizes it
+sys.workers.__enter__()
+if sys.argv[3] == "atexit":
+    atexit.register(sys.workers.__exit__, None, None, None)
+child = os.fork()
+signal.alarm(int(sys.argv[4]))
+if child:
+    assert os.waitpid(child, 0)[1] == 0
+    assert task.enqueue().result() == os.getpid()
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(sys.platform == "win32", reason="it has no fork")
+@pytest.mark.parametrize("ending", ["atexit", "never left"])
+def test_forked_child_and_its_parent_exit_after_workers_were_started_at_import(
+    urls: list[str], name: Name, ending: str
+) -> None:
+    subprocess.run([sys.executable, "-c", PRELOADED, urls[0], name(), ending, f"{DEADLINE_S:.0f}"], check=True)
