@@ -9,6 +9,7 @@ import fcntl
 import logging
 import os
 import secrets
+import shutil
 import signal
 import socket
 import sys
@@ -36,6 +37,8 @@ URL_FILE = "redis-url"
 NODE_FILE = "node-url"
 PASSWORD_FILE = "redis-password"  # noqa: S105 - the name of a file
 _SHOWN_LINES = 8
+_FULL_DISK_BYTES = 1 << 20
+"""A disk with less room counts as full: a write that fails gives back the space that it took."""
 _SOURCE = str(Path(__file__).resolve().parent.parent.parent)
 
 
@@ -62,9 +65,21 @@ def run(options: Options) -> int:
     colour = logs.wants_colour(settings.log_colour, sys.stderr, os.environ)
     logs.setup("up", level=settings.log_level, colour=colour)
     keep_new_files_private()
-    with _folder_lock(options.data):
-        _check_ports(options, settings.host)
-        return asyncio.run(_run(options, settings.host, colour=colour))
+    try:
+        with _folder_lock(options.data):
+            _check_ports(options, settings.host)
+            return asyncio.run(_run(options, settings.host, colour=colour))
+    except (UpError, OSError) as error:
+        report = str(error) if isinstance(error, UpError) else f"the cluster in {options.data} cannot run: {error}"
+        # The children may be unable to report this cause, because the log of Redis is on the same disk.
+        if _is_disk_full(options.data):
+            report = f"the disk of {options.data} is full: make room, and start again.\n{report}"
+        raise UpError(report) from error
+
+
+def _is_disk_full(data: Path) -> bool:
+    existing = next(folder for folder in (data, *data.absolute().parents) if os.path.exists(folder))
+    return shutil.disk_usage(existing).free < _FULL_DISK_BYTES
 
 
 async def _run(options: Options, host: str, *, colour: bool) -> int:
@@ -85,7 +100,7 @@ class Cluster:
         self._started = perf_counter()
 
     async def run(self) -> int:
-        """Run the cluster. Returns 0 after a stop signal. Raises UpError."""
+        """Run the cluster. Returns 0 after a stop signal. Raises UpError, also if that stop loses writes."""
         loop = asyncio.get_running_loop()
         for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
             loop.add_signal_handler(number, self._on_stop_signal)
@@ -95,13 +110,16 @@ class Cluster:
             await asyncio.wait(either, return_when=asyncio.FIRST_COMPLETED)
             if not self._over.done():
                 await starting
-            return await self._over
+            exit_code = await self._over
         except (LocalRedisError, NotReady) as error:
             raise UpError(str(error)) from error
         finally:
             starting.cancel()
             await asyncio.gather(starting, return_exceptions=True)
-            await self._stop()
+            is_data_kept = await self._stop()
+        if not is_data_kept:
+            raise UpError("the stop was not clean: after the next start, check your latest writes")
+        return exit_code
 
     def _on_stop_signal(self) -> None:
         if not self._over.done():
@@ -165,21 +183,25 @@ class Cluster:
         how = child_process.how_it_ended(exit_code)
         return (
             f"{ended.name} {how}, so the others are stopped too. Its last lines:{output}\n"
-            f"The data in {self._options.data} is kept: start again once the cause is gone."
+            "Start again once the cause is gone."
         )
 
-    async def _stop(self) -> None:
+    async def _stop(self) -> bool:
+        """Returns whether all writes are on the disk."""
         # If this command stops a child itself, that is no crash.
         if not self._over.done():
             self._over.cancel()
         if self._children():
             log.info("stopping %s", ", ".join(running.name for running in self._children()))
         await asyncio.gather(*(node.stop(NODE_STOP_GRACE_S) for node in self._nodes))
-        if self._redis is not None:
-            await self._redis.stop()
+        loss = await self._redis.stop() if self._redis else ""
         for name in (URL_FILE, NODE_FILE):
             (self._options.data / name).unlink(missing_ok=True)
-        log.info("stopped, data is kept in %s", self._options.data)
+        if loss:
+            log.error("stopped: %s", loss)
+        elif self._nodes:
+            log.info("stopped, data is kept in %s", self._options.data)
+        return not loss
 
     def _children(self) -> list[Child]:
         every = [*self._nodes, *([self._redis.child] if self._redis else [])]
@@ -332,7 +354,8 @@ def _folder_lock(data: Path) -> Iterator[None]:
 
 def _password(path: Path) -> str:
     """The password of this Redis. It is stored, so that REDISCLI_AUTH in a terminal stays valid."""
-    if not path.exists():
+    # A full disk leaves the file empty, and a power failure can leave zeros.
+    if not path.exists() or not path.read_bytes().strip(b"\0"):
         path.write_text(secrets.token_hex(16), encoding="ascii")
     return path.read_text(encoding="ascii").strip()
 

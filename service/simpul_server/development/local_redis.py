@@ -8,6 +8,7 @@ import asyncio
 import importlib.util
 import logging
 import os
+import re
 import shutil
 import socket
 import sys
@@ -23,6 +24,7 @@ log = logging.getLogger("simpul.redis")
 HOST = "127.0.0.1"
 STOP_GRACE_S = 10.0
 _PROBE_EVERY_S = 0.01
+_INFO_TIMEOUT_S = 5.0
 _PORT_TRIES = 3
 _PROGRAMS = ("valkey-server", "redis-server")
 _WHAT_TO_DO = (
@@ -50,13 +52,23 @@ class LocalRedis:
         logged = self.log_path.read_text(encoding="utf-8", errors="replace") if self.log_path.exists() else ""
         return [*self.child.tail, *filter(None, logged.splitlines())][-count:]
 
-    async def stop(self) -> None:
-        """Stop the server gracefully: on SIGTERM, Redis writes and fsyncs its AOF before it ends."""
+    async def stop(self) -> str:
+        """Stop the server gracefully. Returns why writes are or may be lost; no text if all are on the disk.
+
+        On SIGTERM Redis flushes its AOF buffer, but it exits with code 0 even if that fails.
+        """
+        info = await _info(self) if self.child.exit_code is None else {}
         await self.child.stop(STOP_GRACE_S)
+        buffered = int(info.get("aof_buffer_length", 0))
+        if buffered and redis_files.aof_bytes(self.log_path.parent) < int(info["aof_current_size"]) + buffered:
+            return f"Redis could not save {buffered} bytes to the disk, so its latest writes are lost"
+        if self.child.exit_code:
+            return "Redis did not stop cleanly, so its latest writes may be lost"
+        return ""
 
 
 async def start(folder: Path, *, port: int = 0, appendfsync: str = "everysec", password: str = "") -> LocalRedis:
-    """Start a server with its data in `folder`, and return once it replies to PING. Port 0 means any free port. Without
+    """Start a server with its data in `folder`, and return once it is ready. Port 0 means any free port. Without
     a `password`, every user of the machine can use the server.
 
     Raises LocalRedisError.
@@ -124,7 +136,7 @@ async def _start_once(program: Path, folder: Path, port: int, appendfsync: str, 
         raise LocalRedisError(f"{program} cannot be executed ({error.strerror}): {_WHAT_TO_DO}") from error
     redis = LocalRedis(process, port, log_path, password)
     try:
-        await _wait_until_ready(redis)
+        await _wait_until_ready(program, redis)
     except BaseException:
         process.kill()
         await process.ended()
@@ -132,52 +144,53 @@ async def _start_once(program: Path, folder: Path, port: int, appendfsync: str, 
     return redis
 
 
-async def _wait_until_ready(redis: LocalRedis) -> None:
-    """Waits for PONG, or until the process exits. A busy machine or a large AOF can take any length of time."""
+async def _wait_until_ready(program: Path, redis: LocalRedis) -> None:
+    """Waits until it has loaded its data, or exits. A busy machine or a large AOF can take any length of time."""
     loop = asyncio.get_running_loop()
     report_at = loop.time() + REPORT_EVERY_S
     while redis.child.exit_code is None:
-        reply = await _ping(redis)
-        if reply.startswith(b"+PONG"):
+        info = await _info(redis)
+        if info.get("loading") == "0":
             return
         if loop.time() > report_at:
             report_at = loop.time() + REPORT_EVERY_S
-            state = "is loading its data" if reply.startswith(b"-LOADING") else "does not respond"
+            state = "is loading its data" if info else "does not respond"
             log.info("waiting for Redis on port %d: it %s; its log is %s", redis.port, state, redis.log_path)
         await asyncio.sleep(_PROBE_EVERY_S)
     await redis.child.ended()
-    output = _last_output(redis)
+    output, folder = _last_output(redis), redis.log_path.parent
     if "Address already in use" in output:
         raise _PortTaken(f"port {redis.port} is in use by another program: choose another for Redis or stop it")
-    if redis_files.was_unreadable(output):
+    if redis_files.was_unreadable(folder, output):
         raise _Unreadable(redis.last_lines(1)[0].partition(" # ")[2] or output)
     raise LocalRedisError(
-        f"Redis {child_process.how_it_ended(redis.child.exit_code)} while starting on {redis.log_path.parent}: {output}"
+        redis_files.damage_report(program, folder, output)
+        or f"Redis {child_process.how_it_ended(redis.child.exit_code)} while starting on {folder}: {output}"
     )
 
 
-async def _ping(redis: LocalRedis) -> bytes:
-    """The server's reply to PING; empty if there is none.
+async def _info(redis: LocalRedis) -> dict[str, str]:
+    """The fields of the server's reply to INFO; empty if there is none.
 
-    A reply counts only if it comes from our own process. If another server had taken the port before, it would also
-    reply to PING, and the nodes would write into its data.
+    A reply counts only if it comes from our own process. If another server had taken the port before, the nodes would
+    write into its data.
     """
     try:
-        async with asyncio.timeout(1):
+        async with asyncio.timeout(_INFO_TIMEOUT_S):
             reader, writer = await asyncio.open_connection(HOST, redis.port)
             try:
                 if redis.password:
                     writer.write(f"AUTH {redis.password}\r\n".encode())
                     await reader.readline()
-                writer.write(b"PING\r\nINFO server\r\n")
-                reply = await reader.readline()
+                writer.write(b"INFO\r\n")
                 header = await reader.readline()
                 about = await reader.readexactly(int(header[1:])) if header.startswith(b"$") else b""
             finally:
                 writer.close()
     except (OSError, TimeoutError, ValueError, asyncio.IncompleteReadError):
-        return b""
-    return reply if f"process_id:{redis.child.pid}\r\n".encode() in about else b""
+        return {}
+    fields = dict(re.findall(r"(\w+):(.*)\r", about.decode(errors="replace")))
+    return fields if fields.get("process_id") == str(redis.child.pid) else {}
 
 
 def _last_output(redis: LocalRedis) -> str:

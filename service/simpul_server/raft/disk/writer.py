@@ -58,6 +58,8 @@ class Writer:
             open_folder(path.parent)
         except FolderRefused as error:
             raise StorageRefused(str(error)) from None
+        except OSError as error:
+            raise StorageRefused(f"{path.parent} cannot be written: {error.strerror}") from None
         return cls(Storage(path), on_failure)
 
     def load(self, expected: Identity) -> Loaded:
