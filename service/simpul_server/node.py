@@ -63,6 +63,9 @@ def application(context: NodeContext, for_peers: socket.socket | None = None) ->
         context.member.transport.counts,
     )
 
+    def has_peers() -> bool:
+        return bool(context.member.network.others or context.member.config.join)
+
     @asynccontextmanager
     async def lifetime() -> AsyncIterator[None]:
         for part in context.background_parts:
@@ -71,7 +74,7 @@ def application(context: NodeContext, for_peers: socket.socket | None = None) ->
             await listener.start(for_peers)
         lag = background.start(_measure_lag(context), "event loop lag")
         certificates = context.certificates
-        renewing = background.start(certificates.keep_new(), "new certificates") if certificates else None
+        renewing = background.start(certificates.keep_new(has_peers), "new certificates") if certificates else None
         checking = background.start(context.host_checks.run(), "host checks")
         try:
             yield

@@ -88,6 +88,8 @@ class HostChecks:
         return [*self._check_certificates(), *self._check_lease_file(), *self._check_backup()]
 
     def _check_certificates(self) -> Iterator[Finding]:
+        if self._certificates and (problem := self._certificates.problem):
+            yield Finding("certificate", f"{self._name} {problem}.")
         for name, at_s in self._expiry_times.items():
             if (left_s := at_s - wall_s()) < EXPIRY_WARNING_S:
                 when = f"expires on {_utc(at_s)}. From then on," if left_s > 0 else f"expired on {_utc(at_s)}:"

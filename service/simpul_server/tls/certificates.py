@@ -7,9 +7,10 @@ import asyncio
 import logging
 import os
 import ssl
-from pathlib import Path
+from collections.abc import Callable
 
 from simpul_server.runtime import background
+from simpul_server.tls import handshake_check
 
 log = logging.getLogger("simpul.tls")
 
@@ -36,7 +37,10 @@ class Certificates:
         self.expiry_times: dict[str, float] = {}
         """When the certificates in use expire, in seconds since 1970: `node`, and `ca` with `nodes_ca`."""
         self.load_count = 0
-        """How often the files were loaded."""
+        """How often the authorities were loaded."""
+        self.problem = ""
+        """What is wrong with the files, as a predicate of the node's name. `refresh` sets it."""
+        self._verified: tuple[_State, bool] | None = None
         self._own = [self.for_clients]
         if nodes_ca:
             self.for_peers, self.to_peers = _of_nodes(nodes_ca)
@@ -63,29 +67,57 @@ class Certificates:
             raise CertificateError(f"{certificate} and {key} are not a matching certificate and key: {error}") from None
         except OSError as error:
             raise CertificateError(f"this user cannot read {certificate} or {key}: {error.strerror}") from None
-        for context in self._own[1:]:
-            _trust(context, self.nodes_ca)
+        self._trust_authorities()
         for context in self._own:
             context.load_cert_chain(certificate, key)
+        self._trial_client = handshake_check.client_trusting(certificate)
         from simpul_server.tls.expiry import expiry_times  # noqa: PLC0415 - only nodes with TLS need `cryptography`
 
         self.expiry_times = expiry_times(certificate, self.nodes_ca)
+
+    def _trust_authorities(self) -> None:
+        for context in self._own[1:]:
+            _trust(context, self.nodes_ca)
         self.load_count += 1
 
-    async def keep_new(self) -> None:
+    def _defect(self, has_peers: bool) -> str:
+        found = handshake_check.defect(self._trial_client, self.for_clients, "by clients")
+        if not found and has_peers and self.to_peers and self.for_peers:
+            return handshake_check.defect(self.to_peers, self.for_peers, "against SIMPUL_TLS_NODES_CA")
+        return found
+
+    def refresh(self, *, has_peers: bool) -> None:
+        """Loads changed files, unless that would replace a certificate that works by one that does not.
+
+        Files with a problem are checked at each call, because a certificate may become valid later.
+        """
+        try:
+            state = self._state()
+            if self._verified == (state, has_peers) and not self.problem:
+                return
+            defect = Certificates(*self._files, self.nodes_ca)._defect(has_peers)
+            if state != self._seen:
+                if defect and not self._defect(has_peers):
+                    self._trust_authorities()  # other nodes may already have certificates of a new authority
+                    self._keep_previous(f"{self._files[0]} {defect}")
+                    return
+                self._load()
+                self._seen = state
+                log.info("loaded the new certificate in %s", self._files[0])
+        except (CertificateError, OSError) as error:
+            self._keep_previous(str(error))
+        else:
+            self._verified = state, has_peers
+            self.problem = f"uses a certificate that {defect}" if defect else ""
+
+    def _keep_previous(self, reason: str) -> None:
+        self.problem = f"keeps its previous certificate, but only until it restarts: {reason}"
+
+    async def keep_new(self, has_peers: Callable[[], bool]) -> None:
         """Read the files again whenever they have changed."""
         while True:
+            self.refresh(has_peers=has_peers())
             await asyncio.sleep(background.until_beat_s(POLL_EVERY_S))
-            try:
-                state = self._state()
-                if state == self._seen:
-                    continue
-                self._load()
-            except CertificateError as error:
-                log.warning("keeping the previous certificate: %s", error)
-            else:
-                self._seen = state
-                log.info("loaded the new certificate in %s", Path(self._files[0]))
 
 
 def _of_nodes(nodes_ca: str) -> tuple[ssl.SSLContext, ssl.SSLContext]:
