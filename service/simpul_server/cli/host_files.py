@@ -40,12 +40,23 @@ class Cluster:
         return f"rediss+sentinel://:{self.redis_password}@{sentinels}/simpul?{options}"
 
 
-def operator_env(cluster: Cluster, ca_file: Path) -> str:
+def operator_env(cluster: Cluster, folder: Path) -> str:
+    """Bash and zsh know the path of a sourced file. Other shells do not, so the likely folders are searched for this
+    very file, which a random mark identifies."""
     return f"""\
 # Source this file to run `simpul` against the cluster. Whoever can read it controls the cluster.
 export SIMPUL_URL={cluster.urls}
 export SIMPUL_CLUSTER_SECRET={cluster.secret}
-export SIMPUL_TLS_NODES_CA={shlex.quote(str(ca_file))}
+export SIMPUL_TLS_NODES_CA={shlex.quote(str(folder / "ca.pem"))}
+# The folder may have moved.
+for simpul_folder in "$(dirname -- "${{BASH_SOURCE:-$0}}")" ./{shlex.quote(folder.name)} .; do
+    if [ -f "$simpul_folder/ca.pem" ] && grep -qs {secrets.token_hex(8)} "$simpul_folder/operator.env"; then
+        SIMPUL_TLS_NODES_CA=$(CDPATH= cd -- "$simpul_folder" > /dev/null && pwd)/ca.pem
+        break
+    fi
+done
+unset simpul_folder
+[ -f "$SIMPUL_TLS_NODES_CA" ] || echo "operator.env: ca.pem was not found. Source this file from within its folder" >&2
 export SSL_CERT_FILE="$SIMPUL_TLS_NODES_CA"
 """
 
@@ -74,8 +85,10 @@ def host_files(cluster: Cluster, host: Host) -> dict[str, str]:
 
 def _node_env(cluster: Cluster, host: Host) -> str:
     # Both systemd and shells read this file. They agree on single quotes, but not on how to escape one.
+    # Both lose the first line if an editor adds a byte order mark, so that line is a comment.
     redis_url = cluster.redis_url.replace("'", "%27")
     return f"""\
+# Settings of the node. Save this file as UTF-8 without a byte order mark.
 NODE_ID={host.node_id}
 SELF_URL={host.url}
 PEERS={cluster.urls}
@@ -115,6 +128,8 @@ masterauth {cluster.redis_password}
 replica-announce-ip {host.address}
 dir /var/lib/simpul-redis
 appendonly yes
+save ""
+stop-writes-on-bgsave-error no
 maxmemory {cluster.maxmemory}
 maxmemory-policy noeviction
 min-replicas-to-write 1

@@ -150,7 +150,7 @@ def _write_cluster(cluster: Cluster, out: Path) -> None:
 
     _write_private(out / ".gitignore", "*\n")
     authority, key = private_authority.authority_in(out)
-    _write_private(out / "operator.env", operator_env(cluster, out.resolve() / "ca.pem"))
+    _write_private(out / "operator.env", operator_env(cluster, out.resolve()))
     for host in cluster.hosts:
         folder = out / host.node_id
         folder.mkdir(mode=0o700)

@@ -123,7 +123,10 @@ def _tls(url: str) -> list[Any]:
         try:
             context.load_verify_locations(own)
         except OSError as error:
-            raise Misuse(f"SIMPUL_TLS_NODES_CA: {own} has no certificate that can be read: {error.strerror}") from None
+            raise Misuse(
+                f"SIMPUL_TLS_NODES_CA: {own} has no certificate that can be read: {error.strerror}. If you have moved "
+                "the folder of `simpul init`, correct this path in its operator.env"
+            ) from None
     return [urllib.request.HTTPSHandler(context=context)]
 
 

@@ -39,6 +39,38 @@ def test_init_makes_secrets_readable_by_their_owner_only(tmp_path: Path) -> None
     assert list(out.rglob("ca-key.pem")) == [out / "ca-key.pem"]
 
 
+@pytest.mark.parametrize(
+    ("shell", "moved_to", "command"),
+    [
+        ("bash", "it's safe/renamed", '. "$MOVED/operator.env"'),
+        ("sh", "safe/renamed", 'cd "$MOVED"; . ./operator.env'),
+        ("sh", "safe/cluster", "cd safe; . cluster/operator.env"),
+    ],
+)
+def test_operator_env_finds_its_own_ca_after_the_folder_has_moved(
+    tmp_path: Path, shell: str, moved_to: str, command: str
+) -> None:
+    _init(out := tmp_path / "cluster", *HOSTS)
+    (moved := tmp_path / moved_to).parent.mkdir()
+    out.rename(moved)
+    _init(out, *HOSTS)  # another cluster takes its place
+    script = f'MOVED=$1; {command}; cd /; cat "$SIMPUL_TLS_NODES_CA" "$SSL_CERT_FILE"'
+    found = subprocess.check_output([shell, "-euc", script, shell, moved], cwd=tmp_path)
+    assert found == 2 * (moved / "ca.pem").read_bytes()
+
+
+def test_operator_env_that_was_moved_alone_uses_the_original_folder_or_warns(tmp_path: Path) -> None:
+    def source() -> str:
+        script = '. ./operator.env 2>&1; echo "$SSL_CERT_FILE"'
+        return subprocess.check_output(["sh", "-euc", script], cwd=tmp_path, text=True)
+
+    _init(out := tmp_path / "cluster", *HOSTS)
+    (out / "operator.env").rename(tmp_path / "operator.env")
+    assert source() == f"{out.resolve()}/ca.pem\n"
+    out.rename(tmp_path / "elsewhere")
+    assert "ca.pem was not found" in source()
+
+
 def test_init_never_overwrites_a_folder(tmp_path: Path) -> None:
     _init(out := tmp_path / "cluster", *HOSTS)
     before = _contents(out)

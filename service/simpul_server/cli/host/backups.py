@@ -16,13 +16,23 @@ import click
 
 from simpul_server.cli.cluster import ExportUnsupported, fetch_export
 from simpul_server.cli.common import Failure, note
-from simpul_server.cli.host.machine import BACKUP_FOLDER, REDIS_FOLDER, Machine, redis, redis_info, run, wait_for
-from simpul_server.cli.node_requests import Node
+from simpul_server.cli.host.machine import (
+    BACKUP_FOLDER,
+    REDIS_FOLDER,
+    Machine,
+    redis,
+    redis_info,
+    run,
+    tolerate_failed_snapshots,
+    wait_for,
+)
+from simpul_server.cli.node_requests import Node, NodeAway
 from simpul_server.runtime import backup_status
 from simpul_server.runtime.backup_status import BackupStatus
 
 SYNC_WAIT_S = 60.0
 SAVE_WAIT_S = 3_600.0
+_SPARE_BYTES = 8 << 20
 _NAME = re.compile(r"\d{4}-\d\d-\d\dT\d{6}\.\d{3}Z")
 _UNITS = Path("/etc/systemd/system")
 _CRON_JOB = Path("/etc/cron.daily/simpul")
@@ -80,11 +90,11 @@ def back_up(machine: Machine, folder: Path, keep: int | None) -> None:
     data_folder = _data_folder(machine)
     try:
         with _exclusive(folder):
-            made = _write_backup(machine, folder)
+            made, shortfall = _write_backup(machine, folder)
             older = sorted(path for path in folder.iterdir() if _NAME.fullmatch(path.name) and path != made)
             for path in older[: max(0, len(older) + 1 - keep)] if keep else ():
                 shutil.rmtree(path)
-        backup_status.write(data_folder, BackupStatus(time.time()))
+        backup_status.write(data_folder, BackupStatus(time.time(), shortfall))
     except (Failure, OSError) as error:
         before = backup_status.read(data_folder)
         try:
@@ -92,6 +102,8 @@ def back_up(machine: Machine, folder: Path, keep: int | None) -> None:
         except OSError as second:
             note(f"the node cannot be notified of the failure: {second}")
         raise Failure(f"the backup failed, and the earlier ones are kept: {error}") from None
+    if shortfall:
+        note(f"this backup is incomplete: {shortfall}")
     click.echo(made)
 
 
@@ -110,18 +122,13 @@ def _exclusive(folder: Path) -> Iterator[None]:
         os.close(descriptor)
 
 
-def _write_backup(machine: Machine, folder: Path) -> Path:
+def _write_backup(machine: Machine, folder: Path) -> tuple[Path, str]:
+    """Returns the backup, and what monitoring should report about it."""
     scratch = folder / ".incomplete"
     shutil.rmtree(scratch, ignore_errors=True)
     scratch.mkdir(mode=0o700)
     try:
-        try:
-            export = fetch_export(Node(*dict.fromkeys(machine.settings.known_urls)))
-            (scratch / "cluster.json").write_text(json.dumps(export, indent=2) + "\n", encoding="utf-8")
-        except ExportUnsupported as error:
-            if not machine.has_redis:
-                raise
-            note(f"this backup has only Redis, because {error.message}")
+        shortfall = _write_export(machine, scratch / "cluster.json", folder / "latest/cluster.json")
         if machine.has_redis:
             _copy_snapshot(scratch / "redis.rdb")
         for path in (*scratch.iterdir(), scratch):
@@ -135,30 +142,74 @@ def _write_backup(machine: Machine, folder: Path) -> Path:
     link.symlink_to(made.name)
     link.replace(folder / "latest")
     _flush(folder)
-    return made
+    return made, shortfall
+
+
+def _write_export(machine: Machine, target: Path, previous: Path) -> str:
+    """Without a node, the previous export is carried over, so that `--keep` never deletes the last one."""
+    failures = []
+    for url in dict.fromkeys(machine.settings.known_urls):
+        try:
+            target.write_text(json.dumps(fetch_export(Node(url)), indent=2) + "\n", encoding="utf-8")
+        except Failure as failure:
+            failures.append(failure)
+        else:
+            return ""
+    first = failures[0]
+    if not machine.has_redis:
+        raise first
+    if previous.exists():
+        shutil.copy2(previous, target)
+    export = "the cluster.json of an earlier backup" if target.exists() else "no cluster.json"
+    if isinstance(first, ExportUnsupported):
+        note(f"this backup has {export}, because {first.message}")
+        return ""
+    return f"it has Redis, but {export}, because {first.what if isinstance(first, NodeAway) else first.message}"
 
 
 def _copy_snapshot(target: Path) -> None:
     """Redis saves to its own folder. `redis-cli --rdb` would connect as a replica, which Sentinel then remembers."""
+    snapshot = REDIS_FOLDER / "dump.rdb"
+    had_snapshot = snapshot.exists()
+    if obstacle := wait_for(_sync_obstacle, SYNC_WAIT_S):
+        raise Failure(obstacle)
+    tolerate_failed_snapshots()
+    info = redis_info()
+    _require_room(REDIS_FOLDER, _room_for_snapshot(info))
     if obstacle := wait_for(_start_saving, SYNC_WAIT_S) or wait_for(_saving_obstacle, SAVE_WAIT_S):
         raise Failure(obstacle)
     if redis_info()["rdb_last_bgsave_status"] != "ok":
         raise Failure("Redis could not save a snapshot: see journalctl -u simpul-redis")
-    snapshot = REDIS_FOLDER / "dump.rdb"
-    # The disk may be that of Redis and of the Raft log, which must keep room for their next files.
-    needed, free = 3 * snapshot.stat().st_size, shutil.disk_usage(target.parent).free
-    if free < needed:
-        raise Failure(f"{target.parent.parent} has {free >> 20} MiB free, and needs {(needed >> 20) + 1} MiB")
+    try:
+        # The disk may be that of Redis and of the Raft log, which must keep room for their next files.
+        _require_room(target.parent.parent, 3 * snapshot.stat().st_size)
+    except Failure:
+        if info["aof_enabled"] == "1" and not had_snapshot:
+            snapshot.unlink()
+        raise
     shutil.copyfile(snapshot, target)
     run("redis-check-rdb", target)
 
 
-def _start_saving() -> str:
-    """Redis refuses BGSAVE while it saves or rewrites its append-only file, so this is repeated."""
+def _room_for_snapshot(info: dict[str, str]) -> int:
+    """A snapshot is hardly larger than the data in memory or in the append-only file, which keeps growing meanwhile."""
+    size = min(int(info[name]) for name in ("used_memory", "aof_current_size") if name in info)
+    return size + size // 4 + _SPARE_BYTES
+
+
+def _require_room(folder: Path, needed: int) -> None:
+    if (free := shutil.disk_usage(folder).free) < needed:
+        raise Failure(f"{folder} has {free >> 20} MiB free, and needs {(needed >> 20) + 1} MiB")
+
+
+def _sync_obstacle() -> str:
     info = redis_info()
     is_current = info.get("master_link_status") == "up" if info["role"] == "slave" else info["connected_slaves"] != "0"
-    if not is_current:
-        return "the Redis of this host is cut off from the others, so its data may be old"
+    return "" if is_current else "the Redis of this host is cut off from the others, so its data may be old"
+
+
+def _start_saving() -> str:
+    """Redis refuses BGSAVE while it saves or rewrites its append-only file, so this is repeated."""
     redis("BGSAVE")
     return ""
 

@@ -1,5 +1,6 @@
 """This host as `install.sh` of any release has set it up: its settings, its units and its Redis."""
 
+import json
 import os
 import subprocess
 import time
@@ -10,7 +11,7 @@ from typing import Self
 
 from simpul.common.saved_text import unquoted
 
-from simpul_server.cli.common import Failure
+from simpul_server.cli.common import Failure, note
 from simpul_server.settings import config
 from simpul_server.settings.config import Config
 from simpul_server.settings.definitions import SETTINGS
@@ -34,14 +35,17 @@ class Machine:
         """Reads the node's settings, and makes them the environment of this process, from which requests take the root
         key and the certificate authority. Raises Failure or ConfigError."""
         try:
-            lines = NODE_ENV.read_text(encoding="utf-8").splitlines()
+            saved = NODE_ENV.read_bytes()
         except FileNotFoundError:
             raise Failure(f"{NODE_ENV} does not exist: run this on a host that `simpul init` has set up") from None
         except OSError as error:
             raise Failure(f"{NODE_ENV} cannot be read ({error.strerror}): run this as root") from None
         for name in ("SIMPUL_KEY", "SIMPUL_KEY_FILE", *(setting.env for setting in SETTINGS)):
             os.environ.pop(name, None)
-        for line in lines:
+        if (encoding := json.detect_encoding(saved)) != "utf-8":
+            lost = "its first line" if encoding == "utf-8-sig" else "it"
+            note(f"save {NODE_ENV} as UTF-8 without a byte order mark: systemd cannot read {lost} as it is")
+        for line in saved.decode(encoding, "replace").splitlines():  # a comment may have any encoding
             name, equals, value = line.partition("=")
             if equals and name.strip().isidentifier():
                 os.environ[name.strip()] = unquoted(value.strip())
@@ -84,6 +88,18 @@ def redis(*words: str) -> str:
 
 def redis_info() -> dict[str, str]:
     return dict(line.partition(":")[::2] for line in redis("INFO").splitlines())
+
+
+def tolerate_failed_snapshots() -> None:
+    """Sets what `simpul init` up to 0.6.0 did not. By default Redis refuses writes and Sentinel's PING after a failed
+    snapshot, although the append-only file has all data."""
+    setting = "stop-writes-on-bgsave-error"
+    try:
+        if redis_info()["aof_enabled"] == "1" and redis("CONFIG", "GET", setting).endswith("yes"):
+            redis("CONFIG", "SET", setting, "no")
+            redis("CONFIG", "REWRITE")
+    except Failure as failure:
+        note(f"add `{setting} no` to redis.conf, or a failed snapshot will stop writes: {failure.message}")
 
 
 def wait_for(obstacle: Callable[[], str], timeout_s: float) -> str:
