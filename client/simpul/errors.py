@@ -838,6 +838,16 @@ class NodeMoved(SimpulError):
     url: str
 
 
+class NodeDiskChanged(SimpulError):
+    """Node has an empty or different data folder."""
+
+    code = "node_disk_changed"
+    status = 503
+    retry = "later"
+    url: str
+    known: str
+
+
 class ClusterForeign(SimpulError):
     """Redis belongs to another cluster."""
 
@@ -1287,6 +1297,7 @@ BY_CODE: dict[str, type[SimpulError]] = {
     "store_unblessed": StoreUnblessed,
     "node_removed": NodeRemoved,
     "node_moved": NodeMoved,
+    "node_disk_changed": NodeDiskChanged,
     "cluster_foreign": ClusterForeign,
     "generation_delayed": GenerationDelayed,
     "generation_exhausted": GenerationExhausted,

@@ -130,6 +130,10 @@ class Keyring:
             access = Access(ROOT_ID, EVERYTHING)
         else:
             key = self._machine.state.access_keys.get(credential.key_id)
+            silent_s = steady_s() - self._leader.last_contact_s
+            if key is None and (silent_s > SILENT_S_MAX or not self._machine.state.cluster_id):
+                # This node's log is old or empty. KeyUnknown would keep the client from trying another node.
+                raise KeysUnconfirmed(silent_s=round(silent_s))
             if key is None or not hmac.compare_digest(credential.digest, key.digest):
                 raise KeyUnknown
             access = _access_with(credential.key_id, key)

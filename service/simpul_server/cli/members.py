@@ -2,6 +2,7 @@
 
 import json
 import time
+import uuid
 
 import click
 from simpul.cli.options import Seconds
@@ -11,7 +12,7 @@ from simpul_server.cli.node_requests import Node, Refusal, node_option
 from simpul_server.cli.table import table
 
 _RETRY_DELAY_S = 0.5
-_TRANSIENT_CODES = ("member_behind", "not_committed", "decision_unknown")
+_TRANSIENT_CODES = ("member_behind", "not_committed", "decision_unknown", "disk_in_use")
 """Error codes after which the command retries."""
 
 
@@ -104,16 +105,43 @@ def move(*, member: str, to: str, wait: float, node: Node) -> None:
     click.echo(f"{member} is now at {to}")
 
 
+@members.command("replace-disk")
+@click.argument("member", metavar="URL")
+@click.argument("lost", metavar="LOST_DISK")
+@click.option(
+    "--wait",
+    type=Seconds(0),
+    default=60,
+    show_default=True,
+    help="Seconds to wait until the lost disk has been out of contact for 10 s.",
+)
+@node_option
+def replace_disk(*, member: str, lost: str, wait: float, node: Node) -> None:
+    """Let the voter at URL return with an empty data folder. The disk with the id LOST_DISK is rejected permanently.
+
+    Start the node with the empty folder: its /readyz then shows this command with both arguments.
+    """
+    state = node.get("/raft/state")
+    url = _member_url(node, member)
+    if state["leader"] is None:  # this may be the refused node itself, which cannot forward the request
+        node = Node(*(peer for peer in state["peers"] if peer != url), node.url)
+    _send(node, wait, "/cluster/replace-disk", url=url, lost=lost, request_id=uuid.uuid4().hex)
+    click.echo(f"{member} is accepted with an empty folder, and gets the log from the leader")
+
+
 def _member_url(node: Node, given: str) -> str:
     """An address as nodes have it in SELF_URL. Without a scheme, it gets that of the node that is asked."""
     url = given.strip().rstrip("/")
     return url if not url or "://" in url else f"{node.url.partition('://')[0]}://{url}"
 
 
-def _change(node: Node, wait_s: float, path: str, **fields: str) -> None:
+def _change(node: Node, wait_s: float, path: str, **urls: str) -> None:
+    _send(node, wait_s, path, **{name: _member_url(node, url) for name, url in urls.items()})
+
+
+def _send(node: Node, wait_s: float, path: str, **fields: str) -> None:
     """Sends a change and retries it after a transient error. Changes are idempotent."""
     until = time.monotonic() + wait_s
-    fields = {name: _member_url(node, url) for name, url in fields.items()}
     while True:
         try:
             node.change(path, **fields)

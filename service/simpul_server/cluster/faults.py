@@ -6,7 +6,7 @@ from simpul_server.cluster.guidance import page_about
 from simpul_server.cluster.nodes import ClusterNode
 from simpul_server.decisions.authority import Authority
 from simpul_server.decisions.status.node_health import NodeHealth
-from simpul_server.error_registry import NoDelegation, OutcomeUnknown, StoreUnavailable
+from simpul_server.error_registry import NodeDiskChanged, NoDelegation, OutcomeUnknown, StoreUnavailable
 from simpul_server.errors import SimpulError
 from simpul_server.keys import PARTITIONS
 from simpul_server.raft.members import url_in
@@ -29,14 +29,23 @@ class ClusterFault(msgspec.Struct):
 
 def faults_of(authority: Authority, found: NodeHealth, nodes: dict[str, ClusterNode]) -> list[ClusterFault]:
     """Current faults, the worst first."""
-    if authority.removal.refusal is not None:
-        return [_refused(_ALL, authority.removal.refusal)]
+    if excluded := exclusion_of(authority):
+        return [_refused(_ALL, excluded)]
     leaderless = _leader_faults(authority, nodes)
     # Only the leader knows the state of the other nodes.
     elsewhere = [] if leaderless else _peer_faults(authority, found, nodes)
     refusal_of_keys = authority.refusal_of_keys()
     keys = [] if refusal_of_keys is None else [_refused(_ALL, refusal_of_keys)]
     return [*keys, *leaderless, *_local_faults(found), *elsewhere]
+
+
+def exclusion_of(authority: Authority) -> SimpulError | None:
+    """Why the other nodes do not count this one as a member. Its other faults are consequences of that."""
+    member = authority.member
+    known = member.transport.expected_disk
+    if known and known not in member.machine.state.lost_disks and member.runner.soft_state.leader is None:
+        return NodeDiskChanged(url=member.url, known=known)
+    return authority.removal.refusal
 
 
 def _local_faults(found: NodeHealth) -> list[ClusterFault]:
@@ -91,7 +100,7 @@ def _peer_faults(authority: Authority, here: NodeHealth, nodes: dict[str, Cluste
     silent = sorted(name for url, name in unreachable.items() if url_in(url) == url)
     if silent:
         detail = f"Unreachable from the leader: {', '.join(silent)}. No lock is granted there."
-        action = "Restart it if its process has exited. If it is running, its log says why it cannot reach the leader."
+        action = "Restart it if its process has exited. If it is running, its GET /readyz and its log name the cause."
         found.append(ClusterFault(["locks"], detail, action, "docs/operate/runbook.md#simpulnodedown"))
     apart = sorted(node.name for url, node in nodes.items() if node.reaches_redis is False and url not in unreachable)
     if apart and here.store is None:

@@ -7,10 +7,10 @@ import msgspec
 from simpul_server.api.read import read
 from simpul_server.api.scope import FOR_EVERYBODY
 from simpul_server.cluster.data_losses import DataLoss, recent_losses
-from simpul_server.cluster.faults import detail_and_action
+from simpul_server.cluster.faults import detail_and_action, exclusion_of
 from simpul_server.decisions.authority import Authority
 from simpul_server.decisions.status.node_health import ProbedHealth
-from simpul_server.error_registry import KeysUnconfirmed, LocksHeldBack, NoDelegation, StoreUnavailable
+from simpul_server.error_registry import KeysUnconfirmed, LocksHeldBack, NodeDiskChanged, NoDelegation, StoreUnavailable
 from simpul_server.errors import SimpulError
 from simpul_server.store.connection.subscriber import Subscriber
 from simpul_server.store.topology.primaries import Primaries
@@ -59,13 +59,15 @@ class Ready(msgspec.Struct, omit_defaults=True):
     "/readyz",
     name="getReadiness",
     needs=FOR_EVERYBODY,
-    errors=(NoDelegation, LocksHeldBack, KeysUnconfirmed),
+    errors=(NoDelegation, LocksHeldBack, KeysUnconfirmed, NodeDiskChanged),
     example=Ready(True, "n1", "valkey 9.1.0 master 0f3c", ReadyPart(True), ReadyPart(True), ReadyPart(True)),
 )
 async def readyz(
     primaries: Primaries, authority: Authority, subscriber: Subscriber, health: ProbedHealth, request: ReadyRequest
 ) -> Ready:
     """Check whether the node can serve requests. If so, send it traffic."""
+    if excluded := exclusion_of(authority):
+        raise excluded.with_traceback(None)
     if refusal_of_keys := authority.refusal_of_keys():
         raise refusal_of_keys
     if not primaries.serves:

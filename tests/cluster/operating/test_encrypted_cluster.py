@@ -1,6 +1,7 @@
 """Three nodes that speak TLS to clients and to each other, and ask for keys."""
 
 import json
+import shutil
 import signal
 import socket
 import ssl
@@ -10,12 +11,14 @@ from contextlib import suppress
 from pathlib import Path
 
 import pytest
+from cryptography.x509.oid import ExtendedKeyUsageOID
 from simpul import Simpul
 from simpul.errors import KeyMissing, KeyUnknown, ScopeMissing
 
 from simpul_server.access.credential import Credential
-from tests.harness.certificates import make_certificates, settings_of, trusting
-from tests.harness.support import DEADLINE_S, NodeProcess, free_port, free_ports, redis_server, wait_until
+from tests.cluster.releases import simpul
+from tests.harness.certificates import make_certificates, reissue, settings_of, trusting
+from tests.harness.support import DEADLINE_S, ROOT, NodeProcess, call, free_port, free_ports, redis_server, wait_until
 
 OLD, NEW = "the-first-cluster-secret", "the-second-cluster-secret"
 
@@ -180,3 +183,46 @@ def test_node_shutdown_does_not_wait_for_an_unfinished_tls_handshake(tmp_path: P
 def is_refused(port: int) -> bool:
     with socket.socket() as probe:
         return probe.connect_ex(("127.0.0.1", port)) != 0
+
+
+@pytest.mark.slow
+def test_locks_survive_a_restart_of_the_leader_after_a_renewal_without_client_auth(encrypted: Encrypted) -> None:
+    key, root = encrypted.make_key("lock:use:"), {"Authorization": f"Bearer {Credential.root(OLD)}"}
+    reissue(encrypted.certs / "localhost.pem", usages=[ExtendedKeyUsageOID.SERVER_AUTH])
+
+    def status() -> dict:
+        return call(f"{encrypted.urls[0]}/cluster", "GET", None, root, encrypted.nodes[0].tls).json
+
+    wait_until(lambda: sum("clientAuth" in found["detail"] for found in status()["early_warnings"]) == 3, "warnings")
+    leader = encrypted.nodes[encrypted.urls.index(wait_until(lambda: status()["leader"], "a leader"))]
+    leader.stop()
+    leader.start(ready=False)
+    wait_until(lambda: "uses a certificate that lacks" in leader.log.read_text(), "the warning at its start")
+    with encrypted.client(key) as client, client.lock("a", ttl=600, wait=DEADLINE_S):  # so long a lease needs a leader
+        pass
+    encrypted.make_certificates()
+    leader.wait_for("/readyz?part=locks")
+
+
+@pytest.mark.slow
+def test_voter_with_an_empty_volume_names_its_disk_and_the_command_that_repairs_it(
+    encrypted: Encrypted, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    key, wiped = encrypted.make_key("lock:use:"), encrypted.nodes[0]
+    wiped.stop()
+    shutil.rmtree(wiped.env["SIMPUL_DATA"])
+    wiped.start(ready=False)
+    wait_until(lambda: wiped.get("/readyz").json["code"] == "node_disk_changed", "the cause")
+    with encrypted.client(key) as client, client.lock("a", wait=DEADLINE_S):
+        assert wiped.post("/lock/acquire", {}, Authorization=f"Bearer {key}").json["code"] == "keys_unconfirmed"
+
+    for name in ("SELF_URL", "SIMPUL_CLUSTER_SECRET", "SIMPUL_TLS_NODES_CA"):  # a shell beside that node
+        monkeypatch.setenv(name, wiped.env[name])
+    status = simpul(ROOT, "status").stdout
+    assert "replace-disk" in status
+    assert "REDIS_URL" not in status
+    command = wiped.get("/readyz").json["action"].partition("run: simpul ")[2].split()
+    repaired = simpul(ROOT, *command)
+    assert repaired.returncode == 0, repaired.stderr
+    wiped.wait_for("/readyz?part=locks")
+    assert "is not registered with disk" in simpul(ROOT, *command).stderr, "a repeat must not reject the new disk"

@@ -28,6 +28,7 @@ class Cluster:
         self.machine = DecisionMachine()
         self.last_contact_s = steady_s()
         self.keyring = Keyring(self.machine, [SECRET], is_open=is_open, leader=self)
+        self.decide(commands.FoundCluster("c1"))
 
     def decide(self, command: commands.Command) -> commands.Outcome:
         index = len(self.machine.state.outcomes) + 1
@@ -171,3 +172,11 @@ def test_keys_of_a_tenant_stay_within_its_prefix() -> None:
         made = Credential.make()
         assert cluster.decide(CreateKey(made.digest, "app", (scope,), "shop")).code == code
     assert cluster.decide(SetTenant("shop", "other/", 100, 10)).code == "field_invalid"
+
+
+def test_node_with_an_empty_or_old_log_does_not_call_a_key_unknown() -> None:
+    cut_off = Cluster()
+    cut_off.last_contact_s -= SILENT_S_MAX + 1
+    for keyring in (cut_off.keyring, Keyring(DecisionMachine(), [SECRET], is_open=False, leader=Cluster())):
+        with pytest.raises(KeysUnconfirmed):
+            keyring.access_of(header(Credential.make()))

@@ -298,6 +298,8 @@ class Transport:
         self._hold_s = hold_s
         self._stopped = False
         self.peers: dict[NodeId, Peer] = {}
+        self.expected_disk = ""
+        """The disk by which the sender of the last parcel knows this node, if that is not its own."""
 
     def send(self, messages: Iterable[Message]) -> None:
         """Send messages. They may be lost; only the callbacks in `events` report problems."""
@@ -371,7 +373,8 @@ class Transport:
             raise RaftStranger(sender=parcel.sender, reason=f"it takes this node for {parcel.to}")
         if parcel.sender != sender:
             raise RaftStranger(sender=parcel.sender, reason=f"it came from {sender}")
-        if parcel.to_disk not in ("", mine.disk):
+        self.expected_disk = "" if parcel.to_disk == mine.disk else parcel.to_disk
+        if self.expected_disk:
             # The sender relies on promises of another disk. Its messages make no sense to this one.
             raise RaftDiskReplaced(sender=mine.node, disk=mine.disk, known=parcel.to_disk)
 
