@@ -244,6 +244,10 @@ class TestUpgradedFrom050:
             assert len(first.run("ls /opt/simpul-releases").split()) == 3  # the former, the current, and `previous`
             site.type(f". .venv/bin/activate\n{ACTIVATE}")
         assert (site.status()["script_set"] != scripts) == has_new_scripts
+        before = node_process(first)
+        assert "there is no way back" in first.run("! simpul host rollback")
+        assert node_process(first) == before
+        assert "stop-writes-on-bgsave-error no" in first.run("cat /var/lib/simpul-redis/redis.conf")
 
     def test_upgraded_hosts_reboot_and_make_backups(self, site: Site, old: Path) -> None:
         host = site.primary()

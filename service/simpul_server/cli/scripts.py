@@ -120,9 +120,9 @@ def _description(script: "LuaScript") -> Iterable[str]:
 @click.argument("folder", type=click.Path(file_okay=False, path_type=Path))
 def dump(folder: Path) -> None:
     """Write the scripts of this installation into FOLDER, in the form that `redis-cli --ldb --eval` accepts."""
-    from simpul_server.store.lua_build.bundle import shipped  # noqa: PLC0415
+    from simpul_server.store.lua_build.bundle import readable_sources  # noqa: PLC0415
 
-    write_sources(folder, {name: script.source for name, script in shipped().scripts.items()})
+    write_sources(folder, readable_sources())
 
 
 def write_sources(folder: Path, sources: Mapping[str, str]) -> None:
@@ -143,11 +143,26 @@ def stage(node: Node, as_json: bool) -> None:
     from simpul_server.store.lua_build.bundle import shipped  # noqa: PLC0415
 
     response = node.post("/scripts/stage", version=shipped().version)
+    version, warning = response["version"], activation_warning(_scripts_page(node), shipped().layout)
     _print_result(
-        response,
-        as_json,
-        f"script set {response['version']} is staged; next: simpul scripts activate {response['version']}",
+        response, as_json, f"script set {version} is staged{warning}; next: simpul scripts activate {version}"
     )
+
+
+def _scripts_page(node: Node) -> Any:
+    """GET /scripts, or None. Without it the commands promise no way back: the key may lack the scope to read."""
+    try:
+        return node.get("/scripts")
+    except Failure:
+        return None
+
+
+def activation_warning(page: Any, layout: int) -> str:
+    """A parenthesis if the active set of GET /scripts cannot read this layout; else no text."""
+    active = page["sets"].get(page["version"]) if page else None
+    if active is None or max(layout, page["layout"]) in active["reads"]:
+        return ""
+    return f" (the activation cannot be undone: the former release cannot read layout {layout})"
 
 
 _wait_option = click.option(
@@ -171,8 +186,19 @@ def activate(*, version: str | None, node: Node, wait_s: float, as_json: bool) -
     if version is None:
         version = _shipped_by_all(node)
         node.post("/scripts/stage", version=version)
+    before = _scripts_page(node)
     response = _retry_until_loaded(lambda: node.post("/scripts/activate", version=version), wait_s)
-    _print_result(response, as_json, f"script set {response['version']} is active; to undo: simpul scripts rollback")
+    _print_result(response, as_json, f"script set {version} is active{_way_back(node, before, version)}")
+
+
+def _way_back(node: Node, before: Any, version: str) -> str:
+    # Before the activation, this node may not have received the set yet.
+    after = _scripts_page(node) if before and before["version"] != version else None
+    if not after or version not in after["sets"]:
+        return ""
+    if activation_warning(before, layout := after["sets"][version]["layout"]):
+        return f"; there is no way back, because the former release cannot read layout {layout}"
+    return "; to undo: simpul scripts rollback"
 
 
 def _shipped_by_all(node: Node) -> str:
@@ -192,7 +218,7 @@ def _shipped_by_all(node: Node) -> str:
 @_wait_option
 @json_option
 def rollback(*, node: Node, wait_s: float, as_json: bool) -> None:
-    """Return to the script set that was active before."""
+    """Return to the script set that was active before, unless the activation has raised the layout of the data."""
     response = _retry_until_loaded(lambda: node.post("/scripts/rollback"), wait_s)
     _print_result(response, as_json, f"script set {response['version']} is active again")
 
@@ -240,12 +266,17 @@ def _sources(node: Node, version: str, own: "ScriptSet") -> dict[str, Any]:
     return {"version": version, "layout": own.layout, "reads": own.reads, "scripts": scripts}
 
 
+def _unindented(script: Mapping[str, str] | None) -> list[str]:
+    """Only the sets of releases up to 0.6.0 have indentation."""
+    return [line.lstrip() for line in script["source"].splitlines()] if script else []
+
+
 def _diff_lines(before: Mapping[str, Any], after: Mapping[str, Any]) -> Iterable[str]:
     for name in sorted({*before["scripts"], *after["scripts"]}):
         old, new = before["scripts"].get(name), after["scripts"].get(name)
         yield from unified_diff(
-            old["source"].splitlines() if old else [],
-            new["source"].splitlines() if new else [],
+            _unindented(old),
+            _unindented(new),
             f"{before['version']}/{name}.lua" if old else "/dev/null",
             f"{after['version']}/{name}.lua" if new else "/dev/null",
             lineterm="",

@@ -198,6 +198,23 @@ def test_a_set_of_a_later_layout_is_not_activated_while_a_node_cannot_read_that(
 
 
 @pytest.mark.slow
+def test_activation_that_raises_the_layout_says_that_there_is_no_way_back(tmp_path: Path, server: RedisServer) -> None:
+    ours = shipped().layout
+    edit = (f"writes = {ours}\nreads = [", f"writes = {ours + 1}\nreads = [{ours + 1}, ")
+    with cluster(tmp_path, server.url, nodes=1) as (node,):
+        upgrade(node, later := release(tmp_path / "later", {"lua/layout.toml": (edit,)}))
+        assert "cannot be undone" in simpul(later, "scripts", "stage", "--url", node.url).stdout
+        activated, repeated, undone = (
+            simpul(ROOT, "scripts", command, "--url", node.url, "--wait", "60")
+            for command in ("activate", "activate", "rollback")
+        )
+    assert [activated.returncode, repeated.returncode, undone.returncode] == [0, 0, 1]
+    assert "no way back" in activated.stdout
+    assert "no way back" in undone.stderr
+    assert "rollback" not in activated.stdout + repeated.stdout
+
+
+@pytest.mark.slow
 def test_an_upgrade_of_all_nodes_and_a_roll_out_under_load_fail_no_request(
     tmp_path: Path, server: RedisServer, newer: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -1,5 +1,6 @@
 """The decisions of `simpul host`, with a stand-in for systemd. tests/hosts runs the commands on real hosts."""
 
+import os
 import signal
 import sys
 from contextlib import nullcontext
@@ -8,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from simpul_server.cli.common import Failure
-from simpul_server.cli.host import backups, downtime, releases, safety
+from simpul_server.cli.host import backups, downtime, machine, releases, safety
 from simpul_server.cli.host.machine import Machine
 from simpul_server.settings import config
 
@@ -35,6 +36,7 @@ def test_repeated_upgrade_keeps_the_former_release(tmp_path: Path, monkeypatch: 
         monkeypatch.setattr(releases, name, value)
     monkeypatch.setattr(releases, "run", lambda *_: "1")
     monkeypatch.setattr(releases, "_next_step", lambda _: "")
+    monkeypatch.setattr(releases, "tolerate_failed_snapshots", lambda: None)
     monkeypatch.setattr(safety, "node_obstacle", lambda _: "")
     monkeypatch.setattr(backups, "schedule", lambda *_, **__: None)
     monkeypatch.setattr(signal, "signal", lambda *_: None)
@@ -57,3 +59,35 @@ def test_stop_leaves_the_node_running_if_a_voter_fails_while_redis_stops(monkeyp
     with pytest.raises(Failure, match=r"n3 is down\. It is not safe"):
         downtime.stop(MACHINE, 0)
     assert commands == [("systemctl", "stop", "simpul-sentinel", "simpul-redis")]
+
+
+@pytest.mark.parametrize("force", [False, True])
+def test_rollback_to_a_release_that_cannot_read_the_data_is_refused_before_the_node_stops(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, force: bool
+) -> None:
+    (lua := tmp_path / "lib/python3.11/site-packages/simpul_server/_lua").mkdir(parents=True)
+    (lua / "layout.toml").write_text("writes = 6\nreads = [6, 5, 4, 3]\n")
+    monkeypatch.setattr(releases, "PREVIOUS", tmp_path)
+    monkeypatch.setattr(releases, "_switch", lambda *_, **__: switches.append(layout))
+    monkeypatch.setattr(safety, "query", lambda *_: {"layout": layout})
+    switches: list[int] = []
+    layout = 6
+    releases.rollback(MACHINE, 0, force=force)
+    layout = 7
+    with pytest.raises(Failure, match=r"no way back.* layout 7.* Nothing was changed"):
+        releases.rollback(MACHINE, 0, force=force)
+    assert switches == [6]
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+def test_node_env_is_read_whole_with_a_warning_if_systemd_would_misread_it(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], encoding: str
+) -> None:
+    monkeypatch.setattr(os, "environ", {})
+    monkeypatch.setattr(machine, "NODE_ENV", tmp_path / "node.env")
+    machine.NODE_ENV.write_bytes("NODE_ID=n2\r\nHTTP_PORT='8002'\r\n".encode(encoding))
+    settings = Machine.load().settings
+    assert (settings.node_id, settings.http_port) == ("n2", 8002)
+    assert ("systemd" in capsys.readouterr().err) == (encoding != "utf-8")
+    machine.NODE_ENV.write_bytes("# geändert\nNODE_ID=n3\n".encode("cp1252"))
+    assert Machine.load().name == "n3"

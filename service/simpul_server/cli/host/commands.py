@@ -67,7 +67,8 @@ def upgrade(*, wait_s: float, force: bool) -> None:
 def rollback(*, wait_s: float, force: bool) -> None:
     """Switch the node to the release that it had before, and back if it does not become ready.
 
-    If you have activated the new scripts, run `simpul scripts rollback` first.
+    If you have activated the new scripts, run `simpul scripts rollback` first. If they have raised the layout of the
+    data, there is no way back, and both commands refuse.
     """
     from simpul_server.cli.host import releases  # noqa: PLC0415
 
@@ -89,7 +90,8 @@ def rollback(*, wait_s: float, force: bool) -> None:
 def backup(folder: Path, keep: int | None) -> None:
     """Save a checked snapshot of Redis, and the keys, tenants and cluster settings, in a new folder. Print its path.
 
-    A failure leaves the earlier backups as they are, and the node reports it in the status and the metrics.
+    A failure leaves the earlier backups as they are, and the node reports it in the status and the metrics. If no
+    node responds, it saves Redis, and warns.
     """
     from simpul_server.cli.host import backups  # noqa: PLC0415
 

@@ -8,14 +8,17 @@ interpreter, so they work whenever the link points to it.
 import shutil
 import signal
 import sys
-from contextlib import nullcontext
+import tomllib
+from contextlib import nullcontext, suppress
 from pathlib import Path
 
 import click
 
 from simpul_server.cli.common import Failure, Misuse
 from simpul_server.cli.host import backups, safety
-from simpul_server.cli.host.machine import Machine, run, wait_for
+from simpul_server.cli.host.machine import Machine, run, tolerate_failed_snapshots, wait_for
+from simpul_server.cli.scripts import activation_warning
+from simpul_server.store.lua_build.bundle import shipped
 
 CURRENT = Path("/opt/simpul")
 RELEASES = Path("/opt/simpul-releases")
@@ -31,7 +34,10 @@ def upgrade(machine: Machine, wait_s: float, *, force: bool) -> None:
     release = Path(sys.prefix).resolve()
     if release.parent != RELEASES.resolve() or release == CURRENT.resolve():
         raise Misuse("run upgrade.sh of the new release, which installs it and then calls this command")
+    _require_readable_data(machine, release)
     _switch(machine, release, wait_s, force=force)
+    if machine.has_redis:
+        tolerate_failed_snapshots()
     backups.schedule(machine, keep_disabled=True)
     for folder in RELEASES.resolve().iterdir():
         if (folder / "pyvenv.cfg").exists() and folder.resolve() not in (release, PREVIOUS.resolve()):
@@ -42,7 +48,28 @@ def upgrade(machine: Machine, wait_s: float, *, force: bool) -> None:
 def rollback(machine: Machine, wait_s: float, *, force: bool) -> None:
     if not PREVIOUS.exists():
         raise Failure("this host has no previous release: it was never upgraded with upgrade.sh")
+    _require_readable_data(machine, PREVIOUS.resolve())
     _switch(machine, PREVIOUS.resolve(), wait_s, force=force)
+
+
+def _require_readable_data(machine: Machine, release: Path) -> None:
+    """Refuses a release that could never become ready."""
+    for file in release.glob("lib/*/site-packages/simpul_server/_lua/layout.toml"):
+        readable, layout = max(tomllib.loads(file.read_text(encoding="utf-8"))["reads"]), _data_layout(machine)
+        if layout > readable:
+            raise Failure(
+                f"there is no way back to the release in {release}: the data has layout {layout} since `simpul scripts "
+                f"activate`, and that release reads up to {readable}. Nothing was changed"
+            )
+
+
+def _data_layout(machine: Machine) -> int:
+    """The highest that a node reports, or 0. If no node responds, a switch may be the only way to start one."""
+    layouts = [0]
+    for url in dict.fromkeys(machine.settings.known_urls):
+        with suppress(Failure):
+            layouts.append(safety.query(url, "/scripts")["layout"])
+    return max(layouts)
 
 
 def _switch(machine: Machine, release: Path, wait_s: float, *, force: bool) -> None:
@@ -122,4 +149,5 @@ def _next_step(machine: Machine) -> str:
     others = (node for url, node in nodes.items() if url != machine.url)
     if remaining := sorted(node["name"] for node in others if node["shipped"] != own["shipped"]):
         return f"Next, upgrade {', '.join(remaining)}."
-    return "All nodes are upgraded. To finish, run on your own machine: simpul scripts activate"
+    warning = activation_warning(own, shipped().layout)
+    return f"All nodes are upgraded. To finish{warning}, run on your own machine: simpul scripts activate"
