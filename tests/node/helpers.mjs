@@ -34,6 +34,12 @@ export function advanceLeases(ms) {
   internals("clock").advanced.ms += ms;
 }
 
+/** The fields by which the client recognizes a node's success. A mock adds them to its responses. */
+const SIGNS_OF_SUCCESS = {
+  ...{ granted: true, renewed: true, released: true },
+  ...{ ack: true, nack: true, buried: true, extended: true, undelivered: 0 },
+};
+
 const clients = new Set();
 
 async function closeClients() {
@@ -120,7 +126,8 @@ export async function mockNode(t, respond, get = () => ({})) {
     const request = { path, body, headers, socket, port: socket.remotePort, authorization: headers.authorization };
     requests.push(request);
     const [status, result] = await respond(request);
-    response.writeHead(status).end(typeof result === "string" ? result : JSON.stringify(result));
+    const fields = status === 200 ? { ...SIGNS_OF_SUCCESS, ...(body.topics && { cancelling: [] }), ...result } : result;
+    response.writeHead(status).end(typeof result === "string" ? result : JSON.stringify(fields));
   });
   return { address: await listen(t, server), requests };
 }

@@ -67,7 +67,8 @@ test("after a proxy's page or a 503, the only address is retried on a new connec
   assert.equal(await cache.put("a", 1), 1);
   assert.notEqual(requests[2].port, requests[1].port);
   assert.equal(requests[0].authorization, `Basic ${btoa("me:p/w")}`);
-  await assert.rejects(cache.get("a"), { code: "not_a_node", message: new RegExp(`^http://${address} `) });
+  const firstCall = client(t, { urls: address }).sp.cache.get("a");
+  await assert.rejects(firstCall, { code: "not_a_node", message: new RegExp(`^http://${address} `) });
 });
 
 test("what would be misread is refused before anything is sent", async () => {
@@ -214,7 +215,7 @@ test("evictable is sent, and omitted with the same request id for a node that do
   const options = { ttlMs: 60_000, evictable: true };
   await sp.cache.getOrPut("evictable", options, () => 1);
   assert.equal(await sp.cache.get("evictable", { strong: true }), 1);
-  const unknown = [422, { code: "field_unknown", field: "evictable" }];
+  const unknown = [422, { code: "field_unknown", retry: "no", field: "evictable" }];
   const { address, requests } = await mockNode(t, ({ body }) => (body.evictable ? unknown : [200, { version: 7 }]));
   const { cache } = new Simpul(address);
   assert.deepEqual([await cache.put("a", 1, options), await cache.put("a", 1, options)], [7, 7]);

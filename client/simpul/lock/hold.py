@@ -335,9 +335,7 @@ class Hold:
         self._extend_lease(reply.sent_at, response.ttl_ms)
 
     def _apply_failed_renewal(self, error: SimpulError) -> None:
-        """Handles a failed renewal. Only an error with a code means that the hold has ended, because only nodes send
-        codes."""
-        if error.retry == "no" and error.code:
+        if error.retry == "no":
             self._lose_by_refusal(error)
         else:
             self._renewal_failed = error

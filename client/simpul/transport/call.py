@@ -15,6 +15,12 @@ from simpul.common.payload import to_json
 
 RELEASE_TIMEOUT_S = 1.0
 """How many seconds an interrupted caller spends releasing the locks or messages that it may have received."""
+UPKEEP = {
+    **{f"/lock/{name}": "locks" for name in ("downgrade", "release", "renew")},
+    **{f"/queue/{name}": "deliveries" for name in ("ack", "bury", "extend", "heartbeat", "nack", "undeliver")},
+    **{f"/queue/{name}": "deliveries" for name in ("step", "steps", "suspend")},
+}
+"""The requests that keep or end a lease, and their lanes."""
 in_step: ContextVar[bool] = ContextVar("simpul_in_step", default=False)
 """Whether the function of a job's step is running. A nearly full Redis still accepts its writes."""
 

@@ -76,6 +76,8 @@ class Nodes:
         self._unreachable_since: float | None = None
         """Since when no node has responded."""
         self._is_logged = False
+        self.has_responded = False
+        """Whether a node has ever responded, which shows that the addresses are right."""
         self.outage_s = 0.0
         """The longest timeout that a call has exhausted since the last successful call."""
 
@@ -144,6 +146,7 @@ class Nodes:
             _log.warning("%s Requests are being retried.", detail)
 
     def on_response(self) -> None:
+        self.has_responded = True
         if self._unreachable_since is not None:
             if self._is_logged:
                 _log.warning("A node responds again, after %.0f s.", steady_s() - self._unreachable_since)

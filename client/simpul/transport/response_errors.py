@@ -1,16 +1,9 @@
-"""Explains why a request failed: the exception for an error response, and the reason for a broken connection."""
+"""Explains why a request got no response."""
 
 from __future__ import annotations
 
 import os
 import ssl
-from typing import Any
-
-import msgspec
-
-from simpul.error import SimpulError
-from simpul.errors import BY_CODE
-from simpul.transport.error_messages import detail_and_action
 
 TIMED_OUT = "timed out"
 _CLOSED = (ConnectionError, ssl.SSLEOFError, ssl.SSLZeroReturnError)
@@ -27,28 +20,6 @@ class ConnectionFailed(Exception):
         self.reason = reason
         self.was_reused = was_reused
         self.was_sent = was_sent
-
-
-def error_of(status: int, body: bytes, node: str) -> SimpulError:
-    """The error that a problem document describes."""
-    try:
-        fields = msgspec.json.decode(body, type=dict[str, Any])
-    except (msgspec.DecodeError, UnicodeDecodeError):
-        fields = {}
-    if not fields.get("code"):
-        # Another program listens at this address, or a proxy responds while the node restarts.
-        excerpt = body[:200].decode(errors="replace").partition("\n")[0]
-        error = SimpulError(
-            f"{node} does not respond like a Simpul node: HTTP {status}, {excerpt}",
-            "Check what is listening at this address.",
-        )
-        error.status, error.retry = status, "no" if 400 <= status < 500 else "same-id"
-        return error
-    kind = BY_CODE.get(fields["code"], SimpulError)
-    error = kind(*detail_and_action(fields), fields)
-    error.code, error.status = fields["code"], status
-    error.retry = fields.get("retry", "no")
-    return error
 
 
 def why_failed(cause: object, node: str) -> str:

@@ -21,7 +21,8 @@ from simpul.error import NoAnswer, SimpulError
 from simpul.transport.call import Call, Reply
 from simpul.transport.nodes import Nodes
 from simpul.transport.real_node_guard import require_fixture
-from simpul.transport.response_errors import TIMED_OUT, error_of, why_failed
+from simpul.transport.response_errors import TIMED_OUT, why_failed
+from simpul.transport.verdict import foreign_error, is_success, refusal_of
 
 RESPONSE_TIMEOUT_S = 3.0
 """How many seconds to wait for a response, in addition to the time that the request asks the node to wait. A node
@@ -121,19 +122,20 @@ class Exchange:
 
     def on_response(self, status: int, retry_after: str | None, body: bytes) -> Reply | None:
         """The reply, or None if the request must be sent again. Raises an error that is not retried."""
-        if status < 300 and body.startswith(b"{"):
+        if is_success(self.call.path, status, body):
             self._nodes.on_response()
             self._end_outage()
             return Reply(body, self.sent_at, self.is_repeat)
-        error = error_of(status, body, self._node)
-        error.is_repeat = self.is_repeat
-        if error.code:
+        if error := refusal_of(status, body):
             self._nodes.on_response()
             self._was_refused = True
+            if status < 500:
+                self._end_outage()  # a cache miss or a held lock shows that Redis works
+        else:
+            error = foreign_error(self.call, status, body, self._node, has_reached_node=self._nodes.has_responded)
+        error.is_repeat = self.is_repeat
         self._may_have_executed |= error.retry == "same-id"
         is_node_local = error.code in _NODE_LOCAL_ERRORS or error.retry == "same-id"
-        if error.code and status < 500:
-            self._end_outage()  # a cache miss or a held lock shows that Redis works
         is_transient = is_node_local or (error.retry == "later" and (status == 503 or error.code == "quota_exceeded"))
         if not is_transient and not (status == 503 and self._has_other_nodes):
             # The caller decides what to do if a lock is held or a topic is full.
@@ -209,7 +211,7 @@ class Exchange:
             self._pause(error, least_pause_s)
 
     def _pause(self, error: SimpulError, least_s: float) -> None:
-        if not error.code or isinstance(error, NoAnswer):
+        if isinstance(error, NoAnswer):
             self._nodes.all_failed(error.detail, self._began_at)
         if self.call.is_optional or self._is_failing_fast:
             raise error from None

@@ -317,7 +317,7 @@ async def test_large_bodies(serve: Serve, certificates: Path, monkeypatch, schem
     resolve_to(monkeypatch, "127.0.0.1")
     body = json.dumps({"value": os.urandom(2_000_000).hex()}).encode()
     async with client(f"{scheme}://node.test:{server.port}", tls=trusting(certificates)) as sp:
-        assert (await sp._call(Call("/cache/put", body))).body == body
+        assert (await sp._call(Call("/a", body))).body == body
 
 
 # -- redirects

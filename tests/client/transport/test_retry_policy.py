@@ -28,7 +28,7 @@ def now(monkeypatch: pytest.MonkeyPatch) -> list[float]:
 
 
 def exchange(call: Call | None = None, timeout_s: float = 10.0) -> Exchange:
-    return Exchange(Nodes(URLS), call or Call("/lock/acquire", b"{}"), timeout_s)
+    return Exchange(Nodes(URLS), call or Call("/cache/get", b"{}"), timeout_s)
 
 
 def refuse(one: Exchange, code: str, retry_after: str = "") -> Reply | None:
@@ -147,7 +147,7 @@ def test_an_optional_request_asks_each_node_once() -> None:
 def test_last_refusal_is_raised_at_the_timeout() -> None:
     one = exchange(timeout_s=0)
     one.begin()
-    with pytest.raises(NoAnswer, match=r"^No node responded to POST /lock/acquire at .*: cut off\.") as unanswered:
+    with pytest.raises(NoAnswer, match=r"^No node responded to POST /cache/get at .*: cut off\.") as unanswered:
         one.failed("cut off")
     assert unanswered.value.retry == "same-id"
     with pytest.raises(BY_CODE["no_delegation"]):
@@ -201,7 +201,7 @@ def test_a_refusal_is_raised_with_what_went_wrong_at_the_other_nodes() -> None:
 
 
 def test_a_try_that_the_end_of_the_call_cuts_short_hides_no_reason(now: list[float]) -> None:
-    one = Exchange(Nodes(["http://n1"]), Call("/lock/acquire", b"{}"), timeout_s=10)
+    one = Exchange(Nodes(["http://n1"]), Call("/cache/get", b"{}"), timeout_s=10)
     one.begin()
     one.failed(ConnectionRefusedError(111, ""), was_sent=False)
     now[0] += 9.9
@@ -213,7 +213,7 @@ def test_a_try_that_the_end_of_the_call_cuts_short_hides_no_reason(now: list[flo
 
 def test_outage_and_recovery_are_each_logged_once(caplog: pytest.LogCaptureFixture, now: list[float]) -> None:
     nodes = Nodes(URLS)
-    exchanges = [Exchange(nodes, Call("/lock/acquire", b"{}"), 60) for _ in range(2)]
+    exchanges = [Exchange(nodes, Call("/cache/get", b"{}"), 60) for _ in range(2)]
     for _ in range(20):
         for one in exchanges:
             one.begin()
@@ -250,7 +250,9 @@ def test_a_refusal_names_what_the_program_wrote(field: str, reason: str, said: s
     one = exchange()
     one.begin()
     with pytest.raises(BY_CODE["field_invalid"]) as refused:
-        one.on_response(422, None, msgspec.json.encode({"code": "field_invalid", "field": field, "reason": reason}))
+        one.on_response(
+            422, None, msgspec.json.encode({"code": "field_invalid", "retry": "no", "field": field, "reason": reason})
+        )
     assert refused.value.detail == said
     assert refused.value.fields["field"] == field
 
@@ -347,7 +349,7 @@ def test_the_advice_is_about_the_addresses_that_were_asked(monkeypatch: pytest.M
         (None, "", "`simpul up`.*SIMPUL_URL"),
     ):
         monkeypatch.setenv("SIMPUL_URL", variable)
-        one = Exchange(nodes_at(given), Call("/lock/acquire", b"{}"), 0)
+        one = Exchange(nodes_at(given), Call("/cache/get", b"{}"), 0)
         one.begin()
         with pytest.raises(NoAnswer, match=said):
             one.failed("Connection refused", was_sent=False)

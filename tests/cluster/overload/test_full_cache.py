@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from simpul import Simpul, SimpulError
 from simpul.cache import writer
-from simpul.transport.response_errors import error_of
+from simpul.transport.verdict import refusal_of
 
 from simpul_server.store.connection import memory_limit
 from tests.cluster.overload.full_cache import overfill
@@ -28,10 +28,10 @@ def test_full_cache_evicts_on_redis_cluster_with_the_documented_user(
     refusals: list[SimpulError] = []  # the client's retries would hide them
 
     def record_refusal(*response: Any) -> SimpulError:
-        refusals.append(error_of(*response))
+        refusals.append(refusal_of(*response))
         return refusals[-1]
 
-    monkeypatch.setattr("simpul.transport.retry_policy.error_of", record_refusal)
+    monkeypatch.setattr("simpul.transport.retry_policy.refusal_of", record_refusal)
     with clustered(tmp_path / "redis", DEFAULT_FLAVOUR) as redis:
         redis.make_user()
         primaries = redis.servers[:3]

@@ -181,7 +181,7 @@ export class Hold implements AcquiredLock {
         if (signal.aborted) return;
         const error = asSimpulError(thrown);
         // Only a node can say that the hold has ended.
-        if (error.retry === "no" && error.code !== "not_a_node") this.loseByRefusal(error);
+        if (error.retry === "no") this.loseByRefusal(error);
         else this.lastFailure = ` Last attempt: ${error.message}`;
       }
     }

@@ -105,8 +105,8 @@ export class Leases {
     } catch (thrown) {
       const error = asSimpulError(thrown);
       // Progress that a node refuses is dropped, so that it cannot prevent the extension.
-      if (error.code === "no_answer") delivery.unsentProgress ??= json;
-      const hasEnded = json === undefined && error.retry === "no" && error.code !== "not_a_node";
+      if (error.code === "no_answer" || error.retry === "same-id") delivery.unsentProgress ??= json;
+      const hasEnded = json === undefined && error.retry === "no";
       lease.extendAt = hasEnded ? Infinity : leaseNow() + this.visibilityMs * RETRY_DELAY;
       // The function may have acknowledged it, with `/atomic`.
       if (hasEnded && error.code !== "already_acked") delivery.interrupt(error);

@@ -154,7 +154,8 @@ export class Settler {
         else this.channel.log.warn(`${delivery.label} has completed, but may be delivered again: ${detail}`);
       }
     } catch (error) {
-      if (hasResults && error instanceof SimpulError && [400, 413, 422].includes(error.status)) {
+      const isRefused = error instanceof SimpulError && error.retry === "no";
+      if (hasResults && isRefused && [400, 413, 422].includes(error.status)) {
         // A node or a proxy refuses a result, for example one that is nested too deeply. Only its job is affected.
         if (batch.length === 1) return this.handleInvalidResult(batch[0]!.delivery, batch[0]!.result, error);
         await this.acknowledge(batch.slice(0, batch.length >> 1));

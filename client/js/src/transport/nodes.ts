@@ -15,6 +15,8 @@ const LOG_OUTAGE_AFTER_MS = 1_000;
 
 /** Requests stay with one node while it responds: connections can be reused, and its near cache has the keys. */
 export class Nodes {
+  /** Whether a node has ever responded, which shows that the addresses are right. */
+  hasResponded = false;
   private urls: readonly string[];
   private current: string;
   private readonly avoidedUntil = new Map<string, number>();
@@ -89,6 +91,7 @@ export class Nodes {
   }
 
   responded(): void {
+    this.hasResponded = true;
     if (this.isOutageLogged) this.log.warn("A node is reachable again.");
     this.outageSince = undefined;
     this.isOutageLogged = false;

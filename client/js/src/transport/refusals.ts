@@ -1,7 +1,39 @@
-/** The error for a node's refusal, with advice in the terms of this client. */
+/**
+ * Decides whether a response is from a node, and what one from a proxy means.
+ *
+ * A node has accepted a request, a node has refused it, or its outcome is unknown. A proxy's response is the third
+ * case, so its error has the `retry` of no response. `verdict.py` has the same rules.
+ */
 
 import type { Schemas } from "../api";
 import { SimpulError } from "../errors";
+import type { Response } from "./connection";
+import { UPKEEP } from "./lanes";
+
+/** What the success of a node of any release contains. A gateway's maintenance response may be JSON with status 200. */
+const SIGNS_OF_SUCCESS: Record<string, RegExp> = {
+  "/cache/put": /"version"/,
+  "/lock/acquire": /"granted"/,
+  "/lock/release": /"released"/,
+  "/lock/renew": /"renewed"/,
+  "/queue/ack": /"ack"|"refused"/,
+  "/queue/bury": /"buried"/,
+  "/queue/consume": /"receipt"|"messages"|"message":\s*null/,
+  "/queue/extend": /"extended"/,
+  "/queue/heartbeat": /"cancelling"/,
+  "/queue/nack": /"nack"/,
+  "/queue/publish": /"ids?"/,
+  "/queue/step": /"state"|"steps"/,
+  "/queue/steps": /"steps"/,
+  "/queue/suspend": /"suspended"/,
+  "/queue/undeliver": /"undelivered"/,
+};
+/** Paths that a proxy may close on purpose. */
+const OPERATOR_PATH =
+  /^\/((access|cluster|health|scripts|test)\b|(lock\/force-release|queue\/(delete|import|kick|pause|purge|settings))$)/;
+const CLOSED = [401, 403, 404, 405];
+/** No proxy's size limit is below this. */
+const SMALL_BYTES = 1024;
 
 /** What to do after a refusal, by its code, where the node's advice is about HTTP. */
 const ACTIONS: Record<string, string> = {
@@ -22,14 +54,46 @@ export function parseObject(text: string): Record<string, unknown> | undefined {
   }
 }
 
-export function refusalOf(status: number, text: string, node: string): SimpulError {
+/** The body of the response, if a node has accepted the request. */
+export function successOf(path: string, { status, text }: Response): Record<string, unknown> | undefined {
+  return status < 300 && SIGNS_OF_SUCCESS[path]?.test(text) !== false ? parseObject(text) : undefined;
+}
+
+/** What is known about the request. `hasReachedNode`: a node has responded to this client before. */
+interface Sent {
+  path?: string;
+  bytes?: number;
+  hasReachedNode?: boolean;
+}
+
+export function refusalOf(status: number, text: string, address: string, sent: Sent = {}): SimpulError {
   const fields = parseObject(text);
-  if (typeof fields?.code !== "string") {
-    // Another program listens at this address, or a proxy responds while the node restarts.
-    const detail = `${node} does not respond like a Simpul node: HTTP ${status}, ${text.slice(0, 200).split("\n")[0]}`;
-    const retry = status >= 400 && status < 500 ? "no" : "same-id";
-    return new SimpulError("not_a_node", detail, "Check what is listening at this address.", { status, retry });
+  // Many gateways send a `code`, too.
+  if (typeof fields?.code !== "string" || !["no", "later", "same-id"].includes(fields.retry as string)) {
+    return foreignError(status, text, address, sent);
   }
   const { code, detail = "", action = "" } = fields as Schemas["Problem"];
   return new SimpulError(code, detail, ACTIONS[code] ?? action, { ...fields, status });
+}
+
+/**
+ * The error for a response that is not a node's. It is final only if it shows a mistake in the configuration: a size
+ * limit, a closed path, or an address at which this client has never reached a node.
+ */
+function foreignError(status: number, text: string, address: string, sent: Sent): SimpulError {
+  const { path = "", bytes = 0, hasReachedNode } = sent;
+  const excerpt = text.slice(0, 200).replace(/\s+/g, " ").trim();
+  let detail = `${address} does not respond like a Simpul node: HTTP ${status}, ${excerpt}`;
+  let action = "Check what is listening at this address.";
+  let retry = "no";
+  if (status === 413 && bytes > SMALL_BYTES && UPKEEP[path] !== "locks") {
+    detail = `A proxy at ${address} refuses the ${bytes} bytes of ${path} as too large (HTTP 413).`;
+    action = "Raise its limit for request bodies to 4 MB: in nginx, that is client_max_body_size.";
+  } else if (CLOSED.includes(status) && OPERATOR_PATH.test(path)) {
+    action += ` If it is a proxy, it must pass on ${path}.`;
+  } else if (status < 400 || status >= 500 || hasReachedNode || path in UPKEEP) {
+    action += " The request may have been executed.";
+    retry = "same-id";
+  }
+  return new SimpulError("not_a_node", detail, action, { status, retry });
 }

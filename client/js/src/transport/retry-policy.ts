@@ -80,8 +80,10 @@ export class RetryPolicy {
     this.deadline = Math.min(this.deadline, now() + INACTIVITY_MS);
   }
 
-  refused({ status, retryAfter, text }: Response): number {
-    const error = refusalOf(status, text, this.node);
+  /** `bytes` is the size of the request's body. */
+  refused({ status, retryAfter, text }: Response, bytes: number): number {
+    const sent = { path: this.path, bytes, hasReachedNode: this.nodes.hasResponded };
+    const error = refusalOf(status, text, this.node, sent);
     error.isRepeat = this.mayBeExecuted;
     if (error.code !== "not_a_node") {
       this.nodes.responded();

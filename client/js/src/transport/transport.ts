@@ -10,10 +10,11 @@ import { isInStep } from "../scope";
 import { Attempt, type AttemptPlan, type Failure, TIMED_OUT } from "./attempt";
 import type { Response } from "./connection";
 import { type RequestHeaders, requestHeaders } from "./headers";
+import { type Lane, UPKEEP } from "./lanes";
 import { Limiter } from "./limiter";
 import { Nodes } from "./nodes";
 import { Pool } from "./pool";
-import { parseObject } from "./refusals";
+import { parseObject, successOf } from "./refusals";
 import { INACTIVITY_MS, RetryPolicy } from "./retry-policy";
 import type { Addresses, Credentials } from "./settings";
 import { postFromThread } from "./thread";
@@ -21,26 +22,6 @@ import { postFromThread } from "./thread";
 /** For how long an aborted caller tries to release what it may have been granted or sent. */
 export const CLEANUP_TIMEOUT_MS = 1_000;
 const UPKEEP_CONNECTIONS = 32;
-
-/**
- * Each lane has its own limit of requests in flight, so none queues behind another.
- * * `locks` and `deliveries` keep or end a lease.
- * * `waits` are long polls. Only their start is limited: one that really waits stops counting.
- * * `unlimited` is for callers that limit themselves.
- */
-type Lane = "default" | "locks" | "deliveries" | "waits" | "unlimited";
-const LANES: Record<string, Lane> = {
-  "/lock/release": "locks",
-  "/lock/renew": "locks",
-  "/queue/ack": "deliveries",
-  "/queue/bury": "deliveries",
-  "/queue/extend": "deliveries",
-  "/queue/nack": "deliveries",
-  "/queue/step": "deliveries",
-  "/queue/steps": "deliveries",
-  "/queue/suspend": "deliveries",
-  "/queue/undeliver": "deliveries",
-};
 
 export interface SendOptions {
   timeoutMs?: number;
@@ -178,7 +159,7 @@ export class Transport {
       inStep = isInStep(),
     }: SendOptions = {},
   ): Promise<Timed<Body>> {
-    lane ??= waitMs > 0 ? "waits" : (LANES[path] ?? "default");
+    lane ??= waitMs > 0 ? "waits" : (UPKEEP[path] ?? "default");
     const policy = new RetryPolicy(this.nodes, path, { waitMs, timeoutMs, failFast }, this.advice);
     const headers = requestHeaders(path, waitMs + timeoutMs + idReusedForMs, inStep);
     const request: Pending = { path, headers, body, waitMs, lane, policy, signal };
@@ -189,13 +170,14 @@ export class Transport {
       for (;;) {
         const { outcome, node, sentAt } = await this.attempt(request);
         if ("reason" in outcome) signal?.throwIfAborted();
-        const response = "status" in outcome && outcome.status < 300 && parseObject(outcome.text);
+        const response = "status" in outcome && successOf(path, outcome);
         if (response) {
           this.nodes.responded();
           if (this.discoversNodes && this.nodes.isRefreshDue()) void this.refreshNodes(node);
           return { response: response as Body, sentAt };
         }
-        await sleep("reason" in outcome ? policy.failed(outcome) : policy.refused(outcome), signal);
+        if ("reason" in outcome) await sleep(policy.failed(outcome), signal);
+        else await sleep(policy.refused(outcome, Buffer.byteLength(body(0))), signal);
       }
     } finally {
       signal?.removeEventListener("abort", interrupt);
