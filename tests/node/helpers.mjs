@@ -36,8 +36,18 @@ export function advanceLeases(ms) {
 
 /** The fields by which the client recognizes a node's success. A mock adds them to its responses. */
 const SIGNS_OF_SUCCESS = {
-  ...{ granted: true, renewed: true, released: true },
-  ...{ ack: true, nack: true, buried: true, extended: true, undelivered: 0 },
+  "/cache/put": { version: 1 },
+  "/lock/acquire": { granted: true },
+  "/lock/release": { released: true },
+  "/lock/renew": { renewed: true },
+  "/queue/ack": { ack: true },
+  "/queue/bury": { buried: true },
+  "/queue/consume": { message: null },
+  "/queue/extend": { extended: true },
+  "/queue/heartbeat": { cancelling: [] },
+  "/queue/nack": { nack: true },
+  "/queue/publish": { id: "published" },
+  "/queue/undeliver": { undelivered: 0 },
 };
 
 const clients = new Set();
@@ -126,7 +136,7 @@ export async function mockNode(t, respond, get = () => ({})) {
     const request = { path, body, headers, socket, port: socket.remotePort, authorization: headers.authorization };
     requests.push(request);
     const [status, result] = await respond(request);
-    const fields = status === 200 ? { ...SIGNS_OF_SUCCESS, ...(body.topics && { cancelling: [] }), ...result } : result;
+    const fields = status === 200 ? { ...SIGNS_OF_SUCCESS[path], ...result } : result;
     response.writeHead(status).end(typeof result === "string" ? result : JSON.stringify(fields));
   });
   return { address: await listen(t, server), requests };

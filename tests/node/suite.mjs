@@ -8,19 +8,7 @@ import { after, test } from "node:test";
 
 import { currentJob, Reject, Retry, Simpul, SimpulError } from "simpul";
 
-import {
-  advanceLeases,
-  client,
-  closedAddress,
-  gate,
-  HANG_MS,
-  KEEP,
-  mockNode,
-  mockWorker,
-  range,
-  scripted,
-  until,
-} from "./helpers.mjs";
+import { advanceLeases, client, closedAddress, gate, HANG_MS, internals, KEEP, mockNode, mockWorker, NEVER, range, scripted, shorten, until } from "./helpers.mjs";
 
 const require = createRequire(import.meta.url);
 const log = { warn() {} };
@@ -231,6 +219,25 @@ test("skipped values log one warning", async (t) => {
   const { sp, log } = client(t, { urls: address });
   for (const key of "ab") assert.equal(await sp.cache.put(key, 1, { ttlMs: 1, evictable: true }), 0);
   assert.match(log.warnings.join("\n"), /^a was not stored, because Redis is nearly full.*$/);
+});
+
+test("rateLimit ends with its signal, and fails fast only during an outage", async (t) => {
+  const [down, up] = [
+    [503, { code: "store_unavailable", retry: "later" }],
+    [200, { allowed: true }],
+  ];
+  const { now } = internals("clock");
+  const controller = new AbortController();
+  const exhaustTimeout = () => (shorten(t, "clock", "now", () => now() + HANG_MS), down);
+  const script = [() => (controller.abort(), NEVER), exhaustTimeout, () => down, () => up, () => down, () => up];
+  const { address, requests } = await mockNode(t, () => script.shift()());
+  const { sp } = client(t, { urls: address });
+  const call = (options) => sp.rateLimit("a", { limit: 1, perMs: 1, failFast: true, ...options });
+  await assert.rejects(call({ signal: controller.signal }), { name: "AbortError" });
+  await assert.rejects(call(), { name: "SimpulError" });
+  await assert.rejects(call(), { code: "store_unavailable" });
+  assert.equal(requests.length, 3);
+  assert.deepEqual([(await call()).allowed, (await call()).allowed], [true, true]);
 });
 
 test("a rate limit admits its limit to concurrent callers, and counts a request id once", async () => {

@@ -1,7 +1,7 @@
 /** A rate limit that all programs share. */
 
 import { explainOldNodes } from "./errors";
-import { newRequestId } from "./names";
+import { fitted, newRequestId } from "./names";
 import { checkOptions, checkPositiveInteger } from "./options";
 import type { Transport } from "./transport/transport";
 
@@ -14,6 +14,13 @@ export interface RateLimitOptions {
   cost?: number;
   /** Calls with the same id count once. */
   requestId?: string;
+  /** Ends the call, which may have been counted by then. */
+  signal?: AbortSignal;
+  /**
+   * Once a call of this client has exhausted `timeoutMs` because no node or no Redis was available, try each node at
+   * most once, without backoff, until a call succeeds again.
+   */
+  failFast?: boolean;
 }
 
 export interface RateLimitVerdict {
@@ -31,13 +38,17 @@ export async function rateLimit(
   key: string,
   options: RateLimitOptions,
 ): Promise<RateLimitVerdict> {
-  checkOptions(options, ["limit", "perMs", "cost", "requestId"]);
-  const { limit, perMs, cost, requestId } = options;
+  checkOptions(options, ["limit", "perMs", "cost", "requestId", "signal", "failFast"]);
+  const { limit, perMs, cost, requestId, signal, failFast } = options;
   checkPositiveInteger("limit", limit);
   if (!(perMs > 0 && perMs < Infinity)) throw new TypeError(`perMs: ${perMs} is not a finite time above 0`);
-  const request = { key, limit, per_ms: Math.ceil(perMs), cost, request_id: requestId ?? newRequestId() };
+  const request = { key: fitted(key), limit, per_ms: Math.ceil(perMs), cost, request_id: requestId ?? newRequestId() };
   const { allowed, remaining, retry_after_ms } = await transport
-    .post("/cache/rate-limit", request, { idReusedForMs: requestId ? Infinity : 0 })
+    .post("/cache/rate-limit", request, {
+      idReusedForMs: requestId ? Infinity : 0,
+      signal,
+      failFast: failFast && transport.isInOutage,
+    })
     .catch(explainOldNodes("rateLimit"));
   return { allowed, remaining, retryAfterMs: retry_after_ms };
 }

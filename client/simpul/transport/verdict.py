@@ -23,7 +23,7 @@ _SIGNS_OF_SUCCESS = {
         "/lock/acquire": rb'"granted"',
         "/lock/release": rb'"released"',
         "/lock/renew": rb'"renewed"',
-        "/queue/ack": rb'"ack"|"refused"',
+        "/queue/ack": rb'"ack"',
         "/queue/bury": rb'"buried"',
         "/queue/consume": rb'"receipt"|"messages"|"message":\s*null',
         "/queue/extend": rb'"extended"',

@@ -11,6 +11,8 @@ const EXTENSION_TIMEOUT = 1 / 5;
 const RETRY_DELAY = 1 / 20;
 
 interface Lease {
+  /** Whether the last extension carried progress. */
+  hasProgress?: boolean;
   extendAt: number;
   extension?: Promise<void>;
 }
@@ -74,7 +76,8 @@ export class Leases {
   /** Sends the last progress, so that a finished job does not show an earlier one. Undefined if there is none. */
   flushProgress(delivery: Delivery): Promise<void> | undefined {
     const lease = this.leases.get(delivery);
-    if (!lease || delivery.unsentProgress === undefined) return undefined;
+    if (!lease) return undefined;
+    if (delivery.unsentProgress === undefined) return lease.hasProgress ? lease.extension : undefined;
     return Promise.resolve(lease.extension).then(() => this.extend(delivery, lease));
   }
 
@@ -93,6 +96,7 @@ export class Leases {
 
   private async sendExtension(delivery: Delivery, lease: Lease): Promise<void> {
     const json = delivery.unsentProgress;
+    lease.hasProgress = json !== undefined;
     delivery.unsentProgress = undefined;
     try {
       const progress: unknown = json && JSON.parse(json);

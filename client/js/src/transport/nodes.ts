@@ -17,6 +17,8 @@ const LOG_OUTAGE_AFTER_MS = 1_000;
 export class Nodes {
   /** Whether a node has ever responded, which shows that the addresses are right. */
   hasResponded = false;
+  /** The longest timeout that a call has exhausted since the last successful call. */
+  outageMs = 0;
   private urls: readonly string[];
   private current: string;
   private readonly avoidedUntil = new Map<string, number>();

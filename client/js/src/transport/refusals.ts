@@ -16,7 +16,7 @@ const SIGNS_OF_SUCCESS: Record<string, RegExp> = {
   "/lock/acquire": /"granted"/,
   "/lock/release": /"released"/,
   "/lock/renew": /"renewed"/,
-  "/queue/ack": /"ack"|"refused"/,
+  "/queue/ack": /"ack"/,
   "/queue/bury": /"buried"/,
   "/queue/consume": /"receipt"|"messages"|"message":\s*null/,
   "/queue/extend": /"extended"/,

@@ -12,6 +12,8 @@ import { refusalOf } from "./refusals";
 export const INACTIVITY_MS = 3_000;
 const BACKOFF_MS = 50;
 const BACKOFF_MS_MAX = 500;
+/** In an outage, a call that fails fast tries no further node after this time. So it waits for one silent node. */
+const FAIL_FAST_MS = 500;
 /** Refusals that concern only one node. Another one is tried at once. */
 const NODE_SPECIFIC = new Set([
   "buffers_full",
@@ -80,6 +82,11 @@ export class RetryPolicy {
     this.deadline = Math.min(this.deadline, now() + INACTIVITY_MS);
   }
 
+  succeeded(): void {
+    this.nodes.responded();
+    this.endOutage();
+  }
+
   /** `bytes` is the size of the request's body. */
   refused({ status, retryAfter, text }: Response, bytes: number): number {
     const sent = { path: this.path, bytes, hasReachedNode: this.nodes.hasResponded };
@@ -88,6 +95,7 @@ export class RetryPolicy {
     if (error.code !== "not_a_node") {
       this.nodes.responded();
       this.wasRefused = true;
+      if (status < 500) this.endOutage(); // a held lock shows that Redis works
     }
     this.mayBeExecuted ||= error.retry === "same-id";
     this.reasons[this.node] = error.detail;
@@ -119,6 +127,10 @@ export class RetryPolicy {
     return noResponse(`${this.path} timed out while all connections were busy.`, this.mayBeExecuted, advice);
   }
 
+  private endOutage(): void {
+    if (this.path !== "/cluster/emptied") this.nodes.outageMs = 0; // nodes serve that without Redis
+  }
+
   private get hasUntriedNodes(): boolean {
     return this.nodes.candidates.some((url) => url !== this.node && !this.tried.includes(url));
   }
@@ -145,7 +157,11 @@ export class RetryPolicy {
   }
 
   private withinDeadline(error: SimpulError, delayMs: number): number {
-    if (now() + delayMs >= this.deadline) throw error;
+    if (now() + delayMs >= this.deadline) {
+      if (error.code !== "quota_exceeded") this.nodes.outageMs = Math.max(this.nodes.outageMs, this.limits.timeoutMs);
+      throw error;
+    }
+    if (this.limits.failFast && this.nodes.outageMs > 0 && now() - this.beganAt >= FAIL_FAST_MS) throw error;
     return delayMs;
   }
 }

@@ -95,6 +95,11 @@ export class Transport {
     };
   }
 
+  /** Whether a call has exhausted the client's timeout, and none has succeeded since. */
+  get isInOutage(): boolean {
+    return this.nodes.outageMs >= this.timeoutMs;
+  }
+
   /** The request may be sent more than once: it must have a request id, or be idempotent. */
   async post<P extends Path>(path: P, request: Request<P>, options?: SendOptions): Promise<Answer<P>> {
     return (await this.postTimed(path, request, options)).response;
@@ -172,7 +177,7 @@ export class Transport {
         if ("reason" in outcome) signal?.throwIfAborted();
         const response = "status" in outcome && successOf(path, outcome);
         if (response) {
-          this.nodes.responded();
+          policy.succeeded();
           if (this.discoversNodes && this.nodes.isRefreshDue()) void this.refreshNodes(node);
           return { response: response as Body, sentAt };
         }
