@@ -5383,6 +5383,8 @@ paths:
                       error: no paper
                     exists: true
                     longest_delivery_ms: 350
+                    ready_age_ms: 1200
+                    finished: 0
         '400':
           description: 'Refused: `path_escaped`, `path_not_unicode`, `request_malformed`.'
           content:
@@ -5508,6 +5510,8 @@ paths:
                       acknowledged_per_s: 11.9
                       longest_delivery_ms: 350
                       is_full: false
+                      ready_age_ms: 1200
+                      finished: 0
                     cursor: null
         '400':
           description: 'Refused: `request_malformed`.'
@@ -5583,7 +5587,8 @@ paths:
         in: query
         required: false
         description: 'Sort order: by name, by number of messages (`depth`), by age of the next message (`oldest`), by number
-          of `dead` letters, or by how long a delivery has been `running`.'
+          of `dead` letters, by how long a delivery has been `running`, by how long the next message has been ready (`ready_age`),
+          or by number of `finished` jobs.'
         schema:
           type: string
           enum:
@@ -5592,6 +5597,8 @@ paths:
           - oldest
           - dead
           - running
+          - ready_age
+          - finished
           default: name
       - name: prefix
         in: query
@@ -17275,6 +17282,17 @@ components:
           format: int64
           description: How long the longest running delivery has lasted, extensions included, in milliseconds; null if there
             is none. If there are more than 20, only the 20 whose visibility timeout ends next are considered.
+        ready_age_ms:
+          type:
+          - integer
+          - 'null'
+          format: int64
+          description: How long the next message has been ready, in milliseconds; null if none is. Unlike `oldest_age_ms`,
+            it leaves out delays, sleeps, earlier deliveries, and the wait for an ordering key or a batch.
+        finished:
+          type: integer
+          format: int64
+          description: Finished jobs that are still kept.
       required:
       - topic
       - ready
@@ -17294,6 +17312,8 @@ components:
       - errors
       - exists
       - longest_delivery_ms
+      - ready_age_ms
+      - finished
     SubscriptionCounts:
       type: object
       description: How many messages a subscription has.
@@ -17322,6 +17342,10 @@ components:
           type: integer
           format: int64
           description: Requests that wait for a message.
+        finished:
+          type: integer
+          format: int64
+          description: Finished jobs that are still kept.
       required:
       - ready
       - delayed
@@ -17329,6 +17353,7 @@ components:
       - waiting
       - dead
       - consumers
+      - finished
     TopicError:
       type: object
       description: Why a delivery failed.
@@ -17429,6 +17454,17 @@ components:
         is_full:
           type: boolean
           description: Whether a publish is refused (`topic_full`), because there are `max_length` messages.
+        ready_age_ms:
+          type:
+          - integer
+          - 'null'
+          format: int64
+          description: How long the next message has been ready, in milliseconds; null if none is. Unlike `oldest_age_ms`,
+            it leaves out delays, sleeps, earlier deliveries, and the wait for an ordering key or a batch.
+        finished:
+          type: integer
+          format: int64
+          description: Finished jobs that are still kept.
       required:
       - topic
       - subscription
@@ -17443,6 +17479,8 @@ components:
       - acknowledged_per_s
       - longest_delivery_ms
       - is_full
+      - ready_age_ms
+      - finished
     TopicDay:
       type: object
       description: The last 24 hours of a topic, as far as this node has seen them.

@@ -1438,6 +1438,8 @@ class ListedTopic(Struct, kw_only=True):
     acknowledged_per_s: float
     longest_delivery_ms: int | None = None
     is_full: bool | None = None
+    ready_age_ms: int | None = None
+    finished: int | None = None
 
 
 class TopicList(Struct, kw_only=True):

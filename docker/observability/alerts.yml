@@ -84,11 +84,11 @@ groups:
           summary: "{{ $labels.instance }} fails more than 1% of requests"
           page: docs/operate/runbook.md#simpulrequestsfail
       - alert: SimpulTopicStuck
-        expr: max by (topic, subscription) (simpul_topic_oldest_age_seconds) > 300
+        expr: max by (topic, subscription) (simpul_topic_ready_age_seconds) > 300
         for: 5m
         labels: { severity: page }
         annotations:
-          summary: "The next message of {{ $labels.topic }} was published {{ $value | humanizeDuration }} ago"
+          summary: "The next message of {{ $labels.topic }} has been ready for {{ $value | humanizeDuration }}"
           page: docs/operate/runbook.md#simpultopicstuck
       - alert: SimpulTopicWithoutWorker
         expr: max by (topic, subscription) (simpul_topic_without_worker) > 0

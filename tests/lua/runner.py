@@ -895,9 +895,10 @@ class Runner:
             "waiting_consumers",
             "dead",
             "settings",
+            "expiring",
         )
         keys = [self.keys_of(topic, "")[kind] for topic in topics for kind in kinds]
-        reply = self.evalsha(self.scripts["queue.count"], [self.partition.fence, *keys], [self.fence])
+        reply = self.evalsha(self.scripts["queue.count"], [self.partition.fence, *keys], [self.fence, 1])
         return Reply(reply[0].decode(), reply[1:])
 
     def schedule(

@@ -1,16 +1,16 @@
 --- queue.inspect: show the number of messages in each state of a topic, and its settings.
 -- Promises: changes nothing. Timed-out deliveries and messages whose delay is over count as ready.
--- KEYS: fence messages ready delayed inflight settings urgent ordering_queue removed waiting_consumers dead flow
+-- KEYS: fence messages ready delayed inflight settings urgent ordering_queue removed waiting_consumers dead flow expiring
 -- Replies:
 --   OK ready delayed inflight oldest_age_ms dead waiting waiting_consumers expired dropped settings:bytes errors:bytes
---     longest_delivery_ms?: the counts described in queue/lib/count; expired and dropped count the messages removed for these
---     reasons since the topic was first used; errors as described in queue/lib/last_errors, empty if there are none; the last
---     value as described in queue/lib/count
+--     longest_delivery_ms? ready_after_ms? finished?: the values described in queue/lib/count; expired and dropped count the
+--     messages removed for these reasons since the topic was first used; errors as described in queue/lib/last_errors, empty if
+--     there are none
 -- Complexity: O(log m) with m delayed or in flight
 -- Retry: read-only
 --- @use lib/clock, queue/lib/count
 local queue, now_ms = KEYS.queue, redis_now_ms()
-local reply = count_messages(queue, now_ms)
+local reply, _, after_ms = count_messages(queue, now_ms)
 table.insert(reply, 1, OK)
 local counted = redis.call("HMGET", KEYS.flow, "expired", "dropped", "errors")
 reply[#reply + 1] = tonumber(counted[1] or 0)
@@ -18,4 +18,6 @@ reply[#reply + 1] = tonumber(counted[2] or 0)
 reply[#reply + 1] = redis.call("GET", KEYS.settings) or ""
 reply[#reply + 1] = counted[3] or ""
 reply[#reply + 1] = (longest_delivery(queue, now_ms))
+reply[#reply + 1] = after_ms
+reply[#reply + 1] = count_finished(KEYS.expiring)
 return reply

@@ -52,7 +52,7 @@ local function kick(id)
     key = ""
   end
   if acquire_key_slot(queue, id, key) then
-    make_ready(queue, id, priority)
+    make_ready_from_now(queue, id, priority)
   end
   return true
 end

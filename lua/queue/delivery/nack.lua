@@ -72,7 +72,7 @@ elseif delay_ms > 0 then
   redis.call("ZADD", queue.delayed, now_ms + delay_ms, id)
   wake_owner_by(queue, now_ms + delay_ms)
 else
-  make_ready(queue, id, priority, true)
+  make_ready_from_now(queue, id, priority, true)
 end
 if error_text ~= "" and state ~= "cancelled" or state == "dead" then
   record_error(queue, id, delivered, error_text ~= "" and error_text or reason)

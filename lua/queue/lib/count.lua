@@ -1,5 +1,5 @@
 -- Counts the messages of a queue in each state. Takes a queue as a table with the keys that it reads.
---- @use queue/lib/message, queue/lib/record
+--- @use queue/lib/job, queue/lib/message, queue/lib/record
 
 -- The id of the next message in the list of ready ones. Returns nothing if there is none, or if it stands behind more than 100
 -- removed messages.
@@ -37,7 +37,12 @@ local function longest_delivery(queue, now_ms)
   return first and math.max(0, now_ms - first) or -1, #running
 end
 
--- Returns the counts and how many bytes it had to read. The counts: ready, delayed and in-flight messages; the age in ms of the
+local function count_finished(expiring)
+  return redis.call("ZCOUNT", expiring, finished_band, cancelling_band - 1)
+end
+
+-- Returns the counts, how many bytes it had to read, and ready_after_ms: the part of the next message's age before it became ready.
+-- The counts: ready, delayed and in-flight messages; the age in ms of the
 -- next message in the list of ready ones (-1 if it is not known); dead letters; messages that wait for their ordering key;
 -- waiting consumers. Timed-out deliveries and messages whose delay is over count as ready.
 local function count_messages(queue, now_ms)
@@ -63,10 +68,11 @@ local function count_messages(queue, now_ms)
     head = first_in_list(queue) or redis.call("ZRANGE", queue.urgent, 0, 0)[1]
   end
   local record = head and redis.call("HGET", queue.messages, head)
-  if record then
-    counts[4] = now_ms - published_ms(record)
+  if not record then
+    return counts, 0, 0
   end
-  return counts, record and #record or 0
+  counts[4] = now_ms - published_ms(record)
+  return counts, #record, ready_after_ms(record, redis.call("HGET", queue.messages, reserve_field .. head))
 end
 
 -- Whether a publish would be refused because the topic has as many messages as its settings allow. `counts` as returned by

@@ -51,7 +51,7 @@ local function save_batch(queue, name, batch)
     redis.call("HSET", messages, id, record)
     redis.call("HDEL", messages, place_field .. id)
     if acquire_key_slot(queue, id, key) then
-      make_ready(queue, id, priority)
+      make_ready_from_now(queue, id, priority)
     end
   end
 end

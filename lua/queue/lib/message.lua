@@ -18,6 +18,17 @@ local function make_ready(queue, id, priority, is_first)
   redis.call("ZADD", queue.urgent, string.format("%.0f", score), id)
 end
 
+-- The same for a message that becomes ready after its publication: its ready age begins now. `reserve`: the value of its
+-- `reserve_field`, if the caller has read it.
+local function make_ready_from_now(queue, id, priority, is_first, reserve)
+  if reserve == nil then
+    reserve = redis.call("HGET", queue.messages, reserve_field .. id)
+  end
+  queue.now_digits = queue.now_digits or queue.now_ms .. ""
+  redis.call("HSET", queue.messages, reserve_field .. id, with_ready_time(reserve, queue.now_digits))
+  make_ready(queue, id, priority, is_first)
+end
+
 -- Whether a message may become ready now. Messages with the same ordering key share one slot (or key_concurrency slots), in
 -- order of arrival. The others wait in `ordering_queue`. A message holds a slot while it is ready, in flight, or delayed after a
 -- nack.
@@ -50,11 +61,12 @@ local function release_key_slot(queue, key)
   local id = ordering_member_id(place)
   redis.call("ZREM", queue.ordering_queue, place)
   redis.call("HDEL", queue.messages, place_field .. id)
-  make_ready(queue, id, (attributes_of(read_record(queue, id))))
+  local found = redis.call("HMGET", queue.messages, id, reserve_field .. id)
+  make_ready_from_now(queue, id, attributes_of(count_read(queue, found[1])), false, found[2])
 end
 
 -- Marks an id in the list of ready messages as removed. It is skipped when it reaches the head, because searching the list
--- would cost too much.
+-- would cost too much (see also queue/lib/compaction).
 local function add_tombstone(queue, id)
   redis.call("HINCRBY", queue.removed, id, 1)
   redis.call("HINCRBY", queue.removed, "", 1)

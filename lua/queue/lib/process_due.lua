@@ -36,7 +36,7 @@ local function end_delivery(queue, id, delivered)
     mark_vanished(queue, id, delivered)
     mark_special(queue)
   end
-  make_ready(queue, id, priority, true)
+  make_ready_from_now(queue, id, priority, true)
   return false
 end
 
@@ -75,11 +75,13 @@ local function end_delays(queue)
       priority, _, key = attributes_of(count_read(queue, record))
       was_claimed = claim and redis.call("HDEL", queue.messages, reason_field .. id) == 1
       -- A message that was nacked, or claimed while it was ready, already holds a slot of its ordering key.
-      key = (delivered or was_claimed) and "" or key
+      key = delivered and "" or key
     end
     redis.call("ZREM", queue.delayed, id)
-    if acquire_key_slot(queue, id, key) then
-      make_ready(queue, id, priority, was_claimed)
+    if was_claimed then
+      make_ready(queue, id, priority, true)
+    elseif acquire_key_slot(queue, id, key) then
+      make_ready_from_now(queue, id, priority)
     end
   end
   return #due_ids

@@ -14,7 +14,8 @@
 --                         queue.claim)
 --   place_field .. id     its member of `ordering_queue`, while it waits for its ordering key: key, <nul>, 16 digits, id
 --   traceback_field .. id the traceback of a dead letter
---   reserve_field .. id   blanks that reserve memory for its end (see queue/lib/reserve)
+--   reserve_field .. id   blanks that reserve memory for its end (see queue/lib/reserve). If it became ready after its
+--                         publication, the last 13 bytes are that time in ms; without a reserve they are the whole field
 --
 -- In a queue with `has_jobs` it can have more (see queue/lib/job):
 --   job_field .. id       packed, by name: keep_ms; batch, its stem, and is_counted once the batch knows of its end;
@@ -61,6 +62,16 @@ end
 
 local function published_ms(record)
   return tonumber(string.match(record, "^%d+"))
+end
+
+-- `reserve`: the value of `reserve_field`, or false. A reserve keeps its size.
+local function with_ready_time(reserve, now_digits)
+  return reserve and string.sub(reserve, 1, -14) .. now_digits or now_digits
+end
+
+-- How long after its publication a message last became ready, in ms.
+local function ready_after_ms(record, reserve)
+  return math.max((tonumber(string.sub(reserve or "", -13)) or 0) - published_ms(record), 0)
 end
 
 -- Reads priority, expiry and ordering key from a record.

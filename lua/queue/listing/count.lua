@@ -3,24 +3,27 @@
 -- KEYS: fence part+
 --   part: of each topic or subscription 10 keys: messages, ready, delayed, inflight, urgent, ordering_queue, removed,
 --     waiting_consumers, dead and settings
+-- ARGV:
+--   counts_finished=0: 1 = each topic has expiring as its 11th key, and its finished messages are counted
 -- Replies:
---   OK now_ms topics[ready delayed inflight oldest_age_ms dead waiting waiting_consumers longest_delivery_ms? is_full?]: Redis
---     time; then the values described in queue/lib/count. ready is -1 for a topic that does not exist; is_full = 1 if a
---     publish would be refused for its length. If the next messages are large, or many are in flight, the reply covers only
---     the first topics
+--   OK now_ms topics[ready delayed inflight oldest_age_ms dead waiting waiting_consumers longest_delivery_ms? is_full?
+--     ready_after_ms? finished?]: Redis time; then the values described in queue/lib/count. ready is -1 for a topic that does not
+--     exist; is_full = 1 if a publish would be refused for its length. If the next messages are large, or many are in flight, the
+--     reply covers only the first topics
 -- Complexity: O(n log m) with n topics, at most 10, and m messages delayed or in flight; reads at most 512 KiB
 -- Retry: read-only
 --- @use lib/clock, queue/lib/count
-local now_ms, parts, topics_max, bytes_max = redis_now_ms(), 10, 10, 262144
+local counts_finished = ARGV.counts_finished == "1"
+local now_ms, parts, topics_max, bytes_max = redis_now_ms(), counts_finished and 11 or 10, 10, 262144
 local reply, bytes, deliveries, deliveries_max = { OK, now_ms }, 0, 0, 100
 for at = FIRST.part, math.min(#KEYS, topics_max * parts + 1), parts do
   local queue = { messages = KEYS[at], ready = KEYS[at + 1], delayed = KEYS[at + 2], inflight = KEYS[at + 3] }
   queue.urgent, queue.ordering_queue, queue.removed = KEYS[at + 4], KEYS[at + 5], KEYS[at + 6]
   queue.waiting_consumers, queue.dead = KEYS[at + 7], KEYS[at + 8]
-  local counts, read = count_messages(queue, now_ms)
+  local counts, read, after_ms = count_messages(queue, now_ms)
   bytes = bytes + read
   local settings = redis.call("GET", KEYS[at + 9])
-  local full = settings and is_full(cmsgpack.unpack(settings) or {}, counts)
+  local config = settings and cmsgpack.unpack(settings) or {}
   -- An empty topic that was listed still has settings.
   if counts[1] == 0 and not settings and redis.call("EXISTS", queue.messages) == 0 then
     counts[1] = -1
@@ -33,7 +36,9 @@ for at = FIRST.part, math.min(#KEYS, topics_max * parts + 1), parts do
     longest_ms, examined = longest_delivery(queue, now_ms)
   end
   reply[#reply + 1], deliveries = longest_ms, deliveries + examined
-  reply[#reply + 1] = full and 1 or 0
+  reply[#reply + 1] = is_full(config, counts) and 1 or 0
+  reply[#reply + 1] = after_ms
+  reply[#reply + 1] = counts_finished and config.has_jobs and count_finished(KEYS[at + 10]) or 0
   if bytes > bytes_max or deliveries >= deliveries_max then
     break
   end

@@ -105,7 +105,8 @@ class Evictor:
             self._skips_logged_at = now
             log.warning(
                 "Redis at %s has no room for evictable values, so their writes are skipped (%d since this node "
-                "started). If this continues, consume or purge messages, or raise maxmemory",
+                "started). If this continues, consume messages, purge dead letters or finished jobs, or raise "
+                "maxmemory",
                 self._primaries.table[partition.number].address,
                 self.skipped_writes,
             )

@@ -94,7 +94,7 @@ class QueueMemory:
             self._drops_logged_at = now
             log.warning(
                 "Redis is nearly full, so results, tracebacks, progress and journals of finished jobs are dropped (%d "
-                "since this node started). Consume or purge messages, or raise maxmemory",
+                "since this node started). Consume messages, purge dead letters or finished jobs, or raise maxmemory",
                 self._drops,
             )
 

@@ -47,7 +47,8 @@ class TopicMetrics:
     def collect(self) -> Iterator[Metric]:
         found = self._found or []
         # If there is room for some topics only, show those with the most messages.
-        shown = heapq.nlargest(self._series_max, found, key=lambda counted: counted.depth + counted.dead)
+        # Finished jobs only break ties, so that they hide no backlog from an alert.
+        shown = heapq.nlargest(self._series_max, found, key=lambda topic: (topic.depth + topic.dead, topic.finished))
         labels = ["topic", "subscription"]
         depth = GaugeMetricFamily("simpul_topic_messages", "Messages in a topic, without dead letters.", labels=labels)
         age = GaugeMetricFamily(
@@ -59,13 +60,19 @@ class TopicMetrics:
             "How long the longest running delivery has lasted.",
             labels=labels,
         )
+        ready_age = GaugeMetricFamily(
+            "simpul_topic_ready_age_seconds", "How long the next message has been ready.", labels=labels
+        )
+        finished = GaugeMetricFamily("simpul_topic_finished_jobs", "Finished jobs that a topic keeps.", labels=labels)
         for counted in shown:
             topic, _, subscription = counted.name.decode().partition("\1")
             depth.add_metric([topic, subscription], counted.depth)
             age.add_metric([topic, subscription], max(counted.oldest_age_ms, 0) / 1000)
             dead.add_metric([topic, subscription], counted.dead)
             longest.add_metric([topic, subscription], max(counted.longest_delivery_ms, 0) / 1000)
-        yield from (depth, age, dead, longest)
+            ready_age.add_metric([topic, subscription], max(counted.ready_age_ms, 0) / 1000)
+            finished.add_metric([topic, subscription], counted.finished)
+        yield from (depth, age, ready_age, dead, finished, longest)
         yield gauge(
             "simpul_topic_without_worker",
             "1 for a topic that has a backlog and no worker.",

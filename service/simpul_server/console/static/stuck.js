@@ -69,7 +69,7 @@ export function Stuck({ value, error }) {
 /** The job of a topic that has run longest while others wait for it; nothing if there is none. */
 async function findBlocking(topic) {
   const isAheadOfKey = (item) => topic.waiting > 0 && item.message.key != null;
-  const isAheadOfAll = topic.oldest_age_ms > BLOCKING_MS;
+  const isAheadOfAll = topic.ready_age_ms > BLOCKING_MS;
   if (!(topic.longest_delivery_ms > BLOCKING_MS && (topic.waiting || isAheadOfAll))) return undefined;
   const [{ messages, now_ms }, settings] = await Promise.all([
     post("/queue/peek", { ...requestAbout(topic), state: "inflight", max: 100 }),
@@ -85,7 +85,7 @@ async function findBlocking(topic) {
 
 /** The topic with its settings and the age of its next message; nothing if that is not old. */
 async function findBacklog(topic) {
-  let ageMs = topic.oldest_age_ms;
+  let ageMs = topic.ready_age_ms;
   if (!topic.ready) {
     // The node reports the age of ready messages only. A message without an ordering key waits for its batch, as it should.
     const { messages: [next], now_ms } = await post("/queue/peek", { ...requestAbout(topic), state: "waiting", max: 1 });
@@ -106,14 +106,14 @@ export async function loadStuck() {
   const findAll = async (topics, find) => (await Promise.all(topics.map(find))).filter(Boolean);
   const [dead, oldest, deepest, running, { waits }] = await Promise.all([
     topicsBy("dead", SHOWN),
-    topicsBy("oldest", 2 * SHOWN),
+    topicsBy("ready_age", 2 * SHOWN),
     topicsBy("depth", TOPICS_CHECKED),
     topicsBy("running", TOPICS_CHECKED),
     get("/locks/waits"),
   ]);
   const blocking = (await findAll(running, findBlocking)).slice(0, SHOWN);
   const hasNoBlockingJob = (topic) => !blocking.some((item) => isSameTopic(item.topic, topic));
-  const old = oldest.filter((topic) => topic.oldest_age_ms > OLD_MS);
+  const old = oldest.filter((topic) => topic.ready_age_ms > OLD_MS);
   const onlyWaiting = deepest.filter((topic) => topic.waiting && !topic.ready && !old.some((other) => isSameTopic(topic, other)));
   const backlogs = await findAll([...old, ...onlyWaiting.slice(0, SHOWN)].filter(hasNoBlockingJob), findBacklog);
   return {

@@ -26,7 +26,8 @@ export function Topics() {
       <label>Begins with <input value=${prefix} onInput=${(event) => setPrefix(event.target.value)} /></label>
       <label>First <select value=${sort} onChange=${(event) => setSort(event.target.value)}>
         <option value="name">by name</option><option value="depth">most messages</option>
-        <option value="oldest">oldest message</option><option value="dead">most dead letters</option></select></label>
+        <option value="ready_age">longest wait</option><option value="dead">most dead letters</option>
+        <option value="finished">most finished jobs</option></select></label>
     </form>
     <${Problem} error=${error} />
     <${Table} label="Topics" rows=${value?.topics} none="No topics yet: publishing a message makes one." idOf=${titleOf} columns=${[
@@ -36,7 +37,8 @@ export function Topics() {
       ["Delayed", (item) => count(item.delayed), true],
       ["Behind an ordering key", (item) => count(item.waiting), true],
       ["Dead", (item) => (item.dead ? html`<${Link} to=${pathOf(item, "dead")}>${count(item.dead)}<//>` : "0"), true],
-      ["Oldest", (item) => duration(item.oldest_age_ms), true],
+      ["Finished", (item) => (item.finished ? html`<${Link} to=${pathOf(item, "finished")}>${count(item.finished)}<//>` : "0"), true],
+      ["Next has waited", (item) => duration(item.ready_age_ms), true],
       ["In/s", (item) => count(item.published_per_s), true],
       ["Done/s", (item) => count(item.acknowledged_per_s), true],
       ["Consumers", (item) => count(item.consumers), true],
@@ -86,7 +88,7 @@ function State({ about, found }) {
     ${!found.exists && html`<p role="alert"><strong>It has no messages, and nothing was set for it.</strong> Is that its name?</p>`}
     <p>${found.consumers ? `${plural(found.consumers, "request", "wait")} for a message.` : "No request waits for a message."}
       ${found.waiting > 0 && ` The backlog is ${backlogOf(found)}.`}
-      ${found.oldest_age_ms != null && ` The next message was published ${duration(found.oldest_age_ms)} ago.`}
+      ${found.oldest_age_ms != null && ` The next message was published ${duration(found.oldest_age_ms)} ago and has been ready for ${duration(found.ready_age_ms)}.`}
       ${paused_out && html` <strong>Deliveries are paused.</strong>`}${paused_in && html` <strong>Publishing is paused.</strong>`}
       ${" "}<${Link} to=${["workers", about.topic]}>Its workers<//></p>
     ${Object.keys(found.subscriptions).length > 0 && html`<p>Subscriptions: ${Object.keys(found.subscriptions).map((item) => html`<${Link} to=${pathOf({ ...about, subscription: item })}><${Name}>${item}<//><//> `)}</p>`}</div>`;

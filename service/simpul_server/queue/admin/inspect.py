@@ -13,6 +13,7 @@ from simpul_server.error_registry import SubscriptionUnknown
 from simpul_server.limits import NAME_BYTES_MAX
 from simpul_server.queue.admin.settings import TopicSettings, is_subscription, subscriptions_in, unpack
 from simpul_server.queue.context import QueueContext
+from simpul_server.queue.listing.topic_counts import ready_age_of
 from simpul_server.queue.records import last_delivery
 from simpul_server.queue.topics import Topic
 from simpul_server.store.scripts.script_call import Script
@@ -38,6 +39,7 @@ class SubscriptionCounts(msgspec.Struct):
     waiting: int
     dead: int
     consumers: int
+    finished: int = 0
 
 
 class TopicError(msgspec.Struct):
@@ -92,6 +94,11 @@ class TopicState(msgspec.Struct):
     longest_delivery_ms: int | None = None
     """How long the longest running delivery has lasted, extensions included, in milliseconds; null if there is none. If
     there are more than 20, only the 20 whose visibility timeout ends next are considered."""
+    ready_age_ms: int | None = None
+    """How long the next message has been ready, in milliseconds; null if none is. Unlike `oldest_age_ms`, it leaves out
+    delays, sleeps, earlier deliveries, and the wait for an ordering key or a batch."""
+    finished: int = 0
+    """Finished jobs that are still kept."""
 
 
 @read(
@@ -115,6 +122,7 @@ class TopicState(msgspec.Struct):
         settings=TopicSettings(),
         errors=[TopicError("order-17", 1_763_890_300_000, "c1", "no paper")],
         longest_delivery_ms=350,
+        ready_age_ms=1_200,
     ),
     is_brief=True,
 )
@@ -133,7 +141,13 @@ async def state_of(queues: QueueContext, topic_name: str, subscription: str | No
     found = await asyncio.gather(*(_read_state(queues, queues.topics.get(topic_name, name)) for name in names))
     state.subscriptions = {
         name: SubscriptionCounts(
-            counts.ready, counts.delayed, counts.inflight, counts.waiting, counts.dead, counts.consumers
+            counts.ready,
+            counts.delayed,
+            counts.inflight,
+            counts.waiting,
+            counts.dead,
+            counts.consumers,
+            counts.finished,
         )
         for name, (counts, _) in zip(names, found, strict=True)
     }
@@ -163,6 +177,8 @@ async def _read_state(queues: QueueContext, topic: Topic) -> tuple[TopicState, b
         inflight=reply.inflight,
         oldest_age_ms=reply.oldest_age_ms if reply.oldest_age_ms >= 0 else None,
         longest_delivery_ms=reply.longest_delivery_ms if reply.inflight else None,
+        ready_age_ms=ready_age_of(reply) if reply.oldest_age_ms >= 0 else None,
+        finished=reply.finished,
         partition=topic.partition.number,
         owner=queues.owner_of(topic.partition),
         dead=reply.dead,

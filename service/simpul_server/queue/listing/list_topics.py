@@ -36,7 +36,7 @@ from simpul_server.store.scripts.scripts import Scripts
 CURSOR_CHARS_MAX = 2_048
 """Long enough for the longest names of a topic and a subscription."""
 
-TopicOrder = Literal["name", "depth", "oldest", "dead", "running"]
+TopicOrder = Literal["name", "depth", "oldest", "dead", "running", "ready_age", "finished"]
 """Order in which topics are listed."""
 
 
@@ -45,7 +45,8 @@ class ListTopicsRequest(msgspec.Struct, forbid_unknown_fields=True):
 
     sort: TopicOrder = "name"
     """Sort order: by name, by number of messages (`depth`), by age of the next message (`oldest`), by number of `dead`
-    letters, or by how long a delivery has been `running`."""
+    letters, by how long a delivery has been `running`, by how long the next message has been ready (`ready_age`), or by
+    number of `finished` jobs."""
     prefix: Annotated[str, Meta(max_length=NAME_BYTES_MAX)] = ""
     """Show only topics whose names begin with this."""
     limit: Annotated[int, Meta(ge=1, le=TOPIC_LIST_MAX)] = TOPIC_LIST_DEFAULT
@@ -84,6 +85,11 @@ class ListedTopic(msgspec.Struct):
     there are more than 20, only the 20 whose visibility timeout ends next are considered."""
     is_full: bool = False
     """Whether a publish is refused (`topic_full`), because there are `max_length` messages."""
+    ready_age_ms: int | None = None
+    """How long the next message has been ready, in milliseconds; null if none is. Unlike `oldest_age_ms`, it leaves out
+    delays, sleeps, earlier deliveries, and the wait for an ordering key or a batch."""
+    finished: int = 0
+    """Finished jobs that are still kept."""
 
 
 class TopicList(msgspec.Struct):
@@ -261,7 +267,7 @@ class TopicListing:
     "/queues",
     name="listTopics",
     needs=(NeedOfList("queue:read"),),
-    example=TopicList([ListedTopic("t", None, 3, 0, 1, 0, 0, 1_200, 0, 12.5, 11.9, 350)], None),
+    example=TopicList([ListedTopic("t", None, 3, 0, 1, 0, 0, 1_200, 0, 12.5, 11.9, 350, ready_age_ms=1_200)], None),
 )
 async def list_topics(listing: TopicListing, request: ListTopicsRequest, caller: Caller) -> TopicList:
     """List all topics and subscriptions with their message counts, page by page."""
@@ -299,6 +305,10 @@ def _rank(sort: TopicOrder, summary: Summary) -> int:
         return -summary.depth
     if sort == "dead":
         return -summary.dead
+    if sort == "finished":
+        return -summary.finished
+    if sort == "ready_age":
+        return summary.next_published_ms + summary.ready_after_ms
     if sort == "running":
         return summary.running_since_ms
     return summary.next_published_ms if sort == "oldest" else 0
@@ -317,6 +327,8 @@ def _listed(counted: Counted, rates: dict[bytes, Rate]) -> ListedTopic:
         dead=counted.dead,
         oldest_age_ms=counted.oldest_age_ms if counted.oldest_age_ms >= 0 else None,
         longest_delivery_ms=counted.longest_delivery_ms if counted.longest_delivery_ms >= 0 else None,
+        ready_age_ms=counted.ready_age_ms if counted.ready_age_ms >= 0 else None,
+        finished=counted.finished,
         consumers=counted.consumers,
         is_full=counted.is_full,
         published_per_s=rounded(published),

@@ -6,6 +6,7 @@ from typing import NamedTuple
 from simpul_server.keys import Partition
 from simpul_server.store.scripts.multi_call_requests import few_at_a_time
 from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Record, Reply
 from simpul_server.store.scripts.scripts import Scripts
 
 TOPICS = Script("queue.topics")
@@ -42,11 +43,19 @@ class Counted(NamedTuple):
     """How long the longest running delivery has lasted; -1 if there is none."""
     is_full: bool = False
     """Whether a publish would be refused because there are too many messages."""
+    ready_age_ms: int = -1
+    """How long the next message has been ready; -1 if there is none."""
+    finished: int = 0
 
     @property
     def depth(self) -> int:
-        """Number of messages, not counting dead letters."""
+        """Number of messages, not counting dead letters and finished jobs."""
         return self.ready + self.delayed + self.inflight + self.waiting
+
+
+def ready_age_of(counts: Reply | Record) -> int:
+    """How long the next message has been ready, from the reply of a script; -1 if there is none."""
+    return int(max(counts.oldest_age_ms - counts.ready_after_ms, 0)) if counts.oldest_age_ms >= 0 else -1
 
 
 async def names_in(scripts: Scripts, partitions: Iterable[Partition]) -> dict[Partition, list[Name]]:
@@ -71,14 +80,17 @@ async def count(
 
 
 async def _count_in(scripts: Scripts, partition: Partition, names: list[Name]) -> list[Counted]:
+    counts_finished = scripts.accepts(COUNT, "counts_finished")
     kinds = (
         *(partition.messages, partition.ready, partition.delayed, partition.inflight, partition.urgent),
         *(partition.ordering_queue, partition.removed, partition.waiting_consumers, partition.dead, partition.settings),
+        *((partition.expiring,) if counts_finished else ()),
     )
     found, done = list[Counted](), 0
     while done < len(names):
         batch = names[done : done + COUNTED_MAX]
-        reply = await scripts.call(COUNT, partition, keys=[kind + name for name in batch for kind in kinds])
+        keys = [kind + name for name in batch for kind in kinds]
+        reply = await scripts.call(COUNT, partition, keys=keys, counts_finished=int(counts_finished))
         # If messages are large, Redis counts only the first topics of a call.
         done += len(reply.topics)
         found += [
@@ -95,6 +107,8 @@ async def _count_in(scripts: Scripts, partition: Partition, names: list[Name]) -
                 consumers=topic.waiting_consumers,
                 longest_delivery_ms=topic.longest_delivery_ms if topic.inflight else -1,
                 is_full=bool(topic.is_full),
+                ready_age_ms=ready_age_of(topic),
+                finished=topic.finished,
             )
             for name, topic in zip(batch, reply.topics, strict=False)
             if topic.ready != _GONE

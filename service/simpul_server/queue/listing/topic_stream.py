@@ -52,7 +52,7 @@ class WatchedTopic:
         state = await state_of(self._queues, self._name)
         self.event = as_text("state", state)
         # These durations grow even when nothing happens, so they do not count as a change.
-        state = replace(state, oldest_age_ms=None, longest_delivery_ms=None)
+        state = replace(state, oldest_age_ms=None, ready_age_ms=None, longest_delivery_ms=None)
         if state != self._state:
             self._state, self.changes = state, self.changes + 1
 

@@ -33,13 +33,19 @@ class Summary(msgspec.Struct, array_like=True, frozen=True, gc=False):
     """Number of dead letters."""
     running_since_ms: int = INTEGER_MAX
     """Time when the longest running delivery began, in milliseconds since 1970; INTEGER_MAX if there is none."""
+    ready_after_ms: int = 0
+    """How long after its publication the next message became ready."""
+    finished: int = 0
 
 
 def summary_of(topic: Counted) -> Summary:
     is_any_ready = topic.oldest_age_ms >= 0
     next_published_ms = topic.at_ms - topic.oldest_age_ms if is_any_ready else INTEGER_MAX
     running_since_ms = topic.at_ms - topic.longest_delivery_ms if topic.longest_delivery_ms >= 0 else INTEGER_MAX
-    return Summary(topic.name, topic.depth, next_published_ms, topic.dead, running_since_ms)
+    ready_after_ms = topic.oldest_age_ms - topic.ready_age_ms if is_any_ready else 0
+    return Summary(
+        topic.name, topic.depth, next_published_ms, topic.dead, running_since_ms, ready_after_ms, topic.finished
+    )
 
 
 _decode = msgspec.msgpack.Decoder(list[Summary]).decode

@@ -12,26 +12,26 @@ from simpul_server.store.scripts.multi_call_requests import few_at_a_time
 BACKLOG_AGE_MS = 300_000
 """Younger messages are no backlog: programs often publish before their workers start."""
 CHECKED_MAX = 100
-"""Only this many topics are checked, those with the oldest messages."""
+"""Only this many topics are checked, those whose next message has been ready longest."""
 _CHECKS_AT_ONCE = 4
 _EVERY_NAME = (b"",)
 
 
 async def in_cluster(queues: QueueContext, listing: TopicListing) -> list[TopicState]:
     """The unattended topics of all partitions, the oldest backlog first. Raises store errors."""
-    page = await listing.page("oldest", "", CHECKED_MAX, "", _EVERY_NAME)
+    page = await listing.page("ready_age", "", CHECKED_MAX, "", _EVERY_NAME)
     return await _confirm(queues, [(topic.topic, topic.subscription) for topic in page.topics if _is_idle(topic)])
 
 
 async def among(queues: QueueContext, counted: Iterable[Counted]) -> list[TopicState]:
     """The unattended topics among these. Redis is queried only for candidates. Raises store errors."""
-    oldest = heapq.nlargest(CHECKED_MAX, filter(_is_idle, counted), key=lambda topic: topic.oldest_age_ms)
+    oldest = heapq.nlargest(CHECKED_MAX, filter(_is_idle, counted), key=lambda topic: topic.ready_age_ms)
     names = (topic.name.decode().partition("\1") for topic in oldest)
     return await _confirm(queues, [(topic, subscription or None) for topic, _, subscription in names])
 
 
 def _is_idle(topic: Counted | ListedTopic | TopicState) -> bool:
-    return (topic.oldest_age_ms or 0) >= BACKLOG_AGE_MS and not topic.inflight and not topic.consumers
+    return (topic.ready_age_ms or 0) >= BACKLOG_AGE_MS and not topic.inflight and not topic.consumers
 
 
 async def _confirm(queues: QueueContext, names: list[tuple[str, str | None]]) -> list[TopicState]:

@@ -1,10 +1,12 @@
 """queue.inspect: the counts of a topic and the age of its next message."""
 
-from tests.lua.runner import Runner
+import pytest
+
+from tests.lua.runner import Message, Runner, now_ms
 
 
 def test_an_unknown_topic_is_empty_and_has_no_age(run: Runner) -> None:
-    assert run.call("queue.inspect", "topic") == ("ok", [0, 0, 0, -1, 0, 0, 0, 0, 0, b"", b"", -1])
+    assert run.call("queue.inspect", "topic") == ("ok", [0, 0, 0, -1, 0, 0, 0, 0, 0, b"", b"", -1, 0, 0])
 
 
 def test_the_age_is_that_of_the_next_ready_message(run: Runner) -> None:
@@ -17,11 +19,31 @@ def test_the_age_is_that_of_the_next_ready_message(run: Runner) -> None:
 
 
 def test_the_age_skips_removed_messages(run: Runner) -> None:
-    run.publish(*"abc")
+    def assert_age_is_that_of(message_id: str) -> None:
+        published_ms = int((run.redis.hget(run.key("messages", "topic"), message_id) or b"").split()[0])
+        assert now_ms(run) <= published_ms + run.counted()["age"] <= now_ms(run)
+
+    for message_id in "abc":
+        run.publish(message_id)
+        run.advance_clock(100)
     run.purge("", "a", "b")
-    assert run.call("queue.inspect", "topic").fields[3] >= 0
+    assert_age_is_that_of("c")
     run.publish("a")
+    run.advance_clock(100)
+    assert_age_is_that_of("c")
     run.purge("", "c")
-    assert run.call("queue.inspect", "topic").fields[3] >= 0
+    assert_age_is_that_of("a")
     run.purge("", "a")
-    assert run.call("queue.inspect", "topic").fields[3] == -1
+    assert run.counted()["age"] == -1
+
+
+@pytest.mark.parametrize("reserves", ["", "1"])
+def test_ready_time_is_stored_within_the_reserve_and_ends_with_the_message(run: Runner, reserves: str) -> None:
+    messages = run.key("messages", "topic")
+    run.publish("prompt", Message("late", delay_ms=60_000), reserves=reserves)
+    reserved = run.redis.hstrlen(messages, "\tlate")
+    assert bool(reserved) == bool(reserves)
+    run.kick("delayed")
+    assert [run.redis.hstrlen(messages, field) for field in ("\tprompt", "\tlate")] == [0, reserved or 13]
+    run.ack(run.receipt(), run.receipt())
+    assert not run.redis.exists(messages)

@@ -14,6 +14,8 @@ COUNTS = (
     "waiting_consumers",
     "longest_delivery_ms",
     "is_full",
+    "ready_after_ms",
+    "finished",
 )
 
 
@@ -31,16 +33,16 @@ def test_several_topics_are_counted_as_each_alone(run: Runner) -> None:
         alone, together = run.counted(topic), dict(zip(COUNTS, counts[len(COUNTS) * number :], strict=False))
         assert abs(alone.pop("age") - together.pop("age")) < 1_000
         assert (together.pop("longest_delivery_ms") < 0) == (together["inflight"] == 0)
-        assert together.pop("is_full") == 0
+        assert [together.pop(name) for name in COUNTS[-3:]] == [0, 0, 0]
         assert together.items() <= alone.items()
-    assert counts[3 * len(COUNTS) :] == [-1, 0, 0, -1, 0, 0, 0, -1, 0], "a topic that does not exist"
+    assert counts[3 * len(COUNTS) :] == [-1, 0, 0, -1, 0, 0, 0, -1, 0, 0, 0], "a topic that does not exist"
 
 
 def test_the_longest_delivery_is_measured_from_its_start_despite_extensions(run: Runner) -> None:
     def longest_ms() -> tuple[int, int]:
         """According to queue.count and to queue.inspect."""
         return int(run.count("topic").fields[COUNTS.index("longest_delivery_ms") + 1]), int(
-            run.call("queue.inspect", "topic").fields[-1]
+            run.call("queue.inspect", "topic").fields[11]
         )
 
     def is_longest(receipt: str) -> bool:
@@ -64,7 +66,7 @@ def test_the_longest_delivery_is_measured_from_its_start_despite_extensions(run:
 @pytest.mark.parametrize("overflow", ["reject", "drop_oldest"])
 def test_a_topic_is_full_while_the_next_publish_is_refused(run: Runner, overflow: str) -> None:
     def is_full() -> int:
-        full = int(run.count("topic").fields[-1])
+        full = int(run.count("topic").fields[COUNTS.index("is_full") + 1])
         assert (run.publish("probe").code == "topic_full") == full
         run.purge("", "probe")
         return full

@@ -28,7 +28,17 @@ from tests.server.http.wire import HOST, Reply, Wire, connected
 OURS, PLAIN = "a", "b"
 _SIDE = re.compile(r"\b[ab](?=\d+-)")
 _RECEIPT = re.compile(r"\d+\.\d+\.\d{10,}\.")
-_CHANGING = {"waited_ms", "source", "ts", "partition", "oldest_age_ms", "held_ms", "waits_ms", "longest_delivery_ms"}
+_CHANGING = {
+    "waited_ms",
+    "source",
+    "ts",
+    "partition",
+    "oldest_age_ms",
+    "ready_age_ms",
+    "held_ms",
+    "waits_ms",
+    "longest_delivery_ms",
+}
 """Fields that differ between two runs of the same requests."""
 _LARGE = 999
 """Greater numbers are versions, tokens and times."""

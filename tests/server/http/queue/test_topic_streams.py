@@ -31,7 +31,7 @@ def test_stream_begins_with_the_state_of_each_topic_and_reports_every_change(
             ("state", "", second, 0),
         ]
         summary = loop_node.get(f"/queue/{first}").json
-        assert {**states[0].data, "oldest_age_ms": summary["oldest_age_ms"]} == summary
+        assert states[0].data | {age: summary[age] for age in ("oldest_age_ms", "ready_age_ms")} == summary
         publish(loop_node, second)
         assert (changed := stream.next().data)["topic"] == second
         assert changed["ready"] == 1
