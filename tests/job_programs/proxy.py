@@ -164,7 +164,8 @@ class Proxy:
         if status >= 400:
             add("refused", receipt=receipt, path=path, code=response["code"])
         elif path == "/queue/step":
-            add("stored", receipt=receipt, name=request["name"])
+            for step in (request, *request.get("following", ())):
+                add("stored", receipt=receipt, name=step["name"])
         elif path in _SETTLING and response.get("suspended", True):
             refusals = {refusal["receipt"]: refusal["code"] for refusal in response.get("refused", ())}
             how = "postpone" if request.get("count_attempt") is False else path.removeprefix("/queue/")
