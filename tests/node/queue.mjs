@@ -302,6 +302,19 @@ test("a schedule returns its ticks, can be removed, and may be declared after it
   assert.deepEqual([await tasks.unschedule("sale"), log.warnings.length], [false, 1]);
 });
 
+test("a worker warns when another program changes the times of its schedule, but not their spelling", async (t) => {
+  shorten(t, "queue/declarations", "CHECK_EVERY_MS", 1);
+  const [current, old] = [client(t), client(t)];
+  const declare = ({ sp }, name, cron) => sp.tasks("deployed").schedule(name, "report", [], { cron });
+  await declare(current, "same", "@daily");
+  await declare(current, "nightly", "0 4 * * *");
+  await declare(old, "same", "0 0 * * *");
+  await declare(old, "nightly", "0 3 * * *");
+  current.sp.tasks("deployed").worker({ report() {} });
+  await until(() => current.log.warnings.length);
+  assert.match(current.log.warnings[0], /nightly of deployed has the times .*0 3 \*.* has declared .*0 4 \*/);
+});
+
 test("after Redis was emptied, only the settings that nobody has chosen since are restored", async (t) => {
   const defaults = await client(t).sp.topic("default settings").configure({ max_length: null });
   const notNull = Object.entries(defaults).filter(([, value]) => value !== null);

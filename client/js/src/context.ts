@@ -23,7 +23,7 @@ export class Context {
   constructor(readonly transport: Transport) {
     this.log = transport.log;
     this.publishers = new Publishers(transport);
-    this.declarations = new Declarations(transport);
+    this.declarations = new Declarations(transport, () => this.workers.size > 0);
     this.schedules = new Schedules(transport, this.declarations);
   }
 }

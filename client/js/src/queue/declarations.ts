@@ -5,13 +5,17 @@ import { sleep } from "../clock";
 import { asSimpulError } from "../errors";
 import type { Transport } from "../transport/transport";
 
-const CHECK_EVERY_MS = 2_000;
+export const CHECK_EVERY_MS = 2_000;
+/** A program with workers compares its declarations with the cluster once in this many checks. */
+const COMPARE_EVERY = 15;
 
 export interface Declaration {
   /** For the log, such as "the settings of mails". */
   label: string;
   /** Declares what the cluster lacks, and returns whether it lacked anything. */
   restore: (signal: AbortSignal) => Promise<boolean>;
+  /** Logs a warning if another program has changed it. */
+  compare?: (signal: AbortSignal) => Promise<void>;
 }
 
 /** @internal */
@@ -22,7 +26,10 @@ export class Declarations {
   private lastEmptied: Schemas["Emptied"] = { generation: 0, at_ms: 0 };
   private watching: AbortController | undefined;
 
-  constructor(private readonly transport: Transport) {}
+  constructor(
+    private readonly transport: Transport,
+    private readonly hasWorkers: () => boolean,
+  ) {}
 
   /** Call this before a declaration is sent. What was emptied before the first one is no reason to restore anything. */
   async prepare(): Promise<void> {
@@ -50,11 +57,14 @@ export class Declarations {
   }
 
   private async watch(signal: AbortSignal): Promise<void> {
-    while (!signal.aborted) {
+    for (let checks = 1; !signal.aborted; checks++) {
       await sleep(CHECK_EVERY_MS, signal, false);
       try {
         if (await this.checkEmptied(signal)) this.toRestore = new Set(this.declared.keys());
         for (const key of this.toRestore) await this.restore(key, signal);
+        if (checks % COMPARE_EVERY === 0 && this.hasWorkers()) {
+          for (const { compare } of this.declared.values()) await compare?.(signal);
+        }
       } catch (error) {
         if (!signal.aborted) asSimpulError(error); // the next check retries
       }

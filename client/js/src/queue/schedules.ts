@@ -5,7 +5,7 @@ import { asSimpulError } from "../errors";
 import { toJson } from "../json";
 import { newRequestId } from "../names";
 import { checkOptions, epochMs, wholeMs } from "../options";
-import type { Transport } from "../transport/transport";
+import type { SendOptions, Transport } from "../transport/transport";
 import type { Declarations } from "./declarations";
 
 /** The reason with which a node refuses a schedule that has no tick left. */
@@ -49,10 +49,22 @@ export class Schedules {
     if (!ticks) return this.retire(declaration);
     const key = keyOf(topic, name);
     const restore = async (signal: AbortSignal): Promise<boolean> => {
-      const isMissing = !(await this.find(topic, name, signal)) && this.declarations.get(key)?.restore === restore;
+      const isMissing = !(await this.find(topic, name, { signal })) && this.declarations.get(key)?.restore === restore;
       return isMissing && (await this.send(declaration, signal)) !== undefined;
     };
-    this.declarations.set(key, { label: `the schedule ${name} of ${topic}`, restore });
+    // A node normalises the times, so the first comparison reads those of this declaration back.
+    let own: string | undefined;
+    const compare = async (signal?: AbortSignal): Promise<void> => {
+      const stored = await this.find(topic, name, { signal, failFast: true });
+      if (!stored || this.declarations.get(key)?.compare !== compare) return;
+      if ((own ??= timesOf(stored)) === timesOf(stored)) return;
+      this.transport.log.warnOnce(
+        `The schedule ${name} of ${topic} has the times ${timesOf(stored)}, but this program has declared ${own}. ` +
+          "Another program has changed it. If that was an older release, restart this program to declare it again.",
+      );
+    };
+    this.declarations.set(key, { label: `the schedule ${name} of ${topic}`, restore, compare });
+    await compare().catch(asSimpulError);
     return ticks.map((ms) => new Date(ms));
   }
 
@@ -82,10 +94,11 @@ export class Schedules {
   }
 
   /** Undefined if the cluster has no such schedule, or the key may not read it. */
-  private async find(topic: string, name: string, signal?: AbortSignal): Promise<Schemas["Schedule"] | undefined> {
+  private async find(topic: string, name: string, options?: SendOptions): Promise<Schemas["Schedule"] | undefined> {
     try {
-      for (let after: string | undefined; ;) {
-        const page = await this.transport.get<Schemas["SchedulePage"]>("/schedules", { topic, after }, { signal });
+      // Names are listed in order, so the search begins just before this one.
+      for (let after = [...name.toWellFormed()].slice(0, -1).join("") || undefined; ;) {
+        const page = await this.transport.get<Schemas["SchedulePage"]>("/schedules", { topic, after }, options);
         const found = page.schedules.find((schedule) => schedule.name === name);
         if (found || !page.next) return found;
         after = page.next;
@@ -95,6 +108,10 @@ export class Schedules {
       throw error;
     }
   }
+}
+
+function timesOf(schedule: Schemas["Schedule"]): string {
+  return JSON.stringify(schedule, ["cron", "every_ms", "time_zone", "starts_at_ms", "ends_at_ms"]);
 }
 
 function keyOf(topic: string, name: string): string {
