@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { test } from "node:test";
 import { setImmediate as nextIteration } from "node:timers/promises";
 
-import { client, collected, durable, gate, mockWorker, NEVER, shorten, until } from "./helpers.mjs";
+import { client, collected, durable, gate, KEEP, mockWorker, NEVER, range, shorten, until } from "./helpers.mjs";
 
 /** Long enough for the run to end, if it did not wait for the caller: it needs only one request for that. */
 async function roundTrips({ sp }) {
@@ -103,6 +103,136 @@ test("every run has the same winner of a race of steps", async (t) => {
   });
   await context.job.result();
   assert.deepEqual(context.events, ["quick", "quick"]);
+});
+
+test("steps that share a request return in the same order in every run, however long their promise chains are", async (t) => {
+  const { job, events } = await durable(t, async ({ step, sleep }) => {
+    const delayed = (promise) => range(50).reduce((chain) => chain.then((value) => value), promise);
+    events.push(await Promise.race([delayed(step("a", () => "a")), step("b", () => "b")]));
+    await sleep("nap", 1);
+  });
+  await job.result();
+  assert.deepEqual(events, ["a", "a"]);
+});
+
+test("a race inside a step keeps its winner, although that branch takes a lock", async (t) => {
+  const { sp, job, events } = await durable(t, async ({ step, sleep }) => {
+    const decided = gate();
+    const slow = () => step("slow", () => decided.opened.then(() => "slow"));
+    const quick = () => sp.withLock("in a race", () => step("quick", () => "quick"));
+    events.push(await step("winner", () => Promise.race([slow(), quick()])).finally(decided.open));
+    await sleep("nap", 1);
+  });
+  await job.result();
+  assert.deepEqual(events, ["quick", "quick"]);
+});
+
+for (const [title, { count, result = 1, refusal, sizes }] of Object.entries({
+  "share requests": { count: 150, sizes: [101, 49] },
+  "share no more than 256 KiB": { count: 3, result: "é".repeat(60_000), sizes: [2, 1] },
+  "go one by one to an old node": {
+    count: 3,
+    refusal: [422, { code: "field_unknown", field: "following", retry: "no" }],
+    sizes: [3, 1, 1, 1],
+  },
+  "go one by one through a proxy that refuses their size": {
+    count: 2,
+    result: "x".repeat(1000),
+    refusal: [413, "too large"],
+    sizes: [2, 1, 1],
+  },
+})) {
+  test(`steps that are ready together ${title}, in their order`, async (t) => {
+    const [names, requests] = [range(count).map(String), []];
+    const { sent } = await mockWorker(t, ({ step }) => Promise.all(names.map((name) => step(name, () => result))), {
+      "/queue/step": (body) => {
+        requests.push([body, ...(body.following ?? [])].map(({ name }) => name));
+        return (body.following && refusal) ?? [200, { ...body, state: "done" }];
+      },
+    });
+    await sent("/queue/ack");
+    assert.deepEqual([requests.map(({ length }) => length), requests.flat().slice(-count)], [sizes, names]);
+  });
+}
+
+test("a result that a node refuses fails only its own step of a shared request", async (t) => {
+  const results = { a: 1, deep: range(300).reduce((inner) => [inner]), b: 2 };
+  const { job, steps } = await durable(t, ({ step }) =>
+    Promise.all(Object.keys(results).map((name) => step(name, () => results[name]).catch(({ name }) => name))),
+  );
+  assert.deepEqual([await job.result(), await steps()], [[1, "Reject", 2], { a: "done", b: "done" }]);
+});
+
+test("progress is stored before a wait, also that of a step beside it", async (t) => {
+  const context = await durable(t, ({ step, progress, waitFor }) =>
+    Promise.all([waitFor("approved"), step("ask", () => 1).then(() => progress("awaiting approval"))]),
+  );
+  await context.stopsAt("approved");
+  assert.equal((await context.job.status()).progress, "awaiting approval");
+});
+
+test("progress is stored before a postponement", async (t) => {
+  const { sent, requests } = await mockWorker(t, ({ step, progress }) => (progress("begun"), step("a", assert.fail)), {
+    "/queue/steps": () => [200, { steps: [], signals: [], postpone_ms: 1 }],
+  });
+  await sent("/queue/nack");
+  assert.ok(requests.some(({ body }) => body.progress === "begun"));
+});
+
+test("a loop of waits that get the same signal logs one warning, and one with a signal for each round none", async (t) => {
+  for (const signals of [
+    ["changes", "changes", "changes"],
+    ["changes 0", "changes 1"],
+  ]) {
+    const { job, log } = await durable(t, async ({ waitForAny, sleep }) => {
+      for (const [round, name] of signals.entries()) await waitForAny(["approved", name], { name: `round ${round}` });
+      await sleep("nap", 1);
+    });
+    for (const name of new Set(signals)) await job.signal(name);
+    await job.result();
+    const isExplained = log.warnings.map((line) => /"round 1" returned the signal "changes".*"round 0"/.test(line));
+    assert.deepEqual(isExplained, signals[0] === "changes" ? [true] : []);
+  }
+});
+
+test("an error that a hook keeps has its stack after the job has ended", async (t) => {
+  const { sp, job, events } = await durable(t, function decline({ attempt }) {
+    if (attempt === 1) throw new Error("declined");
+  });
+  sp.aroundJob((_, run) => run().catch((error) => events.push(error)));
+  await job.result();
+  assert.match(events[0].stack, /at decline /);
+});
+
+for (const [what, { concurrency, key, warning }] of Object.entries({
+  slot: { concurrency: 1, warning: /every slot of its worker.*concurrency: 1/ },
+  "ordering key": { concurrency: 2, key: "k", warning: /the same key "k"/ },
+})) {
+  test(`a job that waits for a job that needs its ${what} logs why`, async (t) => {
+    shorten(t, "queue/result-waits", "CHECK_EVERY_MS", 1);
+    const { sp, log } = client(t);
+    const tasks = sp.tasks(`waits for its ${what}`, KEEP);
+    const parent = async () => (await tasks.enqueue("child", [], { key })).result();
+    await tasks.enqueue("parent", [], { key });
+    tasks.worker({ parent, child: () => 1 }, { concurrency });
+    await until(() => log.warnings.length);
+    assert.match(log.warnings[0], warning);
+  });
+}
+
+test("a job that waits for another logs nothing while a slot of its worker can become free", async (t) => {
+  shorten(t, "queue/result-waits", "CHECK_EVERY_MS", 1);
+  const [{ sp, log }, done] = [client(t), gate()];
+  const tasks = sp.tasks("waits beside a busy slot", KEEP);
+  const parent = async () => {
+    const child = await tasks.enqueue("child", []);
+    await assert.rejects(child.result({ waitMs: 20 }), { code: "job_pending" });
+  };
+  await tasks.enqueue("busy", []);
+  const job = await tasks.enqueue("parent", []);
+  tasks.worker({ parent, busy: () => done.opened, child: () => 1 }, { concurrency: 2 });
+  await job.result().finally(done.open);
+  assert.deepEqual(log.warnings, []);
 });
 
 test("sleeps inside concurrent steps wait for neither of them", async (t) => {

@@ -46,7 +46,8 @@ def test_durable_jobs_work_with_a_node_of_release_0_5_0_and_new_features_say_wha
           async fulfil() {
             const { step, sleep, waitForAny } = currentJob();
             const [count] = await Promise.all([step("pay", () => sp.cache.increment("payments")), sleep("nap", 1)]);
-            return [count, await waitForAny(["approved"]).catch(needed)];
+            const together = await Promise.all(["a", "b"].map((name) => step(name, () => name)));
+            return [count, ...together, await waitForAny(["approved"]).catch(needed)];
           },
         });
         const job = await tasks.enqueue("fulfil", []);
@@ -57,4 +58,4 @@ def test_durable_jobs_work_with_a_node_of_release_0_5_0_and_new_features_say_wha
         node = Release("3c2a413c", tmp_path).install(NodeProcess(tmp_path / "node", redis.url))
         with running([node]):
             printed = run("node", "old-node.js", cwd=folder, env={"PATH": os.environ["PATH"], "SIMPUL_URL": node.url})
-    assert printed.split() == ["1", "0.6.0", "0.6.0"]
+    assert printed.split() == ["1", "a", "b", "0.6.0", "0.6.0"]

@@ -1,8 +1,10 @@
 /** One delivery of a message to a worker, from its fetch until it is settled. */
 
 import type { Schemas } from "../api";
+import { waitAtMost } from "../clock";
 import { SimpulError } from "../errors";
 import { toJson } from "../json";
+import { CLEANUP_TIMEOUT_MS } from "../transport/transport";
 import type { Channel } from "./channel";
 import type { Message } from "./message";
 import { Run, type RunSettings, type Suspension } from "./run";
@@ -28,6 +30,7 @@ export class Delivery {
     private readonly channel: Channel,
     { id, receipt, attempt, message, handle_alone }: Schemas["Delivery"],
     readonly fetchedAt: number,
+    private readonly leases: { flushProgress(delivery: Delivery): Promise<void> | undefined },
   ) {
     this.mustRunAlone = handle_alone ?? false;
     const task = (message.data as { task?: unknown } | null)?.task;
@@ -78,6 +81,11 @@ export class Delivery {
   forgetRun(): void {
     this.startedSteps = undefined;
     if (!this.run?.hasAbandonedSteps || this.interruption) this.controller = undefined;
+  }
+
+  flushProgress(): Promise<void> | undefined {
+    const sent = this.leases.flushProgress(this);
+    return sent && waitAtMost(CLEANUP_TIMEOUT_MS, sent);
   }
 
   cancel(): void {

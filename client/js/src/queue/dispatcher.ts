@@ -16,6 +16,7 @@ import { sendHeartbeats } from "./heartbeat";
 import { Leases } from "./leases";
 import { jobStorage } from "./message";
 import { Prefetch } from "./prefetch";
+import { workerSlots } from "./result-waits";
 import type { RunSettings } from "./run";
 import { type Emit, Settler } from "./settler";
 import { StallGuard } from "./stall-guard";
@@ -71,10 +72,14 @@ export class Dispatcher {
     const cancel = (id: string) => this.leases.cancel(id);
     const heartbeats = sendHeartbeats(this.channel, { consumer: name, concurrency }, cancel, finished.signal);
     const ticker = setInterval(() => this.tick(), Math.min(visibilityMs / 20, TICK_MS));
+    const running = () => Array.from(this.running.keys(), ({ message }) => message);
+    const slots = { topic: this.channel.source.topic, concurrency, running };
+    workerSlots.add(slots);
     try {
       await Promise.all([this.fetchLoop(), this.startLoop()]);
       await this.changed.until(() => this.leases.size === 0);
     } finally {
+      workerSlots.delete(slots);
       clearInterval(ticker);
       this.stallGuard.disable();
       finished.abort();
@@ -140,7 +145,7 @@ export class Dispatcher {
     if (!fetched.isFull) this.prefetch.reset();
     const time = now();
     for (const delivered of fetched.deliveries) {
-      const delivery = new Delivery(this.channel, delivered, time);
+      const delivery = new Delivery(this.channel, delivered, time, this.leases);
       this.leases.add(delivery, fetched.requestedAt);
       this.buffer.push(delivery);
       if (delivery.mustRunAlone) this.alone = delivery;
@@ -202,12 +207,12 @@ export class Dispatcher {
   private settle(delivery: Delivery, report: () => void): void {
     delivery.forgetRun();
     if (!this.finish(delivery)) return;
-    const { suspension } = delivery;
-    if (suspension?.postponeMs) return void this.settler.postpone(delivery, suspension.postponeMs);
-    if (suspension) return this.leases.delete(delivery);
-    const progress = this.leases.flushProgress(delivery);
-    if (progress) void waitAtMost(CLEANUP_TIMEOUT_MS, progress).then(report);
-    else report();
+    const postponeMs = delivery.suspension?.postponeMs;
+    if (delivery.suspension && !postponeMs) return this.leases.delete(delivery);
+    const end = postponeMs ? () => void this.settler.postpone(delivery, postponeMs) : report;
+    const progress = delivery.flushProgress();
+    if (progress) void progress.then(end);
+    else end();
   }
 
   /** Frees the slot of a delivery. False if `abandon` has already done so. */

@@ -6,6 +6,7 @@ import type { Context } from "../context";
 import { clientClosed, SimpulError } from "../errors";
 import { newRequestId } from "../names";
 import { checkOptions } from "../options";
+import { CHECK_EVERY_MS, ResultWait } from "./result-waits";
 
 const LONG_POLL_MS = 60_000;
 const SHORT_POLL_MS = 1_000;
@@ -60,23 +61,35 @@ export class Job<Result = unknown> {
 
   private async waitForResult(options: { waitMs?: number; signal?: AbortSignal }): Promise<Result> {
     checkOptions(options, ["waitMs", "signal"]);
-    const { transport } = this.#context;
+    const { transport, log } = this.#context;
     const label = `job ${this.id} of ${this.topic}`;
     const deadline = now() + (options.waitMs ?? Infinity);
     const { closeCount } = transport;
     const isClosed = () => transport.closeCount !== closeCount;
-    while (!isClosed()) {
-      const found = await this.poll(deadline, isClosed, options.signal).catch((error: unknown) => {
-        if (!isClosed()) throw error;
-      });
-      if (!found) break;
-      if (found.state === "done" && !found.result_dropped) return (found.result ?? null) as Result;
-      if (FINAL_STATES.includes(found.state) || now() >= deadline) throw whyNoResult(`The ${label}`, found);
+    const ownTopicWait = ResultWait.begin(this.topic);
+    const pollMs = ownTopicWait ? CHECK_EVERY_MS : LONG_POLL_MS;
+    try {
+      while (!isClosed()) {
+        const found = await this.poll(deadline, pollMs, isClosed, options.signal).catch((error: unknown) => {
+          if (!isClosed()) throw error;
+        });
+        if (!found) break;
+        if (found.state === "done" && !found.result_dropped) return (found.result ?? null) as Result;
+        if (FINAL_STATES.includes(found.state) || now() >= deadline) throw whyNoResult(`The ${label}`, found);
+        ownTopicWait?.warnIfBlocked(found, log);
+      }
+    } finally {
+      ownTopicWait?.end();
     }
     throw clientClosed(`the result of ${label}`);
   }
 
-  private async poll(deadline: number, isClosed: () => boolean, signal?: AbortSignal): Promise<JobStatus | undefined> {
+  private async poll(
+    deadline: number,
+    pollMs: number,
+    isClosed: () => boolean,
+    signal?: AbortSignal,
+  ): Promise<JobStatus | undefined> {
     const { transport, resultPolls } = this.#context;
     const request = { topic: this.topic, id: this.id };
     const isLong = resultPolls.long.tryAcquire();
@@ -85,7 +98,7 @@ export class Job<Result = unknown> {
     }
     try {
       if (isClosed()) return undefined;
-      const wait_ms = Math.min(Math.max(Math.ceil(deadline - now()), 0), isLong ? LONG_POLL_MS : SHORT_POLL_MS);
+      const wait_ms = Math.min(Math.max(Math.ceil(deadline - now()), 0), isLong ? pollMs : SHORT_POLL_MS);
       return await transport.post("/queue/find", { ...request, wait_ms }, { signal, lane: "unlimited" });
     } finally {
       (isLong ? resultPolls.long : resultPolls.short).release();

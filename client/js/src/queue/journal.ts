@@ -3,19 +3,30 @@
 import type { Schemas } from "../api";
 import { nextIteration, now, sleep } from "../clock";
 import { errorSummary } from "../error-text";
-import { asSimpulError, explainOldNodes, Reject, type SimpulError } from "../errors";
+import { asSimpulError, explainOldNodes, Reject, SimpulError } from "../errors";
 import { resultToJson } from "../jsonified";
 import { newRequestId } from "../names";
 import type { Channel } from "./channel";
 import type { RunOwner } from "./run";
 
 export type Step = Schemas["Step"];
-/** A step of an earlier run, with its position in the journal. */
+/** A step with its position in the journal. */
 export type StoredStep = Step & { position: number };
 export type StepKind = "step" | "sleep" | "wait" | "wait for any";
 export type Pause = Pick<Schemas["SuspendRequest"], "name" | "kind" | "signals" | "duration_ms">;
 
+/** A result that waits to be stored. */
+interface PendingResult {
+  name: string;
+  /** Its name and result, encoded. */
+  members: string;
+  resolve: (step: StoredStep) => void;
+  reject: (error: unknown) => void;
+}
+
 const STEPS_MAX = 1_000;
+const BATCH_STEPS_MAX = 101;
+const BATCH_BYTES_MAX = 256 * 1024;
 const RETRY_DELAY_MS = 500;
 const KIND_OF_STATE: Record<Step["state"], StepKind> = {
   done: "step",
@@ -40,9 +51,10 @@ export class Journal {
   private readonly allNames = new Set<string>();
   private readonly usedNames = new Set<string>();
   private loading: Promise<number | undefined> | undefined;
-  /** Steps are stored one at a time, and replayed in that order. So a race of steps has the same winner in every run. */
-  private lastStore: Promise<unknown> = Promise.resolve();
-  private readonly replays: { step: StoredStep; resolve: (step: Step) => void }[] = [];
+  /** The first of them are in the only request in flight, so steps are stored in the order in which they ended. */
+  private readonly pending: PendingResult[] = [];
+  private batchStepsMax = BATCH_STEPS_MAX;
+  private storedCount = 0;
 
   /** `retryMs`: for how long a write is retried during an outage. */
   constructor(
@@ -86,17 +98,10 @@ export class Journal {
     return this.signals.get(name.toWellFormed());
   }
 
-  /** Resolves after the concurrent steps that were stored before this one. */
-  replay(step: StoredStep): Promise<Step> {
-    return new Promise((resolve) => {
-      if (this.replays.push({ step, resolve }) === 1) void this.resolveReplays();
-    });
-  }
-
-  async store(name: string, result: unknown): Promise<Step> {
-    const { receipt, task, topic } = this.owner.message;
-    const problem = `result of step ${name} cannot be stored`;
-    let members = `"receipt":${JSON.stringify(receipt)},"name":${JSON.stringify(name.toWellFormed())},"result":`;
+  /** Results that are ready together share a request. */
+  async store(name: string, result: unknown): Promise<StoredStep> {
+    const { task, topic } = this.owner.message;
+    let members = `"name":${JSON.stringify(name.toWellFormed())},"result":`;
     try {
       const source = `a step of ${task ?? topic}`;
       members += resultToJson(
@@ -106,14 +111,11 @@ export class Journal {
         `The result of step "${name}" of ${task ?? topic}`,
       );
     } catch (error) {
-      throw new Reject(`${problem}: ${errorSummary(error)}`);
+      throw new Reject(`result of step ${name} cannot be stored: ${errorSummary(error)}`);
     }
-    const stored = this.lastStore.then(() => {
-      if (this.failure) throw this.failure;
-      return this.write(() => this.channel.postMembers("/queue/step", members), problem);
+    return new Promise((resolve, reject) => {
+      if (this.pending.push({ name, members, resolve, reject }) === 1) void this.storePending();
     });
-    this.lastStore = stored.catch(() => {});
-    return stored;
   }
 
   /** Returns the step if it is over. Otherwise the delivery has ended. */
@@ -123,18 +125,48 @@ export class Journal {
       const response = this.channel.post("/queue/suspend", request);
       return pause.signals ? response.catch(explainOldNodes("waitForAny")) : response;
     };
-    const { suspended, step, data } = await this.write(send, `${pause.kind} ${pause.name} cannot be stored`);
+    const { suspended, step, data } = await this.write(send).catch((error: unknown) => {
+      throw this.onWriteFailed(error, `${pause.kind} ${pause.name}`);
+    });
     if (suspended) return undefined;
     if (step.state === "received") this.signals.set(step.signal ?? step.name, data);
     return step;
   }
 
-  private async resolveReplays(): Promise<void> {
-    while (this.replays.length > 0) {
-      await nextIteration(); // the code after the last one may ask for an earlier step than those that wait
-      const { step, resolve } = this.replays.sort((left, right) => right.step.position - left.step.position).pop()!;
-      resolve(step);
+  private async storePending(): Promise<void> {
+    while (this.pending.length > 0) {
+      await nextIteration();
+      const batch = this.nextBatch();
+      try {
+        const steps = await this.storeBatch(batch);
+        batch.forEach(({ resolve }, index) =>
+          resolve({ ...steps[index]!, position: this.steps.size + this.storedCount++ }),
+        );
+      } catch (error) {
+        if (batch.length > 1 && error instanceof SimpulError && error.retry === "no") {
+          // Either the cluster is older than 0.7.0, or single requests show which result it refuses.
+          this.batchStepsMax = 1;
+          continue;
+        }
+        for (const { name, reject } of batch) reject(this.onWriteFailed(error, `result of step ${name}`));
+      }
+      this.pending.splice(0, batch.length);
     }
+  }
+
+  private nextBatch(): PendingResult[] {
+    const batch = this.pending.slice(0, this.batchStepsMax);
+    let bytes = 0;
+    const end = batch.findIndex(({ members }) => (bytes += Buffer.byteLength(members)) > BATCH_BYTES_MAX);
+    return end < 0 ? batch : batch.slice(0, Math.max(end, 1));
+  }
+
+  private async storeBatch([first, ...others]: PendingResult[]): Promise<Step[]> {
+    if (this.failure) throw this.failure;
+    let members = `"receipt":${JSON.stringify(this.owner.message.receipt)},${first!.members}`;
+    if (others.length > 0) members += `,"following":[${others.map((other) => `{${other.members}}`).join()}]`;
+    const { following = [], ...step } = await this.write(() => this.channel.postMembers("/queue/step", members));
+    return [step, ...following];
   }
 
   private async read(): Promise<number | undefined> {
@@ -151,16 +183,22 @@ export class Journal {
     }
   }
 
-  private async write<Response>(send: () => Promise<Response>, problem: string): Promise<Response> {
+  private async write<Response>(send: () => Promise<Response>): Promise<Response> {
     for (const deadline = now() + this.retryMs; ; await sleep(RETRY_DELAY_MS, this.channel.signal)) {
       try {
         return await send();
       } catch (thrown) {
         const error = asSimpulError(thrown);
-        if (FINAL_REFUSALS.includes(error.code)) throw new Reject(`${problem}: ${errorSummary(error)}`);
         const isTransient = error.retry !== "no" && error.code !== "script_absent";
-        if (!isTransient || now() >= deadline || this.owner.interruption) throw (this.failure = error);
+        if (!isTransient || now() >= deadline || this.owner.interruption) throw error;
       }
     }
+  }
+
+  /** Returns the error for the job's function. */
+  private onWriteFailed(error: unknown, what: string): unknown {
+    if (!(error instanceof SimpulError)) return error;
+    if (FINAL_REFUSALS.includes(error.code)) return new Reject(`${what} cannot be stored: ${errorSummary(error)}`);
+    return (this.failure = error);
   }
 }

@@ -11,6 +11,7 @@ import type { Hooks } from "../hooks";
 import type { Logger } from "../log";
 import { currentScope, Scope } from "../scope";
 import type { Handler, Message } from "./message";
+import { StepOrder } from "./step-order";
 
 /** A run waits for a step for the visibility timeout, but at least this long. */
 export const STEP_WAIT_MS_MIN = 30_000;
@@ -35,6 +36,8 @@ export interface RunOwner {
   readonly label: string;
   readonly interruption: SimpulError | undefined;
   interrupt(reason: SimpulError): void;
+  /** Stores the last progress, within a bounded time. Undefined if there is none to wait for. */
+  flushProgress(): Promise<void> | undefined;
 }
 
 /** The run has stopped without an outcome. With `postponeMs`, the worker has yet to end the delivery. */
@@ -53,6 +56,7 @@ export class Run {
   /** Whether it has stopped waiting for a step that may still be running. */
   hasAbandonedSteps = false;
   isOver = false;
+  readonly order = new StepOrder();
   private readonly root = new Scope("phase", "");
   /** That of the handler is the root, unless there are hooks. */
   private handlerScope: Scope | undefined;
@@ -207,6 +211,7 @@ export class Run {
         ? Math.min(this.interruptedAt + UNWIND_MS, beganAt + this.stepWaitMs)
         : Math.min(Math.max(beganAt, startedAt) + this.stepWaitMs, limitAt);
     for (;;) {
+      await this.order.returning; // to check all scopes after each of those steps would take quadratic time
       await nextIteration(); // the code after a step may start the next one
       const scopes = running();
       if (scopes.length === 0) return;

@@ -21,6 +21,8 @@ export class Steps {
   private readonly pauses: Pause[] = [];
   /** That request. New steps wait for it, because it may end the delivery. It never rejects. */
   private suspending: Promise<unknown> | undefined;
+  /** For each signal, the first wait of this run that returned it. */
+  private readonly receivedBy = new Map<string, string>();
 
   constructor(
     channel: Channel,
@@ -33,7 +35,7 @@ export class Steps {
   async step<Result>(name: string, work: () => Result): Promise<Awaited<Result>> {
     if (typeof work !== "function") throw new TypeError('step takes a name and a function: step("a", () => charge())');
     const step = await this.open("step", name, async (scope, stored) => {
-      if (stored) return this.journal.replay(stored);
+      if (stored) return this.inOrder(stored);
       while (this.suspending) await this.suspending;
       if (this.mustPark()) return this.run.park(scope);
       let result: unknown;
@@ -46,11 +48,12 @@ export class Steps {
       }
       // An abandoned step has no caller that could handle the refusal.
       if (this.run.suspension) return this.run.park(scope);
-      return this.journal.store(name, result).catch((error: unknown) => {
+      const written = await this.journal.store(name, result).catch((error: unknown) => {
         if (error instanceof Reject) this.run.onResultRejected(scope, error);
         if (this.run.suspension || (this.run.isOver && !this.run.owner.interruption)) return this.run.park(scope);
         throw error;
       });
+      return this.inOrder(written);
     });
     return step.result as Awaited<Result>;
   }
@@ -70,23 +73,34 @@ export class Steps {
     return await this.receive(options.name ?? nameOfWait(signals), signals, options.timeoutMs);
   }
 
+  private async inOrder(step: StoredStep): Promise<Step> {
+    await this.run.order.wait(step.position);
+    return step;
+  }
+
   private async receive(name: string, signals: string[] | undefined, timeoutMs = Infinity): Promise<ReceivedSignal> {
     const duration_ms = timeoutMs === Infinity ? undefined : durationMs(timeoutMs);
     const { state, signal = name } = await this.pause({ name, kind: "wait", signals, duration_ms });
-    if (state === "received") return { name: signal, data: this.journal.signalData(signal) };
+    if (state === "received") {
+      this.warnIfReceivedBefore(name, signal);
+      return { name: signal, data: this.journal.signalData(signal) };
+    }
     const expected = (signals ?? [name]).map((signal) => `"${signal}"`).join(" or ");
     throw new SimpulError("signal_timeout", `The job received no signal ${expected} before its timeout.`, "");
   }
 
   private pause(pause: Pause): Promise<Step> {
     return this.open(pause.signals ? "wait for any" : pause.kind, pause.name, async (scope, stored) => {
-      if (stored && stored.state !== "sleeping" && stored.state !== "waiting") return this.journal.replay(stored);
+      if (stored && stored.state !== "sleeping" && stored.state !== "waiting") return this.inOrder(stored);
       this.warnIfConcurrent(pause);
       this.pauses.push(pause);
       let step: Step | undefined;
       try {
         const unblock = scope.block();
-        await this.run.waitUntilIdle(scope, () => this.pauses[0] === pause);
+        const untilIdle = () => this.run.waitUntilIdle(scope, () => this.pauses[0] === pause);
+        await untilIdle();
+        // Progress needs the delivery, which a suspension ends. A step may begin while it is sent.
+        await this.run.owner.flushProgress()?.then(untilIdle);
         unblock();
         if (scope.phaseOutcome && !this.run.owner.interruption) this.warnIfNotAwaited(scope, pause.kind, pause.name);
         else if (!this.mustPark()) step = await this.suspend(pause);
@@ -138,6 +152,17 @@ export class Steps {
     const { label } = this.run.owner;
     this.log.warn(
       `${label}: ${kind} "${name}" did not run, because the job's function had returned. Await every step.`,
+    );
+  }
+
+  private warnIfReceivedBefore(wait: string, signal: string): void {
+    const earlier = this.receivedBy.get(signal);
+    if (earlier === undefined) return void this.receivedBy.set(signal, wait);
+    const { label, message } = this.run.owner;
+    this.log.warnOnce(
+      `${label}: the wait "${wait}" returned the signal "${signal}", which the wait "${earlier}" has already returned. ` +
+        "A job keeps the first signal of each name. In a loop, put the round into the signal's name.",
+      `repeated signal of ${message.task} in ${message.topic}`,
     );
   }
 
