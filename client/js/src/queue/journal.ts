@@ -8,9 +8,10 @@ import { resultToJson } from "../jsonified";
 import { newRequestId } from "../names";
 import type { Channel } from "./channel";
 import type { RunOwner } from "./run";
+import type { StepOrder } from "./step-order";
 
 export type Step = Schemas["Step"];
-/** A step with its position in the journal. */
+/** A step of an earlier run, with its position in the journal. */
 export type StoredStep = Step & { position: number };
 export type StepKind = "step" | "sleep" | "wait" | "wait for any";
 export type Pause = Pick<Schemas["SuspendRequest"], "name" | "kind" | "signals" | "duration_ms">;
@@ -20,7 +21,7 @@ interface PendingResult {
   name: string;
   /** Its name and result, encoded. */
   members: string;
-  resolve: (step: StoredStep) => void;
+  resolve: (step: Step) => void;
   reject: (error: unknown) => void;
 }
 
@@ -60,6 +61,7 @@ export class Journal {
   constructor(
     private readonly channel: Channel,
     private readonly owner: RunOwner,
+    private readonly order: StepOrder,
     private readonly retryMs: number,
   ) {}
 
@@ -98,8 +100,13 @@ export class Journal {
     return this.signals.get(name.toWellFormed());
   }
 
-  /** Results that are ready together share a request. */
-  async store(name: string, result: unknown): Promise<StoredStep> {
+  /** Resolves after the concurrent steps that were stored before this one. */
+  replay(step: StoredStep): Promise<Step> {
+    return new Promise((resolve) => this.order.add(step.position, () => resolve(step)));
+  }
+
+  /** Resolves in the same order. Results that are ready together share a request. */
+  store(name: string, result: unknown): Promise<Step> {
     const { task, topic } = this.owner.message;
     let members = `"name":${JSON.stringify(name.toWellFormed())},"result":`;
     try {
@@ -140,7 +147,7 @@ export class Journal {
       try {
         const steps = await this.storeBatch(batch);
         batch.forEach(({ resolve }, index) =>
-          resolve({ ...steps[index]!, position: this.steps.size + this.storedCount++ }),
+          this.order.add(this.steps.size + this.storedCount++, () => resolve(steps[index]!)),
         );
       } catch (error) {
         if (batch.length > 1 && error instanceof SimpulError && error.retry === "no") {
@@ -173,7 +180,7 @@ export class Journal {
     try {
       const { receipt } = this.owner.message;
       const { steps, signals, postpone_ms } = await this.channel.post("/queue/steps", { receipt });
-      steps.forEach((step, position) => this.steps.set(step.name, { ...step, position }));
+      steps.forEach((step, position) => this.steps.set(step.name, Object.assign(step, { position })));
       for (const { name } of steps) this.allNames.add(name);
       for (const { name, data } of signals) this.signals.set(name, data);
       return postpone_ms;

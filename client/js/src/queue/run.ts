@@ -211,7 +211,7 @@ export class Run {
         ? Math.min(this.interruptedAt + UNWIND_MS, beganAt + this.stepWaitMs)
         : Math.min(Math.max(beganAt, startedAt) + this.stepWaitMs, limitAt);
     for (;;) {
-      await this.order.returning; // to check all scopes after each of those steps would take quadratic time
+      await this.order.untilEmpty(); // to check all scopes after each step that returns would take quadratic time
       await nextIteration(); // the code after a step may start the next one
       const scopes = running();
       if (scopes.length === 0) return;

@@ -3,20 +3,23 @@
  * an event-loop iteration of its own, so a race of steps has the same winner in every run.
  */
 
-import { nextIteration } from "../clock";
+import { setImmediate } from "../clock";
+import { Condition } from "../condition";
 
 export class StepOrder {
-  /** Resolves when no step is left to return. Undefined if there is none. */
-  returning: Promise<void> | undefined;
   /** Sorted by position. */
-  private readonly waiting: { position: number; resolve: () => void }[] = [];
+  private readonly waiting: { position: number; resume: () => void }[] = [];
+  private readonly emptied = new Condition();
 
-  /** Resolves after the waiting steps that have an earlier position. */
-  wait(position: number): Promise<void> {
-    return new Promise((resolve) => {
-      this.waiting.splice(this.indexFor(position), 0, { position, resolve });
-      this.returning ??= this.resolveAll();
-    });
+  /** Calls `resume` after the waiting steps that have an earlier position. */
+  add(position: number, resume: () => void): void {
+    this.waiting.splice(this.indexFor(position), 0, { position, resume });
+    if (this.waiting.length === 1) setImmediate(() => this.resumeFirst());
+  }
+
+  /** Resolves when no step is left to return. Undefined if there is none. */
+  untilEmpty(): Promise<void> | undefined {
+    return this.waiting.length > 0 ? this.emptied.wait() : undefined;
   }
 
   private indexFor(position: number): number {
@@ -29,11 +32,10 @@ export class StepOrder {
     return low;
   }
 
-  private async resolveAll(): Promise<void> {
-    while (this.waiting.length > 0) {
-      await nextIteration(); // the code after the last one may ask for an earlier step than those that wait
-      this.waiting.shift()!.resolve();
-    }
-    this.returning = undefined;
+  /** The code after this step may add an earlier one than those that wait. */
+  private resumeFirst(): void {
+    this.waiting.shift()!.resume();
+    if (this.waiting.length > 0) setImmediate(() => this.resumeFirst());
+    else this.emptied.notify();
   }
 }

@@ -28,33 +28,15 @@ export class Steps {
     channel: Channel,
     private readonly run: Run,
   ) {
-    this.journal = new Journal(channel, run.owner, run.stepWaitMs);
+    this.journal = new Journal(channel, run.owner, run.order, run.stepWaitMs);
     this.log = channel.log;
   }
 
   async step<Result>(name: string, work: () => Result): Promise<Awaited<Result>> {
     if (typeof work !== "function") throw new TypeError('step takes a name and a function: step("a", () => charge())');
-    const step = await this.open("step", name, async (scope, stored) => {
-      if (stored) return this.inOrder(stored);
-      while (this.suspending) await this.suspending;
-      if (this.mustPark()) return this.run.park(scope);
-      let result: unknown;
-      try {
-        result = await work();
-      } catch (error) {
-        this.journal.releaseName(name); // it may be tried again in the same run
-        this.run.onStepFailed(name, error);
-        throw error;
-      }
-      // An abandoned step has no caller that could handle the refusal.
-      if (this.run.suspension) return this.run.park(scope);
-      const written = await this.journal.store(name, result).catch((error: unknown) => {
-        if (error instanceof Reject) this.run.onResultRejected(scope, error);
-        if (this.run.suspension || (this.run.isOver && !this.run.owner.interruption)) return this.run.park(scope);
-        throw error;
-      });
-      return this.inOrder(written);
-    });
+    const step = await this.open("step", name, (scope, stored) =>
+      stored ? this.journal.replay(stored) : this.execute(scope, work),
+    );
     return step.result as Awaited<Result>;
   }
 
@@ -73,9 +55,27 @@ export class Steps {
     return await this.receive(options.name ?? nameOfWait(signals), signals, options.timeoutMs);
   }
 
-  private async inOrder(step: StoredStep): Promise<Step> {
-    await this.run.order.wait(step.position);
-    return step;
+  private async execute(scope: Scope, work: () => unknown): Promise<Step> {
+    const { run, journal } = this;
+    while (this.suspending) await this.suspending;
+    if (this.mustPark()) return run.park(scope);
+    let result: unknown;
+    try {
+      result = await work();
+    } catch (error) {
+      journal.releaseName(scope.name); // it may be tried again in the same run
+      run.onStepFailed(scope.name, error);
+      throw error;
+    }
+    // An abandoned step has no caller that could handle the refusal.
+    if (run.suspension) return run.park(scope);
+    try {
+      return await journal.store(scope.name, result);
+    } catch (error) {
+      if (error instanceof Reject) run.onResultRejected(scope, error);
+      if (run.suspension || (run.isOver && !run.owner.interruption)) return run.park(scope);
+      throw error;
+    }
   }
 
   private async receive(name: string, signals: string[] | undefined, timeoutMs = Infinity): Promise<ReceivedSignal> {
@@ -91,7 +91,7 @@ export class Steps {
 
   private pause(pause: Pause): Promise<Step> {
     return this.open(pause.signals ? "wait for any" : pause.kind, pause.name, async (scope, stored) => {
-      if (stored && stored.state !== "sleeping" && stored.state !== "waiting") return this.inOrder(stored);
+      if (stored && stored.state !== "sleeping" && stored.state !== "waiting") return this.journal.replay(stored);
       this.warnIfConcurrent(pause);
       this.pauses.push(pause);
       let step: Step | undefined;
@@ -119,7 +119,7 @@ export class Steps {
   }
 
   /** Calls `work` in a scope of its own, with the step that is stored under this name. */
-  private async open(
+  private open(
     kind: StepKind,
     name: string,
     work: (scope: Scope, stored: StoredStep | undefined) => Promise<Step>,
@@ -135,7 +135,7 @@ export class Steps {
     return caller.child(kind === "wait for any" ? "wait" : kind, name, async (scope) => {
       const postponeMs = await journal.load();
       if (postponeMs && !run.owner.interruption) run.suspend({ postponeMs });
-      return this.mustPark() ? run.park(scope) : work(scope, journal.reserveName(name, kind));
+      return await (this.mustPark() ? run.park(scope) : work(scope, journal.reserveName(name, kind)));
     });
   }
 
