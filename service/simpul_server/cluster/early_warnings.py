@@ -34,7 +34,11 @@ WarningKind = Literal["memory", "no_failover", "slow_replica", "no_worker", "cer
 """What an early warning is about."""
 _STORE_KINDS: tuple[WarningKind, ...] = ("memory", "no_failover", "slow_replica")
 _GUIDANCE: dict[WarningKind, tuple[str, str]] = {
-    "memory": ("Consume or purge messages, invalidate cache values, or raise maxmemory.", "simpulredismemoryhigh"),
+    "memory": (
+        "See what fills it with `simpul queue list --sort depth`, `--sort dead` and `--sort finished`. Consume "
+        "messages, purge dead letters or finished jobs, invalidate cache values, or raise maxmemory.",
+        "simpulredismemoryhigh",
+    ),
     "no_failover": ("Start or add the missing sentinels and replicas.", "simpulnofailover"),
     "slow_replica": ("A failover to it may lose writes. Check its CPU, disk and network.", "simpulreplicaslow"),
     "no_worker": (
@@ -146,7 +150,7 @@ def _topic_warnings(topics: list[TopicState]) -> Iterator[EarlyWarning]:
         # repr() escapes control characters, which must not reach a terminal.
         name = f"The subscription {topic.subscription!r} of" if topic.subscription else "The topic"
         waiting = f", {topic.waiting} waiting for an ordering key or a batch" if topic.waiting else ""
-        backlog = f"{topic.ready} ready{waiting}, the next published {(topic.oldest_age_ms or 0) // 60_000} min ago"
+        backlog = f"{topic.ready} ready{waiting}, the next for {(topic.ready_age_ms or 0) // 60_000} min"
         detail = f"{name} {topic.topic!r} has a backlog ({backlog}) and no worker."
         yield _warning("no_worker", detail, topic.topic, topic.subscription)
     if len(topics) > TOPICS_SHOWN:
