@@ -31,7 +31,14 @@ def converting_rows(kind: Any, validate: Decoder) -> Decoder:
         validate = partial(_first_valid, [TypeAdapter(guarded).validate_json, validate])
 
     def decode(raw: bytes) -> Any:
-        value = validate(raw)
+        try:
+            value = validate(raw)
+        except (TypeError, AttributeError):
+            if not is_table_model(kind):
+                raise
+            # A model validator does run, and has got a string in place of a number or a date.
+            _convert_columns(value := kind(**msgspec.json.decode(raw)))
+            return kind.__pydantic_validator__.validate_python(value)
         for row in rows_in(value):
             if row._sa_instance_state.transient:  # a validator may have looked up a row in the database
                 _convert_columns(row)

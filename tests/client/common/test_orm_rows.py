@@ -9,7 +9,7 @@ from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
-from pydantic import BaseModel, PastDate, field_validator
+from pydantic import BaseModel, PastDate, field_validator, model_validator
 from simpul import AsyncSimpul, Simpul, current_job
 from simpul.common import orm_rows
 from simpul.common.payload import decode, encode
@@ -199,6 +199,20 @@ def test_conversion_runs_no_validators_and_keeps_the_types_of_the_database(sessi
     assert columns(decode(row.model_dump_json(warnings=False).encode(), Unvalidated)) == columns(row)
 
 
+def test_model_validator_gets_converted_columns() -> None:
+    class Refund(SQLModel, table=True):
+        amount: Decimal = Field(primary_key=True)
+
+        @model_validator(mode="after")
+        def positive(self) -> Any:
+            assert self.amount > 0, "not positive"
+            return self
+
+    assert decode(b'[{"amount":"12.50"}]', list[Refund])[0].amount == PRICE
+    with pytest.raises(ValueError, match="not positive"):
+        decode(b'{"amount":"-1"}', Refund)
+
+
 def test_row_in_a_union_does_not_absorb_other_members() -> None:
     values = [Problem(reason="sold out"), Maker(founded=date.min), Product(), None]
     copies = decode(encode(values), list[Product | Maker | Problem | None])
@@ -228,3 +242,13 @@ def test_loaded_relationship_is_left_out_with_a_warning(session, caplog) -> None
     assert row.maker is not None
     assert decode(encode(Page(items=[row])), Page).items[0].maker is None
     assert ["Product.maker" in message for message in caplog.messages] == [True]
+
+
+def test_refusal_of_a_committed_argument_says_refresh(sp, name, session) -> None:
+    @sp.task(name())
+    def ship(row: Product) -> None: ...
+
+    session.add(row := Product(price=PRICE))
+    session.commit()
+    with pytest.raises(TypeError, match=r"row\.price would be lost: .*session\.refresh"):
+        ship.enqueue(row)
