@@ -1,6 +1,7 @@
 """`rate_limit` in both clients. The server's tests have the rules of the window."""
 
 import asyncio
+import json
 from collections.abc import Callable
 from uuid import uuid4
 
@@ -10,6 +11,7 @@ from simpul import AsyncSimpul, RateVerdict, Simpul
 from simpul.errors import FieldInvalid
 
 from tests.harness.support import DEADLINE_S
+from tests.node import package
 
 DAY_S = 86400
 ODD_KEYS = [
@@ -55,3 +57,18 @@ def test_key_that_nodes_accept_shares_its_count_with_http_callers(sp: Simpul, ur
         request = {"key": str(key), "limit": 1, "per_ms": DAY_S * 1000}
         response = httpx2.post(f"{urls[0]}/cache/rate-limit", json=request, timeout=DEADLINE_S, trust_env=False)
         assert response.json()["allowed"] is False
+
+
+@pytest.mark.slow
+def test_python_and_typescript_share_the_count_of_any_key(sp: Simpul, urls: list[str]) -> None:
+    program = """
+        const { Simpul } = await import("./dist/index.js");
+        const [urls, keys, perMs] = JSON.parse(process.argv[1]);
+        const sp = new Simpul({ urls });
+        for (const key of keys) console.log((await sp.rateLimit(key, { limit: 5, perMs })).remaining);
+        await sp.close();
+    """
+    assert all(sp.rate_limit(key, limit=5, per=3600) for key in ODD_KEYS)
+    arguments = json.dumps([urls, ODD_KEYS, 3_600_000])
+    printed = package.run("node", "--input-type=module", "-e", program, arguments, cwd=package.built())
+    assert printed.split() == ["3"] * len(ODD_KEYS)
