@@ -71,6 +71,7 @@ class CacheWriter:
         if b'"skipped"' in reply.body and (now := steady_s()) >= self._skip_logged_at + SKIPS_LOGGED_EVERY_S:
             self._skip_logged_at = now
             _log.warning(
-                "An evictable cache value was not stored, because Redis has no room. If this continues, consume or "
-                "purge messages, or raise maxmemory. This is logged at most once a minute."
+                "An evictable cache value was not stored, because Redis has no room. If this continues, consume "
+                "messages, purge dead letters or finished jobs, or raise maxmemory. This is logged at most once a "
+                "minute."
             )
