@@ -13078,6 +13078,15 @@ components:
           - 'null'
           description: Whether a tick replaces the message of an earlier tick that was never delivered, so that ticks do not
             pile up. With a `key`, ticks coalesce as publishes do. It has no effect while the topic has subscriptions.
+        catch_up_from_ms:
+          type:
+          - integer
+          - 'null'
+          minimum: 0
+          maximum: 9007199254740
+          format: int64
+          description: 'For a schedule that moves here: its ticks from this past time on count as missed. It has no effect
+            if the schedule is already running with the same times.'
         request_id:
           pattern: ^[^\x00-\x1f\x7f-\x9f]+$
           type: string

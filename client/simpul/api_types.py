@@ -847,6 +847,7 @@ class ScheduleRequest(Request):
     key: str | None = None
     headers: dict[str, str] | None = None
     coalesce: bool | None = None
+    catch_up_from_ms: int | None = None
     request_id: str | None = None
 
 

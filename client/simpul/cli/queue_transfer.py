@@ -119,8 +119,8 @@ def import_topic(topic: str, file: IO[bytes], url: str | None) -> None:
     """Read an export from FILE or the standard input into TOPIC, which gets the settings of the file.
 
     FILE is read through first, so one that is cut off or garbled changes nothing. Deliveries are paused until the whole
-    file is stored. After an interruption, run it again: messages that are there already are skipped. The exit code is 1
-    if other messages of TOPIC have ids of the file.
+    file is stored. After an interruption, run it again: messages that are there already are skipped, but get the
+    signals that they lack. The exit code is 1 if other messages of TOPIC have ids of the file.
     """
     from simpul.queue.transfer import is_file_error, require_export  # noqa: PLC0415
 
@@ -150,6 +150,8 @@ def import_topic(topic: str, file: IO[bytes], url: str | None) -> None:
     ):
         if count:
             _report(f"skipped {counted(count, 'message')} {what}")
+    if summary.signals:
+        _report(f"added {counted(summary.signals, 'signal')} to jobs that were there already")
     if summary.schedules:
         _report("the schedules publish here now, and in the exported topic until you remove them there")
     if summary.is_paused:

@@ -17,7 +17,7 @@ from __future__ import annotations
 
 import logging
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from tempfile import SpooledTemporaryFile
 from typing import IO, Any, get_args
@@ -28,7 +28,7 @@ from simpul import api_types
 from simpul.api_types import BODY_BYTES_MAX, ExportedPage, ExportRequest, ImportedMessage, ImportedPage, ImportRequest
 from simpul.common.saved_text import NotUnicode, arriving_lines
 from simpul.error import SimpulError
-from simpul.errors import TopicUnknown
+from simpul.errors import FieldUnknown, JournalFull, MessageUnknown, ScopeMissing, TopicUnknown
 from simpul.queue import schedules, topic_admin, topic_settings, topic_status
 from simpul.queue.message import Source
 from simpul.transport.call import Flow, call
@@ -123,6 +123,8 @@ class Imported:
     """Whether something is paused, because it was in the exported topic."""
     unreserved: int = 0
     """Imported messages that reserve no memory for their end, because Redis had no room for that."""
+    signals: int = 0
+    """Signals that were added to jobs which were there already."""
 
 
 def _line(**content: Any) -> bytes:
@@ -308,11 +310,27 @@ class _Import:
 
     def _schedule(self, schedule: api_types.Schedule) -> Flow[None]:
         fields = _without_none(schedule)
-        is_paused = fields.pop("next_ms") is None
+        next_ms = fields.pop("next_ms")
+        is_paused = next_ms is None
         if "headers" in fields:
             fields["headers"] = msgspec.json.decode(fields["headers"])
         request = api_types.ScheduleRequest(topic=self._topic, paused=is_paused, request_id=new_request_id(), **fields)
-        is_planned = yield from schedules.declare(self._topic, request)
+        # A topic that was not paused goes on publishing its own ticks.
+        if any(settings.get("paused_in") for _, settings in self._queues[:1]):
+            request.catch_up_from_ms = next_ms
+        try:
+            is_planned = yield from schedules.declare(self._topic, request)
+        except FieldUnknown as error:
+            if error.fields.get("field") != "catch_up_from_ms":
+                raise
+            request = msgspec.structs.replace(request, catch_up_from_ms=None, request_id=new_request_id())
+            is_planned = yield from schedules.declare(self._topic, request)
+            if not is_planned or round(is_planned[0].timestamp() * 1000) > next_ms:
+                _log.warning(
+                    "The schedule %s skips the ticks that came due during the pause, because the nodes are older than "
+                    "0.7.0. Publish them with `simpul queue run-schedule`.",
+                    schedule.name,
+                )
         self.summary.schedules += bool(is_planned or is_paused)
 
     def send(self) -> Flow[None]:
@@ -337,9 +355,36 @@ class _Import:
         summary.unreserved += page.unreserved or 0
         summary.taken += len(page.taken)
         summary.taken_ids = [*summary.taken_ids, *page.taken][:_IDS_REPORTED]
+        if page.present:
+            for _, message in pending:
+                if message.journal and message.id not in page.taken:
+                    yield from self._add_signals(message.id, message.journal.signals)
         self._count += len(pending)
         if self._progress:
             self._progress(self._count)
+
+    def _add_signals(self, id: str, signals: Iterable[api_types.ImportedSignal]) -> Flow[None]:
+        """The job may have come with an earlier export. It ignores the signals that it has already."""
+        place = self._queues[-1][0]
+        for signal in signals:
+            request = api_types.SignalRequest(
+                topic=place.name,
+                subscription=place.subscription,
+                id=id,
+                name=signal.name,
+                data=signal.data,
+                request_id=new_request_id(),
+            )
+            try:
+                outcome = msgspec.json.decode((yield call(request)).body, type=api_types.Signalled).outcome
+            except MessageUnknown:
+                return  # it has expired
+            except (JournalFull, ScopeMissing) as error:
+                _log.warning("The job %s may lack the signal %s: %s", id, signal.name, error.detail)
+                continue
+            self.summary.signals += outcome == "stored"
+            if outcome == "late":
+                _log.warning("The job %s does not get the signal %s, because its wait has timed out.", id, signal.name)
 
     def finish(self) -> Flow[None]:
         for place, settings in self._queues:

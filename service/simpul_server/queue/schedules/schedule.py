@@ -81,6 +81,9 @@ class ScheduleRequest(msgspec.Struct, forbid_unknown_fields=True):
     coalesce: bool | UnsetType | None = UNSET
     """Whether a tick replaces the message of an earlier tick that was never delivered, so that ticks do not pile up.
     With a `key`, ticks coalesce as publishes do. It has no effect while the topic has subscriptions."""
+    catch_up_from_ms: TimeMs | UnsetType | None = UNSET
+    """For a schedule that moves here: its ticks from this past time on count as missed. It has no effect if the
+    schedule is already running with the same times."""
     request_id: RequestId | None = None
 
 
@@ -125,7 +128,7 @@ async def schedule(queues: QueueContext, request: ScheduleRequest) -> Scheduled:
     clock = await queues.scripts.call(SCHEDULES, partition, topic="", after="", limit=1)
     if request.cron is not None:
         await queues.cron_throttle.next()
-    first = times.after(clock.now_ms)
+    first = times.after(min(clock.now_ms, request.catch_up_from_ms - 1) if request.catch_up_from_ms else clock.now_ms)
     if first is None and not times.ends_at_ms:
         raise FieldInvalid(field="cron", reason=f"names only times that the clocks of {times.time_zone} skip")
     if first is None:
