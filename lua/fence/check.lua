@@ -20,7 +20,7 @@ end
 if not installed then
   return { FENCE_MISSING }
 end
-if first_count(installed) ~= first_count(ARGV.fence) then
+if first_count(installed) > first_count(ARGV.fence) then
   return { FENCE_STALE, installed }
 end
 

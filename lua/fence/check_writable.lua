@@ -1,6 +1,6 @@
 --- fence.check_writable: check that Redis accepts writes, and all the commands that install a fence.
 -- Promises: changes nothing. If Redis would refuse fence.install, it refuses this script for the same reason.
--- KEYS: fence
+-- KEYS: fence absent
 -- ARGV:
 --   ignores_maxmemory=0: 1 = pass above maxmemory, as fence.install does
 -- Replies:
@@ -12,8 +12,5 @@ if ARGV.ignores_maxmemory == "1" then
 end
 local installed = redis.call("GET", KEYS.fence)
 redis.call("SET", KEYS.fence, installed or ARGV.fence, "XX")
-redis.call("DEL", KEYS.fence)
-if installed then
-  redis.call("SET", KEYS.fence, installed) -- the first SET was accepted, so this one will be, too
-end
+redis.call("DEL", KEYS.absent)
 return { OK }

@@ -2,7 +2,7 @@
 -- Promises: a fence is never replaced by one of an older generation, nor by one of another cluster, unless that cluster has
 --   adopted this data. Neither a counter nor the layout ever goes down. A lost counter is restored only under a new generation, with a higher value
 --   than it ever had. It works above maxmemory, because nothing could free memory without a fence.
--- KEYS: fence tokens versions cluster duty layout
+-- KEYS: fence tokens versions cluster duty layout findings
 -- ARGV:
 --   fence: new fence, generation.script_set
 --   floor: generation * 2^36, as a decimal string
@@ -55,7 +55,7 @@ if installed_generation < generation then
   redis.call("SET", versions, version)
   -- A node with the new fence knows every assignment that was made before it. Assignments from the log of another cluster or
   -- from a backup may have higher numbers than any that this cluster makes.
-  redis.call("DEL", KEYS.duty)
+  redis.call("DEL", KEYS.duty, KEYS.findings)
   -- A quarantine in progress protects leases of still older generations, so it is never shortened here.
   local quarantine_ms = math.max(left_ms or 0, tonumber(ARGV.quarantine_ms), is_lost and lost_ms or 0)
   if quarantine_ms > 0 then

@@ -44,6 +44,8 @@ class Partition:
         self.layout = prefix + b"layout"
         self.barrier = prefix + b"barrier"
         self.duty = prefix + b"duty"
+        self.findings = prefix + b"findings"
+        self.absent = prefix + b"absent"
         self.sessions = prefix + b"sessions"
         self.granted = prefix + b"granted"
         self.ended_holds = prefix + b"ended_holds"

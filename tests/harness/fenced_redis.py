@@ -106,6 +106,8 @@ _NAMES = {script.sha: name for name, script in shipped().scripts.items() if name
 class FencedRedis:
     """A stand-in for `Primaries`."""
 
+    is_cluster = False
+
     def __init__(self, port: int, count: int = 1) -> None:
         self.keys = Keys(f"fenced-{next(_numbers)}")
         self.links = [Primary(port, f"redis{number}") for number in range(1, count + 1)]
@@ -132,7 +134,7 @@ class FencedRedis:
 
     def forget(self, *numbers: int) -> None:
         """Delete all data of the given partitions, or of all."""
-        for kind in ("fence", "tokens", "versions", "cluster"):
+        for kind in ("fence", "tokens", "versions", "cluster", "findings"):
             self.put(kind, None, *numbers)
 
     def be_of(self, cluster_id: str, generation: int) -> None:

@@ -202,15 +202,20 @@ class RedisCluster:
         return default
 
     def migrate(
-        self, partition: Partition, target: RedisServer, before_end: Callable[[], object] = lambda: None
+        self,
+        partition: Partition,
+        target: RedisServer,
+        before_end: Callable[[], object] = lambda: None,
+        before_keys: Callable[[], object] = lambda: None,
     ) -> None:
         """Move a slot as `redis-cli --cluster reshard` does: keys one by one, then the ownership.
 
-        `before_end` runs when the keys are over there and the slot is not.
+        `before_keys` runs when the slot is migrating and no key has moved, `before_end` when all have.
         """
         slot, source = slot_of(partition), self.owner_of(partition)
         ask(target, "CLUSTER", "SETSLOT", slot, "IMPORTING", self.id_of(source))
         ask(source, "CLUSTER", "SETSLOT", slot, "MIGRATING", self.id_of(target))
+        before_keys()
         while keys := ask(source, "CLUSTER", "GETKEYSINSLOT", slot, 10):
             for key in keys:
                 ask(source, "MIGRATE", "127.0.0.1", target.port, key, 0, 5000)

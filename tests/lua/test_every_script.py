@@ -178,7 +178,7 @@ LINES: dict[str, Callable[[Runner], Reply]] = {
 }
 """Deduplicated by waiter, caller or session instead of a request id, or harmless to retry, like
 lock.raise_token_counter. Scripts for several requests leave retries to the single-request scripts."""
-FENCES = {"fence.install", "fence.check", "fence.check_writable", "fence.remove"}
+FENCES = {"fence.install", "fence.check", "fence.check_writable", "fence.record_finding", "fence.remove"}
 """They are about the fence itself: each has tests of its own."""
 COUNTING = ["lock.acquire", "lock.wait", "lock.upgrade", "lock.hand_over"]
 for _name, _script in bundle.shipped().scripts.items():

@@ -150,6 +150,40 @@ def test_a_busy_slot_moves_between_primaries_without_a_failed_request(tmp_path: 
         use_every_operation(node, "after")
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("flavour", FLAVOURS)
+def test_migrating_slot_loses_no_key_and_raises_no_alarm(tmp_path: Path, flavour: str) -> None:
+    """The slot is that of the first partition, to which the status probe writes."""
+    with (
+        redis_cluster(tmp_path / "redis", flavour) as redis,
+        cluster(tmp_path, redis.url, nodes=1, SIMPUL_STORE_TIMEOUT_MS="60000") as (node,),
+        ThreadPoolExecutor() as pool,
+    ):
+        moving = KEYS.partitions[0]
+        source = redis.owner_of(moving)
+        key = next(f"k{n}" for n in count() if partition_of(f"k{n}") == moving)
+        node.ok("/cache/put", key=key, value=1, tags=["t"])
+        invalidations = []
+
+        def probe() -> None:
+            assert not ok(node.get("/cluster")).get("data_losses")
+            ok(node.get("/readyz"))
+
+        def probe_and_empty_the_tag() -> None:
+            probe()
+            assert ask(source, "EXISTS", moving.fence)
+            before = refusals(source, "TRYAGAIN", "ERR")
+            invalidations.append(pool.submit(node.post, "/cache/invalidate", {"tag": "t"}))
+            wait_until(lambda: refusals(source, "TRYAGAIN", "ERR") > before, "the invalidation to reach the slot")
+
+        target = next(server for server in redis.primaries if server is not source)
+        redis.migrate(moving, target, before_keys=probe_and_empty_the_tag, before_end=probe)
+        ok(invalidations[0].result())
+        assert not ask(target, "EXISTS", moving.cache + key.encode())
+        probe()
+        assert node.get("/raft/state").json["generation"] == 1
+
+
 def agree_on_the_epoch(redis: RedisCluster) -> bool:
     return len({re.findall(rb"current_epoch:(\d+)", ask(one, "CLUSTER", "INFO"))[0] for one in redis.servers}) == 1
 

@@ -1,7 +1,7 @@
 """Decides whether the generation must rise, and installs the fence in every partition.
 
 The generation rises when Redis may have lost data: another incarnation responds, or a fence or counter is missing or
-older than decided. A partition also counts as lost if it is not known whether the previous leader installed its fence.
+older than decided. That includes a fence that the previous leader did not install, which is not reported as a loss.
 An unnecessary raise of the generation costs only a moment, but to miss a loss would lead to repeated tokens. A new
 primary that was a complete replica has lost nothing: the generation rises, and no lock is held back.
 
@@ -16,10 +16,11 @@ from collections.abc import Awaitable, Callable, Collection, Mapping
 from typing import NamedTuple
 
 from simpul_server.decisions.decide import Decisions
-from simpul_server.decisions.leader.fence_findings import interpret
+from simpul_server.decisions.leader import recorded_findings
+from simpul_server.decisions.leader.fence_findings import Finding, interpret
 from simpul_server.decisions.leader.in_sync import InSyncControl
 from simpul_server.decisions.leader.layouts import Layouts
-from simpul_server.decisions.leader.loss_reason import OLDER, LossReason
+from simpul_server.decisions.leader.loss_reason import OLDER, UNREACHED, LossReason
 from simpul_server.decisions.leader.primary_failures import PrimaryFailures
 from simpul_server.decisions.leader.raise_limit import RAISES_AN_HOUR, RaiseLimit
 from simpul_server.decisions.node.fence import blessing, is_accepted_primary
@@ -40,8 +41,10 @@ from simpul_server.store.topology.primaries import Primaries
 
 log = logging.getLogger("simpul.decisions")
 
-WHY_CHARS_MAX = 500
+WHY_CHARS_MAX = 500 - len(UNREACHED)
 """A Redis Cluster may have many primaries, and a decision has limited space for its reason."""
+_LAYOUT_WITH_BEGIN_GENERATION = 4
+"""Every release that can work with this layout also knows the command BeginGeneration."""
 
 
 class _Loss(NamedTuple):
@@ -58,7 +61,8 @@ class _Loss(NamedTuple):
     is_certain: bool = True
     """False if Redis was only restarted or replaced, and everything that can be checked is there."""
     is_intact: bool = False
-    """True if there is no loss to report: primaries were added, or complete replicas took over."""
+    """True if there is no loss to report: primaries were added, complete replicas took over, or a fence was never
+    installed."""
 
 
 _Connected = Mapping[Link, Incarnation]
@@ -117,6 +121,8 @@ class GenerationControl:
         there."""
         self._outdated: set[Partition] = set()
         """Partitions whose fence differed from the decided one at the last check."""
+        self._found: dict[Partition, int] = {}
+        """The generation of each partition's fence at the last check; 0 if the fence or a counter was missing."""
         self.closed: set[Partition] = set()
         """Partitions that have the closed fence, or may have it."""
         self._adopted_from: dict[Partition, str] = {}
@@ -185,6 +191,10 @@ class GenerationControl:
         # Partitions without the new fence may have lost their data since, so their locks are held back, too.
         held_back = {*self._unfenced}
         if loss is not None and await self._may_raise(loss):
+            if not (await self._record_findings(inspected, loss) and is_complete):
+                if state.generation == 0 or all(link in self.failures for link in loss.links):
+                    return
+                loss = loss._replace(why=loss.why + UNREACHED)
             await self._raise(inspected, loss, in_sync_index, is_complete=is_complete)
             held_back |= loss.partitions
         elif state.generation == 0:
@@ -235,6 +245,7 @@ class GenerationControl:
     async def _find_loss(self, connected: _Connected) -> _Loss | None:
         state = self._machine.state
         self._outdated.clear()
+        self._found.clear()
         # A failover or a restart takes all partitions from a process. If none has lost them, a new process was added.
         is_none_replaced = (self._serving or {known.run_id for known in state.primaries}) <= self._owners(connected)
         reasons: dict[Link, LossReason] = {}
@@ -272,8 +283,10 @@ class GenerationControl:
             was_added=is_new and is_none_replaced and incarnation.is_complete and not link.connects,
         )
         checks = (self._scripts.run(link, CHECK, p, self._fence(), cluster_id=state.cluster_id) for p in partitions)
+        unexpected: dict[Partition, Finding] = {}
         for partition, reply in zip(partitions, await asyncio.gather(*checks), strict=True):
             finding = interpret(reply, state.generation)
+            self._found[partition] = finding.generation
             if finding.other_cluster:
                 self._other_clusters.add(finding.other_cluster)
                 if finding.other_cluster not in state.adopted:
@@ -286,10 +299,25 @@ class GenerationControl:
                 continue
             self._outdated.add(partition)
             if finding.why and not self._is_expected(partition, finding.generation):
-                reason.note(finding.why)
+                unexpected[partition] = finding
+        await self._note_unexpected(link, unexpected, reason)
         if await self.tokens.find_rollback(link, partitions, state.generation):
             reason.note(OLDER)
         return reason
+
+    async def _note_unexpected(self, link: Link, findings: Mapping[Partition, Finding], reason: LossReason) -> None:
+        """Notes each finding as a loss, unless the partition may never have had the current fence."""
+        generations, unfenced, may_be_unrecorded = self._machine.state.generations, set(), False
+        if findings and generations:
+            unfenced = await recorded_findings.matching(link, {p: self._found[p] for p in findings}, generations[-1])
+            may_be_unrecorded = generations[-1].why.endswith(UNREACHED) and not self._serving
+        for partition, finding in findings.items():
+            if partition in unfenced:
+                reason.is_unfenced = True
+            elif finding.why == OLDER and may_be_unrecorded:
+                reason.is_in_doubt = True
+            else:
+                reason.note(finding.why)
 
     def _is_expected(self, partition: Partition, found: int) -> bool:
         """Whether the partition is as it was when this leader raised the generation. Then it was not fenced since, and
@@ -318,7 +346,7 @@ class GenerationControl:
             return bool(writable)
         for link in writable:
             with self.failures.isolate(link):
-                await self._remove_fences(link, loss.partitions)
+                await self._remove_fences(link, loss)
                 raise Refused(GenerationDelayed(limit=RAISES_AN_HOUR))
         return False
 
@@ -326,12 +354,28 @@ class GenerationControl:
         if partitions := self._primaries.partitions_of(link):
             await self._scripts.try_write(link, partitions[0], self._fence(), ignores_maxmemory=True)
 
-    async def _remove_fences(self, link: Link, lost: Collection[Partition]) -> None:
+    async def _remove_fences(self, link: Link, loss: _Loss) -> None:
         """Stops service in partitions that may have lost data until the next generation begins. Otherwise a lost lock
         could be granted again.
         """
-        serving = (p for p in self._primaries.partitions_of(link) if p in lost and p not in self._outdated)
+        serving = [p for p in self._primaries.partitions_of(link) if p in loss.partitions and p not in self._outdated]
         await asyncio.gather(*(self._scripts.run(link, REMOVE, p, self._fence()) for p in serving))
+        if not loss.is_certain:
+            current, removed = self._machine.state.generations[-1], dict.fromkeys(serving, 0)
+            await recorded_findings.record(
+                self._scripts, link, removed, current.number, is_loss_certain=current.is_loss_certain
+            )
+
+    async def _record_findings(self, inspected: _Connected, loss: _Loss) -> bool:
+        """Returns whether every partition of these primaries has its record for the next generation."""
+        recorded = 0
+        for link in self._working(inspected):
+            found = {p: self._found[p] for p in self._primaries.partitions_of(link) if p in self._found}
+            with self.failures.isolate(link):
+                recorded += await recorded_findings.record(
+                    self._scripts, link, found, loss.highest + 1, is_loss_certain=loss.is_certain
+                )
+        return recorded == len(inspected)
 
     async def _raise(self, inspected: _Connected, loss: _Loss, in_sync_index: int, *, is_complete: bool) -> None:
         """`in_sync_index`: the decision on the in-sync replicas by which the loss was judged. `is_complete`: all
@@ -349,7 +393,8 @@ class GenerationControl:
         kept, can_begin = [primary.run_id for primary in primaries], self._in_sync.is_possible
         sets = await self._in_sync.for_new_generation(inspected, kept) if can_begin else ()
         # A cluster that does not need BeginGeneration keeps a log that release 0.1.0 can read.
-        needs_begin = sets or state.in_sync or (loss.is_intact and can_begin)
+        is_readable = can_begin or state.layout >= _LAYOUT_WITH_BEGIN_GENERATION
+        needs_begin = sets or state.in_sync or (loss.is_intact and is_readable)
         await self._decisions.propose(
             BeginGeneration(command, in_sync_index, sets, loss.is_intact) if needs_begin else command
         )

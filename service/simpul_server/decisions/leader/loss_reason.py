@@ -11,6 +11,8 @@ OLDER = "has older data than before: a backup, or that of a replica that lagged 
 """A fence or a token counter is older than one that this cluster has seen."""
 _EMPTYINGS = (MISSING, "was emptied", "lost keys in")
 """Stored generations have these words, so they must stay."""
+UNREACHED = "; some partitions could not be reached"
+"""The end of the reason of a generation for which not all findings were recorded. It is stored, too."""
 
 
 def reports_empty_partition(why: str) -> bool:
@@ -32,6 +34,10 @@ class LossReason:
     """Whether it has joined a Redis Cluster without replacing a primary."""
     highest_generation: int = 0
     """The highest generation in its fences."""
+    is_unfenced: bool = False
+    """Whether a partition is known not to have got the fence of the current generation."""
+    is_in_doubt: bool = False
+    """Whether a partition has an older fence, and may or may not have had the current one."""
     _missing: int = 0
     _others: list[str] = field(default_factory=list)
 
@@ -45,7 +51,7 @@ class LossReason:
     @property
     def is_any(self) -> bool:
         """Whether a new generation must begin."""
-        return self.is_new or self.is_certain
+        return self.is_new or self.is_certain or self.is_unfenced or self.is_in_doubt
 
     @property
     def is_certain(self) -> bool:
@@ -55,20 +61,23 @@ class LossReason:
     @property
     def is_intact(self) -> bool:
         """Whether there is no loss to report."""
-        return (self.was_complete or self.was_added) and not self.is_certain
+        has_kept_data = not self.is_new or self.was_complete or self.was_added
+        return has_kept_data and not self.is_certain and not self.is_in_doubt
 
     @property
     def needs_restoration(self) -> bool:
         """Whether its holds must be restored. This includes an added primary, because nothing proves that it has not
         restarted since it got its slots."""
-        return self.is_certain or not self.was_complete
+        return self.is_certain or self.is_unfenced or self.is_in_doubt or not self.was_complete
 
     def __str__(self) -> str:
-        if not self.needs_restoration:
+        if self.is_intact and not self.is_new:
+            return f"Redis at {self.address} had not received the last generation, and nothing was lost"
+        if self.is_intact and self.was_complete:
             return f"the in-sync replica at {self.address} took over, and nothing was lost"
         if self.was_added:
             added = f"the primary at {self.address} was added to Redis Cluster"
-            return f"{added}, and {self._finding()}" if self.is_certain else added
+            return added if self.is_intact else f"{added}, and {self._finding()}"
         was_replaced = "was restarted or replaced, and " if self.is_new else ""
         return f"Redis at {self.address} {was_replaced}{self._finding()}"
 

@@ -28,7 +28,8 @@ from simpul_server.store.connection.error_replies import refusal
 from simpul_server.store.connection.incarnation import Incarnation
 from simpul_server.store.connection.link import Link
 from simpul_server.store.connection.redis_error_texts import explain_error
-from simpul_server.store.lua_build.bundle import ScriptSet
+from simpul_server.store.lua_build.bundle import LuaScript, ScriptSet
+from simpul_server.store.scripts.migrating_slots import for_redis_cluster
 from simpul_server.store.scripts.scripts import Scripts
 from simpul_server.store.topology.primaries import Primaries
 
@@ -219,7 +220,9 @@ class Fence:
             if self.script_set in self._unusable:
                 self._leave_unblessed()
             elif self.script_set:
-                self._scripts.activate(self._sets[self.script_set], self.generation, self.text.encode())
+                self._scripts.activate(
+                    self._as_called(self._sets[self.script_set]), self.generation, self.text.encode()
+                )
             log.info("generation %d, script set %s", self.generation, self.script_set or "none yet")
             self._moved.set()
             self._moved = asyncio.Event()
@@ -227,6 +230,9 @@ class Fence:
             self._leave_unblessed()
             for callback in self._on_generation:
                 callback()
+
+    def _as_called(self, script_set: ScriptSet) -> ScriptSet:
+        return for_redis_cluster(script_set) if self._primaries.is_cluster else script_set
 
     def _follow_in_sync(self, link: Link) -> None:
         """A primary that is no longer accepted keeps its set, so that none of its replies skips the replica wait before
@@ -265,16 +271,18 @@ class Fence:
         script_set = self._sets.get(version)
         if script_set is None:
             return None  # it was removed in the meantime
-        error, why = await _load_all(script_set, link)
+        # Operators and programs may call the original scripts by their published hashes.
+        both = (*script_set.scripts.values(), *self._as_called(script_set).scripts.values())
+        error, why = await _load_all(list({script.sha: script for script in both}.values()), link)
         self._loaded[version, link.address] = why
         for callback in self._on_scripts_loaded:
             callback()
         return error
 
 
-async def _load_all(script_set: ScriptSet, link: Link) -> tuple[SimpulError | None, str]:
+async def _load_all(scripts: list[LuaScript], link: Link) -> tuple[SimpulError | None, str]:
     """Returns the error and its reason for the leader, if a script cannot be loaded."""
-    scripts, replies = list(script_set.scripts.values()), []
+    replies = []
     try:
         for first in range(0, len(scripts), _LOADED_AT_ONCE):
             batch = scripts[first : first + _LOADED_AT_ONCE]

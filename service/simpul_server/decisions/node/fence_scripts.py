@@ -18,12 +18,13 @@ from simpul_server.keys import Keys, Partition
 from simpul_server.store.connection.error_replies import is_lack_of_rights, refusal
 from simpul_server.store.connection.link import Link
 from simpul_server.store.lua_build.bundle import ScriptSet
+from simpul_server.store.scripts.migrating_slots import for_redis_cluster
 from simpul_server.store.scripts.script_call import ClusterValues, Place, commands_of
 from simpul_server.store.scripts.script_reply import Reply
 from simpul_server.store.topology.primaries import Primaries
 
 INSTALL, CHECK, SHORTEN_QUARANTINE, REMOVE = "fence.install", "fence.check", "fence.shorten_quarantine", "fence.remove"
-CHECK_WRITABLE, RESTORE_HOLD = "fence.check_writable", "fence.restore_hold"
+CHECK_WRITABLE, RESTORE_HOLD, RECORD_FINDING = "fence.check_writable", "fence.restore_hold", "fence.record_finding"
 _LASTING = (StoreTooFewReplicas, StoreDiskFailed, StoreReadOnly, StoreOutOfMemory, StoreRefused)
 
 
@@ -42,6 +43,7 @@ class Refused(Exception):
 
 class FenceScripts:
     def __init__(self, shipped: ScriptSet, primaries: Primaries, keys: Keys) -> None:
+        shipped = for_redis_cluster(shipped) if primaries.is_cluster else shipped
         self._scripts = {name: script for name, script in shipped.scripts.items() if name.startswith("fence.")}
         self._commands = {name: commands_of(script, script) for name, script in self._scripts.items()}
         self._primaries = primaries

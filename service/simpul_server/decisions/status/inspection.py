@@ -73,6 +73,7 @@ async def read_partitions(primaries: Primaries, link: Link) -> dict[int, Partiti
     clock, *values = await link.execute_all([("TIME",), *(("GET", key) for key in keys)])
     for reply in (clock, *values):
         if isinstance(reply, hiredis.ReplyError):
+            primaries.handle_error_reply(str(reply))
             raise typed_error(str(reply), link.address)
     now_ms = int(clock[0]) * 1000 + int(clock[1]) // 1000
     texts = [_text(value) for value in values]

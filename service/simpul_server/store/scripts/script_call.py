@@ -11,6 +11,7 @@ from simpul_server.keys import SUBSCRIPTION_MARK, Keys, Partition, key_form
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.lua_build.bundle import LuaScript
 from simpul_server.store.lua_build.lua_header import Argument, may_be_missing
+from simpul_server.store.scripts.migrating_slots import takes_absent_key
 from simpul_server.store.scripts.script_reply import ReadReply, Unfit, readers_of
 
 _NOT_USED = (b"", "", b"0", "0", 0)
@@ -106,7 +107,7 @@ def _made(own: LuaScript, active: LuaScript, *, all_keys: bool) -> MakeCommand:
     wanted = {arg.name for arg in active.args}
     left_out = [f"*unused({arg.name!r}, {arg.name})" for arg in given if arg.name not in wanted]
     arguments = _arguments(active, {arg.name for arg in given})
-    parts = ["'EVALSHA'", repr(active.sha), count, *keys, "*_keys", *arguments, *left_out, "*_items"]
+    parts = ["'EVALSHA'", repr(active.sha), count, *keys, *arguments, *left_out, "*_items"]
     head = "lambda _of, _name, _request, _cluster, _fence, _keys, _items, *" + "".join(f", {arg}" for arg in parameters)
     source = f"{head if parameters else head.removesuffix(', *')}: ({', '.join(parts)})"
     made: MakeCommand = eval(source, {"unused": _unused, "_MARK": SUBSCRIPTION_MARK})  # noqa: S307 - made of checked names
@@ -114,7 +115,7 @@ def _made(own: LuaScript, active: LuaScript, *, all_keys: bool) -> MakeCommand:
 
 
 def _keys(script: LuaScript, *, all_keys: bool) -> tuple[list[str], str]:
-    """Python source for the keys that do not repeat, and for the total number of keys."""
+    """Python source for the keys, and for their number."""
     keys = [arg for arg in script.keys if not arg.repeats]
     if not all_keys:
         keys = [arg for arg in keys if not arg.is_optional or arg.name == "outcome"]
@@ -132,6 +133,10 @@ def _keys(script: LuaScript, *, all_keys: bool) -> tuple[list[str], str]:
         found.append(f"*(({form.source},) if {condition} else ())" if condition else form.source)
         count += f" + bool({condition})" if condition else ""
         always += not condition
+    found.append("*_keys")
+    if takes_absent_key(script):
+        found.append("_of.absent")
+        always += 1
     return found, f"{count} + {always}"
 
 

@@ -7,9 +7,10 @@ from typing import Any
 
 import pytest
 
+from simpul_server.cluster.data_losses import recent_losses
 from simpul_server.decisions.leader.generation_control import Disputed, Foreign, GenerationControl
-from simpul_server.decisions.leader.raise_limit import RAISES_AN_HOUR
-from simpul_server.decisions.node.fence_scripts import CHECK, INSTALL, Refused, closed_fence
+from simpul_server.decisions.leader.raise_limit import RAISES_AN_HOUR, RaiseLimit
+from simpul_server.decisions.node.fence_scripts import CHECK, INSTALL, RECORD_FINDING, Refused, closed_fence
 from simpul_server.decisions.recovery.highest_tokens import HighestTokens
 from simpul_server.decisions.replicated.commands import ActivateScripts, AdoptData, RaiseGeneration, StageScripts
 from simpul_server.decisions.status.inspection import read_partitions
@@ -71,6 +72,20 @@ class Leader:
     @property
     def is_certain(self) -> bool:
         return self.log.machine.state.generations[-1].is_loss_certain
+
+    @property
+    def reports(self) -> list[str]:
+        """The losses that the status shows, oldest first."""
+        return ["lost" if loss.is_certain else "maybe" for loss in reversed(recent_losses(self.log.machine.state))]
+
+    async def lose_term_after(self, installs: int) -> None:
+        """Commit a generation, and install its fence in only so many partitions."""
+        (link,), allowed = self.redis.links, iter([""] * installs)
+        link.on_call[INSTALL] = lambda: next(allowed, READ_ONLY)
+        self.control.check_all_again()
+        assert await self.settle() == "store_read_only"
+        link.on_call.clear()
+        self.begin_term()
 
     def fenced(self) -> list[int]:
         """The partitions with a fence of the present generation, open or closed."""
@@ -203,6 +218,59 @@ async def test_a_redis_that_most_nodes_do_not_reach_changes_nothing(leader: Lead
     replace_and_forget(leader.redis)
     assert await leader.settle(0, "n2", "n3") == "Disputed"
     assert (leader.generation, leader.fenced()) == (1, [])
+
+
+class TestInterruptedInstallation:
+    @pytest.mark.parametrize("installs", [(0,), (1,), (63,), (0, 0), (9, 3, 20)])
+    async def test_first_start_reports_no_loss(self, redis: FencedRedis, installs: tuple[int, ...]) -> None:
+        leader = Leader(redis)
+        for count in installs:
+            await leader.lose_term_after(count)
+        assert await leader.settle(500_000) == "done"
+        assert (leader.reports, leader.fenced(), await leader.held_back()) == ([], ALL, ALL)
+        assert leader.why == "Redis at redis1 had not received the last generation, and nothing was lost"
+
+    @pytest.mark.parametrize(("happens", "report"), [(replace_process, "maybe"), (forget_all, "lost")])
+    async def test_later_generation_adds_no_report(self, leader: Leader, happens: Any, report: str) -> None:
+        happens(leader.redis)
+        await leader.lose_term_after(5)
+        assert await leader.settle(500_000) == "done"
+        assert (leader.generation, leader.reports, await leader.held_back()) == (3, [report], ALL)
+
+    @pytest.mark.parametrize(
+        ("happens", "report"), [(forget_all, "lost"), (forget_one, "lost"), (replace_process, "maybe")]
+    )
+    async def test_real_loss_is_reported_and_quarantined(self, redis: FencedRedis, happens: Any, report: str) -> None:
+        leader = Leader(redis)
+        await leader.lose_term_after(10)
+        happens(redis)
+        assert await leader.settle(500_000) == "done"
+        assert (leader.reports, await leader.held_back()) == ([report], ALL)
+
+    async def test_loss_in_a_partition_that_still_has_its_record_is_reported(self, leader: Leader) -> None:
+        replace_process(leader.redis)
+        await leader.lose_term_after(0)
+        forget_one(leader.redis)
+        assert await leader.settle() == "done"
+        assert leader.reports == ["maybe", "lost"]
+
+    async def test_first_generation_waits_for_its_records(self, redis: FencedRedis) -> None:
+        leader = Leader(redis)
+        redis.links[0].on_call[RECORD_FINDING] = lambda: "TRYAGAIN Multiple keys request during rehashing of slot"
+        await leader.settle()
+        assert leader.generation == 0
+        redis.links[0].on_call.clear()
+        assert (await leader.settle(), leader.why) == ("done", "first start")
+
+    async def test_fences_that_the_leader_removed_are_no_certain_loss(
+        self, leader: Leader, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        replace_process(leader.redis)
+        with monkeypatch.context() as patch:
+            patch.setattr(RaiseLimit, "left_s", lambda *_: 60)
+            assert (await leader.settle(), leader.fenced()) == ("generation_delayed", [])
+        assert await leader.settle(500_000) == "done"
+        assert (leader.reports, await leader.held_back()) == (["maybe"], ALL)
 
 
 class TestOtherClusters:
@@ -418,4 +486,4 @@ class TestPrimariesAway:
         leader.control.take_over()
         away.incarnation = there
         assert await leader.settle(500_000) == "done"
-        assert (leader.generation, leader.fenced()) == (3, ALL)
+        assert (leader.generation, leader.fenced(), leader.reports) == (3, ALL, ["lost", "maybe"])
