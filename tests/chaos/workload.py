@@ -8,6 +8,7 @@ import asyncio
 from collections.abc import Callable, Coroutine, Sequence
 from typing import Any
 
+from tests.chaos.checkers.loss_reports import LOSS_REPORT
 from tests.chaos.clients import coalescing_clients, dead_letter_clients, job_clients, queue_clients
 from tests.chaos.clients.cache_clients import CACHE_CLIENTS
 from tests.chaos.clients.dead_letter_clients import DEAD_LETTER_CLIENTS
@@ -39,3 +40,15 @@ async def run_workload(
         job_clients.drain(context),
         coalescing_clients.drain(context),
     )
+    await _record_loss_reports(context)
+
+
+async def _record_loss_reports(context: RunContext) -> None:
+    client, _ = context.client("operator")
+    statuses = [await client.look(node, "/cluster") for node in range(len(context.nodes))]
+    client.close()
+    assert any(statuses), "no node returned its status"
+    reports = {loss["generation"]: loss for status in statuses for loss in status.get("data_losses", ())}
+    for generation, loss in reports.items():
+        values = {"is_certain": loss["is_certain"], "detail": loss["detail"]}
+        context.recorder.instant("operator", LOSS_REPORT, f"generation {generation}", "ok", **values)

@@ -20,7 +20,7 @@ from tests.chaos.faulty_redis import FAKETIME, FaultyRedis, why_no_other_clock
 from tests.chaos.recorder import Address, Recorder
 from tests.cluster.raft_cluster import complete_replicas, joined, leader_of
 from tests.harness.proxy import Proxy, ProxyThread, process_of
-from tests.harness.redis_servers import redis_cluster, watched
+from tests.harness.redis_servers import RedisCluster, redis_cluster, watched
 from tests.harness.support import DEFAULT_FLAVOUR, START_MOST_S, NodeProcess, RedisServer, free_port, wait_until
 
 NODES = 3
@@ -65,6 +65,7 @@ class World:
     to_node: list[Proxy] = field(default_factory=list)
     replication: Proxy | None = None
     replica: RedisServer | None = None
+    sharded: RedisCluster | None = None
     recorder: Recorder = field(default_factory=Recorder)
     """Of what the clients ask, for a fault that waits for one of them."""
 
@@ -160,7 +161,7 @@ def _servers(stack: ExitStack, made: World, ways: ProxyThread) -> list[str]:
         return [behind.url] * NODES
     if made.setup.servers == "cluster":
         sharded = stack.enter_context(redis_cluster(made.folder / "redis", DEFAULT_FLAVOUR, replicas=1))
-        made.primary = sharded.primaries[0]
+        made.sharded, made.primary = sharded, sharded.primaries[0]
         return [sharded.url] * NODES
     made.primary = _server(stack, made, "primary")
     made.spare = _server(stack, made, "spare")

@@ -18,6 +18,7 @@ from tests.chaos.checkers.holds import (
     no_renewal_after_force_release,
     no_two_holders,
 )
+from tests.chaos.checkers.loss_reports import no_loss_is_reported_without_a_loss
 from tests.chaos.checkers.models import is_a_fenced_mutex, is_an_owner_aware_mutex
 from tests.chaos.checkers.payloads import every_payload_is_somewhere, no_payload_is_in_two_places
 from tests.chaos.checkers.permits import is_a_semaphore
@@ -58,6 +59,7 @@ LOCKS: tuple[Checker, ...] = (
     beliefs_fit_the_limit,
     no_entry_is_lost,
     generations_are_not_wasted,
+    no_loss_is_reported_without_a_loss,
 )
 QUEUES: tuple[Checker, ...] = (
     no_acknowledged_message_is_lost,

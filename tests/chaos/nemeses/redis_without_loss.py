@@ -5,9 +5,11 @@ import random
 import re
 import time
 
+from simpul_server.keys import Keys
 from tests.chaos.nemeses.commands import command
 from tests.chaos.nemeses.registry import FAULT_S, nemesis
-from tests.chaos.world import World
+from tests.chaos.run_context import EXCLUSIVE
+from tests.chaos.world import Setup, World
 from tests.cluster.overload.full_cache import overfill
 from tests.harness.redis_servers import ask
 
@@ -43,6 +45,24 @@ def redis_hangs(world: World, _: random.Random) -> None:
     world.primary.pause()
     time.sleep(FAULT_S)
     world.primary.resume()
+
+
+@nemesis("redis hiccups", setup=Setup(servers="cluster"))
+def resharding(world: World, rng: random.Random) -> None:
+    """Slots move to one primary while the nodes are probed: that of the first partition, which probes write to, that
+    of a busy lock, and some others."""
+    redis, keys = world.sharded, Keys("simpul")
+    assert redis
+
+    def probe() -> None:
+        for node in world.nodes:
+            node.get("/cluster")
+
+    first = keys.partitions[0]
+    target = rng.choice([server for server in redis.primaries if server is not redis.owner_of(first)])
+    for partition in (first, keys.partition_of(rng.choice(EXCLUSIVE).encode()), *rng.sample(keys.partitions, 12)):
+        if redis.owner_of(partition) is not target:
+            redis.migrate(partition, target, before_keys=probe, before_end=probe)
 
 
 @nemesis("redis hiccups")

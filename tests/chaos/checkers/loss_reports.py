@@ -1,0 +1,14 @@
+"""The loss report checker: "data lost" means that a fault lost data."""
+
+from tests.chaos.history import History, Violation, conflict, losses, select
+
+LOSS_REPORT = "loss_report"
+"""The operation of an entry in `data_losses` of a node's status, at the end of a run."""
+
+
+def no_loss_is_reported_without_a_loss(history: History) -> list[Violation]:
+    """An uncertain report is allowed: the cluster cannot know whether a restarted Redis has kept its last writes."""
+    if losses(history):
+        return []
+    reports = (report for report in select(history, LOSS_REPORT) if report.values["is_certain"])
+    return [conflict("false data loss", f"no fault lost data: {report.values['detail']}", report) for report in reports]
