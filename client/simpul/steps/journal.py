@@ -6,7 +6,7 @@ import hashlib
 import re
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Coroutine, Iterable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from types import FunctionType
 from typing import Any, NamedTuple, Self, get_args, get_origin
 from weakref import WeakKeyDictionary
@@ -22,11 +22,11 @@ from simpul.common.value_changes import warn_of_change
 from simpul.errors import FieldUnknown, ScriptAbsent
 from simpul.queue import settling
 from simpul.queue.failure import Failure, Reject
-from simpul.steps.run import Activity, Run
+from simpul.steps.run import Activity, Run, enclosing_steps
 from simpul.steps.step_order import StepOrder
 from simpul.steps.writer import StepWriter
 from simpul.tasks.functions import TaskFunction
-from simpul.transport.call import Call, Flow, call
+from simpul.transport.call import Call, Flow, call, in_step
 from simpul.transport.request_id import new_request_id
 
 WAIT_FOR_ANY = "wait for one of several signals"
@@ -81,14 +81,21 @@ class Journal:
 
     @contextmanager
     def running(self, step: Activity) -> Iterator[None]:
-        """The call of a step's function. If that fails, the step may be tried again. Otherwise `store` must follow."""
+        """The call of a step's function. If that fails, the step may be tried again. Otherwise `store` must follow.
+
+        Steps that start in this block are part of `step`, and nodes treat its writes as work that has begun.
+        """
+        enclosing, was_in_step = enclosing_steps.set((*step.parents, step)), in_step.set(True)
         try:
-            with self._run.inside(step):
-                yield
-        except BaseException:
+            yield
+        except BaseException as error:
             del self._used_names[step.name]
-            self._run.end(step)
+            self._run.fail(step, error)
             raise
+        finally:
+            with suppress(ValueError):  # the garbage collector closes a coroutine in another context
+                enclosing_steps.reset(enclosing)
+                in_step.reset(was_in_step)
 
     def store(self, step: Activity, result: Any) -> Flow[Step]:
         """Raises Reject for a result that cannot be stored: the work is done, and a retry would only repeat it."""

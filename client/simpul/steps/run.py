@@ -11,7 +11,8 @@ from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from functools import partial
 from types import TracebackType
-from typing import Any
+from typing import Any, cast
+from weakref import ref
 
 from simpul.common.clock import steady_s
 from simpul.common.tracebacks import free_locals
@@ -22,7 +23,7 @@ from simpul.queue.message import Attempt, task_name_of
 from simpul.steps.progress import flush_progress
 from simpul.steps.run_states import Phase, Status, after
 from simpul.steps.waits import LetOthersRun, Pending, Start, Wait, Waiters
-from simpul.transport.call import Flow, Result, in_step
+from simpul.transport.call import Flow, Result
 from simpul.transport.flow_driver import run_flow, run_flow_async
 
 PATIENCE_S_MIN = 30.0
@@ -59,14 +60,14 @@ class Activity:
         self.name = name
         self.kind = kind
         self.task = task
-        self.parents = _enclosing_steps.get()
+        self.parents = enclosing_steps.get()
         self.scope = _resumed_scope.get()
         self.is_abandoned = False
         self.blocked_by: set[Activity] = set()
         """The sleeps, waits and refused calls inside this step that wait for the other steps."""
 
 
-_enclosing_steps: ContextVar[tuple[Activity, ...]] = ContextVar("simpul_steps", default=())
+enclosing_steps: ContextVar[tuple[Activity, ...]] = ContextVar("simpul_steps", default=())
 _resumed_scope: ContextVar[object] = ContextVar("simpul_scope", default=None)
 """Marks the code that continues after the function. Tasks and threads that the function has left behind lack this."""
 
@@ -100,7 +101,7 @@ class Run:
         self._steps: dict[Activity, int] = {}
         """The running steps, each with the number of calls of `end` that are still due."""
         self._pauses: list[Activity] = []
-        self._tasks: set[asyncio.Task[Any]] = set()
+        self._tasks: set[ref[asyncio.Task[Any]]] = set()
         """The tasks that have called for a step, a sleep or a wait."""
 
     def warn_once(self, text: str, *values: object) -> None:
@@ -116,9 +117,8 @@ class Run:
         activity = Activity(name, kind, task)
         try:
             with self._lock:
-                if task is not None and task not in self._tasks:
-                    self._tasks.add(task)
-                    task.add_done_callback(self._tasks.discard)
+                if task is not None:
+                    self._tasks.add(ref(task))
                 self._require_admitted(activity, is_nested=any(step in self._steps for step in activity.parents))
                 if kind == "step":
                     self._steps[activity] = 1
@@ -140,6 +140,11 @@ class Run:
                 del self._steps[step]
         self._waiters.notify()
 
+    def fail(self, step: Activity, error: BaseException) -> None:
+        if _is_lack_of_memory(error):
+            self._refused_step = step.name
+        self.end(step)
+
     def delay_refusal(self, task: asyncio.Task[Any] | None) -> Flow[None]:
         """Waits before a task gets RunEnded, on which its task group would cancel the steps that run beside it. Half
         the time is left for a step that needs a lock which this task holds.
@@ -148,21 +153,6 @@ class Run:
             task.add_done_callback(_retrieve_refusal)
         with self._blocking(refused := Activity("", "refusal", task)):
             yield from self._wait_for_steps(refused, self.patience_s / 2, lambda: self.phase is Phase.ENDED)
-
-    @contextmanager
-    def inside(self, step: Activity) -> Iterator[None]:
-        """Steps that start in this block are part of `step`, and nodes treat its writes as work that has begun."""
-        enclosing, was_in_step = _enclosing_steps.set((*step.parents, step)), in_step.set(True)
-        try:
-            yield
-        except Exception as error:
-            if _is_lack_of_memory(error):
-                self._refused_step = step.name
-            raise
-        finally:
-            with suppress(ValueError):  # the garbage collector closes a coroutine in another context
-                _enclosing_steps.reset(enclosing)
-                in_step.reset(was_in_step)
 
     def require_open(self) -> None:
         """Raises Suspended, or the error with which a step could not be stored. Otherwise a handler would take that for
@@ -219,7 +209,7 @@ class Run:
                     break
         response: Pending[Result] = Pending()
         yield Start(self.client, self._decide(requests, response))
-        return (yield from response.get())
+        return cast(Result, (yield response))
 
     def _decide(self, requests: Flow[Result], response: Pending[Result]) -> Flow[None]:
         outcome: list[Result | BaseException] = []  # an error must not stay in the frame that it refers to
@@ -395,7 +385,8 @@ class Run:
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
     ) -> None:
         try:
-            await self._end_async(error)
+            if self.is_visible or self._begin_ending(error):
+                await self._end_async(error)
         except asyncio.CancelledError:
             if self.attempt.interruption is None or (task := asyncio.current_task()) is None:
                 raise
@@ -416,7 +407,8 @@ class Run:
         await run_flow_async(self.client, self._await_end())
         loop = asyncio.get_running_loop()
         hung = set() if self._is_out_of_time else {step.task for step in self._steps.copy()}
-        tasks = {task for task in self._tasks.copy() if task.get_loop() is loop} - hung - {asyncio.current_task()}
+        pending = [task for weak in self._tasks.copy() if (task := weak()) and not task.done()]
+        tasks = {task for task in pending if task.get_loop() is loop} - hung - {asyncio.current_task()}
         self._tasks.clear()
         if tasks:
             left_s, margin_s = self._time_left()

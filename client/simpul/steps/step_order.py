@@ -32,7 +32,7 @@ class StepOrder:
             task.get_loop().call_soon(self._release_next, task.get_loop())
         released: Pending[None] = Pending()
         heapq.heappush(self._waiting, (position, id(task), released))
-        yield from released.get()
+        yield released
 
     def _release_next(self, loop: asyncio.AbstractEventLoop) -> None:
         """Runs in each iteration of the event loop while a step waits."""

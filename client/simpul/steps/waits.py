@@ -8,10 +8,9 @@ import math
 import threading
 import time
 from collections.abc import Callable
-from contextlib import suppress
 from contextvars import copy_context
 from functools import partial
-from typing import Any, Generic, NamedTuple
+from typing import Any, Generic, NamedTuple, cast
 
 from simpul.common.clock import steady_s
 from simpul.transport.call import Flow, Result
@@ -59,11 +58,13 @@ class Wait(NamedTuple):
 
 
 def _wake(future: asyncio.Future[None], thread: int | None = None) -> None:
-    with suppress(RuntimeError):  # the loop is closed
+    try:
         if thread not in (None, threading.get_ident()):
             future.get_loop().call_soon_threadsafe(_wake, future)
         elif not future.done():
             future.set_result(None)
+    except RuntimeError:
+        pass  # the loop is closed
 
 
 def sleep(seconds: float) -> Wait:
@@ -105,21 +106,24 @@ class Start(NamedTuple):
 
 
 class Pending(Generic[Result]):
-    """A result or an error that one flow passes to another, once."""
+    """Waits for a result or an error that another flow sets, once. A thread has run that flow itself before."""
 
     def __init__(self) -> None:
         self._outcome: list[Result | BaseException] = []
-        self._waiters = Waiters()
+        self._waiter: tuple[asyncio.Future[None], int] | None = None
 
     def set(self, outcome: Result | BaseException) -> None:
         self._outcome.append(outcome)
-        self._waiters.notify()
+        if self._waiter is not None:
+            _wake(*self._waiter)
 
-    def get(self) -> Flow[Result]:
-        yield Wait(self._waiters, self._outcome.__len__)
-        try:
-            if isinstance(outcome := self._outcome.pop(), BaseException):
-                raise outcome
-            return outcome
-        finally:
-            del outcome  # an error refers to this frame
+    def perform(self) -> Any:
+        if isinstance(self._outcome[0], BaseException):
+            raise cast(BaseException, self._outcome.pop())  # in a variable, it would form a cycle with this frame
+        return self._outcome.pop()
+
+    async def perform_async(self) -> Any:
+        self._waiter = asyncio.get_running_loop().create_future(), threading.get_ident()
+        if not self._outcome:
+            await self._waiter[0]
+        return self.perform()

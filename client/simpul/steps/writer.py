@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import threading
 from collections import deque
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, cast
 
 import msgspec
 
@@ -54,7 +54,7 @@ class StepWriter:
                 was_flushing, self._is_flushing = self._is_flushing, True
             if not was_flushing:
                 yield Start(self._run.client, self._flush())
-        return (yield from write.stored.get())
+        return cast(Step, (yield write.stored))
 
     def _encoded(self, step: Activity, result: Any) -> msgspec.Raw:
         try:
