@@ -19,7 +19,7 @@ import msgspec
 from simpul.api_types import ScheduleRequest
 from simpul.common.clock import steady_s
 from simpul.error import NoAnswer, SimpulError
-from simpul.errors import NotFound, ScopeMissing
+from simpul.errors import ScopeMissing
 from simpul.queue import schedules, topic_admin, topic_settings
 from simpul.queue.message import Source
 from simpul.transport.call import Call, Flow
@@ -226,7 +226,9 @@ class Declarations:
 def _last_emptying() -> Flow[_Loss]:
     try:
         return msgspec.json.decode((yield _LAST_EMPTYING).body, type=_Loss)
-    except NotFound:
+    except SimpulError as error:
+        if error.status not in (403, 404):  # a proxy may close the route, too
+            raise
         # A node of release 0.1.0 reports only the losses of the last hour, and queries Redis for this response.
         losses = msgspec.json.decode((yield _READINESS).body, type=_Readiness).data_losses
         return next((loss for loss in losses if any(words in loss.detail for words in _EMPTIED)), _Loss())

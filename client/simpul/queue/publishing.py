@@ -136,7 +136,7 @@ class Batcher(Generic[Waiting]):
         elif error.code == "batch_too_large":
             most = self._batch_max = int(error.fields["limit"])
             self._resend.extendleft(batch[at : at + most] for at in reversed(range(0, len(batch), most)))
-        elif error.code in ("topic_full", "body_too_large"):
+        elif error.code == "topic_full" or _is_body_too_large(error):
             # There may be room for some messages: the first half is tried. After a message that found no room, no later
             # one is tried.
             self._resend.extendleft([batch[len(batch) // 2 :], batch[: len(batch) // 2]])
@@ -150,6 +150,11 @@ class Batcher(Generic[Waiting]):
     def _refuse(self, batch: list[Waiting], error: SimpulError) -> None:
         for item in batch:
             item.refused(error)
+
+
+def _is_body_too_large(error: SimpulError) -> bool:
+    """For a node, or for a proxy, whose errors have no code."""
+    return isinstance(error, BodyTooLarge) or (error.status == 413 and not error.code)
 
 
 def _name_field_as_in_batch(error: SimpulError) -> None:
@@ -207,11 +212,11 @@ def publish_all(topic: str, messages: Iterable[OutgoingMessage]) -> Flow[list[Pu
     while batch := batcher.next():
         try:
             reply = yield batcher.call(batch)
-        except (BatchTooLarge, BodyTooLarge) as error:
-            batcher.refused(batch, error)
         except SimpulError as error:
-            _name_field_as_in_batch(error)
-            raise
+            if not isinstance(error, BatchTooLarge) and not _is_body_too_large(error):
+                _name_field_as_in_batch(error)
+                raise
+            batcher.refused(batch, error)
         else:
             batcher.stored(batch, reply.body)
     return [item.published for item in items if item.published is not None]

@@ -9,19 +9,20 @@ from collections.abc import Callable
 from contextlib import suppress
 
 from simpul.api_types import ACK_BATCH_MAX, BODY_BYTES_MAX, CONSUME_BATCH_MAX
-from simpul.error import SimpulError
-from simpul.errors import FieldInvalid, PayloadTooLarge
+from simpul.error import NoAnswer, SimpulError
+from simpul.errors import FieldInvalid
 from simpul.queue import settling
 from simpul.queue.failure import Failure
 from simpul.queue.message import requeue_request
 from simpul.steps.progress import flush_progress
 from simpul.worker.delivery import RETRY_PAUSE_S, Deliveries, Delivery
-from simpul.worker.execution import Outcome
+from simpul.worker.execution import Outcome, release
 from simpul.worker.leases import NO_PROGRESS
 
 LAST_ACK_S = 25.0
 """How many seconds a stopping program tries to settle its deliveries. Kubernetes kills it after 30 s."""
 _LAST_PROGRESS_S = 2.0
+_SINGLE_ACKS_AT_ONCE = 16
 _RESULTS_BYTES_MAX = BODY_BYTES_MAX // 4
 _NOT_ACKNOWLEDGED = "handled messages of %s are not acknowledged yet"
 _log = logging.getLogger("simpul")
@@ -31,6 +32,7 @@ class Settler:
     def __init__(self, deliveries: Deliveries) -> None:
         self._deliveries, self._client, self._topic = deliveries, deliveries.client, deliveries.worker.topic
         self._acks: deque[Delivery] = deque()
+        self._may_ack_alone = asyncio.Semaphore(_SINGLE_ACKS_AT_ONCE)
 
     def settle(self, delivery: Delivery, outcome: Outcome) -> None:
         """Takes every delivery whose function has run."""
@@ -39,6 +41,7 @@ class Settler:
         if delivery.message.is_settled:  # by a suspension, a postponement, the function or its child process
             self._deliveries.end((delivery,))
         elif delivery.progress is None and not isinstance(outcome, Failure):
+            release(delivery, outcome)  # at once, or the garbage collector would scan the runs of a whole batch
             self._acks.append(delivery)
         else:
             self._deliveries.spawn(self._settle_after_progress(delivery))
@@ -107,13 +110,13 @@ class Settler:
         try:
             response = await self._client._run(settling.ack_batch(self._topic, messages, results))
         except SimpulError as error:
-            if isinstance(error, (FieldInvalid, PayloadTooLarge)) and any(results):
-                self._deliveries.spawn(self._reject_unfit_result(batch, error))
+            if any(results) and (_is_unfit(error) or (isinstance(error, NoAnswer) and 400 <= error.status < 500)):
+                for delivery, result in batch.items():
+                    self._deliveries.spawn(self._ack_alone(delivery, result))
                 return
             self._deliveries.report(_NOT_ACKNOWLEDGED, error)
             if error.retry != "no":
                 self._acks.extendleft(reversed(batch))
-                self._deliveries.changed.set()
                 await asyncio.sleep(RETRY_PAUSE_S)
                 return
         else:
@@ -127,11 +130,22 @@ class Settler:
                 delivery.is_finished = delivery.message.receipt not in unconfirmed
         self._deliveries.end(list(batch))
 
-    async def _reject_unfit_result(self, batch: dict[Delivery, bytes | None], error: SimpulError) -> None:
-        """After a node has refused a result, for example one that is nested too deeply: only its job is rejected."""
-        for delivery, result in batch.items():
-            if len(batch) > 1:
-                await self._ack({delivery: result})
-            else:
+    async def _ack_alone(self, delivery: Delivery, result: bytes | None) -> None:
+        """After a node or a firewall has refused some result of a batch: only its own job is affected."""
+        timeout_s = max(self._deliveries.worker.options.visibility, LAST_ACK_S)
+        try:
+            async with self._may_ack_alone:
+                await self._client._call(settling.ack(delivery.message, result), timeout_s=timeout_s)
+            delivery.is_finished = True
+        except SimpulError as error:
+            if _is_unfit(error):
                 reason = f"result of this job cannot be kept: {error.detail}"
                 await self._nack(delivery, Failure(reason, is_rejected=True, exception=error))
+                return
+            self.warn_of_redelivery(1, error)
+        self._deliveries.end((delivery,))
+
+
+def _is_unfit(error: SimpulError) -> bool:
+    """Whether a result is invalid, or too large for a node or for a proxy."""
+    return isinstance(error, FieldInvalid) or (error.status == 413 and error.retry == "no")

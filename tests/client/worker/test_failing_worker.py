@@ -8,12 +8,17 @@ import signal
 import threading
 from collections.abc import Callable
 from http.server import BaseHTTPRequestHandler, HTTPServer
+from typing import Any
 
 import pytest
 from simpul import AsyncMessage, AsyncSimpul, Message, Reject, Retry, Simpul
 from simpul.queue import settling
 from simpul.queue.failure import failure_of
+from simpul.transport.call import Call
+from simpul.transport.verdict import foreign_error
 from simpul.worker import worker
+
+from tests.harness.support import DEADLINE_S
 
 Name = Callable[[], str]
 
@@ -205,3 +210,25 @@ def test_a_worker_that_cannot_go_on_ends_the_program_with_its_error() -> None:
             with pytest.raises(ValueError, match=r"Expected .*array.* at `\$\.messages`"):
                 sp.run_workers()
         server.shutdown()
+
+
+@pytest.mark.parametrize("status", [403, 413])
+async def test_result_that_a_proxy_refuses_delays_no_other_acknowledgement(
+    asp: AsyncSimpul, name: Name, monkeypatch: pytest.MonkeyPatch, status: int
+) -> None:
+    async def through_proxy(call: Call, *rest: Any, send: Any = asp._send) -> Any:
+        if len(call.body) > 2000:
+            raise foreign_error(call, status, b"<html>", "the proxy", has_reached_node=True)
+        return await send(call, *rest)
+
+    @asp.task(name(), keep=60, concurrency=2)
+    async def render(size: int) -> str:
+        return "x" * size
+
+    monkeypatch.setattr(asp, "_send", through_proxy)
+    large, small = await render.enqueue(3000), await render.enqueue(1)
+    async with asp.running_workers():
+        assert await small.result(DEADLINE_S) == "x"
+    assert (await large.status()).state == ("dead" if status == 413 else "inflight")
+    if status == 413:
+        assert len(await asp.topic(name()).publish_many(["x" * 900] * 4)) == 4
