@@ -326,7 +326,8 @@ class Simpul(CacheClient):
         """Up to `max` topics whose names begin with `prefix`, with the number of their messages in each state.
 
         `sort="depth"` puts the topics with most messages first, `sort="oldest"` those whose next message is the oldest,
-        `sort="dead"` those with most dead letters, and `sort="running"` those with the longest running delivery. If a
+        `sort="ready_age"` those whose next message has been ready longest, `sort="dead"` those with most dead letters,
+        `sort="finished"` those with most kept jobs, and `sort="running"` those with the longest running delivery. If a
         part of Redis does not respond, this raises a SimpulError rather than return an incomplete list.
         """
         found, cursor = list[ListedTopic](), None

@@ -99,7 +99,7 @@ class Found(NamedTuple):
     message: Peeked
 
 
-TopicOrder = Literal["name", "depth", "oldest", "dead", "running"]
+TopicOrder = Literal["name", "depth", "oldest", "dead", "running", "ready_age", "finished"]
 
 
 class ListedTopic(NamedTuple):
@@ -130,6 +130,10 @@ class ListedTopic(NamedTuple):
     """How many seconds the longest running delivery has lasted, extensions included; None when there is none."""
     is_full: bool = False
     """Whether publishing raises TopicFull, because there are `max_length` messages."""
+    ready_age: float | None = None
+    """Seconds for which the next message has been ready, so without delays and sleeps; None when none is ready."""
+    finished: int = 0
+    """Finished jobs that are still kept."""
 
 
 class DeadGroup(NamedTuple):
@@ -213,6 +217,8 @@ def _listed(topic: api_types.ListedTopic) -> ListedTopic:
         acknowledged=topic.acknowledged_per_s,
         longest_delivery=None if topic.longest_delivery_ms is None else topic.longest_delivery_ms / 1000,
         is_full=bool(topic.is_full),
+        ready_age=None if topic.ready_age_ms is None else topic.ready_age_ms / 1000,
+        finished=topic.finished or 0,
     )
 
 

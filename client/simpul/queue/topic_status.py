@@ -40,6 +40,10 @@ class TopicStatus(NamedTuple):
     """False if the topic has neither messages nor settings. Then its name may be wrong."""
     subscriptions: tuple[str, ...] = ()
     """The subscriptions of the topic. Each has messages and settings of its own, which are not counted here."""
+    ready_age: float | None = None
+    """Seconds for which the next message has been ready, so without delays and sleeps; None when none is ready."""
+    finished: int = 0
+    """Finished jobs that are still kept."""
 
 
 def pause(source: Source, publish: bool | None, consume: bool | None) -> Call:
@@ -57,7 +61,7 @@ def pause(source: Source, publish: bool | None, consume: bool | None) -> Call:
 
 def status_of(body: bytes) -> TopicStatus:
     response = msgspec.json.decode(body)
-    oldest_ms = response["oldest_age_ms"]
+    oldest_ms, ready_ms = response["oldest_age_ms"], response.get("ready_age_ms")
     return TopicStatus(
         ready=response["ready"],
         delayed=response["delayed"],
@@ -71,4 +75,6 @@ def status_of(body: bytes) -> TopicStatus:
         settings=from_response(response["settings"]),
         exists=response.get("exists", True),
         subscriptions=tuple(response.get("subscriptions", ())),
+        ready_age=None if ready_ms is None else ready_ms / 1000,
+        finished=response.get("finished", 0),
     )
