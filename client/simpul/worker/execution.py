@@ -7,9 +7,8 @@ from __future__ import annotations
 
 import asyncio
 import logging
-from contextlib import AbstractAsyncContextManager, AsyncExitStack, ExitStack, nullcontext
+from contextlib import AbstractAsyncContextManager, AsyncExitStack, ExitStack
 from contextvars import Context, copy_context
-from typing import Any
 
 import msgspec
 
@@ -30,8 +29,6 @@ Outcome = bytes | Failure | None
 
 UNKNOWN_TASK_DELAYS_S = (1.0, 3.0, 7.0, 15.0)
 """The delays after the first attempts of a job whose task is unknown. During a deploy, another worker may have it."""
-_NO_HOOKS: Any = nullcontext()
-"""An empty exit stack would be a large part of the cost of a quick job."""
 _log = logging.getLogger("simpul")
 
 
@@ -48,19 +45,31 @@ def _run(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
     job, hooks = _begin(worker, attempt), worker.hooks.around_job
     with tracing.handling(attempt.message):
         try:
-            with job._run if hooks else _NO_HOOKS, ExitStack() if hooks else _NO_HOOKS as stack, _KeepContext(attempt):
-                for hook in hooks:
-                    stack.enter_context(hook(job))
-                function, args, kwargs, encode_result = _invocation(worker, attempt)
+            if not hooks:  # an empty exit stack would be a large part of the cost of a quick job
+                return _call(worker, job._run)
+            with job._run, ExitStack() as stack:
                 try:
-                    with job._run:
-                        return encode_result(finished(function, function(*args, **kwargs)))
-                except* Suspended as suspension:
-                    _on_suspended(attempt, suspension)
-        except AlreadyDone as done:
-            _on_already_done(attempt, done)
-        except Suspended as suspension:  # from a step of a hook
-            _on_suspended(attempt, suspension)
+                    for hook in hooks:
+                        stack.enter_context(hook(job))
+                    return _call(worker, job._run)
+                finally:
+                    _keep_context(attempt)
+        except BaseException as error:
+            if not hooks:
+                _keep_context(attempt)
+            if not isinstance(error, (AlreadyDone, Suspended)):  # a hook may sleep, too
+                raise
+            _on_early_end(attempt, error)
+    return None
+
+
+def _call(worker: RegisteredWorker, run: Run) -> bytes | None:
+    function, args, kwargs, encode_result = _invocation(worker, run.attempt)
+    try:
+        with run:
+            return encode_result(finished(function, function(*args, **kwargs)))
+    except* Suspended as suspension:
+        _on_early_end(run.attempt, suspension)
     return None
 
 
@@ -76,20 +85,23 @@ async def _run_async(worker: RegisteredWorker, attempt: Attempt) -> bytes | None
     with tracing.handling(attempt.message):
         try:
             if not hooks:
-                with _KeepContext(attempt):
-                    return await _call_async(worker, job._run)
+                return await _call_async(worker, job._run)
             async with job._run, AsyncExitStack() as stack:
-                with _KeepContext(attempt):
+                try:
                     for hook in hooks:
                         if isinstance(manager := hook(job), AbstractAsyncContextManager):
                             await stack.enter_async_context(manager)
                         else:
                             stack.enter_context(manager)
                     return await _call_async(worker, job._run)
-        except AlreadyDone as done:
-            _on_already_done(attempt, done)
-        except Suspended as suspension:  # from a step of a hook
-            _on_suspended(attempt, suspension)
+                finally:
+                    _keep_context(attempt)
+        except BaseException as error:
+            if not hooks:
+                _keep_context(attempt)
+            if not isinstance(error, (AlreadyDone, Suspended)):  # a hook may sleep, too
+                raise
+            _on_early_end(attempt, error)
     return None
 
 
@@ -99,7 +111,7 @@ async def _call_async(worker: RegisteredWorker, run: Run) -> bytes | None:
         async with run:
             return encode_result(await function(*args, **kwargs))
     except* Suspended as suspension:  # a task group wraps it
-        _on_suspended(run.attempt, suspension)
+        _on_early_end(run.attempt, suspension)
     return None
 
 
@@ -110,33 +122,21 @@ def _begin(worker: RegisteredWorker, attempt: Attempt) -> RunningJob:
 def _invocation(worker: RegisteredWorker, attempt: Attempt) -> Invocation:
     warn_of_shared_flask_context()
     if attempt.time_limit_s is not None:
-        attempt.message._job_context = copy_context()  # a thread that exceeds the limit is reported while it runs
+        _keep_context(attempt)  # a thread that exceeds the limit is reported while it runs
     return worker.invocation(attempt)
 
 
-class _KeepContext:
+def _keep_context(attempt: Attempt) -> None:
     """Keeps the context variables for the log before the hooks reset them."""
-
-    __slots__ = ("_attempt",)
-
-    def __init__(self, attempt: Attempt) -> None:
-        self._attempt = attempt
-
-    def __enter__(self) -> None:
-        pass
-
-    def __exit__(self, *_: object) -> None:
-        self._attempt.message._job_context = copy_context()
+    attempt.message._job_context = copy_context()
 
 
-def _on_suspended(attempt: Attempt, suspension: BaseException) -> None:
-    _log.debug("%s is suspended", attempt)
-    free_locals(suspension)
-
-
-def _on_already_done(attempt: Attempt, done: AlreadyDone) -> None:
-    in_job_context(attempt.message, lambda: _log.info("%s needs no work: %s", attempt, done.detail))
-    free_locals(done)
+def _on_early_end(attempt: Attempt, reason: BaseException) -> None:
+    if isinstance(reason, AlreadyDone):
+        in_job_context(attempt.message, lambda: _log.info("%s needs no work: %s", attempt, reason.detail))
+    else:
+        _log.debug("%s is suspended", attempt)
+    free_locals(reason)
 
 
 def release(attempt: Attempt, outcome: Outcome) -> None:

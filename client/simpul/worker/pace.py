@@ -14,7 +14,9 @@ class Pace:
         self._known_s = 0.0
 
     def add(self, took_s: float) -> None:
-        took_s = max(took_s, 1e-6)
-        before_s = max(min(self._known_s, _PACE_S - took_s), 0.0)
+        took_s = took_s or 1e-6  # a coarse clock may measure 0
+        before_s = _PACE_S - took_s
+        if not 0 <= before_s <= self._known_s:
+            before_s = 0.0 if before_s < 0 else self._known_s
         self._known_s = before_s + took_s
         self.per_s = (self.per_s * before_s + 1) / self._known_s
