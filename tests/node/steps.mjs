@@ -171,6 +171,22 @@ test("progress is stored before a wait, also that of a step beside it", async (t
   assert.equal((await context.job.status()).progress, "awaiting approval");
 });
 
+test("a suspension waits for progress that is in flight", async (t) => {
+  const [arrived, events] = [gate(), []];
+  const handle = ({ progress, sleep }) => (progress(1), arrived.opened.then(() => sleep("nap", 1)));
+  const { sp, sent } = await mockWorker(t, handle, {
+    "/queue/extend": async () => {
+      arrived.open();
+      for (const count of range(10)) await sp.call("/queue/find", { id: `round trip ${count}` });
+      events.push("progress");
+      return [200, { extended: true }];
+    },
+    "/queue/suspend": () => void events.push("suspend"),
+  });
+  await sent("/queue/suspend");
+  assert.deepEqual(events, ["progress", "suspend"]);
+});
+
 test("progress is stored before a postponement", async (t) => {
   const { sent, requests } = await mockWorker(t, ({ step, progress }) => (progress("begun"), step("a", assert.fail)), {
     "/queue/steps": () => [200, { steps: [], signals: [], postpone_ms: 1 }],
