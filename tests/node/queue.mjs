@@ -2,12 +2,25 @@
 import assert from "node:assert/strict";
 import { AsyncLocalStorage } from "node:async_hooks";
 import { once } from "node:events";
+import { createServer } from "node:http";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 
 import { currentJob, Reject } from "simpul";
 
-import { block, client, gate, internals, KEEP, mockNode, range, shorten, until, withRealTimeouts } from "./helpers.mjs";
+import {
+  block,
+  client,
+  gate,
+  internals,
+  KEEP,
+  listen,
+  mockNode,
+  range,
+  shorten,
+  until,
+  withRealTimeouts,
+} from "./helpers.mjs";
 
 const EMPTY = { ready: 0, delayed: 0, inflight: 0, waiting: 0, dead: 0 };
 
@@ -313,6 +326,15 @@ test("a worker warns when another program changes the times of its schedule, but
   current.sp.tasks("deployed").worker({ report() {} });
   await until(() => current.log.warnings.length);
   assert.match(current.log.warnings[0], /nightly of deployed has the times .*0 3 \*.* has declared .*0 4 \*/);
+});
+
+test("a proxy that closes /cluster/emptied causes a warning", async (t) => {
+  const proxy = createServer(({ url }, response) =>
+    response.writeHead(url.startsWith("/cluster") ? 404 : 200).end("{}"),
+  );
+  const { sp, log } = client(t, { urls: await listen(t, proxy) });
+  await sp.topic("t").configure({ max_deliveries: 2 });
+  assert.match(log.warnings.join(), /cannot be restored if Redis is emptied.*must pass on \/cluster\/emptied/);
 });
 
 test("after Redis was emptied, only the settings that nobody has chosen since are restored", async (t) => {

@@ -73,7 +73,18 @@ export class Declarations {
 
   /** Whether Redis was emptied since the last check. At any other time, what is missing was removed on purpose. */
   private async checkEmptied(signal?: AbortSignal): Promise<boolean> {
-    const emptied = await this.transport.get<Schemas["Emptied"]>("/cluster/emptied", {}, { signal, failFast: true });
+    const emptied = await this.transport
+      .get<Schemas["Emptied"]>("/cluster/emptied", {}, { signal, failFast: true })
+      .catch((error: unknown) => {
+        const { code, retry, message } = asSimpulError(error);
+        if (code === "not_a_node" && retry === "no") {
+          this.transport.log.warnOnce(
+            `Schedules and settings cannot be restored if Redis is emptied: ${message}`,
+            "closed /cluster/emptied",
+          );
+        }
+        throw error;
+      });
     // A node may lag behind, and a new cluster counts its generations from 1.
     const isNew = emptied.generation > this.lastEmptied.generation || emptied.at_ms > this.lastEmptied.at_ms;
     if (isNew) this.lastEmptied = emptied;

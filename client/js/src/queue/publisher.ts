@@ -199,7 +199,8 @@ function resultsOf(response: Schemas["Published"] | Schemas["PublishedBatch"]): 
 /** Whether nothing was stored, and the refusal may be due to the size of the batch or to some of its messages. */
 function maySucceedInParts(error: unknown): boolean {
   if (!(error instanceof SimpulError)) return false;
-  if ([400, 413, 422].includes(error.status)) return true; // then an earlier attempt was refused as well
+  // After these, an earlier attempt was refused as well.
+  if (error.retry === "no" && [400, 413, 422].includes(error.status)) return true;
   return !error.isRepeat && ["batch_too_large", "quota_exceeded", "topic_full"].includes(error.code);
 }
 
