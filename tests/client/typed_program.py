@@ -18,6 +18,8 @@ from simpul import (
     TaskCall,
     current_job,
 )
+from simpul.sqlalchemy import Outbox
+from sqlalchemy import Connection, MetaData
 
 
 @dataclass
@@ -110,3 +112,25 @@ async def async_tasks(sp: AsyncSimpul) -> None:
     assert_type(job, AsyncJob[int])
     assert_type(await job.result(), int)
     await resize.enqueue(7)  # type: ignore[arg-type]
+
+
+def outboxes(sp: Simpul, asp: AsyncSimpul, connection: Connection) -> None:
+    @sp.task("orders")
+    def count() -> int:
+        return 1
+
+    @sp.task("orders")
+    def describe() -> str:
+        return ""
+
+    outbox: Outbox[Job[Any]] = Outbox(sp, connection.engine, MetaData())
+    job = outbox.enqueue(connection, count.call())
+    assert_type(job, Job[int | Any])
+    len(job.result())  # type: ignore[arg-type]
+    assert_type(Outbox(asp, connection.engine, MetaData()).enqueue(connection, count.call()), AsyncJob[int | Any])
+    # Programs that were written without the result type mix the jobs and calls of different tasks.
+    job = outbox.enqueue(connection, describe.call())
+    calls = [count.call()]
+    calls.append(describe.call())
+    annotated: list[TaskCall] = [*calls, TaskCall("resize")]
+    assert_type(outbox.enqueue(connection, annotated[0]), Job[Any])

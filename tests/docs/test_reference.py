@@ -67,12 +67,13 @@ OTHER_WORDS = {
     # what Django calls things, and its command
     *("cache_page", "get_or_set", "run_after", "simpul_worker", "KEY_PREFIX", "TEST_RUNNER"),
     *("ENQUEUE_ON_COMMIT", "INSTALLED_APPS", "SESSION_ENGINE", "cache_key_prefix", "delete_many", "set_many"),
-    *("on_commit", "outbox_database", "task_enqueued", "get_result"),
+    *("on_commit", "outbox_database", "outbox_keep", "outbox_schema", "task_enqueued", "get_result"),
     # what django-redis and django-environ call things
     *("delete_pattern", "expire_at", "get_redis_connection", "ignore_key_check", "iter_keys", "pexpire_at"),
     *("incr_version", "key_prefix", "replace_ttl", "CACHE_URL", "CLIENT_CLASS", "IGNORE_EXCEPTIONS"),
     "SIMPUL_WORKER_CHILD",  # what a worker sets for its children
-    "begin_nested",  # of SQLAlchemy
+    *("after_commit", "before_commit", "begin_nested", "schema_translate_map"),  # of SQLAlchemy
+    "search_path",  # of PostgreSQL
     "TYPE_CHECKING",  # of Python
     "SSL_CERT_FILE",  # of OpenSSL
     # what Celery, redis-py and boto3 call things

@@ -26,7 +26,7 @@ OF_REDIS = {
 """Options of django-redis and of Django's RedisCache that are safe to ignore, with the hint of the system check. Other
 unknown ones raise an error: a program must not run with a misspelled `tls` or `prefix`, or unpickle instead of using
 its serializer."""
-_TIMES = ("timeout", "compute", "keep", "time_limit")
+_TIMES = ("timeout", "compute", "keep", "outbox_keep", "time_limit")
 _SWITCHES = {**dict.fromkeys(("true", "yes", "on", "1"), True), **dict.fromkeys(("false", "no", "off", "0"), False)}
 
 

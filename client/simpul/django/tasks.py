@@ -46,8 +46,17 @@ from simpul.django.database import JobConnections
 from simpul.django.outbox.store import Outbox, outbox_of
 from simpul.django.task_api import TaskApi, api_of, calling_api
 from simpul.outbox.publishing import is_outage
+from simpul.outbox.rows import KEEP_S
 
-_OPTIONS = {"prefix": "django", "keep": 24 * 60 * 60, "time_limit": None, "outbox": False, "outbox_database": "default"}
+_OPTIONS = {
+    "prefix": "django",
+    "keep": 24 * 60 * 60,
+    "time_limit": None,
+    "outbox": False,
+    "outbox_database": "default",
+    "outbox_schema": None,
+    "outbox_keep": KEEP_S,
+}
 _PRIORITY_STEPS = (-99, -49, -9, 0, 1, 2, 10, 50, 100)
 """The lowest of Django's priorities for each of a job's priorities 1 to 9. Small numbers are the most common."""
 _PRIORITY, _RUN_AFTER, _ENQUEUED_AT = "django-priority", "django-run-after", "django-enqueued-at"
@@ -92,6 +101,8 @@ class SimpulBackend:
     def __init__(self, alias: str, params: Mapping[str, Any]) -> None:
         super().__init__(alias, params)  # type: ignore[call-arg]
         self.options = options_of(params.get("OPTIONS"), _OPTIONS)
+        if self.options["outbox"]:  # the default of `keep` must not override a shorter `outbox_keep`
+            self.options = options_of(params.get("OPTIONS"), _OPTIONS | {"keep": self.options["outbox_keep"]})
         self.enqueue_on_commit = parse_setting("ENQUEUE_ON_COMMIT", params.get("ENQUEUE_ON_COMMIT"), False)
         self.client = client_at(params.get("LOCATION"), self.options, f"tasks {alias}")
         self.outbox: Outbox | None = outbox_of(alias, self.client, self.options) if self.options["outbox"] else None

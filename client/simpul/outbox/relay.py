@@ -12,9 +12,10 @@ from functools import partial
 from typing import Any
 
 from simpul.error import NoAnswer
-from simpul.outbox.publishing import Item, RowPublisher, by_topic, described
-from simpul.outbox.rows import Row
-from simpul.outbox.store import Store
+from simpul.outbox.lookup import Lookup
+from simpul.outbox.publishing import RowPublisher, affects_all_rows, described, log_bad_row
+from simpul.outbox.rows import Item, Row, grouped
+from simpul.outbox.store import Postponed, Store
 from simpul.transport.call import Flow
 
 SWEEP_INTERVAL_S = 2.0
@@ -23,6 +24,13 @@ _DELETE_INTERVAL_S = 0.25
 _ENDED_MAX = 100_000
 """While the database hangs, earlier ends are forgotten, and left to the sweeps."""
 _BATCH_SIZE = 100
+_SMALL_JOBS_BATCH_SIZE = 500
+_SMALL_JOB_LENGTH = 10_000
+_CONCURRENT_LOOKUPS = 8
+_CONCURRENT_SWEEPS = 2
+"""While one sweep works through a backlog, the other serves the rows that have become due since."""
+_REFUSED_SWEEP_INTERVAL_S = 5 * 60
+"""How often a sweep continues after its topic's refusal, for the rows of ended jobs behind the refused ones."""
 _STOP_TIMEOUT_S = 5.0
 _UNREADABLE = "its table cannot be read"
 _UNDELETED = "the rows of ended jobs cannot be deleted"
@@ -35,27 +43,79 @@ Query = Callable[[Callable[[], Any]], Awaitable[Any]]
 class Sweeper:
     """Compares rows with the cluster. `send` sends requests, and `query` runs the queries of the store."""
 
-    def __init__(self, store: Store, publisher: RowPublisher, send: Send, query: Query) -> None:
+    def __init__(self, store: Store, publisher: RowPublisher, send: Send, query: Query, concurrency: int = 1) -> None:
         self._store = store
         self._publisher = publisher
         self._send = send
         self._query = query
+        self._concurrency = concurrency
+        self._stops_at_refusal_until: dict[str, float] = {}
 
     async def due(self, topics: Sequence[str], before: float | None) -> dict[str, list[str]]:
         """The ids by topic. Transactions commit out of order, so no position is kept from one sweep to the next."""
-        return by_topic(await self._query(partial(self._store.due, topics, before)))
+        return grouped(await self._query(partial(self._store.due, topics, before)))
 
     async def check(self, topic: str, ids: Sequence[str], before: float | None = None) -> None:
-        """Raises the errors of the database, and SimpulError if no row of the topic can be published for now."""
-        for batch in batches(ids):
+        """A sweep for `drain`, which raises the refusals of the cluster."""
+        with suppress(Postponed):
+            if refusal := await self.sweep(topic, ids, before):
+                raise refusal
+
+    async def sweep(self, topic: str, ids: Sequence[str], before: float | None) -> Exception | None:
+        """Returns why the topic has not taken all missing jobs. Their rows are then due."""
+        refusal: Exception | None = None
+        lookup, start, size = Lookup(topic), 0, _BATCH_SIZE
+        while batch := ids[start : start + size]:
+            if refusal and time.monotonic() < self._stops_at_refusal_until.get(topic, 0):
+                return refusal
+            if start == _BATCH_SIZE:  # not earlier, because a full topic ends the sweep with its first batch
+                await self._send(lookup.list_pending(len(ids) - start))
             # Reading each batch anew skips the rows that another relay has checked in the meantime.
             rows = await self._query(partial(self._store.read, topic, batch, before))
-            checked = await self._send(self._publisher.check(rows))
-            await self._delete(topic, checked.ended)
-            if checked.check_at:
-                await self._query(partial(self._store.postpone, topic, checked.check_at))
-            if checked.error is not None:
-                raise checked.error.with_traceback(None)
+            are_small = rows and all(len(row.job) <= _SMALL_JOB_LENGTH for row in rows)
+            start, size = start + size, _SMALL_JOBS_BATCH_SIZE if are_small else _BATCH_SIZE
+            check_at, missing = await self._look_up(lookup, rows)
+            await self._delete(topic, [row for row in rows if row not in check_at])
+            if missing and not refusal:
+                handled, refusal = await self._send(self._publisher.publish_missing(topic, missing))
+                del missing[:handled]
+            for row in missing:
+                if before is None:
+                    check_at[row] = 0.0
+                else:
+                    del check_at[row]
+            if check_at:
+                await self._query(partial(self._store.postpone, topic, check_at))
+        if refusal and len(ids) > _BATCH_SIZE:
+            self._stops_at_refusal_until[topic] = time.monotonic() + _REFUSED_SWEEP_INTERVAL_S
+        return refusal
+
+    async def _look_up(self, lookup: Lookup, rows: Sequence[Row]) -> tuple[dict[Row, float], list[Row]]:
+        """The next check of each row whose job has not ended, and those of them whose jobs the cluster lacks."""
+        unchecked, check_at, missing = deque(rows), dict[Row, float](), set[Row]()
+
+        async def work() -> None:
+            while unchecked:
+                row = unchecked.popleft()
+                try:
+                    job = row.stored_job()
+                    has_ended = row.id not in lookup.pending and await self._send(lookup.has_ended(row.id))
+                except Exception as error:
+                    if affects_all_rows(error):
+                        unchecked.clear()
+                        raise
+                    log_bad_row(row)
+                    check_at[row] = row.next_check_at(None)
+                    continue
+                if has_ended is None and row.is_expired(job):
+                    _log.warning("Job %r of %r has expired in the outbox, and is not published", row.id, row.topic)
+                elif not has_ended:
+                    check_at[row] = row.next_check_at(job)
+                    if has_ended is None:
+                        missing.add(row)
+
+        await _concurrently(work, min(self._concurrency, sum(row.id not in lookup.pending for row in rows)))
+        return check_at, [row for row in rows if row in missing]
 
     async def delete_ended(self, topic: str, ended_at: dict[str, float]) -> None:
         """A row that was enqueued after the end is left to the sweeps: it may be a new job with the same id."""
@@ -111,10 +171,12 @@ class _Run:
     def __init__(self, store: Store, publisher: RowPublisher, send: Send, topics: Sequence[str]) -> None:
         self._store = store
         self._topics = topics
-        self._sweeper = Sweeper(store, publisher, send, self._query)
+        self._sweeper = Sweeper(store, publisher, send, self._query, _CONCURRENT_LOOKUPS)
         self._querying = asyncio.Lock()
         self._unswept: dict[str, list[str]] | None = None
         """The rows that existed at the start, by topic, until they have been checked."""
+        self._claimed: set[tuple[str, str]] = set()
+        """The topic and id of each row that a running sweep has selected."""
         self._ended: deque[tuple[str, tuple[str, float]]] = deque(maxlen=_ENDED_MAX)
         """Jobs whose end the workers have seen confirmed: the topic, the id and the time. Their rows need no lookup."""
         self._wake_deleter = asyncio.Event()
@@ -137,7 +199,8 @@ class _Run:
             async with asyncio.timeout(_STOP_TIMEOUT_S):
                 async with self._querying:  # a cancelled query costs the pool its connection
                     self._sweeping.cancel()
-                await asyncio.wait([self._sweeping, self._deleting])
+                    await asyncio.wait([self._sweeping])
+                await asyncio.wait([self._deleting])
         except TimeoutError:
             _log.warning("The outbox relay stops without waiting for its database. The next relay checks its rows.")
         finally:
@@ -149,43 +212,57 @@ class _Run:
             return await self._store.run(function)
 
     async def _sweep_repeatedly(self) -> None:
-        while True:
-            await self._attempt(_UNREADABLE, self._sweep())
-            await asyncio.sleep(SWEEP_INTERVAL_S)
+        slots = asyncio.Semaphore(_CONCURRENT_SWEEPS)
+        async with asyncio.TaskGroup() as sweeps:
+            while await slots.acquire():
+                sweep = sweeps.create_task(self._attempt(_UNREADABLE, self._sweep))
+                sweep.add_done_callback(lambda _: slots.release())
+                await asyncio.sleep(SWEEP_INTERVAL_S)
 
     async def _sweep(self) -> None:
         """The first sweep checks all rows, because Redis may have lost jobs while no worker ran."""
         if self._unswept is None:
-            self._unswept = await self._sweeper.due(self._topics, None)
-        for topic, ids in list(self._unswept.items()):
-            while ids and await self._check(topic, ids[:_BATCH_SIZE], None):
-                del ids[:_BATCH_SIZE]
-            if not ids:
-                del self._unswept[topic]
+            existing = await self._sweeper.due(self._topics, None)
+            self._unswept = existing if self._unswept is None else self._unswept  # the other sweep may have been first
+        failed = await self._check_all(self._unswept, None)
         now = time.time()
-        for topic, ids in (await self._sweeper.due(self._topics, now)).items():
-            if topic not in self._unswept:
-                await self._check(topic, ids, now)
+        due = await self._sweeper.due(self._topics, now)
+        await self._check_all({topic: ids for topic, ids in due.items() if topic not in failed}, now)
 
-    async def _check(self, topic: str, ids: Sequence[str], before: float | None) -> bool:
-        return await self._attempt(f"the rows of {topic!r} cannot be checked", self._sweeper.check(topic, ids, before))
+    async def _check_all(self, unchecked: dict[str, list[str]], before: float | None) -> set[str]:
+        """Removes the topics that it has swept from `unchecked`, and returns those with a problem."""
+
+        async def check(topic: str, ids: list[str]) -> None:
+            refusal = await self._sweeper.sweep(topic, ids, before)
+            unchecked.pop(topic, None)
+            if refusal:
+                raise refusal.with_traceback(None)
+
+        own = [(topic, id) for topic, ids in unchecked.items() for id in ids if (topic, id) not in self._claimed]
+        self._claimed.update(own)
+        failed = set()
+        for topic, ids in grouped(own).items():
+            if not await self._attempt(f"the rows of {topic!r} cannot be relayed", partial(check, topic, ids)):
+                failed.add(topic)
+            self._claimed.difference_update((topic, id) for id in ids)
+        return failed
 
     async def _delete_repeatedly(self) -> None:
         """What fails here is left to the sweeps."""
         while self._ended or not self._is_stopping:
             await self._wake_deleter.wait()
             self._wake_deleter.clear()
-            ended = by_topic(self._ended)
+            ended = grouped(self._ended)
             self._ended.clear()
             for topic, ended_at in ended.items():
-                await self._attempt(_UNDELETED, self._sweeper.delete_ended(topic, dict(ended_at)))
+                await self._attempt(_UNDELETED, partial(self._sweeper.delete_ended, topic, dict(ended_at)))
             if not self._is_stopping:
                 await asyncio.sleep(_DELETE_INTERVAL_S)
 
-    async def _attempt(self, problem: str, work: Coroutine[Any, Any, None]) -> bool:
+    async def _attempt(self, problem: str, work: Callable[[], Awaitable[None]]) -> bool:
         """Returns whether the work has succeeded. A problem is logged once while it lasts."""
         try:
-            await work
+            await work()
         except Exception as error:
             # The client itself logs that no node responds.
             if self._problems.get(problem) is not type(error) and not isinstance(error, NoAnswer):
@@ -194,6 +271,16 @@ class _Run:
             return False
         self._problems.pop(problem, None)
         return True
+
+
+async def _concurrently(work: Callable[[], Coroutine[Any, Any, None]], count: int) -> None:
+    """Raises the first error. A single call needs no event loop."""
+    if count <= 1:
+        await work()
+        return
+    for error in await asyncio.gather(*(work() for _ in range(count)), return_exceptions=True):
+        if error is not None:
+            raise error
 
 
 def batches(items: Sequence[Item]) -> Iterator[Sequence[Item]]:

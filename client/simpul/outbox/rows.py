@@ -5,7 +5,9 @@ from __future__ import annotations
 import re
 import secrets
 import time
-from typing import Any, NamedTuple
+from collections.abc import Iterable
+from datetime import timedelta
+from typing import Any, NamedTuple, TypeVar
 
 import msgspec
 
@@ -15,11 +17,17 @@ from simpul.common.seconds import to_ms
 from simpul.queue.publish_options import JobOptions, outgoing
 from simpul.tasks.functions import TaskCall
 
+Key = TypeVar("Key")
+Item = TypeVar("Item")
+
 FIRST_CHECK_S = 5.0
 """How long relays leave a new row to its caller."""
 NAME_BYTES_MAX = 512
-_KEEP_S_MIN = 24 * 60 * 60
+KEEP_S = 24 * 60 * 60
 """A relay must see that a job has ended before the cluster forgets it, or it would publish the job again."""
+_BACKOFF_S_MAX = 5 * 60
+_DELAYED_BACKOFF_S_MAX = 60 * 60
+_KEEP_S_MIN = 2 * _DELAYED_BACKOFF_S_MAX
 _YEAR_S = 365 * 24 * 60 * 60
 """The cluster's limit for a delay, a TTL and `keep`. A job with a longer delay waits in its row."""
 _BYTES_MAX = 1024 * 1024
@@ -56,6 +64,8 @@ class Row(NamedTuple):
     """A StoredJob as JSON."""
     enqueued_at: float
     """In seconds since 1970."""
+    nonce: str = ""
+    """Completes the primary key in a table where ids may repeat."""
 
     def stored_job(self) -> StoredJob:
         return msgspec.json.decode(self.job, type=StoredJob)
@@ -68,7 +78,15 @@ class Row(NamedTuple):
     def is_expired(self, job: StoredJob) -> bool:
         return job.ttl is not None and self._age_s() >= job.ttl
 
-    def message(self, job: StoredJob, keep: float | None) -> OutgoingMessage | None:
+    def next_check_at(self, job: StoredJob | None) -> float:
+        """A delayed job is not missed before it is due, but its cancellation must be noticed while it is kept.
+
+        Whole seconds let rows share an update.
+        """
+        delay_s = min(self.delay_left_s(job), _DELAYED_BACKOFF_S_MAX) if job else 0
+        return (time.time() + (delay_s or min(max(self._age_s() / 2, FIRST_CHECK_S), _BACKOFF_S_MAX))) // 1
+
+    def message(self, job: StoredJob, keep: float, least_keep: float) -> OutgoingMessage | None:
         """The message to publish now, or None if it is too early or too late. `keep` applies if the job has none."""
         delay_s = self.delay_left_s(job)
         if delay_s > _YEAR_S or self.is_expired(job):
@@ -83,7 +101,7 @@ class Row(NamedTuple):
             priority=job.priority or None,
             ttl_ms=None if job.ttl is None else max(to_ms(job.ttl - self._age_s()), 1),
             headers=job.headers or None,
-            keep_finished_ms=to_ms(max((keep or 0) if job.keep is None else job.keep, _KEEP_S_MIN)),
+            keep_finished_ms=to_ms(max(keep if job.keep is None else job.keep, least_keep)),
         )
 
     def _age_s(self) -> float:
@@ -115,7 +133,24 @@ def new_row(client: Any, topic: str, call: TaskCall, options: JobOptions) -> Row
         ttl=_seconds(message.ttl_ms),
         keep=_seconds(message.keep_finished_ms),
     )
-    return Row(topic, job.id, msgspec.json.encode(job).decode(), time.time())
+    return Row(topic, job.id, msgspec.json.encode(job).decode(), time.time(), secrets.token_hex(8))
+
+
+def checked_keep(option: str, keep: float | timedelta) -> float:
+    seconds = keep.total_seconds() if isinstance(keep, timedelta) else keep
+    if not isinstance(seconds, int | float) or not _KEEP_S_MIN <= seconds <= _YEAR_S:
+        raise ValueError(
+            f"{option}={keep!r} must be from two hours ({_KEEP_S_MIN} seconds) to 365 days. A job runs again if the "
+            "cluster forgets it before a relay has seen its end."
+        )
+    return seconds
+
+
+def grouped(items: Iterable[tuple[Key, Item]]) -> dict[Key, list[Item]]:
+    groups: dict[Key, list[Item]] = {}
+    for key, item in items:
+        groups.setdefault(key, []).append(item)
+    return groups
 
 
 def _seconds(ms: int | None) -> float | None:

@@ -12,6 +12,16 @@ from simpul.outbox.rows import Row
 
 Result = TypeVar("Result")
 
+UNSAFE_ISOLATION = {
+    "postgresql": ("REPEATABLE READ", "SERIALIZABLE"),
+    **dict.fromkeys(("mysql", "mariadb"), ("READ UNCOMMITTED", "SERIALIZABLE")),
+}
+"""At these levels a relay would see uncommitted rows, or block or abort other transactions. It uses READ COMMITTED."""
+
+
+class Postponed(Exception):
+    """Nothing has failed, but the rows must wait for a later sweep."""
+
 
 class Store(Protocol):
     """The table of an outbox. Each query commits by itself. `before` selects the rows whose check is due by then."""
@@ -22,8 +32,8 @@ class Store(Protocol):
     def read(self, topic: str, ids: Collection[str], before: float | None) -> Sequence[Row]:
         """The rows with these ids, oldest first."""
 
-    def postpone(self, topic: str, check_at: Mapping[str, float]) -> None:
-        """Sets the time of the next check for each id."""
+    def postpone(self, topic: str, check_at: Mapping[Row, float]) -> None:
+        """Sets the time of the next check for each row."""
 
     def delete(self, topic: str, rows: Sequence[Row]) -> None:
         """Deletes exactly these rows. Others may have the same id."""

@@ -5,15 +5,36 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import Any
 
-from sqlalchemy import Connection, Engine, Table
+from sqlalchemy import Connection, Engine, Table, inspect
 from sqlalchemy.exc import UnboundExecutionError
-from sqlalchemy.orm import Mapper, Session
+from sqlalchemy.orm import Mapper, Session, registry
+
+from simpul.sqlalchemy.store import schema_of
 
 _PROGRAM_BINDS = object()
 """The key in `Session.info` for the session's binds before any outbox has added its own."""
 
 
-def bind_outbox(session: Session, mapper: Mapper[Any], engine: Engine) -> None:
+class Router:
+    """Sessions choose their database by a mapper. So the table has a mapped class, which has no instances."""
+
+    def __init__(self, table: Table, engine: Engine) -> None:
+        self._table = table
+        self._engine = engine
+        self._mapper = self._new_mapper()
+
+    def connection_of(self, session: Session) -> Connection:
+        mapper = self._mapper
+        if inspect(mapper.class_, raiseerr=False) is None:  # after clear_mappers()
+            mapper = self._mapper = self._new_mapper()
+        _bind_outbox(session, mapper, self._engine)
+        return session.connection(bind_arguments={"mapper": mapper})
+
+    def _new_mapper(self) -> Mapper[Any]:
+        return registry().map_imperatively(type("OutboxRecord", (), {}), self._table)
+
+
+def _bind_outbox(session: Session, mapper: Mapper[Any], engine: Engine) -> None:
     """A session's `binds` name only the program's own classes. The rows must share the transaction of those that are
     in the database of `engine`, so another engine or connection to that database will not do.
     """
@@ -32,7 +53,7 @@ def bind_outbox(session: Session, mapper: Mapper[Any], engine: Engine) -> None:
 
 def location_of(table: Table, bind: Engine | Connection) -> str:
     """The database and schema in which `bind` finds the table, without credentials."""
-    schema = (bind.get_execution_options().get("schema_translate_map") or {}).get(table.schema, table.schema)
+    schema = schema_of(table, bind)
     return _database_of(bind) + (f" (schema {schema})" if schema else "")
 
 

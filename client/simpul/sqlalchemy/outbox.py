@@ -4,34 +4,44 @@ from __future__ import annotations
 
 import asyncio
 import logging
-import secrets
 import weakref
-from functools import cached_property
+from datetime import timedelta
+from functools import cached_property, lru_cache
 from typing import TYPE_CHECKING, Any, Generic, TypeVar, overload
 
-from sqlalchemy import Connection, Engine, MetaData, Table, event, util
-from sqlalchemy.orm import Session, SessionTransaction, registry, scoped_session
+from sqlalchemy import Connection, Engine, MetaData, Table
+from sqlalchemy.orm import Session, scoped_session
 
 from simpul.blocking import Job, Simpul
 from simpul.outbox import in_tests
-from simpul.outbox.publishing import RowPublisher, by_topic, described, warn_unpublished
+from simpul.outbox.jobs import AsyncOutboxJob, OutboxJob
+from simpul.outbox.location import LocationCheck
+from simpul.outbox.publishing import RowPublisher, described, warn_unpublished
 from simpul.outbox.relay import Relay, batches
-from simpul.outbox.rows import FIRST_CHECK_S, Row, new_row
-from simpul.sqlalchemy.binds import bind_outbox, location_of
-from simpul.sqlalchemy.store import SqlStore, outbox_table
+from simpul.outbox.rows import FIRST_CHECK_S, KEEP_S, Row, checked_keep, grouped, new_row
+from simpul.sqlalchemy.binds import Router, location_of
+from simpul.sqlalchemy.connections import await_, connect_for_drain, connect_for_relay, connect_unpooled
+from simpul.sqlalchemy.pending import AsyncConnectionRows, Destination, SessionRows
+from simpul.sqlalchemy.store import SqlStore, chosen_schema, insert, schema_of
+from simpul.sqlalchemy.table import outbox_table
 from simpul.tasks.functions import TaskCall
 from simpul.tasks.jobs import require_topic_name
 from simpul.tasks.origin import Origin, origin_of
 from simpul.transport.call import Flow
 
 if TYPE_CHECKING:
-    from sqlalchemy.ext.asyncio import AsyncEngine, AsyncSession, async_scoped_session
+    from sqlalchemy.ext.asyncio import AsyncConnection, AsyncEngine, AsyncSession, async_scoped_session
 
     from simpul.aio import AsyncJob, AsyncSimpul
 
-AnyJob = TypeVar("AnyJob")
+    _Transactional = (
+        Session | AsyncSession | scoped_session[Any] | async_scoped_session[Any] | Connection | AsyncConnection
+    )
 
-_await = getattr(util, "await_", None) or util.await_only  # its name in SQLAlchemy 2.0
+AnyJob = TypeVar("AnyJob")
+Result = TypeVar("Result")
+
+_LOCATION_ADVICE = "Create an Outbox for each database, and pin its table to one schema with Outbox(..., schema=...)."
 _log = logging.getLogger("simpul")
 
 
@@ -40,6 +50,9 @@ class Outbox(Generic[AnyJob]):
 
     It adds its table to `metadata`. The workers of `client` run its relay, which uses `engine` to publish the jobs that
     the cluster lacks, and to delete the rows of those that have ended. So create it in a module that they import.
+
+    `schema` pins the table to one schema, whichever a transaction selects. Ended jobs are kept for at least `keep`
+    seconds, which must be two hours or more.
     """
 
     @overload
@@ -50,6 +63,8 @@ class Outbox(Generic[AnyJob]):
         metadata: MetaData,
         *,
         table_name: str = ...,
+        schema: str | None = ...,
+        keep: float | timedelta = ...,
     ) -> None: ...
     @overload
     def __init__(
@@ -59,8 +74,19 @@ class Outbox(Generic[AnyJob]):
         metadata: MetaData,
         *,
         table_name: str = ...,
+        schema: str | None = ...,
+        keep: float | timedelta = ...,
     ) -> None: ...
-    def __init__(self, client: Any, engine: Any, metadata: Any, *, table_name: str = "simpul_outbox") -> None:
+    def __init__(
+        self,
+        client: Any,
+        engine: Any,
+        metadata: Any,
+        *,
+        table_name: str = "simpul_outbox",
+        schema: str | None = None,
+        keep: float | timedelta = KEEP_S,
+    ) -> None:
         engine = getattr(engine, "sync_engine", engine)
         if not hasattr(client, "_relays"):
             raise TypeError(f"client: {client!r} is neither a Simpul nor an AsyncSimpul")
@@ -68,41 +94,48 @@ class Outbox(Generic[AnyJob]):
             raise TypeError(f"engine: pass the result of create_engine or create_async_engine, not {engine!r}")
         if not isinstance(metadata, MetaData):
             raise TypeError(f"metadata: pass the MetaData of your tables, such as Base.metadata, not {metadata!r}")
-        self.table: Table = outbox_table(table_name, metadata)
+        self._publisher = RowPublisher(client, None, checked_keep("keep", keep))
+        self.table: Table = outbox_table(table_name, metadata, schema)
         """It has a row for each job until the cluster has confirmed the job's end."""
         self._client = client
         self._engine = engine
-        self._publisher = RowPublisher(client, None)
-        self._has_warned_of_client = self._has_warned_of_location = False
-        self._record: type[_Record] = type("OutboxRecord", (_Record,), {})
-        self._registry = registry()
-        self._registry.map_imperatively(self._record, self.table)
-        event.listen(self._record, "after_insert", _on_insert)
-        # The workers of a blocking client have an event loop of their own.
-        uses_pool = not (engine.dialect.is_async and isinstance(client, Simpul))
-        Relay(client, SqlStore(engine, self.table, uses_pool), self._publisher)
+        self._router = Router(self.table, engine)
+        self._location = LocationCheck(self._relay_schema, _LOCATION_ADVICE)
+        self._async_connections = weakref.WeakKeyDictionary[Connection, AsyncConnectionRows]()
+        self._has_warned_of_client = False
+        connect = connect_for_relay(engine, has_own_loop=isinstance(client, Simpul))
+        Relay(client, SqlStore(engine, self.table, connect), self._publisher)
 
+    @overload
     def enqueue(
-        self,
-        session: Session | AsyncSession | scoped_session[Any] | async_scoped_session[Any],
-        call: TaskCall,
-        *,
-        topic: str | None = None,
-    ) -> AnyJob:
-        """Add a job to the session's transaction, as `session.add` does. It is published when the session commits.
+        self: Outbox[Job[Any]], session: _Transactional, call: TaskCall[Result], *, topic: str | None = None
+    ) -> Job[Result]: ...
+    @overload
+    def enqueue(
+        self: Outbox[AsyncJob[Any]], session: _Transactional, call: TaskCall[Result], *, topic: str | None = None
+    ) -> AsyncJob[Result]: ...
+    def enqueue(self, session: _Transactional, call: TaskCall, *, topic: str | None = None) -> Any:
+        """Add a job to the transaction of a session or connection. It is published after the commit.
 
         `Task.call` makes the `call`, and the task's options apply. `topic` is for a call that you make yourself.
         Raises ValueError for `coalesce`, and for a job that the cluster would refuse.
         """
-        blocking_session, origin = _blocking_session(session), self._origin_of(call, topic)
+        target, origin = _blocking_facade(session), self._origin_of(call, topic)
         row = new_row(self._client, origin.topic.name, call, origin.options)
-        if self not in blocking_session.info:
-            bind_outbox(blocking_session, self._record.__mapper__, self._engine)
-            blocking_session.info[self] = _SessionRows(self, blocking_session)
-        blocking_session.add(self._record(row, blocking_session.info[self]))
+        if isinstance(target, Session):
+            if self not in target.info:
+                target.info[self] = SessionRows(target, self._insert_in_session, self._publish_committed)
+            target.info[self].add(row)
+        elif target is session:
+            self._insert_for_relay(target, [row])
+        else:
+            if not target.in_transaction():
+                target.begin()
+            if target not in self._async_connections:
+                self._async_connections[target] = AsyncConnectionRows(target, self._insert_for_relay)
+            self._async_connections[target].pending.append(row)
         source = self._client.topic(row.topic, subscription=origin.topic.subscription)
-        job: AnyJob = self._client.job(source, row.id, origin.result_type)
-        return job
+        return (OutboxJob if isinstance(self._client, Simpul) else AsyncOutboxJob)(source, row.id, origin.result_type)
 
     def _origin_of(self, call: TaskCall, topic: str | None) -> Origin:
         origin = origin_of(call)
@@ -121,19 +154,46 @@ class Outbox(Generic[AnyJob]):
             )
         return origin
 
-    def _publish_committed(self, connection: Connection, rows: list[Row]) -> None:
+    def _insert_in_session(self, session: Session, rows: list[Row]) -> Destination:
+        return self._insert(self._router.connection_of(session), rows, FIRST_CHECK_S)
+
+    def _insert_for_relay(self, connection: Connection, rows: list[Row]) -> None:
+        """A connection has no event after its commit, so its rows are due at once."""
+        self._register(self._insert(connection, rows, 0), rows)
+
+    def _insert(self, connection: Connection, rows: list[Row], first_check_s: float) -> Destination:
+        destination = Destination(connection, chosen_schema(self.table, connection))
+        insert(connection, self.table, rows, first_check_s)
+        return destination
+
+    def _register(self, destination: Destination, rows: list[Row]) -> SqlStore:
+        """Records the rows for `drain`, and warns if no relay will read them. Returns the store that has them."""
+        connection, chosen = destination
+        bind, is_async = connection.engine if connection.closed else connection, connection.dialect.is_async
+        schema = chosen or schema_of(self.table, connection)
+        table = self.table if schema == schema_of(self.table, bind) else _in_schema(self.table.name, schema)
+        in_tests.record(SqlStore(bind, table, connect_for_drain), self._publisher, rows, is_async=is_async)
+        self._location.compare(location_of(self.table, connection), location_of(self.table, self._engine))
+        if not is_async:
+            self._location.check_schema(chosen)
+        elif self._location.is_unchecked(chosen):
+            await_(asyncio.to_thread(self._location.check_schema, chosen))
+        return SqlStore(bind, table)
+
+    def _relay_schema(self) -> str | None:
+        store = SqlStore(self._engine, self.table, connect_unpooled)
+        return asyncio.run(store.run(store.chosen_schema)) if self._engine.dialect.is_async else store.chosen_schema()
+
+    def _publish_committed(self, destination: Destination, rows: list[Row]) -> None:
         """Raises no error, because the session has committed."""
-        store = SqlStore(connection.engine if connection.closed else connection, self.table)
-        is_async = connection.dialect.is_async
-        in_tests.record(store, self._publisher, rows, is_async=is_async)
-        self._warn_of_other_location(connection)
+        connection, store = destination.connection, self._register(destination, rows)
         if not connection.closed and connection.in_transaction():
             return  # the session has joined an outer transaction, whose end has no event: relays publish
         try:
             # Only the database knows whether a savepoint was rolled back, or PostgreSQL has aborted the transaction.
             committed = [
                 stored
-                for topic, ids in by_topic((row.topic, row.id) for row in rows).items()
+                for topic, ids in grouped((row.topic, row.id) for row in rows).items()
                 for batch in batches(ids)
                 for stored in store.read(topic, batch, None)
             ]
@@ -142,27 +202,16 @@ class Outbox(Generic[AnyJob]):
             return
         positions = {(row.topic, row.id): position for position, row in reversed(list(enumerate(rows)))}
         committed.sort(key=lambda row: positions[row.topic, row.id])
-        self._send(self._publisher.publish_committed(committed), is_async=is_async)
-
-    def _warn_of_other_location(self, connection: Connection) -> None:
-        """It is no error: two URLs may name one database, and a test has a database of its own."""
-        written, read = location_of(self.table, connection), location_of(self.table, self._engine)
-        if written != read and not self._has_warned_of_location and not in_tests.is_recording():
-            self._has_warned_of_location = True
-            _log.warning(
-                "A session has added jobs to the outbox in %s, but its relay reads %s. Unless that is the same table, "
-                "no relay publishes or deletes these rows. Create an Outbox for each database. This is logged once.",
-                *(written, read),
-            )
+        self._send(self._publisher.publish_committed(committed), is_async=connection.dialect.is_async)
 
     def _send(self, flow: Flow[None], *, is_async: bool) -> None:
         """The events of an AsyncSession run in a greenlet, which can wait for a coroutine."""
         if not is_async:
             self._blocking_client._run(flow)
         elif isinstance(self._client, Simpul):
-            _await(asyncio.to_thread(self._client._run, flow))
+            await_(asyncio.to_thread(self._client._run, flow))
         else:
-            _await(self._client._run(flow))
+            await_(self._client._run(flow))
 
     @cached_property
     def _blocking_client(self) -> Simpul:
@@ -175,49 +224,15 @@ class Outbox(Generic[AnyJob]):
         return twin
 
 
-class _Record:
-    """A row as an object of the ORM. So the session inserts it, or drops it, with the program's own objects."""
-
-    __mapper__: Any
-
-    def __init__(self, row: Row, session_rows: _SessionRows) -> None:
-        self.topic, self.id, self.job, self.enqueued_at = row
-        self.nonce = secrets.token_hex(8)
-        self.check_at = row.enqueued_at + FIRST_CHECK_S
-        self.row = row
-        self.session_rows = session_rows
+@lru_cache
+def _in_schema(name: str, schema: str | None) -> Table:
+    return outbox_table(name, MetaData(schema), None)
 
 
-def _on_insert(_mapper: object, connection: Connection, record: _Record) -> None:
-    record.session_rows.inserted.setdefault(connection, []).append(record.row)
-
-
-class _SessionRows:
-    """The rows that a session has inserted in its current transaction."""
-
-    def __init__(self, outbox: Outbox[Any], session: Session) -> None:
-        self.inserted: dict[Connection, list[Row]] = {}
-        self._outbox = outbox
-        self._has_committed = False
-        event.listen(session, "after_commit", self._on_commit)
-        event.listen(session, "after_transaction_end", self._on_end)
-
-    def _on_commit(self, session: Session) -> None:
-        self._has_committed = not session.in_nested_transaction()
-
-    def _on_end(self, _session: Session, transaction: SessionTransaction) -> None:
-        """Unlike at `after_commit`, the session has returned its connection, so a pool of one is enough."""
-        if transaction.parent is None:
-            inserted = self.inserted if self._has_committed else {}
-            self.inserted, self._has_committed = {}, False
-            for connection, rows in inserted.items():
-                self._outbox._publish_committed(connection, rows)
-
-
-def _blocking_session(session: Any) -> Session:
+def _blocking_facade(session: Any) -> Session | Connection:
     if hasattr(session, "session_factory"):  # a scoped session
         session = session()
-    found = getattr(session, "sync_session", session)
-    if not isinstance(found, Session):
-        raise TypeError(f"session: {session!r} is neither a Session nor an AsyncSession")
+    found = getattr(session, "sync_session", getattr(session, "sync_connection", session))
+    if not isinstance(found, Session | Connection):
+        raise TypeError(f"session: {session!r} is neither a Session nor an open Connection, blocking or async")
     return found

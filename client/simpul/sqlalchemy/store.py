@@ -1,34 +1,39 @@
-"""The outbox table in SQLAlchemy, and its queries."""
+"""The queries of the outbox in SQLAlchemy."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from contextlib import closing, contextmanager, nullcontext
+from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass
 from typing import Any
 
-from sqlalchemy import Column, Connection, Double, Engine, MetaData, String, Table, Text, bindparam, select, tuple_
+from sqlalchemy import Connection, Engine, String, Table, bindparam, case, select, text, type_coerce
 from sqlalchemy.util import greenlet_spawn
 
-from simpul.outbox.rows import NAME_BYTES_MAX, Row
-from simpul.outbox.store import Result, in_daemon_thread
+from simpul.outbox.location import SCHEMA_QUERIES
+from simpul.outbox.rows import Row, grouped
+from simpul.outbox.store import UNSAFE_ISOLATION, Result, in_daemon_thread
+from simpul.sqlalchemy.connections import Connect
 
 
-def outbox_table(name: str, metadata: MetaData) -> Table:
-    """Times are in seconds since 1970, which no time zone setting affects."""
-    return Table(
-        name,
-        metadata,
-        Column("topic", String(NAME_BYTES_MAX), primary_key=True),
-        Column("id", String(NAME_BYTES_MAX), primary_key=True),
-        # Two transactions may enqueue the same id, and neither must fail or wait for the other.
-        Column("nonce", String(16), primary_key=True),
-        # PostgreSQL's jsonb would reorder keys and refuse NUL characters.
-        Column("job", Text, nullable=False),
-        Column("enqueued_at", Double, nullable=False),
-        Column("check_at", Double, nullable=False, index=True),
-        keep_existing=True,
-    )
+def insert(connection: Connection, table: Table, rows: Sequence[Row], first_check_s: float) -> None:
+    statement = table.insert().values({name: bindparam(name, type_=String) for name in ("topic", "id", "job")})
+    connection.execute(statement, [row._asdict() | {"check_at": row.enqueued_at + first_check_s} for row in rows])
+
+
+def schema_of(table: Table, bind: Engine | Connection) -> str | None:
+    """The schema that the statements of `bind` name for the table."""
+    return (bind.get_execution_options().get("schema_translate_map") or {}).get(table.schema, table.schema)
+
+
+def chosen_schema(table: Table, connection: Connection) -> str | None:
+    """The schema that the server chooses if the statements name none: see SCHEMA_QUERIES."""
+    query = SCHEMA_QUERIES.get(connection.dialect.name)
+    if query is None or schema_of(table, connection):
+        return None
+    names = {"table": str(table.name), "database": connection.engine.url.database}
+    schema: str | None = connection.scalar(text(query.format(table=":table", database=":database")), names)
+    return schema
 
 
 @dataclass(frozen=True)
@@ -37,41 +42,69 @@ class SqlStore:
 
     bind: Engine | Connection
     table: Table
-    uses_pool: bool = True
-    """False if the queries may run in another event loop than the one to which the pool's connections belong."""
+    connect: Connect = Engine.connect
 
     def due(self, topics: Sequence[str], before: float | None) -> list[tuple[str, str]]:
         """The rows of all topics: the workers of some may have no relay, for example in another language."""
-        query = self._oldest_first(self.table.c.topic, self.table.c.id, before=before)
+        query = self._oldest_first(self._text("topic"), self._text("id"), before=before)
         with self._transaction() as connection:
-            return [(topic, id) for topic, id in connection.execute(query)]
+            return [(_decoded(topic), _decoded(id)) for topic, id in connection.execute(query).all()]
 
     def read(self, topic: str, ids: Collection[str], before: float | None) -> list[Row]:
-        columns = self.table.c
-        query = self._oldest_first(columns.topic, columns.id, columns.job, columns.enqueued_at, before=before)
-        with self._transaction() as connection:
-            return [Row(*row) for row in connection.execute(query.where(columns.topic == topic, columns.id.in_(ids)))]
-
-    def postpone(self, topic: str, check_at: Mapping[str, float]) -> None:
-        columns = self.table.c
-        update = self.table.update().where(columns.topic == topic, columns.id == bindparam("job_id"))
-        # Relays lock rows in the same order.
-        values = [{"job_id": id, "check_at": at} for id, at in sorted(check_at.items())]
-        with self._transaction() as connection:
-            connection.execute(update, values)
-
-    def delete(self, topic: str, rows: Sequence[Row]) -> None:
-        columns = self.table.c
-        delete = self.table.delete().where(
-            columns.topic == topic,
-            columns.id.in_([row.id for row in rows]),  # for the index
-            tuple_(columns.id, columns.enqueued_at).in_([(row.id, row.enqueued_at) for row in rows]),
+        columns = self._text("id"), self._text("job"), self.table.c.enqueued_at, self.table.c.nonce
+        query = self._oldest_first(*columns, before=before).where(
+            self._text("topic") == topic, self._text("id").in_(ids)
         )
         with self._transaction() as connection:
-            connection.execute(delete)
+            found = connection.execute(query).all()
+        return [Row(topic, _decoded(id), _decoded(job), enqueued_at, nonce) for id, job, enqueued_at, nonce in found]
+
+    def postpone(self, topic: str, check_at: Mapping[Row, float]) -> None:
+        if self.bind.dialect.name != "postgresql":
+            self._change_each(self.table.update(), topic, {row: {"check_at": at} for row, at in check_at.items()})
+            return
+        (latest, _), *others = sorted(grouped((at, row.nonce) for row, at in check_at.items()).items(), reverse=True)
+        cases = [(self.table.c.nonce.in_(nonces), at) for at, nonces in others]
+        self._change(
+            self.table.update().values(check_at=case(*cases, else_=latest) if cases else latest), topic, check_at
+        )
+
+    def delete(self, topic: str, rows: Sequence[Row]) -> None:
+        if self.bind.dialect.name != "postgresql":
+            self._change_each(self.table.delete(), topic, {row: {} for row in rows})
+        else:
+            self._change(self.table.delete(), topic, rows)
+
+    def chosen_schema(self) -> str | None:
+        with self._transaction() as connection:
+            return chosen_schema(self.table, connection)
 
     async def run(self, query: Callable[[], Result]) -> Result:
         return await (greenlet_spawn(query) if self.bind.dialect.is_async else in_daemon_thread(query))
+
+    def _change(self, statement: Any, topic: str, rows: Collection[Row]) -> None:
+        """Nonces are unique, so two lists select the same rows as a list of primary keys."""
+        columns, ids, nonces = self.table.c, [row.id for row in rows], [row.nonce for row in rows]
+        with self._transaction() as connection:
+            connection.execute(statement.where(columns.topic == topic, columns.id.in_(ids), columns.nonce.in_(nonces)))
+
+    def _change_each(self, statement: Any, topic: str, values: Mapping[Row, dict[str, float]]) -> None:
+        """For a list, InnoDB may scan the table, and then locks the rows and gaps of the program's transactions.
+        SQLite limits the number of parameters.
+        """
+        statement = statement.where(
+            self._text("topic") == topic,
+            self._text("id") == bindparam("row_id"),
+            self.table.c.nonce == bindparam("row_nonce"),
+        )
+        with self._transaction() as connection:  # relays lock rows in the same order
+            connection.execute(
+                statement, [values[row] | {"row_id": row.id, "row_nonce": row.nonce} for row in sorted(values)]
+            )
+
+    def _text(self, column: str) -> Any:
+        """MySQL takes text for its binary columns too."""
+        return type_coerce(self.table.c[column], String)
 
     def _oldest_first(self, *columns: Any, before: float | None) -> Any:
         query = select(*columns).order_by(self.table.c.enqueued_at)
@@ -86,13 +119,21 @@ class SqlStore:
     def _connection(self) -> Iterator[Connection]:
         if isinstance(self.bind, Connection) and not self.bind.closed:
             yield self.bind
-        elif self.uses_pool:
-            with self.bind.engine.connect() as connection:
+            return
+        with self.connect(self.bind.engine) as connection:
+            if connection.in_transaction():  # begun by a listener for `engine_connect`
                 yield connection
-        else:
-            pool = self.bind.engine.pool.recreate()
-            try:
-                with closing(Connection(self.bind.engine, pool.connect())) as connection:
-                    yield connection
-            finally:
-                pool.dispose()
+                connection.commit()
+                return
+            level = connection.get_execution_options().get("isolation_level") or connection.default_isolation_level
+            if str(level).upper().replace("_", " ") in UNSAFE_ISOLATION.get(connection.dialect.name, ()):
+                connection.execution_options(isolation_level="READ COMMITTED")
+            yield connection
+
+
+def _decoded(value: str | bytes) -> str:
+    """MySQL's binary columns have the text in the character set of the connection that wrote it."""
+    try:
+        return value if isinstance(value, str) else value.decode()
+    except UnicodeDecodeError as error:
+        return error.object.decode("cp1252", "replace")  # MySQL's latin1

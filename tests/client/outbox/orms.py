@@ -1,7 +1,9 @@
 """One interface to the outbox of each ORM, so that they share their tests."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, ExitStack, contextmanager
+from dataclasses import dataclass, field
+from importlib import import_module
 from typing import Any
 from unittest import mock
 
@@ -17,17 +19,39 @@ from simpul.outbox.publishing import RowPublisher
 from simpul.sqlalchemy import Outbox
 from simpul.tasks.origin import origin_of
 from sqlalchemy.ext.asyncio import AsyncEngine, AsyncSession, create_async_engine
-from sqlalchemy.orm import Session
+from sqlalchemy.orm import sessionmaker
 
 from tests.django.in_process import django_settings
 
-_ASYNC_DRIVERS = {"sqlite": "sqlite+aiosqlite", "postgresql": "postgresql+asyncpg"}
+_ASYNC_DRIVERS = {"sqlite": "sqlite+aiosqlite", "postgresql": "postgresql+asyncpg", "mysql": "mysql+aiomysql"}
+_ONE_CONNECTION = {"pool_size": 1, "max_overflow": 0}
+"""The caller, its publication after the commit, and the relay share it."""
 
 
-def async_engine_of(url: sqlalchemy.URL) -> AsyncEngine:
-    """Its pool has one connection."""
-    url = url.set(drivername=_ASYNC_DRIVERS[url.get_backend_name()])
-    return create_async_engine(url, poolclass=sqlalchemy.AsyncAdaptedQueuePool, pool_size=1, max_overflow=0)
+@dataclass(frozen=True)
+class Setup:
+    """How an application differs from the defaults."""
+
+    sql: Sequence[str] = ()
+    """Runs before the application connects."""
+    driver: str | None = None
+    engine: Mapping[str, Any] = field(default_factory=dict)
+    session: Mapping[str, Any] = field(default_factory=dict)
+    metadata: Mapping[str, Any] = field(default_factory=dict)
+    django: Mapping[str, Any] = field(default_factory=dict)
+    """Added to the entry in DATABASES."""
+    outbox: Mapping[str, Any] = field(default_factory=dict)
+    prepare: Callable[[Any], None] = lambda _orm: None
+
+
+DEFAULTS = Setup()
+
+
+def async_engine_of(url: sqlalchemy.URL, setup: Setup = DEFAULTS) -> AsyncEngine:
+    url = url.set(drivername=setup.driver or _ASYNC_DRIVERS[url.get_backend_name()])
+    return create_async_engine(
+        url, **setup.engine or {"poolclass": sqlalchemy.AsyncAdaptedQueuePool, **_ONE_CONNECTION}
+    )
 
 
 class Orm:
@@ -41,11 +65,13 @@ class Orm:
     """Runs SQL in the transaction."""
     connections_in_use: Callable[[], int]
 
-    def __init__(self, url: sqlalchemy.URL) -> None:
+    def __init__(self, url: sqlalchemy.URL, setup: Setup) -> None:
         self.url = url
         self.stack = ExitStack()
         self._observer = sqlalchemy.create_engine(url)
         self.stack.callback(self._observer.dispose)
+        for statement in setup.sql:
+            self.sql(statement)
 
     def sql(self, statement: str, **values: Any) -> list[Any]:
         """Runs SQL as another program does. `{table}` is the outbox table."""
@@ -54,7 +80,8 @@ class Orm:
             return list(result.scalars()) if result.returns_rows else []
 
     def ids(self) -> list[str]:
-        return self.sql("SELECT id FROM {table} ORDER BY enqueued_at")
+        ids = self.sql("SELECT id FROM {table} ORDER BY enqueued_at")
+        return [id.decode() if isinstance(id, bytes) else id for id in ids]
 
     def commit(self, *calls: TaskCall) -> list[str]:
         with self.transaction():
@@ -69,12 +96,15 @@ class Orm:
 class Django(Orm):
     table = "simpul_outbox_outboxtask"
 
-    def __init__(self, sp: Simpul, url: sqlalchemy.URL) -> None:
-        super().__init__(url)
+    def __init__(self, sp: Simpul, url: sqlalchemy.URL, setup: Setup) -> None:
+        super().__init__(url, setup)
         database = {"ENGINE": "django.db.backends.sqlite3", "NAME": url.database}
         if url.host:
-            database |= {"ENGINE": "django.db.backends.postgresql", "HOST": url.host, "PORT": url.port}
+            database |= {"ENGINE": f"django.db.backends.{url.get_backend_name()}", "HOST": url.host, "PORT": url.port}
             database |= {"USER": url.username}
+        if url.get_backend_name() == "mysql":
+            import_module("pymysql").install_as_MySQLdb()
+        database |= setup.django
         self.stack.enter_context(django_settings(DATABASES={"default": database}))
         apps.populate([])
         apps.set_installed_apps([APP_NAME])
@@ -90,10 +120,12 @@ class Django(Orm):
         local = Local(thread_critical=True)
         patched = {"settings": settings, "_connections": local, "create_connection": create_connection}
         self.stack.enter_context(mock.patch.dict(vars(connections), patched))
+        self.stack.callback(getattr(connections["default"], "close_pool", lambda: None))
         self.stack.callback(connections.close_all)
         with connections["default"].schema_editor() as editor:
             editor.create_model(outbox_model())
-        self.outbox = django_store.Outbox("default", "default", sp, None)
+        transaction.commit()  # for AUTOCOMMIT = False
+        self.outbox = django_store.Outbox("default", "default", sp, None, **setup.outbox)
         self.transaction = self.savepoint = transaction.atomic
 
     def enqueue(self, call: TaskCall) -> str:
@@ -112,18 +144,19 @@ class Django(Orm):
 class SqlAlchemy(Orm):
     table = "simpul_outbox"
 
-    def __init__(self, sp: Simpul, url: sqlalchemy.URL) -> None:
-        super().__init__(url)
-        self._open(url)
-        metadata = sqlalchemy.MetaData()
-        self.outbox = Outbox(sp, self.engine, metadata)
-        metadata.create_all(self._observer)
+    def __init__(self, sp: Simpul, url: sqlalchemy.URL, setup: Setup) -> None:
+        super().__init__(url, setup)
+        self._open(url, setup)
+        metadata = sqlalchemy.MetaData(**setup.metadata)
+        self.outbox = Outbox(sp, self.engine, metadata, **setup.outbox)
+        schemas = self.engine.get_execution_options().get("schema_translate_map", {})
+        metadata.create_all(self._observer.execution_options(schema_translate_map=schemas))
+        self.table = f"{schemas[None]}.{self.table}" if schemas else self.outbox.table.fullname
 
-    def _open(self, url: sqlalchemy.URL) -> None:
-        # The caller, its publication after the commit, and the relay take turns at one connection.
-        self.engine = sqlalchemy.create_engine(url, pool_size=1, max_overflow=0)
+    def _open(self, url: sqlalchemy.URL, setup: Setup) -> None:
+        self.engine = sqlalchemy.create_engine(url.set(drivername=setup.driver), **setup.engine or _ONE_CONNECTION)
         self.stack.callback(self.engine.dispose)
-        self.session = self.stack.enter_context(Session(self.engine))
+        self.session = self.stack.enter_context(sessionmaker(self.engine, **setup.session)())
         self.transaction, self.savepoint = self.session.begin, self.session.begin_nested
 
     def enqueue(self, call: TaskCall) -> str:
@@ -140,11 +173,11 @@ class SqlAlchemy(Orm):
 class AsyncSqlAlchemy(SqlAlchemy):
     """Its event loop runs in another thread, and is not that of the workers."""
 
-    def _open(self, url: sqlalchemy.URL) -> None:
+    def _open(self, url: sqlalchemy.URL, setup: Setup) -> None:
         self._portal = self.stack.enter_context(start_blocking_portal())
-        self.engine = async_engine_of(url)
+        self.engine = async_engine_of(url, setup)
         self.stack.callback(self._portal.call, self.engine.dispose)
-        self.session = AsyncSession(self.engine)
+        self.session = AsyncSession(self.engine, **setup.session)
         self.stack.callback(self._portal.call, self.session.close)
         self.transaction = lambda: self._portal.wrap_async_context_manager(self.session.begin())
         self.savepoint = lambda: self._portal.wrap_async_context_manager(self.session.begin_nested())
@@ -155,7 +188,9 @@ class AsyncSqlAlchemy(SqlAlchemy):
 
 
 @contextmanager
-def opened(kind: Callable[[Simpul, sqlalchemy.URL], Orm], sp: Simpul, url: sqlalchemy.URL) -> Iterator[Orm]:
-    orm = kind(sp, url)
+def opened(kind: Callable[..., Orm], sp: Simpul, url: sqlalchemy.URL, setup: Setup = DEFAULTS) -> Iterator[Orm]:
+    orm = kind(sp, url, setup)
     with orm.stack:
+        orm.stack.callback(sp._workers.clear)  # a later `drain` would run them until the client is collected
+        setup.prepare(orm)
         yield orm

@@ -1,8 +1,9 @@
-"""The guarantees of the outbox, for each ORM on each database."""
+"""The guarantees of the outbox, for each ORM. The tests that cover the queries of a store run in every set-up."""
 
 import json
 import logging
 import threading
+import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
@@ -13,15 +14,18 @@ from unittest import mock
 import pytest
 import sqlalchemy
 from simpul import MessageUnknown, Reject, Simpul, SimpulError, current_job
+from simpul.aio.base_client import AsyncBaseClient
 from simpul.outbox import relay
 from simpul.tasks import jobs
 
-from tests.client.outbox.databases import database, postgres  # noqa: F401
-from tests.client.outbox.orms import AsyncSqlAlchemy, Django, Orm, SqlAlchemy, opened
-from tests.harness.support import DEADLINE_S, cluster, free_port, redis_server, wait_until
+from tests.client.outbox.orms import DEFAULTS, AsyncSqlAlchemy, Django, Orm, Setup, SqlAlchemy, opened
+from tests.client.outbox.setups import SERIALIZABLE, in_every_setup
+from tests.harness.support import DEADLINE_S, cluster, eventually, free_port, redis_server, wait_until
 
 DAY_S = 86400
-Kind = Callable[[Simpul, sqlalchemy.URL], Orm]
+once = pytest.mark.parametrize(("kind", "database"), [(SqlAlchemy, "sqlite")], indirect=True)
+"""For what depends on neither the store nor the database."""
+Kind = Callable[..., Orm]
 
 
 @pytest.fixture(params=[Django, SqlAlchemy, AsyncSqlAlchemy])
@@ -31,8 +35,13 @@ def kind(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Kin
 
 
 @pytest.fixture
-def orm(kind: Kind, sp: Simpul, database: sqlalchemy.URL) -> Iterator[Orm]:  # noqa: F811
-    with opened(kind, sp, database) as orm:
+def setup() -> Setup:
+    return DEFAULTS
+
+
+@pytest.fixture
+def orm(kind: Kind, sp: Simpul, database: sqlalchemy.URL, setup: Setup) -> Iterator[Orm]:
+    with opened(kind, sp, database, setup) as orm:
         yield orm
 
 
@@ -71,8 +80,9 @@ def state_of(sp: Simpul, topic: str, job_id: str) -> str | None:
     return None
 
 
+@in_every_setup
 def test_job_is_published_at_commit_and_its_row_stays_until_it_ends(sp: Simpul, orm: Orm, note: Any, ran: list) -> None:
-    value = {"z": "\0é", "a": 1e100, "n": 2**70}
+    value = {"z": "\0é😀", "a": 1e100, "n": 2**70}
     with orm.transaction():
         job_id = orm.enqueue(note.call(value))
         orm.execute("SELECT 1")
@@ -83,6 +93,7 @@ def test_job_is_published_at_commit_and_its_row_stays_until_it_ends(sp: Simpul, 
     assert sp.job(note.topic, job_id).result(wait=0) == value  # kept, although the task has no `keep`
 
 
+@in_every_setup
 def test_rollback_drops_the_jobs_of_its_transaction_or_savepoint(sp: Simpul, orm: Orm, note: Any, ran: list) -> None:
     with rolled_back(orm.transaction):
         orm.enqueue(note.call("transaction"))
@@ -143,6 +154,7 @@ def test_job_beyond_the_longest_delay_waits_in_its_row_and_an_expired_one_is_dro
 
 
 @pytest.mark.slow
+@in_every_setup
 def test_rows_of_dead_and_cancelled_jobs_are_deleted(sp: Simpul, orm: Orm, note: Any, ran: list) -> None:
     dead, cancelled = orm.commit(note.call("fail"), note.call("cancelled"))
     sp.job(note.topic, cancelled).cancel()
@@ -162,6 +174,7 @@ def test_stopping_worker_deletes_the_rows_of_its_last_jobs(
     assert orm.ids() == []
 
 
+@in_every_setup
 def test_running_relay_publishes_a_purged_job_again_and_then_backs_off(sp: Simpul, orm: Orm, note: Any) -> None:
     topic = sp.topic(note.topic)
     topic.pause(publish=False)
@@ -225,7 +238,7 @@ def test_refused_job_does_not_fail_the_commit_and_is_published_later(
 
 def test_only_the_first_commit_of_an_outage_waits(
     kind: Kind,
-    database: sqlalchemy.URL,  # noqa: F811
+    database: sqlalchemy.URL,
     caplog: pytest.LogCaptureFixture,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -274,6 +287,7 @@ def test_job_that_the_cluster_would_refuse_raises_before_the_commit(orm: Orm, no
 
 @pytest.mark.slow
 @mock.patch.object(relay, "_BATCH_SIZE", 10)
+@in_every_setup
 def test_two_relays_run_each_job_of_a_backlog_once(
     sp: Simpul, orm: Orm, note: Any, ran: list, caplog: pytest.LogCaptureFixture
 ) -> None:
@@ -289,7 +303,7 @@ def test_two_relays_run_each_job_of_a_backlog_once(
 @pytest.mark.parametrize(("kind", "steps"), [(Django, 2), (SqlAlchemy, 0)], indirect=["kind"])
 def test_job_runs_again_if_redis_is_emptied_while_it_runs(
     kind: Kind,
-    database: sqlalchemy.URL,  # noqa: F811
+    database: sqlalchemy.URL,
     tmp_path: Path,
     steps: int,
 ) -> None:
@@ -324,3 +338,177 @@ def test_job_runs_again_if_redis_is_emptied_while_it_runs(
         with sp.running_workers():
             wait_until(lambda: is_done() and not orm.ids(), "the job to end")
         assert sp.job("orders", job_id).result() == "shipped"
+
+
+@pytest.mark.slow
+def test_each_row_of_a_batch_gets_its_own_next_check(sp: Simpul, orm: Orm, note: Any) -> None:
+    due_at = [int(time.time()) + delay for delay in (1000, 3000, 2000)]
+    orm.commit(*(note.options(at=at).call(1) for at in due_at))
+    orm.sql("UPDATE {table} SET check_at = 0")
+    with sp.running_workers():
+        wait_until(lambda: all(orm.sql("SELECT check_at FROM {table}")), "the checks")
+    assert orm.sql("SELECT check_at FROM {table} ORDER BY enqueued_at") == pytest.approx(due_at, abs=DEADLINE_S)
+
+
+@pytest.mark.slow
+def test_job_of_one_mebibyte_fits_its_row(sp: Simpul, orm: Orm, name: Callable[[], str]) -> None:
+    task, text = sp.task(name(), name="length")(lambda text: len(text)), "é" * (2**19 - 30)  # noqa: PLW0108
+    (job_id,) = orm.commit_and_die(task.call(text))
+    work_until_empty(sp, orm)
+    assert sp.job(task.topic, job_id).result(wait=0) == len(text)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", [SqlAlchemy], indirect=True)  # Django's ids are random
+def test_ids_that_differ_in_case_accents_or_trailing_spaces_stay_different(sp: Simpul, orm: Orm, note: Any) -> None:
+    others = ["A", "a ", "á", "😀" * 128]
+    orm.commit_and_die(*(note.options(id=id, delay=DAY_S).call(1) for id in others))
+    orm.commit(note.options(id="a").call(1))
+    with sp.running_workers():
+        wait_until(lambda: "a" not in orm.ids() and note._topic.status().delayed == 4, "the relay")
+    assert orm.ids() == others
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", [Django, SqlAlchemy], indirect=True)
+@pytest.mark.parametrize("database", ["mysql"], indirect=True)
+@pytest.mark.parametrize(
+    "setup",
+    [
+        pytest.param(Setup(engine={"isolation_level": level}, django={"OPTIONS": {"isolation_level": level}}), id=level)
+        for level in ("READ UNCOMMITTED", "READ COMMITTED", "REPEATABLE READ", "SERIALIZABLE")
+    ],
+)
+def test_relay_neither_runs_nor_waits_for_an_uncommitted_row(sp: Simpul, orm: Orm, note: Any, ran: list) -> None:
+    orm.commit_and_die(*map(note.call, range(20)))
+    with rolled_back(orm.transaction):
+        uncommitted = orm.enqueue(note.call("uncommitted"))
+        orm.execute("SELECT 1")
+        work_until_empty(sp, orm)
+    assert (ran, state_of(sp, note.topic, uncommitted)) == (list(range(20)), None)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("database", ["postgresql"], indirect=True)
+@pytest.mark.parametrize("setup", [Setup(sql=[SERIALIZABLE], engine={"pool_size": 2})], ids=["serializable"])
+def test_relay_causes_no_serialization_failure_in_the_application(sp: Simpul, orm: Orm, note: Any) -> None:
+    """The transaction has read what another then changes. A serializable reader of the outbox would close a cycle."""
+    orm.sql("CREATE TABLE stock AS SELECT 1 AS items")
+    orm.commit_and_die(note.call(1))
+    with orm.transaction():
+        orm.execute("SELECT * FROM stock")
+        orm.sql("SET TRANSACTION ISOLATION LEVEL SERIALIZABLE; UPDATE stock SET items = 2")
+        work_until_empty(sp, orm)
+        job_id = orm.enqueue(note.call(2))
+    assert orm.ids() == [job_id]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_pinned", [False, True])
+@pytest.mark.parametrize(
+    ("database", "switch"),
+    [("postgresql", "SET LOCAL search_path TO"), ("postgresql", "SET search_path TO"), ("mysql", "USE")],
+    indirect=["database"],
+)
+def test_row_in_the_schema_of_a_tenant_is_warned_of_unless_the_table_is_pinned(
+    kind: Kind, sp: Simpul, database: Any, note: Any, caplog: pytest.LogCaptureFixture, *, switch: str, is_pinned: bool
+) -> None:
+    pinned = {"schema": "shop" if switch == "USE" else "public"} if is_pinned else {}
+    with opened(kind, sp, database, Setup(sql=["CREATE SCHEMA tenant"], outbox=pinned)) as orm:
+        orm.sql(f"CREATE TABLE tenant.{kind.table} AS SELECT * FROM {kind.table}")  # noqa: S608
+        orm.commit(note.call("default schema"))
+        assert "its relay reads" not in caplog.text
+        for _ in range(2):
+            with orm.transaction():
+                orm.execute(f"{switch} tenant")
+                job_id = orm.enqueue(note.call("tenant"))
+            assert caplog.text.count("its relay reads") == (not is_pinned)
+        if is_pinned:
+            work_until_empty(sp, orm)
+            assert state_of(sp, note.topic, job_id) == "done"
+        elif kind is not Django:
+            assert state_of(sp, note.topic, job_id) == "ready"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", [Django], indirect=True)
+@pytest.mark.parametrize("setup", [Setup(django={"AUTOCOMMIT": False})], ids=["manual"])
+@pytest.mark.parametrize("database", ["postgresql", "mysql"], indirect=True)
+def test_rows_are_deleted_if_django_does_not_autocommit(sp: Simpul, orm: Orm, note: Any, ran: list) -> None:
+    orm.enqueue(note.call(1))
+    orm.execute("COMMIT")
+    work_until_empty(sp, orm)
+    assert ran == [1]
+
+
+@pytest.mark.slow
+@once
+@pytest.mark.parametrize("subscription", [None, "own"])
+def test_relay_displaces_nothing_from_a_topic_with_drop_oldest(
+    sp: Simpul,
+    orm: Orm,
+    name: Callable[[], str],
+    ran: list,
+    caplog: pytest.LogCaptureFixture,
+    *,
+    subscription: str | None,
+) -> None:
+    queue = sp.topic(name()).subscribe(subscription) if subscription else sp.topic(name())
+    queue.configure(max_length=3, overflow="drop_oldest")
+    queue.pause(publish=False)
+    task = sp.task(queue, name="note")(ran.append)
+    for number in range(10):
+        orm.commit(task.call(number))
+    with sp.running_workers():
+        wait_until(lambda: "would displace" in caplog.text, "the relay's warning")
+        queue.resume()
+        wait_until(lambda: not orm.ids(), "an empty outbox")
+    assert ran == [7, 8, 9, *range(7)]
+
+
+@pytest.mark.slow
+@once
+@mock.patch.object(relay, "_BATCH_SIZE", 2)
+def test_row_of_an_ended_job_is_deleted_behind_rows_that_the_topic_refuses(sp: Simpul, orm: Orm, note: Any) -> None:
+    refused = orm.commit_and_die(*map(note.call, range(3)))
+    sp.job(note.topic, *orm.commit(note.call("cancelled"))).cancel()
+    sp.topic(note.topic).pause()
+    with sp.running_workers():
+        wait_until(lambda: orm.ids() == refused, "the row of the cancelled job to go")
+
+
+@pytest.mark.slow
+@once
+@mock.patch.object(relay, "_BATCH_SIZE", 10)
+def test_rows_of_a_backlog_share_lookups_and_a_new_row_does_not_wait_for_them(
+    sp: Simpul, orm: Orm, note: Any, ran: list, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    delayed = note.options(delay=DAY_S)
+    ids = orm.commit(*(delayed.options(id=f"old-{number}").call(1) for number in range(150)))
+    sp.job(note.topic, ids.pop()).cancel()
+    note._topic.purge(ids=ids[-1:])
+    lookups, send = [], AsyncBaseClient._call
+
+    async def hold_back_lookups(client: Any, call: Any, **options: Any) -> Any:
+        if call.path == "/queue/find" and b"old-" in call.body:
+            lookups.append(call)
+            await eventually(lambda: ran, "the new job")
+        return await send(client, call, **options)
+
+    monkeypatch.setattr(AsyncBaseClient, "_call", hold_back_lookups)
+    with sp.running_workers():
+        wait_until(lambda: len(lookups) > 1, "concurrent lookups")
+        (new,) = orm.commit_and_die(note.call("new"))
+        orm.sql("UPDATE {table} SET check_at = 0 WHERE id = :id", id=new)
+        wait_until(lambda: orm.ids() == ids and state_of(sp, note.topic, ids[-1]), "the end of the sweep")
+    assert len(lookups) == 10 + 2  # the first batch, and the jobs that are not pending
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", [SqlAlchemy], indirect=True)
+@pytest.mark.parametrize("database", ["sqlite"], indirect=True)
+@pytest.mark.parametrize(("setup", "least_s"), [(DEFAULTS, DAY_S), (Setup(outbox={"keep": 7200}), 7200)])
+def test_keep_of_the_outbox_is_the_least_for_its_jobs(sp: Simpul, orm: Orm, note: Any, least_s: int) -> None:
+    ids = orm.commit(*(note.options(keep=keep).call(1) for keep in (None, 60, 2 * DAY_S)))
+    found = [json.loads(sp._run(jobs.finding(note._topic, id, 0))) for id in ids]
+    assert [job["keep_finished_ms"] / 1000 for job in found] == [least_s, least_s, 2 * DAY_S]

@@ -1,6 +1,8 @@
 """What the outbox for SQLAlchemy does beyond the guarantees that all outboxes share."""
 
 import asyncio
+import subprocess
+import sys
 import threading
 from collections.abc import AsyncIterator, Callable, Iterator
 from datetime import date
@@ -8,22 +10,33 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from simpul import AsyncJob, AsyncSimpul, Simpul, TaskCall
+from alembic.autogenerate import compare_metadata, produce_migrations, render_python_code
+from alembic.migration import MigrationContext
+from simpul import AsyncJob, AsyncSimpul, MessageUnknown, Simpul, TaskCall
+from simpul.outbox import relay
 from simpul.outbox.relay import Sweeper
 from simpul.sqlalchemy import Outbox
 from simpul.sqlalchemy.store import SqlStore
 from simpul.testing.isolation import isolated
-from sqlalchemy import URL, Engine, MetaData, NullPool, create_engine, func, select
-from sqlalchemy.ext.asyncio import AsyncEngine, AsyncSession, async_scoped_session, async_sessionmaker
+from sqlalchemy import URL, Engine, MetaData, NullPool, StaticPool, create_engine, event, func, select
+from sqlalchemy.ext.asyncio import (
+    AsyncEngine,
+    AsyncSession,
+    async_scoped_session,
+    async_sessionmaker,
+    create_async_engine,
+)
 from sqlalchemy.orm import DeclarativeBase, Mapped, Session, mapped_column, scoped_session, sessionmaker
+from sqlalchemy.util import greenlet_spawn
 
-from tests.client.outbox.databases import database, postgres  # noqa: F401
 from tests.client.outbox.orms import async_engine_of
 from tests.harness.support import DEADLINE_S, eventually, wait_until
 
+on_sqlite = pytest.mark.parametrize("database", ["sqlite"], indirect=True)
+
 
 @pytest.fixture
-def engine(database: URL) -> Iterator[Engine]:  # noqa: F811
+def engine(database: URL) -> Iterator[Engine]:
     engine = create_engine(database)
     yield engine
     engine.dispose()
@@ -193,7 +206,7 @@ def test_outboxes_of_two_databases_share_a_metadata_and_a_session(
     assert list(map(count_rows, outboxes, engines)) == [1, 1]
 
 
-@pytest.mark.parametrize("database", ["sqlite"], indirect=True)
+@on_sqlite
 @pytest.mark.parametrize("difference", [None, "database", "schema"])
 def test_rows_that_no_relay_reads_are_warned_of_once(
     sp: Simpul, name: Callable[[], str], engine: Engine, caplog: pytest.LogCaptureFixture, difference: str | None
@@ -242,6 +255,9 @@ def test_wrong_arguments_are_named(sp: Simpul, caplog: pytest.LogCaptureFixture)
     }.items():
         with pytest.raises(TypeError, match=named):
             Outbox(*arguments)
+    for keep in (7199, float("nan"), float("inf")):
+        with pytest.raises(ValueError, match="two hours"):
+            Outbox(sp, engine, metadata, keep=keep)
     outbox, session = Outbox(sp, engine, metadata), Session(engine)
     assert Outbox(sp, engine, metadata).table is outbox.table is metadata.tables["simpul_outbox"]
     other = Simpul()
@@ -258,3 +274,169 @@ def test_wrong_arguments_are_named(sp: Simpul, caplog: pytest.LogCaptureFixture)
     for _ in range(2):
         outbox.enqueue(session, task.call())
     assert caplog.text.count("run no outbox relay") == 1
+
+
+@on_sqlite
+@pytest.mark.parametrize(
+    "when", ["before_flush", "after_flush", "after_flush_postexec", "before_commit", "after_commit"]
+)
+def test_job_of_a_listener_commits_or_is_warned_of(
+    sp: Simpul, name: Callable[[], str], engine: Engine, caplog: pytest.LogCaptureFixture, when: str
+) -> None:
+    outbox, topic, is_late = create_outbox(sp, engine, engine), sp.topic(name()), when == "after_commit"
+    Base.metadata.create_all(engine)
+    with Session(engine) as session:
+        event.listen(session, when, lambda *_: outbox.enqueue(session, TaskCall("mail"), topic=topic.name), once=True)
+        session.add(Order())
+        session.commit()
+        assert (topic.status().ready, caplog.text.count("before_commit")) == ((0, 1) if is_late else (1, 0))
+        session.commit()
+    assert topic.status().ready == 1
+
+
+@on_sqlite
+def test_session_does_not_commit_without_its_job_and_drops_it_when_closed(sp: Simpul, engine: Engine) -> None:
+    outbox = Outbox(sp, engine, MetaData())
+    Base.metadata.create_all(engine)
+    with Session(engine) as session:
+        session.add(Order())
+        outbox.enqueue(session, TaskCall("mail"), topic="mails")
+        for attempt in (session.flush, session.commit):
+            with pytest.raises(Exception, match="no such table"):
+                attempt()
+        session.close()
+        session.commit()
+        assert session.scalar(select(Order)) is None
+
+
+@pytest.mark.slow
+def test_enqueue_works_after_clear_mappers(urls: list[str], name: Callable[[], str]) -> None:
+    """In a process of its own, because it unmaps the classes of all tests."""
+    program = f"""if True:
+        import simpul.sqlalchemy, sqlalchemy as sa, sqlalchemy.orm as orm
+        engine = sa.create_engine("sqlite://")
+        outbox = simpul.sqlalchemy.Outbox(simpul.Simpul({urls}, timeout={DEADLINE_S}), engine, sa.MetaData())
+        outbox.table.create(engine)
+        for _ in range(2):
+            orm.clear_mappers()
+            with orm.Session(engine) as session, session.begin():
+                job = outbox.enqueue(session, simpul.TaskCall("mail"), topic={name()!r})
+            print(job.status().state)
+    """
+    assert subprocess.check_output([sys.executable, "-c", program], text=True).split() == ["ready", "ready"]
+
+
+@pytest.mark.slow
+async def test_jobs_follow_the_transaction_of_a_connection(
+    sp: Simpul, name: Callable[[], str], engine: Engine, async_engine: AsyncEngine
+) -> None:
+    outbox, ran = create_outbox(sp, engine, engine), []
+    note = sp.task(name(), name="note")(ran.append)
+    with engine.connect() as blocking:
+        for end in (blocking.rollback, blocking.commit):
+            outbox.enqueue(blocking, note.call(end.__name__))
+            end()
+    async with async_engine.connect() as connection:
+        for end in (connection.rollback, connection.commit):
+            outbox.enqueue(connection, note.call(f"async {end.__name__}"))
+            await end()
+        outbox.enqueue(connection, note.call("before the savepoint"))
+        savepoint = await connection.begin_nested()
+        outbox.enqueue(connection, note.call("savepoint"))
+        await savepoint.rollback()
+        await connection.commit()
+    with sp.running_workers():
+        wait_until(lambda: count_rows(outbox, engine) == 0, "an empty outbox")
+    assert ran == ["commit", "async commit", "before the savepoint"]
+
+
+@pytest.mark.slow
+async def test_async_connection_does_not_commit_without_its_job(
+    sp: Simpul, engine: Engine, async_engine: AsyncEngine
+) -> None:
+    Base.metadata.create_all(engine)
+    async with async_engine.connect() as connection:
+        await connection.execute(Order.__table__.insert())
+        Outbox(sp, engine, MetaData()).enqueue(connection, TaskCall("mail"), topic="mails")
+        with pytest.raises(Exception, match="simpul_outbox"):
+            await connection.commit()
+    async with async_engine.connect() as connection:
+        assert await connection.scalar(select(Order)) is None
+
+
+@on_sqlite
+async def test_cancel_of_a_job_that_has_only_its_row_raises(
+    sp: Simpul, asp: AsyncSimpul, name: Callable[[], str], engine: Engine
+) -> None:
+    outbox, topic = create_outbox(sp, engine, engine), sp.topic(name(), max_length=1)
+    with Session(engine) as session:
+        published = outbox.enqueue(session, TaskCall("mail"), topic=topic.name)
+        session.commit()
+        refused = outbox.enqueue(session, TaskCall("mail"), topic=topic.name)
+        session.commit()
+        with pytest.raises(MessageUnknown):
+            await Outbox(asp, engine, MetaData()).enqueue(session, TaskCall("mail"), topic=topic.name).cancel()
+    with pytest.raises(MessageUnknown):
+        refused.cancel()
+    assert published.cancel()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_async", [False, True])
+async def test_relay_leaves_an_open_transaction_on_the_only_connection_alone(
+    asp: AsyncSimpul,
+    name: Callable[[], str],
+    caplog: pytest.LogCaptureFixture,
+    monkeypatch: pytest.MonkeyPatch,
+    is_async: bool,
+) -> None:
+    monkeypatch.setattr(relay, "SWEEP_INTERVAL_S", 0.001)
+    engine = create_engine("sqlite://", poolclass=StaticPool, connect_args={"check_same_thread": False})
+    if is_async:
+        engine = create_async_engine("sqlite+aiosqlite://").sync_engine
+    outbox, ran, session = await greenlet_spawn(create_outbox, asp, engine, engine), [], Session(engine)
+
+    @asp.task(name())
+    async def note(number: int) -> None:
+        ran.append(number)
+
+    async with asp.running_workers():
+        for number in range(40):
+            outbox.enqueue(session, note.call(number))
+            await greenlet_spawn(session.flush)
+            await eventually(lambda: "only connection" in caplog.text, "the relay to find the connection in use")
+            await greenlet_spawn(session.commit if number % 2 else session.rollback)
+        await eventually(lambda: greenlet_spawn(lambda: count_rows(outbox, engine) == 0), "an empty outbox")
+    assert ran == list(range(1, 40, 2))
+    await greenlet_spawn(engine.dispose)
+    outbox._blocking_client.close()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("pool", [None, StaticPool])
+def test_drain_leaves_an_open_transaction_on_the_only_connection_alone(
+    urls: list[str], name: Callable[[], str], pool: Any
+) -> None:
+    engine = create_engine("sqlite://", poolclass=pool)
+    Base.metadata.create_all(engine)
+    with isolated(urls[0]) as simpul, Simpul() as sp, Session(engine) as session:
+        create_outbox(sp, engine, engine).enqueue(session, sp.task(name(), name="mail")(lambda: None).call())
+        session.commit()
+        session.add(Order())
+        session.flush()
+        assert (simpul.drain(), session.scalar(select(Order.id))) == (1, 1)
+        session.rollback()
+        assert session.scalar(select(Order.id)) is None
+        sp._workers.clear()
+    engine.dispose()
+
+
+@pytest.mark.slow
+def test_alembic_needs_no_type_of_ours_and_finds_no_change_after_pinning(sp: Simpul, engine: Engine) -> None:
+    table = Outbox(sp, engine, MetaData()).table
+    with engine.begin() as connection:
+        context = MigrationContext.configure(connection)
+        assert "simpul." not in render_python_code(produce_migrations(context, table.metadata).upgrade_ops)
+        table.create(connection)
+        pinned = Outbox(sp, engine, MetaData(), schema=connection.dialect.default_schema_name).table
+        assert compare_metadata(context, table.metadata) == compare_metadata(context, pinned.metadata) == []

@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import cache
 from typing import Any
 
+from django.apps.registry import Apps
 from django.db import models
 
 APP_NAME, APP_LABEL = "simpul.django.outbox", "simpul_outbox"
@@ -29,6 +30,14 @@ def outbox_model() -> Any:
             app_label = APP_LABEL
 
     return OutboxTask
+
+
+@cache
+def model_at(db_table: str) -> Any:
+    """A copy of the model for a table name with a schema. Migrations do not see it."""
+    meta = type("Meta", (), {"app_label": APP_LABEL, "apps": Apps(), "db_table": db_table})
+    fields = {field.name: field.clone() for field in outbox_model()._meta.fields}
+    return type("OutboxTask", (models.Model,), {"__module__": __name__, "Meta": meta, **fields})
 
 
 def __getattr__(name: str) -> Any:

@@ -10,15 +10,17 @@ from typing import Any
 
 from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
-from django.db import connections
+from django.db import connections, transaction
+from django.db.models import Case, When
 
 from simpul import JobOptions, Simpul, TaskCall
-from simpul.django.outbox.models import APP_NAME, outbox_model
+from simpul.django.outbox.models import APP_NAME, model_at, outbox_model
 from simpul.outbox import in_tests
+from simpul.outbox.location import SCHEMA_QUERIES, LocationCheck
 from simpul.outbox.publishing import RowPublisher, described, warn_unpublished
-from simpul.outbox.relay import Relay, check_blocking
-from simpul.outbox.rows import FIRST_CHECK_S, Row, new_row
-from simpul.outbox.store import Result, in_daemon_thread
+from simpul.outbox.relay import Relay, batches, check_blocking
+from simpul.outbox.rows import FIRST_CHECK_S, KEEP_S, Row, checked_keep, grouped, new_row
+from simpul.outbox.store import UNSAFE_ISOLATION, Result, in_daemon_thread
 
 _NAME_LENGTH_MAX = 100
 
@@ -28,19 +30,24 @@ _creating = threading.Lock()
 
 
 class DjangoStore:
-    """The rows of one backend. They name a queue, and the relay a topic."""
+    """The rows of one backend. They name a queue, and the relay a topic. No query sends model signals."""
 
-    def __init__(self, backend: str, database: str) -> None:
+    def __init__(self, backend: str, database: str, schema: str | None) -> None:
         self._backend = backend
         self._database = database
+        self._schema = schema
         self.queue_of: dict[str, str] = {}
         """The queue of each topic that this process has used."""
 
     def rows(self) -> Any:
-        return outbox_model().objects.using(self._database).filter(backend=self._backend)
+        model, quote = outbox_model(), connections[self._database].ops.quote_name
+        if self._schema:
+            model = model_at(f"{quote(self._schema)}.{quote(model._meta.db_table)}")
+        return model.objects.using(self._database).filter(backend=self._backend)
 
     def insert(self, row: Row) -> None:
-        self.rows().create(
+        rows = self.rows()
+        record = rows.model(
             id=row.id,
             backend=self._backend,
             queue=self.queue_of[row.topic],
@@ -48,6 +55,21 @@ class DjangoStore:
             enqueued_at=row.enqueued_at,
             check_at=row.enqueued_at + FIRST_CHECK_S,
         )
+        with transaction.mark_for_rollback_on_error(self._database):  # bulk_create would add a transaction
+            rows._insert([record], rows.model._meta.fields, using=self._database)
+
+    def chosen_schema(self) -> str | None:
+        """See SCHEMA_QUERIES. It uses the driver's cursor, so that `assertNumQueries` does not count it."""
+        connection = connections[self._database]
+        if self._schema or connection.vendor not in SCHEMA_QUERIES:
+            return None
+        names = {"table": outbox_model()._meta.db_table, "database": connection.settings_dict["NAME"]}
+        with connection.cursor() as wrapper, connection.wrap_database_errors:
+            wrapper.cursor.execute(
+                SCHEMA_QUERIES[connection.vendor].format(table="%(table)s", database="%(database)s"), names
+            )
+            schema: str | None = wrapper.fetchone()[0]
+        return schema
 
     def due(self, topics: Sequence[str], before: float | None) -> list[tuple[str, str]]:
         topic_of = {self.queue_of[topic]: topic for topic in topics if topic in self.queue_of}
@@ -59,21 +81,46 @@ class DjangoStore:
         rows = self._oldest_first(before).filter(id__in=ids)
         return [Row(topic, *fields) for fields in rows.values_list("id", "job", "enqueued_at")]
 
-    def postpone(self, topic: str, check_at: Mapping[str, float]) -> None:
-        self.rows().bulk_update([outbox_model()(id=id, check_at=at) for id, at in check_at.items()], ["check_at"])
+    def postpone(self, topic: str, check_at: Mapping[Row, float]) -> None:
+        for part in self._statements(check_at):
+            (latest, _), *others = sorted(grouped((check_at[row], row.id) for row in part).items(), reverse=True)
+            times = Case(*(When(id__in=ids, then=at) for at, ids in others), default=latest)
+            self.rows().filter(id__in=[row.id for row in part]).update(check_at=times)
 
     def delete(self, topic: str, rows: Sequence[Row]) -> None:
-        if topic in self.queue_of:
-            self.rows().filter(queue=self.queue_of[topic], id__in=[row.id for row in rows]).delete()
+        for part in self._statements(rows) if topic in self.queue_of else ():
+            self.rows().filter(queue=self.queue_of[topic], id__in=[row.id for row in part])._raw_delete(self._database)
 
     async def run(self, query: Callable[[], Result]) -> Result:
-        def query_and_close() -> Result:
-            try:
-                return query()
-            finally:
-                connections.close_all()  # those of this thread
+        return await in_daemon_thread(partial(self.on_own_connection, query))
 
-        return await in_daemon_thread(query_and_close)
+    def on_own_connection(self, query: Callable[[], Result]) -> Result:
+        """For a thread that ends afterwards."""
+        connection = connections[self._database]
+        try:
+            if not connection.get_autocommit():
+                connection.commit()
+                connection.set_autocommit(True)
+            if connection.vendor not in UNSAFE_ISOLATION:
+                return query()
+            with transaction.atomic(self._database):
+                # Django does not know PostgreSQL's default level.
+                if (
+                    connection.vendor == "postgresql"
+                    or str(connection.isolation_level).upper() in UNSAFE_ISOLATION["mysql"]
+                ):
+                    with connection.connection.cursor() as cursor:
+                        cursor.execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED")
+                return query()
+        finally:
+            connections.close_all()
+
+    def _statements(self, rows: Collection[Row]) -> list[Collection[Row]]:
+        """For a list of ids, InnoDB may scan the table, and then waits for the program's transactions."""
+        vendor = connections[self._database].vendor
+        if vendor == "mysql":
+            return [[row] for row in sorted(rows)]
+        return [rows] if vendor == "postgresql" else list(batches(list(rows)))  # SQLite limits the parameters
 
     def _oldest_first(self, before: float | None) -> Any:
         rows = self.rows().order_by("enqueued_at")
@@ -86,11 +133,22 @@ class Outbox:
     Routers are not consulted: a relay could not repeat a choice that depends on a request.
     """
 
-    def __init__(self, backend: str, database: str, client: Simpul, keep: float | None) -> None:
+    def __init__(
+        self,
+        backend: str,
+        database: str,
+        client: Simpul,
+        keep: float | None,
+        *,
+        schema: str | None = None,
+        least_keep: float = KEEP_S,
+    ) -> None:
         self.database = database
-        self.store = DjangoStore(backend, database)
+        self.store = DjangoStore(backend, database, schema)
         self._client = client
-        self._publisher = RowPublisher(client, keep)
+        self._publisher = RowPublisher(client, keep, least_keep)
+        advice = "Pin the table to one schema with the option outbox_schema."
+        self._location = LocationCheck(partial(self.store.on_own_connection, self.store.chosen_schema), advice)
         Relay(client, self.store, self._publisher)
 
     def add(self, topic: str, call: TaskCall, options: JobOptions) -> Row:
@@ -103,6 +161,7 @@ class Outbox:
             raise ValueError(f"The queue {queue!r} needs a name of up to {_NAME_LENGTH_MAX} printable characters.")
         row, connection = new_row(self._client, topic, call, options), connections[self.database]
         self.store.insert(row)
+        self._location.check_schema(self.store.chosen_schema())
         if any(block._from_testcase for block in connection.atomic_blocks):
             from simpul.testing import before_drain  # noqa: PLC0415 - only tests load that module
 
@@ -113,7 +172,7 @@ class Outbox:
         return row
 
     def find(self, topic: str, job_id: str) -> Row | None:
-        return next(iter(self.store.read(topic, [job_id], None)), None)
+        return next((row for row in self.store.read(topic, [job_id], None) if row.id == job_id), None)
 
     def _warn_of_other_transactions(self, task: str) -> None:
         others = [
@@ -159,10 +218,16 @@ def outbox_of(backend: str, client: Simpul, options: Mapping[str, Any]) -> Outbo
         raise ImproperlyConfigured(
             f'TASKS["{backend}"]: outbox_database must be a name in DATABASES, not {database!r}.'
         )
-    key = backend, database, client, options["keep"], options["prefix"]
+    try:
+        keep, least_keep = options["keep"], checked_keep("outbox_keep", options["outbox_keep"])
+    except ValueError as error:
+        raise ImproperlyConfigured(f'TASKS["{backend}"]: {error}') from None
+    key = backend, database, client, keep, least_keep, options["prefix"], options["outbox_schema"]
     with _creating:
         if key not in _outboxes:
-            _outboxes[key] = Outbox(backend, database, client, options["keep"])
+            _outboxes[key] = Outbox(
+                backend, database, client, keep, schema=options["outbox_schema"], least_keep=least_keep
+            )
         return _outboxes[key]
 
 

@@ -17,6 +17,7 @@ from simpul.django.task_api import exceptions, signals, task_backends
 from simpul.django.tasks import SimpulBackend
 from simpul.django.testing import SimpulMixin
 from simpul.outbox.relay import check_blocking
+from simpul.tasks import jobs
 
 from probe import tasks
 
@@ -183,6 +184,20 @@ class Settings(OutboxMixin, TestCase):
         with before_publish(mock.Mock(side_effect=PermissionError)):
             self.assertRaises(PermissionError, tasks.note.enqueue, 1)
         self.assertEqual(OutboxTask.objects.count(), 0)
+
+    def test_outbox_keep_shortens_how_long_ended_jobs_are_kept(self):
+        for options, hours in (
+            ({"keep": 60}, 24),
+            ({"outbox_keep": "7200"}, 2),
+            ({"outbox_keep": 7200, "keep": 10800}, 3),
+        ):
+            backend = SimpulBackend("default", {"OPTIONS": {"outbox": True, **options}})
+            with self.captureOnCommitCallbacks(execute=True):
+                result = backend.enqueue(tasks.note, [1], {})
+            found = json.loads(backend.client._run(jobs.finding(backend.client.topic(TOPIC), result.id, 0)))
+            self.assertEqual(found["keep_finished_ms"], hours * 3_600_000)
+        with self.assertRaisesMessage(ImproperlyConfigured, "two hours"):
+            SimpulBackend("default", {"OPTIONS": {"outbox": True, "outbox_keep": 60}})
 
     def test_the_migration_matches_the_model(self):
         call_command("makemigrations", "simpul_outbox", check=True, dry_run=True, verbosity=0)

@@ -1,0 +1,118 @@
+"""How a store gets a connection without disturbing the program's own transactions."""
+
+from __future__ import annotations
+
+import asyncio
+import threading
+import time
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, closing, contextmanager
+from weakref import WeakKeyDictionary, WeakSet
+
+from sqlalchemy import AssertionPool, Connection, Engine, SingletonThreadPool, StaticPool, event, util
+
+from simpul.outbox.store import Postponed
+
+Connect = Callable[[Engine], AbstractContextManager[Connection]]
+
+await_ = getattr(util, "await_", None) or util.await_only  # its name in SQLAlchemy 2.0
+_SINGLE_CONNECTION_POOLS = StaticPool, SingletonThreadPool, AssertionPool
+_POLL_S = 0.002
+_IDLE_WAIT_S = 1.0
+_IN_USE = "the program is using the only connection of its engine"
+
+
+def connect_for_relay(engine: Engine, *, has_own_loop: bool) -> Connect:
+    """The pooled connections of an async engine belong to the program's event loop."""
+    url = engine.url
+    if isinstance(engine.pool, StaticPool) and (
+        not url.database or ":memory:" in url.database or url.query.get("mode") == "memory"
+    ):
+        if engine not in _shared:
+            _shared[engine] = _SharedConnection(engine)
+        return _shared[engine].borrow
+    if isinstance(engine.pool, _SINGLE_CONNECTION_POOLS) or (has_own_loop and engine.dialect.is_async):
+        return connect_unpooled
+    return Engine.connect
+
+
+@contextmanager
+def connect_unpooled(engine: Engine) -> Iterator[Connection]:
+    pool = engine.pool.recreate()
+    try:
+        with closing(Connection(engine, pool.connect())) as connection:
+            yield connection
+    finally:
+        pool.dispose()
+
+
+@contextmanager
+def connect_for_drain(engine: Engine) -> Iterator[Connection]:
+    """The test waits meanwhile, but may have left a transaction open on SQLite's only connection."""
+
+    def require_idle(driver_connection: object) -> None:
+        if getattr(driver_connection, "in_transaction", False):
+            raise Postponed(_IN_USE)
+
+    if isinstance(engine.pool, StaticPool):  # even returning its connection rolls back
+        require_idle(engine.pool.connection.driver_connection)
+    with engine.connect() as connection:
+        if isinstance(engine.pool, SingletonThreadPool):
+            require_idle(connection.connection.driver_connection)
+        yield connection
+
+
+class _SharedConnection:
+    """The only connection to an in-memory database. Its pool hands it to all callers at once.
+
+    So a relay waits until the program has returned it, and the program waits for the end of the relay's query.
+    """
+
+    def __init__(self, engine: Engine) -> None:
+        self._lock = threading.Lock()
+        self._users: WeakSet[Connection] = WeakSet()
+        self._is_borrowed = False
+        self._is_async = engine.dialect.is_async
+        for name in ("engine_connect", "begin"):  # a connection may be older than the outbox
+            event.listen(engine, name, self._on_use, insert=True)
+
+    @contextmanager
+    def borrow(self, engine: Engine) -> Iterator[Connection]:
+        deadline = time.monotonic() + _IDLE_WAIT_S
+        while not self._try_borrow():
+            if time.monotonic() > deadline:
+                raise Postponed(_IN_USE)
+            self._pause()
+        try:
+            with _Borrowed(engine) as connection:
+                yield connection
+        finally:
+            self._is_borrowed = False
+
+    def _try_borrow(self) -> bool:
+        with self._lock:
+            if self._is_borrowed or not all(user.closed for user in self._users):
+                return False
+            self._is_borrowed = True
+            return True
+
+    def _on_use(self, connection: Connection) -> None:
+        if not isinstance(connection, _Borrowed):
+            with self._lock:
+                self._users.add(connection)
+            while self._is_borrowed:
+                self._pause()
+
+    def _pause(self) -> None:
+        """Polling works across threads and event loops alike."""
+        if self._is_async:
+            await_(asyncio.sleep(_POLL_S))
+        else:
+            time.sleep(_POLL_S)
+
+
+class _Borrowed(Connection):
+    """A relay's use of a shared connection."""
+
+
+_shared: WeakKeyDictionary[Engine, _SharedConnection] = WeakKeyDictionary()
