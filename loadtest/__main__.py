@@ -22,6 +22,8 @@ NAMES = (
     "peers",
     "node",
     "jobs",
+    "steps",
+    "outbox",
     "client",
     "replicas",
     "growth",
