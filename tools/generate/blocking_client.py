@@ -14,6 +14,7 @@ _WORDS = {
     r"\bUse it in `async with`, or call `close\(\)` at the end\.": "All threads of a process can share one client.",
     r"the body of the `async with` is cancelled[^.]*\.": "`on_lost` is called in a separate thread.",
     r"SIGTERM, Ctrl-C, or a cancel of this task": "SIGTERM or Ctrl-C",
+    r"\n    `max_connections` is .*\n.*\n": "",
     r"`async with`": "`with`",
     r"\basync (def|for|with) ": r"\1 ",
     r"# blocking only: ": "",

@@ -43,6 +43,9 @@ class AsyncSimpul(AsyncCacheClient):
 
     `local_cache` is how many values of the cache the client keeps in this process, up to 64 MiB together. Reads that
     are not `strong` then need no request. They are still at most a second old, and see this client's writes at once.
+
+    `max_connections` is how many short calls are in flight on each event loop; further ones queue. Long polls, renewals
+    and acks have their own connections.
     """
 
     def lock(
