@@ -83,7 +83,12 @@ local function write_hold(lock, owner, own)
   end
   local is_semaphore, is_over = own.mode == "semaphore", mode ~= own.mode
   if is_semaphore and not is_over then
-    is_over = tonumber(limit) ~= own.limit or redis.call("ZCOUNT", lock.readers, "(" .. own.now_ms, "+inf") == 0
+    local live = redis.call("ZCOUNT", lock.readers, "(" .. own.now_ms, "+inf")
+    is_over = tonumber(limit) ~= own.limit or live == 0
+    -- With as many live holds as permits taken, none has ended.
+    if not is_over and live < tonumber(taken) then
+      taken = taken - clear_ended(lock, own.now_ms, 100)
+    end
   end
   if is_over then
     redis.call("UNLINK", lock.readers, lock.reader_holds)

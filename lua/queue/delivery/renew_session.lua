@@ -12,5 +12,6 @@ local sessions, session, session_ms, now_ms = KEYS.sessions, ARGV.session, ARGV.
 local is_new = tonumber(redis.call("ZSCORE", sessions, session) or 0) <= now_ms
 ignore_maxmemory(KEYS.fence)
 redis.call("ZADD", sessions, now_ms + session_ms, session)
+redis.call("ZREMRANGEBYSCORE", sessions, "-inf", now_ms)
 redis.call("PEXPIRE", sessions, session_ms)
 return { OK, is_new and 1 or 0 }

@@ -22,3 +22,10 @@ def test_renewing_an_expired_session_reports_a_new_one(run: Runner) -> None:
     assert renew(run) == 0
     run.pass_time(SESSION_MS)
     assert renew(run) == 1
+
+
+def test_renewal_removes_the_sessions_that_have_ended(run: Runner) -> None:
+    run.redis.zadd(run.key("sessions"), {"dead": 1})
+    for session in ("aa", "bb"):
+        run.call("queue.renew_session", "", session=session, session_ms=60_000)
+    assert run.redis.zrange(run.key("sessions"), 0, -1) == [b"aa", b"bb"]
