@@ -77,3 +77,13 @@ def test_lock_with_several_waiters_is_listed_once(page: Page, node: NodeProcess)
     with lock_waiter(node, "nightly report", "carol", 299):
         expect(stuck(page, "nightly report").first).to_contain_text("1 more request waits")
         assert stuck(page, "nightly report").count() == 1
+
+
+@pytest.mark.usefixtures("orders")
+def test_backlog_has_waited_since_its_next_message_became_ready(page: Page, node: NodeProcess) -> None:
+    (topic,) = node.get("/queues?prefix=orders").json["topics"]
+    day_old = topic | {"oldest_age_ms": 86_400_000}
+    topics = [day_old | {"ready_age_ms": 42_000}, day_old | {"topic": "woken", "ready_age_ms": 0}]
+    with changed_response(page, "**/queues?sort=ready_age*", topics=topics):
+        expect(stuck(page, "orders")).to_contain_text("has waited 42")
+        assert stuck(page, "woken").count() == 0

@@ -49,7 +49,7 @@ for _command in (
 @click.argument("prefix", default="")
 @click.option(
     "--sort",
-    type=click.Choice(("name", "depth", "oldest", "dead", "running"), case_sensitive=False),
+    type=click.Choice(("name", "depth", "oldest", "dead", "running", "ready_age", "finished"), case_sensitive=False),
     default="name",
     show_default=True,
     help="Sort order.",
@@ -63,7 +63,7 @@ def list_topics(prefix: str, sort: TopicOrder, most: int, url: str | None, as_js
     \b
     Examples:
       simpul queue list
-      simpul queue list --sort oldest --max 10
+      simpul queue list --sort finished --max 10
     """
     for topic in client(url).topics(prefix, sort=sort, max=most):
         echo(compact(topic._asdict()) if as_json else _describe(topic))
@@ -78,6 +78,7 @@ def _describe(topic: ListedTopic) -> str:
         "in flight": topic.inflight,
         "waiting": topic.waiting,
         "dead": topic.dead,
+        "finished": topic.finished,
         "consumers": topic.consumers,
     }
     parts = [f"{count} {what}" for what, count in counts.items() if count] or ["empty"]
@@ -85,6 +86,8 @@ def _describe(topic: ListedTopic) -> str:
         parts.insert(0, "full")
     if topic.oldest_age is not None:
         parts.append(f"oldest {topic.oldest_age:.0f} s")
+    if topic.ready_age is not None and topic.ready_age != topic.oldest_age:
+        parts.append(f"ready for {topic.ready_age:.0f} s")
     if topic.longest_delivery is not None:
         parts.append(f"longest delivery {topic.longest_delivery:.0f} s")
     if topic.published or topic.acknowledged:

@@ -86,6 +86,8 @@ def status(topic: str, subscription: str | None, url: str | None, as_json: bool)
             echo(f"{name:<12}{count}")
     if found.oldest_age is not None:
         echo(f"{'oldest':<12}{found.oldest_age:.0f} s")
+    if found.ready_age is not None:
+        echo(f"{'ready age':<12}{found.ready_age:.0f} s")
     paused = [
         what for what, is_paused in (("publish", found.publish_paused), ("consume", found.consume_paused)) if is_paused
     ]

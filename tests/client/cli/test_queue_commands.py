@@ -163,3 +163,12 @@ def test_control_characters_are_escaped_for_people_and_kept_for_programs(queue, 
     as_json = queue("peek", topic.name, "--json").stdout
     assert (as_json.isascii(), json.loads(as_json)["data"]) == (True, text)
     assert queue("consume", topic.name).stdout == text + "\n"
+
+
+@pytest.mark.slow
+def test_list_and_status_count_finished_jobs(queue, sp: Simpul, name: Name) -> None:
+    topic = sp.topic(name())
+    queue("publish", topic.name, "1", "--keep", "1h")
+    topic.consume()[0].ack()
+    assert queue("list", topic.name, "--sort", "finished").stdout.startswith(f"{topic.name}: 1 finished")
+    assert "finished    1\n" in queue("status", topic.name).stdout
