@@ -35,6 +35,7 @@ from simpul_server.decisions.node.fence import Fence
 from simpul_server.decisions.status.metrics import decision_metrics
 from simpul_server.decisions.status.node_health import ProbedHealth
 from simpul_server.duties import Duty, DutyScheduler
+from simpul_server.duties.index_sweep import IndexSweep
 from simpul_server.duties.quarantine import LiftQuarantine
 from simpul_server.duties.queues import ProcessDueQueues
 from simpul_server.duties.recording import RecordEvents
@@ -105,6 +106,7 @@ class NodeContext:
     topic_metrics: TopicMetrics
     blocked_locks: BlockedLocks
     caches: CacheContext
+    index_sweep: IndexSweep
     auditor: Auditor
     atomic: AtomicContext
     traffic: Traffic
@@ -146,6 +148,8 @@ class NodeContext:
             self.caches.anti_entropy,
             self.caches.key_names,
             self.caches.evictor,
+            self.caches.tags,
+            self.index_sweep,
             self.auditor,
         )
 
@@ -220,6 +224,7 @@ def assemble(config: Config, open_disk: OpenDisk = Writer.open) -> NodeContext:
         topic_metrics=TopicMetrics(own_topics, queues, config.topic_series_max),
         blocked_locks=blocked_locks,
         caches=caches,
+        index_sweep=IndexSweep(caches, authority.owned),
         auditor=Auditor(scripts, keys, caches.near, per_s=config.near_audit_per_s),
         atomic=AtomicContext(queues, caches, locks.leases),
         traffic=traffic,

@@ -1027,10 +1027,10 @@ class Runner:
     def _tagged(self, tag: str, most: int) -> list[Any]:
         return self.call("cache.begin_tag_removal", tag, max=most).fields
 
-    def remove_tagged(self, tag: str, *names: str) -> Reply:
+    def remove_tagged(self, tag: str, *names: str, keeps_values: int = 0) -> Reply:
         keys = [self.partition.fence, self.key("tag", tag), self.partition.versions]
         keys += [self.key("entry", name) for name in names]
-        reply = self.evalsha(self.scripts["cache.remove_tagged"], keys, [self.fence, CHANNEL, *names])
+        reply = self.evalsha(self.scripts["cache.remove_tagged"], keys, [self.fence, CHANNEL, keeps_values, *names])
         return Reply(reply[0].decode(), reply[1:])
 
     def begin_key_index(self, build: str = "b1") -> Reply:

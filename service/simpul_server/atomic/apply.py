@@ -176,6 +176,8 @@ def _result(
         queues.rates.published(queues.topics.get(done.topic), result)
         return MessagePublished(next(ids), not result)
     entry_key = of.cache + done.key.encode()
+    if isinstance(done, PutValue | IncrementValue) and done.tags:
+        caches.tags.wrote(of.tag + tag.encode() for tag in done.tags)
     if isinstance(done, PutValue):
         caches.wrote(of, entry_key, result)
         return ValuePut(result)

@@ -12,6 +12,7 @@ from simpul_server.cache.key_names import KeyNames
 from simpul_server.cache.near.anti_entropy import AntiEntropy
 from simpul_server.cache.near.near_cache import NearCache
 from simpul_server.cache.near.reading import Reader
+from simpul_server.cache.tag_sweeper import TagSweeper
 from simpul_server.error_registry import RequestIdReused
 from simpul_server.keys import Keys, Partition, Place
 from simpul_server.limits import INTEGER_MAX
@@ -44,6 +45,7 @@ class CacheContext:
         self.keys = keys
         self.near = near
         self.key_names = key_names
+        self.tags = TagSweeper(scripts, keys)
         self.evictor = Evictor(scripts, key_names.primaries, near)
         self._subscriptions = subscriptions
         self.anti_entropy = AntiEntropy(scripts, keys, near, subscribe=self.subscribe, unsubscribe=self.unsubscribe)
@@ -57,6 +59,8 @@ class CacheContext:
         place = Place(self.keys.partition_of(name), name)
         identity = identity_of(script.name, request, request.request_id)
         tags = tag_keys(place.partition, request.tags)
+        if tags:
+            self.tags.wrote(tags)
         reply: Reply = await self.scripts.call(
             script, place, identity, keys=tags, name=name if tags else b"", **arguments
         )

@@ -13,6 +13,7 @@ from simpul_server.api.scope import Need
 from simpul_server.cache.context import CacheContext
 from simpul_server.cache.prefix_removal import PrefixRemoval
 from simpul_server.cache.put import FillToken
+from simpul_server.cache.tag_sweeper import REMOVE_TAGGED
 from simpul_server.error_registry import FieldInvalid, FieldMissing, FillSuperseded, RequestIdReused, VersionMismatch
 from simpul_server.errors import SimpulError
 from simpul_server.keys import Partition, Place
@@ -23,7 +24,6 @@ from simpul_server.store.scripts.script_call import Script
 
 INVALIDATE = Script("cache.invalidate")
 BEGIN_TAG_REMOVAL = Script("cache.begin_tag_removal", rank=Rank.BULK)
-REMOVE_TAGGED = Script("cache.remove_tagged", rank=Rank.BULK)
 
 TAGGED_PER_CALL = 250
 """Redis needs about 0.1 ms to free a value of 1 MiB, and does nothing else meanwhile."""

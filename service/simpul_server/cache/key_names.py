@@ -35,6 +35,7 @@ REMOVE_UP_TO_VERSION = Script("cache.remove_up_to_version")
 SWEPT_AFTER = 128
 """Number of writes to a partition through this node, after which twice as many names are checked."""
 NAMES_CHECKED_MAX = 500
+PAUSE_PER_PAGE_S = 0.05
 SCANNED_PER_PAGE = 1000
 _NONE = -1
 
@@ -152,12 +153,21 @@ class KeyNames(background.Daemon, work="cache names"):
         number = partition.number
         limit = min(2 * self._writes[number], NAMES_CHECKED_MAX)
         self._writes[number] -= limit // 2
-        page = await self._scripts.call(KEYS_WITH_PREFIX, partition, after=self._swept_to[number], max=limit)
-        names = page.names
-        self._swept_to[number] = names[-1] if names else b""
+        self._swept_to[number] = await self._sweep_page(partition, self._swept_to[number], limit)
+
+    async def sweep_all(self, partition: Partition) -> None:
+        """The same for all names of a partition. Raises store errors."""
+        after = b""
+        while after := await self._sweep_page(partition, after, NAMES_CHECKED_MAX):  # noqa: ASYNC110 - pacing
+            await asyncio.sleep(PAUSE_PER_PAGE_S)
+
+    async def _sweep_page(self, partition: Partition, after: bytes, limit: int) -> bytes:
+        """Returns the last name that was checked; an empty one at the end of the index."""
+        names: list[bytes] = (await self._scripts.call(KEYS_WITH_PREFIX, partition, after=after, max=limit)).names
         if names:
             entries = [partition.cache + name for name in names]
             await self._scripts.call(REMOVE_UP_TO_VERSION, partition, keys=entries, up_to=_NONE)
+        return names[-1] if names else b""
 
 
 def _log_failure(build: asyncio.Task[None]) -> None:

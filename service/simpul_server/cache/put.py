@@ -109,6 +109,8 @@ async def put(caches: CacheContext, request: PutRequest) -> PutDone:
         given["fill_token"] = request.fill_token or b""
         given["name"] = key if request.tags else b""
         given["keys"] = tag_keys(partition, request.tags)
+        if request.tags:
+            caches.tags.wrote(given["keys"])
         call = partial(_call, caches, place, identity, given)
         if is_evictable:
             size_bytes = stored_size(entry_key, value)

@@ -1,0 +1,16 @@
+--- queue.sweep_reserving: remove queues that no longer exist from a page of `reserving` (see queue/lib/import_reserves).
+-- Promises: changes nothing else.
+-- KEYS: fence reserving due
+-- ARGV:
+--   cursor=0: 0 = from the beginning, else the cursor of the previous reply
+-- Replies:
+--   OK cursor:digits: 0 at the end
+-- Complexity: O(n log q) with n queues in a page, about 250, of q
+-- Retry: always safe
+local page = redis.call("ZSCAN", KEYS.reserving, ARGV.cursor, "COUNT", 250)
+for at = 1, #page[2], 2 do
+  if not redis.call("ZSCORE", KEYS.due, page[2][at]) then
+    redis.call("ZREM", KEYS.reserving, page[2][at])
+  end
+end
+return { OK, page[1] }

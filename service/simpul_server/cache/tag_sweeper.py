@@ -1,0 +1,73 @@
+"""Removes the names of values that are gone or replaced from their tags.
+
+A script cannot do that while it writes, because it may read only the keys that its caller names. So each node sweeps
+the tags that it has written to. The hourly sweep (duties/index_sweep.py) finds all others.
+"""
+
+import asyncio
+import logging
+from collections.abc import Iterable
+
+from simpul_server.errors import SimpulError
+from simpul_server.keys import Keys, Place
+from simpul_server.runtime import background
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.scripts import Scripts
+
+log = logging.getLogger("simpul.cache")
+
+LIST_TAGGED = Script("cache.list_tagged", rank=Rank.BULK)
+REMOVE_TAGGED = Script("cache.remove_tagged", rank=Rank.BULK)
+
+SWEEP_AFTER_S = 10.0
+WRITTEN_MAX = 1024
+"""How many written tags a node remembers. The busier a tag, the more likely it is among them."""
+PAGE_SIZE = 250
+PAUSE_PER_TAG_S, PAUSE_PER_LIVE_NAME_S = 0.01, 0.0002
+"""These limit the work that frees nothing. Removals cause no pause, so that they keep up with the writes."""
+
+
+class TagSweeper(background.Daemon, work="sweep of tags"):
+    def __init__(self, scripts: Scripts, keys: Keys) -> None:
+        self._scripts = scripts
+        self._partitions = {partition.tag: partition for partition in keys.partitions}
+        self._name_at = len(keys.partitions[0].tag)
+        self._written: set[bytes] = set()
+        self._has_written = asyncio.Event()
+
+    def wrote(self, tag_keys: Iterable[bytes]) -> None:
+        """Record a write that may have added a name to these tags."""
+        if len(self._written) < WRITTEN_MAX:
+            self._written.update(tag_keys)
+            self._has_written.set()
+
+    async def _run(self) -> None:
+        while True:
+            await self._has_written.wait()
+            await asyncio.sleep(SWEEP_AFTER_S)
+            self._has_written.clear()
+            written, self._written = sorted(self._written), set()
+            await self.sweep(written)
+
+    async def sweep(self, tag_keys: Iterable[bytes]) -> None:
+        """Sweep these tags. Those that Redis or the scripts of an earlier release refuse are left to a later sweep."""
+        for key in tag_keys:
+            if partition := self._partitions.get(key[: self._name_at]):
+                try:
+                    await self._sweep_tag(Place(partition, key[self._name_at :]))
+                except SimpulError as error:
+                    log.debug("a tag in partition %d was not swept: %s", partition.number, error.detail)
+            await asyncio.sleep(PAUSE_PER_TAG_S)
+
+    async def _sweep_tag(self, tag: Place) -> None:
+        page = await self._scripts.call(LIST_TAGGED, tag, max=PAGE_SIZE)
+        left = page.count  # names that are added meanwhile must not keep the sweep from ending
+        while page.names:
+            names = [name for name in page.names if name]
+            entries = [tag.partition.cache + name for name in names]
+            reply = await self._scripts.call(REMOVE_TAGGED, tag, keys=entries, items=names, keeps_values=1)
+            await asyncio.sleep(reply.kept * PAUSE_PER_LIVE_NAME_S)
+            if (left := left - PAGE_SIZE) <= 0:
+                return
+            page = await self._scripts.call(LIST_TAGGED, tag, after=page.last, max=PAGE_SIZE)

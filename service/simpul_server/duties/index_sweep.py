@@ -1,0 +1,56 @@
+"""The hourly sweep of the indexes whose members can outlive what they name: tags, key names and import reserves.
+
+Writes cause sweeps of the indexes that they add to. This one finds what ended after the last write. Tags are found by
+SCAN, which covers all partitions at once, so one node does it all: the owner of the first partition.
+"""
+
+import asyncio
+import logging
+from collections.abc import Callable, Sequence
+
+from simpul_server.cache.context import CacheContext
+from simpul_server.errors import SimpulError
+from simpul_server.keys import Partition
+from simpul_server.runtime import background
+from simpul_server.store.all_keys import scanned
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
+
+log = logging.getLogger("simpul.duties")
+
+SWEEP_RESERVING = Script("queue.sweep_reserving", rank=Rank.BULK)
+
+SWEEP_EVERY_S = 3600.0
+CHECK_EVERY_S = 60.0
+"""How often a node checks whether it is to sweep, and retries a sweep that failed."""
+PAUSE_PER_SCAN_S = 0.02
+
+
+class IndexSweep(background.Daemon, work="sweep of indexes"):
+    def __init__(self, caches: CacheContext, owned: Callable[[], Sequence[Partition]]) -> None:
+        self._caches = caches
+        self._owned = owned
+
+    async def _run(self) -> None:
+        await asyncio.sleep(CHECK_EVERY_S)
+        while True:
+            await asyncio.sleep(background.until_beat_s(CHECK_EVERY_S))
+            if self._caches.keys.partitions[0] in self._owned() and self._caches.scripts.has(SWEEP_RESERVING):
+                try:
+                    await self._sweep()
+                except SimpulError as error:
+                    log.debug("the sweep of indexes was interrupted: %s", error.detail)
+                else:
+                    await asyncio.sleep(SWEEP_EVERY_S)
+
+    async def _sweep(self) -> None:
+        caches = self._caches
+        for partition in caches.keys.partitions:
+            await caches.key_names.sweep_all(partition)
+            cursor = None
+            while cursor != 0:
+                cursor = (await caches.scripts.call(SWEEP_RESERVING, partition, cursor=cursor or 0)).cursor
+        pattern = caches.keys.cache_pattern.removesuffix(b"cache:*") + b"tag:*"
+        async for tag_keys in scanned(caches.key_names.primaries, pattern):
+            await caches.tags.sweep(tag_keys)
+            await asyncio.sleep(PAUSE_PER_SCAN_S)

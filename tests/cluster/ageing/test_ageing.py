@@ -1,0 +1,77 @@
+"""Memory follows live data: what Redis keeps does not depend on how much work has ended."""
+
+from collections import Counter
+
+import pytest
+
+from simpul_server.cache import tag_sweeper
+from simpul_server.catalog import OPERATIONS
+from simpul_server.duties import index_sweep
+from tests.cluster.ageing.rounds import RETENTION_S, Rounds
+from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
+
+_LENGTH = {b"hash": "HLEN", b"zset": "ZCARD", b"list": "LLEN", b"stream": "XLEN", b"string": "STRLEN"}
+
+
+def census(cluster: TimedCluster) -> Counter[str]:
+    """For each kind of key, how many there are, and their members or bytes."""
+    found = Counter[str]()
+    for key in cluster.redis.names():
+        kind = key.decode().split(":")[3]
+        if kind == "summary":
+            continue  # a copy of `due`, which exists for three minutes after Redis had many keys
+        found[f"keys of {kind}"] += 1
+        found[f"length of {kind}"] += cluster.redis.command(_LENGTH[cluster.redis.command("TYPE", key)], key)
+    return found
+
+
+def pass_retentions(cluster: TimedCluster, node: TimedNode) -> None:
+    """The node is stopped meanwhile, so that the hours cost nothing and no cleanup can rely on its memory."""
+    node.stop()
+    for machine in (cluster.redis_server.machine, node.node.machine):
+        machine.clocks.set_wall(RETENTION_S)
+    node.start()
+    cluster.pass_time(150)
+
+
+@on_virtual_time
+@pytest.mark.slow
+@pytest.mark.parametrize("policy", ["noeviction", "volatile-lru"])
+def test_ten_times_the_rounds_leave_the_same_in_redis(cluster: TimedCluster, policy: str) -> None:
+    cluster.redis.command(f"CONFIG SET maxmemory 1gb maxmemory-policy {policy}")
+    try:
+        node = cluster.replace_with_one_node()
+        rounds, found = Rounds(node), []
+        rounds.create_lasting_things()
+        for repeats in (1, 10):
+            for _ in range(repeats):
+                rounds.run_one()
+                cluster.pass_time(2)  # leases end, and the acquires of the next round remove their holds
+            pass_retentions(cluster, node)
+            found.append(census(cluster))
+    finally:
+        cluster.redis.command("CONFIG SET maxmemory 0 maxmemory-policy noeviction")
+    paths = {operation.path for operation in OPERATIONS}
+    unused = {path for path in paths - rounds.paths if path.startswith(("/lock", "/queue", "/cache", "/atomic"))}
+    assert not unused, f"add these to a round: {unused}"
+    assert not (grown := found[1] - found[0]), f"ten more rounds left {dict(grown)}"
+    assert node.get("/queue/lasting{p}unconsumed").json["ready"] == 1
+    assert rounds.post("/cache/invalidate", tag="lasting")["invalidated"] == 1
+
+
+@on_virtual_time
+@pytest.mark.slow
+def test_written_tags_are_swept_without_waiting_for_the_hourly_sweep(cluster: TimedCluster) -> None:
+    rounds = Rounds(cluster.replace_with_one_node())
+    began_s, live = cluster.now_s, tag_sweeper.PAGE_SIZE + 1
+    for _ in range(live):
+        rounds.post("/cache/put", key=rounds.name(), value=1, tags=["put", "increment", "atomic"])
+    cluster.pass_time(tag_sweeper.SWEEP_AFTER_S + 2)
+    rounds.post("/cache/put", key=rounds.name(), value=1, ttl_ms=1000, tags=["put"])
+    rounds.post("/cache/increment", key=rounds.name(), ttl_ms=1000, tags=["increment"])
+    put = {"op": "cache.put", "key": rounds.name(), "value": 1, "ttl_ms": 1000, "tags": ["atomic"]}
+    rounds.post("/atomic", operations=[put])
+    assert census(cluster)["length of tag"] == 3 * live + 3
+    cluster.pass_time(tag_sweeper.SWEEP_AFTER_S + 2)
+    assert census(cluster)["length of tag"] == 3 * live
+    assert cluster.now_s - began_s < index_sweep.CHECK_EVERY_S

@@ -1,0 +1,27 @@
+"""Nodes and scripts of 0.6.0 work with those that store ready times, count finished jobs and sweep tags."""
+
+from pathlib import Path
+
+import pytest
+
+from tests.harness.support import NodeProcess, RedisServer, running
+from tests.upgrade.releases import Release
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("has_old_scripts", [True, False])
+def test_topics_and_tags_work_with_the_scripts_of_the_other_release(
+    tmp_path: Path, server: RedisServer, has_old_scripts: bool
+) -> None:
+    new = NodeProcess(tmp_path / "node", server.url)
+    old = Release("536836cf", tmp_path).install(NodeProcess(tmp_path / "node", server.url, HTTP_PORT=str(new.port)))
+    founder, node = (old, new) if has_old_scripts else (new, old)
+    with running([founder]):
+        founder.ok("/queue/publish", topic="t", data=1, delay_ms=600_000)
+        founder.ok("/queue/kick", topic="t")
+        founder.ok("/cache/put", key="k", value=1, tags=["tag"])
+    with running([node]):
+        for topic in (node.get("/queues").json["topics"][0], node.get("/queue/t").json):
+            assert topic["ready"] == 1
+            assert topic.get("ready_age_ms") == (topic["oldest_age_ms"] if has_old_scripts else None)
+        assert node.ok("/cache/invalidate", tag="tag")["invalidated"] == 1
