@@ -10,6 +10,8 @@ from simpul_server.error_registry import NodeStopping, WatchersFull
 
 QUIET_S = 10.0
 """How many seconds a stream may be idle before the client gets a keep-alive comment."""
+STALE_S = 8.0
+"""For how many seconds Redis may be unreadable before a stream ends, so that its client turns to another node."""
 
 
 class EventStreams:

@@ -2,9 +2,11 @@
 
 from typing import Any
 
+import pytest
+
 from tests.cluster.lock_requests import Waiting, acquire, release
 from tests.harness.event_stream import BaseStream
-from tests.simulator.event_stream import watching
+from tests.simulator.event_stream import TimedStream, watching
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 
@@ -170,3 +172,19 @@ def test_watchers_are_notified_of_possible_data_loss(cluster: TimedCluster) -> N
         assert [holder["token"] for holder in state.data["holders"]] == [token], "the restored hold"
         assert three.post("/lock/release", {"resource": "doubtful", "owner": "a", "token": token}).status == 200
         stream.until(lambda event: event.what == ("released", "a"))
+
+
+@pytest.mark.parametrize("query", ["lock=leader", "lock_prefix=lead", "topic=mail"])
+@on_virtual_time
+def test_stream_ends_only_at_the_node_that_has_lost_redis(cluster: TimedCluster, query: str) -> None:
+    healthy, cut_off, _ = cluster.leader_and_followers()
+    kept, ended = (
+        cluster.begin(TimedStream(cluster, "").read(node, f"/events?{query}")) for node in (healthy, cut_off)
+    )
+    cluster.pass_time(1)
+    assert not ended.done()
+    cut_off.cut_from_redis()
+    cluster.wait_until(ended.done, "the end of the stream", 15)
+    ended.result()
+    assert not kept.done()
+    kept.cancel()

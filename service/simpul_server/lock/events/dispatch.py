@@ -227,6 +227,11 @@ class Watching:
             if partition in watcher.partitions:
                 watcher.interrupt(self._readers[partition], reason)
 
+    def end_streams(self, partition: Partition) -> None:
+        for watcher in self._watchers:
+            if partition in watcher.partitions:
+                watcher.end()
+
     # States of locks
 
     async def _gap(self, watcher: Watcher) -> list[bytes]:

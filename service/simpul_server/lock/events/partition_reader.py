@@ -18,6 +18,7 @@ from collections.abc import Sequence
 from itertools import islice
 from typing import Any, NamedTuple, Protocol
 
+from simpul_server.api.event_stream_limits import STALE_S
 from simpul_server.api.names import encode_name
 from simpul_server.errors import SimpulError
 from simpul_server.keys import Partition, Place
@@ -81,6 +82,9 @@ class EventSink(Protocol):
     def interrupt(self, partition: Partition, reason: str) -> None:
         """Handle a gap: events may be missing between the last one published and the next."""
 
+    def end_streams(self, partition: Partition) -> None:
+        """Handle a partition that has been unreadable for too long."""
+
 
 class EventReader:
     def __init__(self, scripts: Scripts, partition: Partition, sink: EventSink, turns: StepScheduler) -> None:
@@ -110,6 +114,8 @@ class EventReader:
         self._interruption = ""
         """Reason why the stream is read again from its beginning."""
         self._recorded_at = 0.0
+        self._is_stale = False
+        self._stale: asyncio.TimerHandle | None = None
         self._must_search = self._must_recheck = False
         self._search: asyncio.Task[None] | None = None
         self._task: asyncio.Task[None] | None = None
@@ -119,14 +125,14 @@ class EventReader:
     async def begin(self) -> None:
         """Enable the recording of events, and read all that exist. Raises store errors."""
         async with self._reading:
-            if self._is_loading or self._unread:
+            if self._is_loading or self._unread or self._is_stale:
                 await self._read_all()
             if self._task is None:
                 self._task = background.start(self._run(), f"events of partition {self.partition.number}")
 
     async def stop(self) -> None:
         """End all work at once, because the next reader of the partition may already publish the same events."""
-        for timer in self._timers.values():
+        for timer in filter(None, (self._stale, *self._timers.values())):
             timer.cancel()
         tasks = [task for task in (self._task, self._search, *self._checks) if task is not None]
         for task in tasks:
@@ -200,6 +206,17 @@ class EventReader:
                 log.debug("cannot read the events of partition %d: %s", self.partition.number, error.detail)
                 await asyncio.sleep(RETRY_DELAY_S)
 
+    def _end_streams_later(self) -> None:
+        """Restart the timer that ends the streams. It also fires while a read hangs, or waits for other reads."""
+        if self._stale is not None:
+            self._stale.cancel()
+        self._stale = asyncio.get_running_loop().call_later(STALE_S, self._end_streams)
+
+    def _end_streams(self) -> None:
+        self._is_stale = True
+        self._sink.end_streams(self.partition)
+        self._end_streams_later()  # for a stream that is just being opened
+
     async def _keep_recording(self) -> None:
         await self._scripts.call(RECORD, self.partition, record_ms=LOCK_EVENTS_KEEP_MS)
         self._recorded_at = asyncio.get_running_loop().time()
@@ -211,6 +228,8 @@ class EventReader:
                 await self._keep_recording()
             epoch, self._unread = self.epoch, 0
             reply: Reply = await self._scripts.call(EVENTS, partition, after=self._read_up_to, most=READ_AT_ONCE)
+            self._is_stale = False
+            self._end_streams_later()
             if epoch != self.epoch:
                 continue  # a new generation began before Redis replied
             if reply.is_gap:

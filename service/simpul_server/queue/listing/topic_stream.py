@@ -10,7 +10,7 @@ from contextlib import contextmanager
 
 from msgspec.structs import replace
 
-from simpul_server.api.event_stream_limits import QUIET_S, EventStreams, as_text
+from simpul_server.api.event_stream_limits import QUIET_S, STALE_S, EventStreams, as_text
 from simpul_server.errors import SimpulError
 from simpul_server.queue.admin.inspect import TopicState, state_of
 from simpul_server.queue.context import QueueContext
@@ -99,7 +99,7 @@ async def topic_states(watched: WatchedTopics, names: Sequence[str], _: str) -> 
     sent: dict[WatchedTopic, int] = {}
     with watched.watched(names) as topics:
         await watched.refresh(topics)
-        quiet_since = loop.time()
+        quiet_since = read_at = loop.time()
         while True:
             changed = [topic for topic in topics if topic.changes != sent.get(topic)]
             if changed or loop.time() - quiet_since >= QUIET_S:
@@ -113,3 +113,7 @@ async def topic_states(watched: WatchedTopics, names: Sequence[str], _: str) -> 
                 await watched.refresh(topics)
             except SimpulError as error:
                 log.debug("a watcher of topics waits for Redis: %s", error.detail)
+                if loop.time() - read_at >= STALE_S:
+                    return
+            else:
+                read_at = loop.time()
