@@ -7,6 +7,7 @@ from collections.abc import Awaitable, Callable, Iterator
 from contextlib import AsyncExitStack
 from functools import partial
 from importlib import import_module
+from operator import itemgetter
 from pathlib import Path
 from time import perf_counter
 from typing import Any
@@ -24,6 +25,7 @@ Call = Callable[[int], Awaitable[object]]
 Row = tuple[str, Call, Call]
 CALLERS = (1, CONCURRENCY)
 ROUND_S = 0.3
+BURST = 10_000
 RESULT_S = 60
 VALUE = "x" * 170
 KEYS = [f"caller:{number}" for number in range(CONCURRENCY)]
@@ -39,6 +41,12 @@ async def calls_per_s(call: Call, callers: int, seconds: float) -> float:
 
     began = perf_counter()
     return sum(await asyncio.gather(*map(caller, range(callers)))) / (perf_counter() - began)
+
+
+async def gathered_per_s(call: Call, calls: int) -> float:
+    began = perf_counter()
+    await asyncio.gather(*(call(number % CONCURRENCY) for number in range(calls)))
+    return calls / (perf_counter() - began)
 
 
 async def read(get: Callable[[str], Awaitable[object]], caller: int) -> None:
@@ -102,9 +110,17 @@ def measure(stage: Stage) -> Iterator[str]:
         def rate(call: Call, callers: int) -> float:
             return runner.run(calls_per_s(call, callers, seconds))
 
+        def burst_rate(call: Call) -> float:
+            return runner.run(gathered_per_s(call, 200 if stage.options.quick else BURST))
+
         for title, ours, theirs in rows(stage, runner.get_loop().run_until_complete):
             lines.append([title])
             for callers in CALLERS:
                 found = stage.turns({"ours": partial(rate, ours, callers), "peer": partial(rate, theirs, callers)}, 11)
                 lines[-1] += [figure(found["ours"]), figure(found["peer"]), ratio(found["ours"], found["peer"])]
+            if title == "`put`":
+                sides = {"burst": partial(burst_rate, ours), "callers": partial(rate, ours, CONCURRENCY)}
+                burst, steady = itemgetter("burst", "callers")(stage.turns(sides, 7))
+                label = f"{BURST:,} gathered `put`s · {CONCURRENCY} callers on Simpul"
+                lines.append([label, "", "", "", figure(burst), figure(steady), ratio(burst, steady)])
     yield table(["calls a second", "1 caller", "peer", "ratio", f"{CONCURRENCY} callers", "peer", "ratio"], lines)

@@ -8,7 +8,22 @@ import { after, test } from "node:test";
 
 import { currentJob, Reject, Retry, Simpul, SimpulError } from "simpul";
 
-import { advanceLeases, client, closedAddress, gate, HANG_MS, internals, KEEP, mockNode, mockWorker, NEVER, range, scripted, shorten, until } from "./helpers.mjs";
+import {
+  advanceLeases,
+  client,
+  closedAddress,
+  gate,
+  HANG_MS,
+  internals,
+  KEEP,
+  mockNode,
+  mockWorker,
+  NEVER,
+  range,
+  scripted,
+  shorten,
+  until,
+} from "./helpers.mjs";
 
 const require = createRequire(import.meta.url);
 const log = { warn() {} };

@@ -72,6 +72,21 @@ test("requests share a bounded pool, behind which waits, renewals and acks do no
   assert.ok(new Set(requests.map(({ port }) => port)).size <= 12); // with room for attempts that timed out
 });
 
+test("time in the queue does not count while responses arrive", async (t) => {
+  const { now } = internals("clock");
+  const { address, requests } = await mockNode(t, () => [200, { version: 1 }]);
+  shorten(t, "clock", "now", () => now() + (requests.length * HANG_MS) / 4);
+  const { Limiter } = internals("transport/limiter");
+  const deadlines = [];
+  const { acquire } = Limiter.prototype;
+  t.mock.method(Limiter.prototype, "acquire", function (deadline, signal) {
+    return acquire.call(this, deadline, signal).finally(() => deadlines.push(deadline() - internals("clock").now()));
+  });
+  const { cache } = client(t, { urls: address, maxConnections: 1 }).sp;
+  await Promise.all(range(10).map((key) => cache.put(`${key}`, 1)));
+  assert.equal(deadlines.filter((leftMs) => leftMs > 0).length, 9);
+});
+
 test("waits for locks are not limited once they really wait", async (t) => {
   const grants = gate();
   const { address, requests } = await mockNode(t, () => grants.opened);

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any
 from weakref import WeakSet, ref
 
 from simpul.aio.connections import Connections
+from simpul.aio.lanes import Lanes
 from simpul.aio.publisher import Publisher
 from simpul.aio.shared_reads import SharedReads
 from simpul.cache.cache_calls import Read
@@ -21,6 +22,7 @@ from simpul.cache.reader import CacheReader
 from simpul.cache.writer import CacheWriter
 from simpul.common.argument_names import explains_arguments
 from simpul.common.cancellation import shielded
+from simpul.common.clock import steady_s
 from simpul.common.seconds import require_seconds, warn_of_hours
 from simpul.queue import declarations
 from simpul.queue.declarations import Declarations
@@ -44,7 +46,8 @@ if TYPE_CHECKING:
 class _LoopState:
     """The connections and tasks that belong to one event loop. They end when the loop is shut down."""
 
-    def __init__(self, headers: Headers, tls: ssl.SSLContext | None) -> None:
+    def __init__(self, headers: Headers, tls: ssl.SSLContext | None, max_connections: int) -> None:
+        self.lanes = Lanes(max_connections)
         self.connections = Connections(headers, tls)
         self.publishers: dict[bool, dict[str, Publisher]] = {False: {}, True: {}}
         """By `fail_fast` and topic: a call that fails fast must not share a request with one that retries."""
@@ -97,7 +100,11 @@ class AsyncBaseClient:
         tls: Authority | None = None,
         fail_fast: bool = False,
         local_cache: int = 0,
+        max_connections: int = 128,
     ) -> None:
+        if not isinstance(max_connections, int) or max_connections < 1:
+            raise ValueError(f"max_connections: {max_connections!r} is not a whole number above 0")
+        self._max_connections = max_connections
         self._fail_fast = fail_fast
         self._nodes = nodes_at(urls)
         self._timeout_s = require_seconds(timeout)
@@ -193,10 +200,16 @@ class AsyncBaseClient:
             _watch_later(ref(self), state)
         exchange = Exchange(self._nodes, call, timeout_s, fail_fast=self._fail_fast)
         headers = exchange.headers_with(headers)
+        lanes, is_retry = state.lanes, False
+        lane = lanes.of(call)
         while True:
-            node, connect_timeout_s, response_timeout_s = exchange.begin()
-            call = exchange.call
             try:
+                if is_retry and lane is lanes.default:
+                    await lanes.retries.acquire(exchange)
+                if not lane.try_acquire(exchange):
+                    await lane.acquire(exchange, first=is_retry)
+                node, connect_timeout_s, response_timeout_s = exchange.begin()
+                call = exchange.call
                 response = await state.connections.send(node, call, headers, connect_timeout_s, response_timeout_s)
             except ConnectionFailed as error:
                 exchange.failed(error.reason, was_reused=error.was_reused, was_sent=error.was_sent)
@@ -206,6 +219,13 @@ class AsyncBaseClient:
                     if self._nodes.is_refresh_due():
                         state.start(self._refresh_nodes(state.connections), "simpul nodes")
                     return reply
+            finally:
+                if exchange.was_served:
+                    lane.responded_at = steady_s()
+                lane.release(exchange)
+                if is_retry:
+                    lanes.retries.release(exchange)
+            is_retry = True
             await asyncio.sleep(exchange.pause_s)
 
     async def _refresh_nodes(self, connections: Connections) -> None:
@@ -226,7 +246,7 @@ class AsyncBaseClient:
             for known_loop in [*self._loops]:
                 if known_loop.is_closed() and (ended := self._loops.pop(known_loop, None)):
                     ended.connections.abandon()
-            state = self._loops[loop] = _LoopState(self._headers, self._tls)
+            state = self._loops[loop] = _LoopState(self._headers, self._tls, self._max_connections)
         return state
 
 

@@ -16,6 +16,7 @@ import msgspec
 from simpul.aio.silent_nodes import SilentNodes
 from simpul.aio.wire import Connection, Connector
 from simpul.transport.call import Call
+from simpul.transport.lost_waits import CHECK_TIMEOUT_S, FIRST_CHECK_S, WaitCheck, WaitLost
 from simpul.transport.nodes import Headers
 from simpul.transport.response_errors import ConnectionFailed
 from simpul.transport.silent_nodes import LIVENESS_PROBE, PROBE_TIMEOUT_S, is_watched
@@ -24,6 +25,7 @@ from simpul.transport.wire import Endpoint, Response
 IDLE_S = 15.0
 """How many seconds an idle connection is kept. A balancer or a NAT may forget an older one without a reset."""
 _REDIRECTS_MAX = 10
+_CHECKS_AT_ONCE = 8
 
 
 class _Pool:
@@ -64,6 +66,7 @@ class Connections:
         self._is_closed = False
         self._sockets: WeakSet[socket.socket] = WeakSet()
         self._silent_nodes = SilentNodes(self._is_alive)
+        self._may_check = asyncio.Semaphore(_CHECKS_AT_ONCE)
 
     async def send(
         self,
@@ -96,7 +99,8 @@ class Connections:
         if is_long_poll := is_watched(call):
             self._silent_nodes.watch(connection, url)
         try:
-            response = await connection.request(data, deadline)
+            pending = connection.request(data, deadline)
+            response = await (self._checked(url, call, connection, pending) if call.may_get_lost else pending)
         except OSError as error:
             connection.close()
             pool.clear()
@@ -146,6 +150,41 @@ class Connections:
             raise ConnectionFailed(error, was_reused=False, was_sent=False) from error
         pool = self._pools[node, address] = _Pool(endpoint, Connector(endpoint, self._tls, self._sockets))
         return pool
+
+    async def _checked(
+        self, url: str, call: Call, connection: Connection, pending: asyncio.Future[Response]
+    ) -> Response:
+        """Raises WaitLost if no node has the request. Most waits end before the first check, and start no task."""
+
+        def start() -> None:
+            nonlocal checking
+            checking = loop.create_task(self._abort_if_lost(url, call, connection), name="simpul lost waits")
+
+        loop = pending.get_loop()
+        checking: asyncio.TimerHandle | asyncio.Task[None] = loop.call_later(FIRST_CHECK_S, start)
+        try:
+            return await pending
+        finally:
+            if not loop.is_closed():
+                checking.cancel()
+
+    async def _abort_if_lost(self, url: str, call: Call, connection: Connection) -> None:
+        check = WaitCheck(call)
+        for pause_s in check.pauses_s():
+            if await self._is_lost(url, check):
+                connection.expire(WaitLost())
+                return
+            await asyncio.sleep(pause_s)
+
+    async def _is_lost(self, url: str, check: WaitCheck) -> bool:
+        try:
+            async with self._may_check:
+                for read in check.reads:
+                    if not check.is_absent(*await self.send(url, read, {}, CHECK_TIMEOUT_S, CHECK_TIMEOUT_S)):
+                        return False
+        except ConnectionFailed:
+            return False
+        return True
 
     async def _is_alive(self, url: str) -> bool:
         try:

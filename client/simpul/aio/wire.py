@@ -71,9 +71,9 @@ class Connection(asyncio.Protocol):
             # An empty context, so that the timer keeps no caller's variables alive.
             self._timer = self._loop.call_later(deadline - monotonic(), self._on_timer, context=Context())
 
-    def expire(self) -> None:
-        """Closes the connection. A request in flight raises TimeoutError."""
-        self._fail(TimeoutError())
+    def expire(self, error: OSError | None = None) -> None:
+        """Closes the connection. A request in flight raises `error`, or TimeoutError."""
+        self._fail(error or TimeoutError())
         self.close()
 
     def close(self) -> None:

@@ -6,17 +6,21 @@ import ssl
 from collections import defaultdict, deque
 from collections.abc import Mapping
 from http.client import HTTPException
+from time import monotonic
 from weakref import finalize
 
 from simpul.blocking.silent_nodes import SilentNodes
 from simpul.blocking.wire import Connection
 from simpul.transport.call import Call
+from simpul.transport.lost_waits import CHECK_TIMEOUT_S, FIRST_CHECK_S, WaitCheck, WaitLost
 from simpul.transport.nodes import Headers
 from simpul.transport.response_errors import ConnectionFailed
 from simpul.transport.silent_nodes import LIVENESS_PROBE, PROBE_TIMEOUT_S, is_watched
+from simpul.transport.wire import Response
 
 IDLE_MAX = 64
 """Maximum number of idle connections to one node."""
+_INSTANT_S = 0.05
 _Idle = defaultdict[str, deque[Connection]]
 """Idle connections by the address of the node."""
 
@@ -56,9 +60,9 @@ class Connections:
             connection.write(call, headers, response_timeout_s)
             if is_watched(call):
                 with self._silent_nodes.watch(url, connection.sock):
-                    response = connection.read()
+                    response = self._read(url, call, connection, response_timeout_s)
             else:
-                response = connection.read()
+                response = self._read(url, call, connection, response_timeout_s)
         except OSError as error:
             connection.close()
             _close_all(idle)
@@ -79,6 +83,34 @@ class Connections:
 
     def close(self) -> None:
         _close(self._idle)
+
+    def _read(self, url: str, call: Call, connection: Connection, timeout_s: float) -> Response:
+        """Raises OSError."""
+        if not call.may_get_lost:
+            return connection.read()
+        deadline = monotonic() + timeout_s
+        if (received := connection.receive_within(min(FIRST_CHECK_S, timeout_s))) is not None:
+            return connection.read(received)
+        check = WaitCheck(call)
+        pauses_s = check.pauses_s()
+        while received is None:
+            if monotonic() >= deadline:
+                raise TimeoutError
+            pause_s = next(pauses_s, None)
+            if pause_s is not None and self._is_lost(url, check):
+                # The node may have ended the wait during the check.
+                if (received := connection.receive_within(_INSTANT_S)) is None:
+                    raise WaitLost
+            else:
+                received = connection.receive_within(max(min(pause_s or timeout_s, deadline - monotonic()), _INSTANT_S))
+        return connection.read(received)
+
+    def _is_lost(self, url: str, check: WaitCheck) -> bool:
+        responses = (self.send(url, read, {}, CHECK_TIMEOUT_S, CHECK_TIMEOUT_S) for read in check.reads)
+        try:
+            return all(check.is_absent(*response) for response in responses)
+        except ConnectionFailed:
+            return False
 
     def _is_alive(self, url: str) -> bool:
         try:

@@ -34,17 +34,29 @@ class Connection:
 
     def write(self, call: Call, headers: Mapping[str, str], timeout_s: float) -> None:
         """`timeout_s` applies to the response, too. Raises OSError."""
+        self._set_timeout(timeout_s)
+        self.sock.sendall(self._endpoint.encode(call, headers))
+
+    def receive_within(self, timeout_s: float) -> bytes | None:
+        """The first bytes of the response, or None if none arrive in time. Raises OSError."""
+        self._set_timeout(timeout_s)
+        try:
+            return self.sock.recv(_READ_BYTES)
+        except TimeoutError:
+            return None
+
+    def read(self, received: bytes | None = None) -> Response:
+        """Raises OSError."""
+        parser = ResponseParser()
+        response = None if received is None else parser.feed(received)
+        while response is None:
+            response = parser.feed(self.sock.recv(_READ_BYTES))
+        return response
+
+    def _set_timeout(self, timeout_s: float) -> None:
         if timeout_s != self._timeout_s:  # setting it is a system call
             self.sock.settimeout(timeout_s)
             self._timeout_s = timeout_s
-        self.sock.sendall(self._endpoint.encode(call, headers))
-
-    def read(self) -> Response:
-        """Raises OSError."""
-        parser = ResponseParser()
-        while (response := parser.feed(self.sock.recv(_READ_BYTES))) is None:
-            pass
-        return response
 
     def close(self) -> None:
         self.sock.close()

@@ -29,7 +29,6 @@ from simpul.celery.outages import PAUSE_S, is_transient
 from simpul.celery.read_ahead import ReadAhead
 from simpul.celery.url_parts import with_key
 from simpul.celery.values import Stored, key_part, payload_of, stored
-from simpul.errors import BodyTooLarge, PayloadTooLarge
 
 Meta = dict[str, Any]
 Response = TypeVar("Response")
@@ -345,9 +344,9 @@ def _retry_during_outage(request: Callable[[], Response], ends_at: float = math.
     while True:
         try:
             return request()
-        except (PayloadTooLarge, BodyTooLarge) as error:
-            raise EncodeError(f"The result is too large for Simpul. {error}") from error
         except (SimpulError, OperationalError) as error:
+            if isinstance(error, SimpulError) and error.status == 413 and not is_transient(error):
+                raise EncodeError(f"The result is too large for Simpul. {error}") from error
             gives_up_at = gives_up_at or min(time.monotonic() + _OUTAGE_S, ends_at)
             if (isinstance(error, SimpulError) and not is_transient(error)) or time.monotonic() >= gives_up_at:
                 raise

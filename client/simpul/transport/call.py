@@ -16,8 +16,9 @@ from simpul.common.payload import to_json
 RELEASE_TIMEOUT_S = 1.0
 """How many seconds an interrupted caller spends releasing the locks or messages that it may have received."""
 UPKEEP = {
-    **{f"/lock/{name}": "locks" for name in ("downgrade", "release", "renew")},
-    **{f"/queue/{name}": "deliveries" for name in ("ack", "bury", "extend", "heartbeat", "nack", "undeliver")},
+    **dict.fromkeys(("/lock/renew", "/queue/extend"), "renewals"),
+    **dict.fromkeys(("/lock/downgrade", "/lock/release"), "locks"),
+    **{f"/queue/{name}": "deliveries" for name in ("ack", "bury", "heartbeat", "nack", "undeliver")},
     **{f"/queue/{name}": "deliveries" for name in ("step", "steps", "suspend")},
 }
 """The requests that keep or end a lease, and their lanes."""
@@ -51,6 +52,8 @@ class Call(msgspec.Struct, frozen=True):
     """Whether it was made inside a step of a job."""
     spent_s: float = 0.0
     """How many seconds of the timeout an earlier request for the same call has used."""
+    may_get_lost: bool = False
+    """Whether it waits for a lock at an address that may be a load balancer: see `lost_waits`."""
 
     @property
     def method(self) -> str:

@@ -16,9 +16,12 @@ import random
 from collections.abc import Mapping
 from functools import lru_cache
 
+import msgspec
+
 from simpul.common.clock import steady_s
 from simpul.error import NoAnswer, SimpulError
 from simpul.transport.call import Call, Reply
+from simpul.transport.lost_waits import FIRST_CHECK_S, WaitLost
 from simpul.transport.nodes import Nodes
 from simpul.transport.real_node_guard import require_fixture
 from simpul.transport.response_errors import TIMED_OUT, why_failed
@@ -65,14 +68,19 @@ class Exchange:
 
     sent_at = 0.0
     is_repeat = False
+    was_served = False
+    """Whether the response to the last attempt shows that a node and its Redis work."""
     pause_s = 0.0
     """How many seconds to wait before the next attempt."""
     _node = ""
+    _ends_at: float
     _tried: tuple[str, ...] = ()
     """Nodes that were tried since the last pause."""
     _was_refused = False
     """Whether one of them has responded."""
     _pauses = 0
+    _stalled_s = 0.0
+    _last_error: SimpulError | None = None
     _has_resent = False
     _may_have_executed = False
     """Whether a node may have received the request and executed it."""
@@ -95,19 +103,51 @@ class Exchange:
         own = _headers(max(call.waits_s + self._timeout_s, call.id_needed_s), call.is_in_step)
         return {**own, **others} if others else own
 
+    @property
+    def patience_s(self) -> float:
+        """How long the next attempt may wait for a connection while no responses arrive."""
+        return min(self._left_s, _FAIL_FAST_S) if self._is_failing_fast else self._left_s
+
+    @property
+    def _left_s(self) -> float:
+        if self._node:
+            return self._ends_at - steady_s()
+        return self.call.waits_s + self._timeout_s - self.call.spent_s - self._stalled_s
+
+    def left_queue(self, stalled_s: float) -> None:
+        """Notes that the request has waited for a connection. Before the first attempt, only the last `stalled_s`
+        count, in which no responses arrived. Raises an error if no time is left."""
+        self._stalled_s = stalled_s
+        if self._left_s <= 0:
+            raise self.timed_out_in_queue()
+
+    def timed_out_in_queue(self) -> SimpulError:
+        if self._last_error is not None:
+            return self._last_error
+        error = NoAnswer(
+            f"{self.call.method} {self.call.path} timed out while all connections were waiting for a response.",
+            f"{'It may have been executed' if self._may_have_executed else 'Nothing was sent'}. {self._nodes.advice}",
+        )
+        error.retry = "same-id" if self._may_have_executed else "later"
+        return error
+
     def begin(self) -> tuple[str, float, float]:
         """The node to try next, and how many seconds to wait for a connection and for the response. Raises NoAnswer."""
         now = self.sent_at = steady_s()
         if self._node:
             self._prepare_retry(now)
         else:
-            self._began_at, self._ends_at = now, now + self.call.waits_s + self._timeout_s - self.call.spent_s
+            self._began_at, self._ends_at = now, now + self._left_s
+            if self._stalled_s:
+                self._shorten_wait(self.call.waits_s - self._stalled_s)
+        if self.call.waits_s > FIRST_CHECK_S and self.call.path == "/lock/acquire" and len(self._nodes.urls) == 1:
+            self.call = msgspec.structs.replace(self.call, may_get_lost=True)
         self._node = self._nodes.choose()
         timeout_s = max(min(RESPONSE_TIMEOUT_S + self.call.waits_s, self._ends_at - now), 0.001)
         return self._node, min(_CONNECT_S, timeout_s * _CONNECT_SHARE), timeout_s
 
     def _prepare_retry(self, now: float) -> None:
-        self.is_repeat = self._may_have_executed
+        self.is_repeat, self.was_served = self._may_have_executed, False
         if self.is_repeat and self.call.id_needed_s == 0 and now > self._ends_at + _ID_MARGIN_S / 2:
             # The nodes may have forgotten the request id, and would execute the request again.
             raise NoAnswer(
@@ -115,9 +155,12 @@ class Exchange:
                 "long to retry it safely.",
                 "It may have been executed.",
             )
-        left_s = max(self._ends_at - now - min(RESPONSE_TIMEOUT_S, self._timeout_s), 0.0)
+        # With the whole wait once more, the node would respond only after the client has given up.
+        self._shorten_wait(self._ends_at - now - min(RESPONSE_TIMEOUT_S, self._timeout_s))
+
+    def _shorten_wait(self, left_s: float) -> None:
+        left_s = max(left_s, 0.0)
         if left_s < self.call.waits_s and self.call.with_wait is not None:
-            # With the whole wait once more, the node would respond only after the client has given up.
             self.call = self.call.with_wait(left_s)
 
     def on_response(self, status: int, retry_after: str | None, body: bytes) -> Reply | None:
@@ -158,6 +201,10 @@ class Exchange:
         once more. `was_sent`: the node may have received the request.
         """
         self._may_have_executed |= was_sent
+        if isinstance(reason, WaitLost):
+            self._shorten_wait(self._left_s - self._timeout_s)
+            self.pause_s = 0.0
+            return
         if was_reused and not self._has_resent:
             self._has_resent, self.pause_s = True, 0.0
             return
@@ -231,7 +278,7 @@ class Exchange:
             raise error from None
         if self._is_failing_fast and now - self._began_at >= _FAIL_FAST_S:
             raise error from None
-        self.pause_s = pause_s
+        self.pause_s, self._last_error = pause_s, error
 
     @property
     def _is_failing_fast(self) -> bool:
@@ -239,7 +286,7 @@ class Exchange:
 
     def _end_outage(self) -> None:
         if not self.call.is_background:  # nodes serve those without Redis
-            self._nodes.outage_s = 0.0
+            self._nodes.outage_s, self.was_served = 0.0, True
 
 
 @lru_cache(256)

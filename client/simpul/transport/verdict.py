@@ -21,6 +21,7 @@ _SIGNS_OF_SUCCESS = {
     for path, pattern in {
         "/cache/put": rb'"version"',
         "/lock/acquire": rb'"granted"',
+        "/lock/downgrade": rb'"downgraded"',
         "/lock/release": rb'"released"',
         "/lock/renew": rb'"renewed"',
         "/queue/ack": rb'"ack"',
@@ -37,6 +38,8 @@ _SIGNS_OF_SUCCESS = {
     }.items()
 }
 """What the success of a node of any release contains. A gateway's maintenance response may be JSON with status 200."""
+_NO_GATEWAY_FIELD = re.compile(rb'^\{(?!\s*"(code|detail|errors?|maintenance|message|msg|status|statusCode|success)")')
+"""For the other paths: no node begins their responses as gateways do."""
 _OPERATOR_PATH = re.compile(
     r"/(access|cluster|health|scripts|test)\b|/(lock/force-release|queue/(delete|import|kick|pause|purge|settings))$"
 )
@@ -48,8 +51,8 @@ _SMALL_BYTES = 1024
 
 def is_success(path: str, status: int, body: bytes) -> bool:
     """Whether a node has accepted the request."""
-    sign = _SIGNS_OF_SUCCESS.get(path)
-    return status < 300 and body.startswith(b"{") and (sign is None or sign.search(body) is not None)
+    sign = _SIGNS_OF_SUCCESS.get(path, _NO_GATEWAY_FIELD)
+    return status < 300 and body.startswith(b"{") and sign.search(body) is not None
 
 
 def refusal_of(status: int, body: bytes) -> SimpulError | None:
@@ -72,7 +75,7 @@ def foreign_error(call: Call, status: int, body: bytes, address: str, *, has_rea
     excerpt = " ".join(body[:200].decode(errors="replace").split())
     detail = f"{address} does not respond like a Simpul node: HTTP {status}, {excerpt}"
     action = "Check what is listening at this address."
-    if status == 413 and len(call.body) > _SMALL_BYTES and UPKEEP.get(call.path) != "locks":
+    if status == 413 and len(call.body) > _SMALL_BYTES and call.path != "/lock/renew":
         error = SimpulError(
             f"A proxy at {address} refuses the {len(call.body)} bytes of {call.path} as too large (HTTP 413).",
             "Raise its limit for request bodies to 4 MB: in nginx, that is client_max_body_size.",

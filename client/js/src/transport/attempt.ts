@@ -7,6 +7,9 @@ import type { Pool } from "./pool";
 
 export const TIMED_OUT = "timed out";
 export const INTERRUPTED = "interrupted";
+export const WAIT_LOST = "no node has the request";
+const FIRST_CHECK_MS = 1_000;
+const CHECK_PAUSE_MS_MAX = 30_000;
 /** A node that hangs closes no connection. So it is probed this often while requests wait for it. */
 export const PROBE_EVERY_MS = 5_000;
 export const CONNECT_MS = 2_000;
@@ -35,6 +38,8 @@ export interface AttemptPlan {
 export interface AttemptHooks {
   /** Resolves to false if the node hangs. */
   probe?: (node: string) => Promise<boolean>;
+  /** Resolves to true if no node has the request, and to undefined if further checks are useless. */
+  isLost?: () => Promise<boolean | undefined>;
   /** Called while the response takes longer than a tick. */
   onSlow?: () => void;
 }
@@ -42,13 +47,15 @@ export interface AttemptHooks {
 export class Attempt implements ResponseListener {
   /** Never rejects. */
   readonly outcome: Promise<Response | Failure>;
+  isOver = false;
   private resolve!: (outcome: Response | Failure) => void;
   private readonly connection: Connection;
   private readonly wasReused: boolean;
   private wasSent = false;
-  private isOver = false;
   private silentMs = 0;
   private sinceProbeMs = 0;
+  /** The value of `silentMs` at which `isLost` is asked next. */
+  private checkAtMs = FIRST_CHECK_MS;
   /** Also keeps the process alive, which the connection does not. */
   private timer: NodeJS.Timeout | undefined;
 
@@ -110,7 +117,15 @@ export class Attempt implements ResponseListener {
       this.sinceProbeMs = 0;
       void this.hooks.probe?.(node).then((isAlive) => isAlive || this.fail(TIMED_OUT));
     }
+    if (this.wasSent && this.silentMs >= this.checkAtMs) void this.check();
     this.scheduleTick();
+  }
+
+  private async check(): Promise<void> {
+    this.checkAtMs = Infinity;
+    const isLost = await this.hooks.isLost?.();
+    if (isLost) this.fail(WAIT_LOST);
+    else if (isLost === false) this.checkAtMs = this.silentMs + Math.min(this.silentMs, CHECK_PAUSE_MS_MAX);
   }
 
   private fail(reason: string): void {

@@ -1,20 +1,20 @@
 /** The classes of requests. Each has its own limit of requests in flight, so none queues behind another. */
 
 /**
- * * `locks` and `deliveries` keep or end a lease.
+ * * `renewals` keep a lease. `locks` and `deliveries` use or end one.
  * * `waits` are long polls. Only their start is limited: one that really waits stops counting.
  * * `unlimited` is for callers that limit themselves.
  */
-export type Lane = "default" | "locks" | "deliveries" | "waits" | "unlimited";
+export type Lane = "default" | "renewals" | "locks" | "deliveries" | "waits" | "unlimited";
 
 /** The requests that keep or end a lease, and their lanes. */
 export const UPKEEP: Record<string, Lane> = {
   "/lock/downgrade": "locks",
   "/lock/release": "locks",
-  "/lock/renew": "locks",
+  "/lock/renew": "renewals",
   "/queue/ack": "deliveries",
   "/queue/bury": "deliveries",
-  "/queue/extend": "deliveries",
+  "/queue/extend": "renewals",
   "/queue/heartbeat": "deliveries",
   "/queue/nack": "deliveries",
   "/queue/step": "deliveries",

@@ -6,6 +6,8 @@ import { after, clearTimeout, now } from "../clock";
 type Offer = () => boolean;
 
 export class Limiter {
+  /** When a node last served a request that had a slot. */
+  respondedAt = -Infinity;
   private waiters: Offer[] = [];
   private nextWaiter = 0;
 
@@ -17,8 +19,8 @@ export class Limiter {
     return true;
   }
 
-  /** Resolves to false if the deadline passes or the signal is aborted before a slot is free. */
-  acquire(deadline: number, signal?: AbortSignal): Promise<boolean> {
+  /** Resolves to false if the deadline passes or the signal is aborted before a slot is free. A deadline may move. */
+  acquire(deadline: number | (() => number), signal?: AbortSignal): Promise<boolean> {
     if (signal?.aborted) return Promise.resolve(false);
     if (this.tryAcquire()) return Promise.resolve(true);
     return new Promise((resolve) => {
@@ -32,7 +34,9 @@ export class Limiter {
         return true;
       };
       const giveUp = () => end(false);
-      const timer = after(deadline - now(), giveUp);
+      const leftMs = () => (typeof deadline === "number" ? deadline : deadline()) - now();
+      const expire = () => (leftMs() > 0 ? (timer = after(leftMs(), expire)) : giveUp());
+      let timer: NodeJS.Timeout | undefined = after(leftMs(), expire);
       signal?.addEventListener("abort", giveUp);
       this.waiters.push(() => end(true));
     });

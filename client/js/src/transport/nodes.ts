@@ -35,6 +35,10 @@ export class Nodes {
     this.current = randomChoice(configured); // so that the nodes share the load
   }
 
+  get mayBeBalancer(): boolean {
+    return this.urls.length === 1;
+  }
+
   /** The nodes without those that timed out recently. */
   get candidates(): readonly string[] {
     const responsive = this.urls.filter((url) => (this.silentUntil.get(url) ?? 0) <= now());

@@ -14,6 +14,7 @@ import { UPKEEP } from "./lanes";
 const SIGNS_OF_SUCCESS: Record<string, RegExp> = {
   "/cache/put": /"version"/,
   "/lock/acquire": /"granted"/,
+  "/lock/downgrade": /"downgraded"/,
   "/lock/release": /"released"/,
   "/lock/renew": /"renewed"/,
   "/queue/ack": /"ack"/,
@@ -28,6 +29,8 @@ const SIGNS_OF_SUCCESS: Record<string, RegExp> = {
   "/queue/suspend": /"suspended"/,
   "/queue/undeliver": /"undelivered"/,
 };
+/** For the other paths: no node begins their responses as gateways do. */
+const NO_GATEWAY_FIELD = /^\{(?!\s*"(code|detail|errors?|maintenance|message|msg|status|statusCode|success)")/;
 /** Paths that a proxy may close on purpose. */
 const OPERATOR_PATH =
   /^\/((access|cluster|health|scripts|test)\b|(lock\/force-release|queue\/(delete|import|kick|pause|purge|settings))$)/;
@@ -56,7 +59,7 @@ export function parseObject(text: string): Record<string, unknown> | undefined {
 
 /** The body of the response, if a node has accepted the request. */
 export function successOf(path: string, { status, text }: Response): Record<string, unknown> | undefined {
-  return status < 300 && SIGNS_OF_SUCCESS[path]?.test(text) !== false ? parseObject(text) : undefined;
+  return status < 300 && (SIGNS_OF_SUCCESS[path] ?? NO_GATEWAY_FIELD).test(text) ? parseObject(text) : undefined;
 }
 
 /** What is known about the request. `hasReachedNode`: a node has responded to this client before. */
@@ -86,7 +89,7 @@ function foreignError(status: number, text: string, address: string, sent: Sent)
   let detail = `${address} does not respond like a Simpul node: HTTP ${status}, ${excerpt}`;
   let action = "Check what is listening at this address.";
   let retry = "no";
-  if (status === 413 && bytes > SMALL_BYTES && UPKEEP[path] !== "locks") {
+  if (status === 413 && bytes > SMALL_BYTES && path !== "/lock/renew") {
     detail = `A proxy at ${address} refuses the ${bytes} bytes of ${path} as too large (HTTP 413).`;
     action = "Raise its limit for request bodies to 4 MB: in nginx, that is client_max_body_size.";
   } else if (CLOSED.includes(status) && OPERATOR_PATH.test(path)) {

@@ -2,7 +2,7 @@
 
 import { now } from "../clock";
 import { SimpulError } from "../errors";
-import { type AttemptPlan, type Failure, INTERRUPTED, TIMED_OUT } from "./attempt";
+import { type AttemptPlan, type Failure, INTERRUPTED, TIMED_OUT, WAIT_LOST } from "./attempt";
 import type { Response } from "./connection";
 import { ID_MARGIN_MS } from "./headers";
 import type { Nodes } from "./nodes";
@@ -61,6 +61,12 @@ export class RetryPolicy {
     this.deadline = this.beganAt + limits.waitMs + limits.timeoutMs;
   }
 
+  /** Before the first attempt, the timeout runs only from the last response in the lane. Returns the new deadline. */
+  deadlineInQueue(respondedAt: number): number {
+    if (!this.node) this.deadline = Math.max(this.deadline, respondedAt + this.limits.timeoutMs);
+    return this.deadline;
+  }
+
   /** `wasQueued`: the request had to wait for a connection. Like a retry, it then gets only the rest of its wait. */
   nextAttempt(wasQueued: boolean): AttemptPlan & { waitMs: number } {
     // After a blocked event loop or a suspended machine. The node may have forgotten the request id by now.
@@ -108,7 +114,10 @@ export class RetryPolicy {
 
   failed({ reason, wasSent, wasReused }: Failure): number {
     this.mayBeExecuted ||= wasSent;
-    if (reason === INTERRUPTED) return 0;
+    if (reason === WAIT_LOST) {
+      this.limits.waitMs = Math.max(Math.floor(this.deadline - now() - this.limits.timeoutMs), 0);
+    }
+    if (reason === INTERRUPTED || reason === WAIT_LOST) return 0;
     if (wasReused && !this.hasReconnected) {
       this.hasReconnected = true;
       return 0;

@@ -1,7 +1,7 @@
 /** Sends the requests of a client, with retries and failover, over a bounded number of connections. */
 
 import type { Answer, Path, Request, Schemas } from "../api";
-import { leaseNow, sleep } from "../clock";
+import { leaseNow, now, sleep } from "../clock";
 import { Condition } from "../condition";
 import { errorSummary } from "../error-text";
 import { toJson, withMembers } from "../json";
@@ -12,6 +12,7 @@ import type { Response } from "./connection";
 import { type RequestHeaders, requestHeaders } from "./headers";
 import { type Lane, UPKEEP } from "./lanes";
 import { Limiter } from "./limiter";
+import { CHECK_TIMEOUT_MS, isWaitLost } from "./lost-waits";
 import { Nodes } from "./nodes";
 import { Pool } from "./pool";
 import { parseObject, successOf } from "./refusals";
@@ -22,6 +23,7 @@ import { postFromThread } from "./thread";
 /** For how long an aborted caller tries to release what it may have been granted or sent. */
 export const CLEANUP_TIMEOUT_MS = 1_000;
 const UPKEEP_CONNECTIONS = 32;
+const CHECKS_AT_ONCE = 8;
 
 export interface SendOptions {
   timeoutMs?: number;
@@ -72,6 +74,7 @@ export class Transport {
   private readonly nodes: Nodes;
   private readonly pool: Pool;
   private readonly limiters: Record<Lane, Limiter>;
+  private readonly checks = new Limiter(CHECKS_AT_ONCE);
   private readonly pending = new Set<Pending>();
   private readonly requestEnded = new Condition();
   /** Probes and refreshes of the node list, which no caller waits for. */
@@ -89,6 +92,7 @@ export class Transport {
     this.limiters = {
       default: new Limiter(maxConnections),
       waits: new Limiter(maxConnections),
+      renewals: new Limiter(UPKEEP_CONNECTIONS),
       locks: new Limiter(UPKEEP_CONNECTIONS),
       deliveries: new Limiter(UPKEEP_CONNECTIONS),
       unlimited: new Limiter(Infinity),
@@ -178,6 +182,7 @@ export class Transport {
         const response = "status" in outcome && successOf(path, outcome);
         if (response) {
           policy.succeeded();
+          this.limiters[lane].respondedAt = now();
           if (this.discoversNodes && this.nodes.isRefreshDue()) void this.refreshNodes(node);
           return { response: response as Body, sentAt };
         }
@@ -196,7 +201,8 @@ export class Transport {
     const { path, headers, body, lane, policy, signal } = request;
     const limiter = this.limiters[lane];
     const isQueued = !limiter.tryAcquire();
-    let hasSlot = !isQueued || (await limiter.acquire(policy.deadline, signal));
+    const deadline = () => policy.deadlineInQueue(limiter.respondedAt);
+    let hasSlot = !isQueued || (await limiter.acquire(deadline, signal));
     const release = () => {
       if (hasSlot) limiter.release();
       hasSlot = false;
@@ -204,13 +210,27 @@ export class Transport {
     try {
       signal?.throwIfAborted();
       if (!hasSlot) throw policy.timedOutInQueue();
+      if (isQueued) deadline();
       const plan = policy.nextAttempt(isQueued);
       const sentAt = leaseNow();
-      const hooks = { probe: this.probe, onSlow: lane === "waits" ? release : undefined };
+      const mayGetLost = plan.waitMs > 0 && path === "/lock/acquire" && this.nodes.mayBeBalancer;
+      const isLost = mayGetLost ? () => this.isLost(request, plan.node) : undefined;
+      const hooks = { probe: this.probe, isLost, onSlow: lane === "waits" ? release : undefined };
       request.attempt = new Attempt(this.pool, plan, path, headers, body(plan.waitMs), hooks);
-      return { outcome: await request.attempt.outcome, node: plan.node, sentAt };
+      const outcome = await request.attempt.outcome;
+      return { outcome, node: plan.node, sentAt };
     } finally {
       release();
+    }
+  }
+
+  private async isLost({ attempt, body, policy }: Pending, node: string): Promise<boolean | undefined> {
+    if (!(await this.checks.acquire(policy.deadline))) return undefined;
+    try {
+      if (attempt?.isOver) return undefined;
+      return await isWaitLost(body(0), (path) => this.getInBackground(node, path, CHECK_TIMEOUT_MS));
+    } finally {
+      this.checks.release();
     }
   }
 
@@ -232,8 +252,8 @@ export class Transport {
     if (Array.isArray(page?.nodes)) this.nodes.adopt(node, page.nodes);
   }
 
-  private getInBackground(node: string, path: string): Promise<Response | Failure> {
-    const plan: AttemptPlan = { node, inactivityMs: INACTIVITY_MS, deadline: Infinity };
+  private getInBackground(node: string, path: string, inactivityMs = INACTIVITY_MS): Promise<Response | Failure> {
+    const plan: AttemptPlan = { node, inactivityMs, deadline: Infinity };
     const attempt = new Attempt(this.pool, plan, path, {}, "");
     this.background.add(attempt);
     return attempt.outcome.finally(() => this.background.delete(attempt));

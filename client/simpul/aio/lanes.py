@@ -1,0 +1,105 @@
+"""Bounds the requests in flight on one event loop, and so its sockets.
+
+Each class of requests has its own lane, so that none queues behind another. A slot is held for one attempt.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import math
+from collections import deque
+from contextvars import Context
+from typing import NamedTuple
+
+from simpul.common.clock import steady_s
+from simpul.transport.call import UPKEEP, Call
+from simpul.transport.retry_policy import Exchange
+
+_TICK_S = 0.1
+"""How often a lane with a queue checks its timeouts. A timer for each request would slow a burst down."""
+_PARKED_AFTER_S = 0.25
+"""A long poll that takes longer is waiting at the node, and frees its slot."""
+_UPKEEP_SLOTS_MIN = 32
+
+
+class _Waiter(NamedTuple):
+    exchange: Exchange
+    since: float
+    patience_s: float
+    has_slot: asyncio.Future[bool]
+
+
+class Lane:
+    """A semaphore whose waiters time out only while no responses arrive."""
+
+    def __init__(self, slots: float, *, frees_parked: bool = False) -> None:
+        self.responded_at = -math.inf
+        """When a node last served a request of this lane."""
+        self._slots = slots
+        self._frees_parked = frees_parked
+        self._holders: dict[Exchange, float] = {}
+        """When each got its slot."""
+        self._waiters = deque[_Waiter]()
+        self._is_ticking = False
+
+    def try_acquire(self, exchange: Exchange) -> bool:
+        if len(self._holders) >= self._slots:
+            return False
+        self._holders[exchange] = steady_s() if self._frees_parked else 0.0
+        return True
+
+    async def acquire(self, exchange: Exchange, *, first: bool = False) -> None:
+        """Waits for a slot, or raises the error of the exchange. Call `release` in either case."""
+        if self.try_acquire(exchange):
+            return
+        waiter = _Waiter(exchange, steady_s(), exchange.patience_s, asyncio.get_running_loop().create_future())
+        (self._waiters.appendleft if first else self._waiters.append)(waiter)
+        self._schedule_tick()
+        if not await waiter.has_slot:
+            raise exchange.timed_out_in_queue()
+        exchange.left_queue(steady_s() - max(waiter.since, self.responded_at))
+
+    def release(self, exchange: Exchange) -> None:
+        if self._holders.pop(exchange, None) is None:
+            return
+        while self._waiters:
+            waiter = self._waiters.popleft()
+            # The tasks of a loop that was only closed end when they are collected.
+            if not waiter.has_slot.done() and not waiter.has_slot.get_loop().is_closed():
+                waiter.has_slot.set_result(self.try_acquire(waiter.exchange))
+                return
+
+    def _schedule_tick(self) -> None:
+        if self._waiters and not self._is_ticking:
+            self._is_ticking = True
+            asyncio.get_running_loop().call_later(_TICK_S, self._tick, context=Context())
+
+    def _tick(self) -> None:
+        now, self._is_ticking = steady_s(), False
+        if self._frees_parked:
+            for exchange in [exchange for exchange, at in self._holders.items() if now - at >= _PARKED_AFTER_S]:
+                self.release(exchange)
+        if now - self.responded_at >= _TICK_S:
+            for _, since, patience_s, has_slot in self._waiters:
+                if now - max(since, self.responded_at) >= patience_s and not has_slot.done():
+                    has_slot.set_result(False)
+            self._waiters = deque(waiter for waiter in self._waiters if not waiter.has_slot.done())
+        self._schedule_tick()
+
+
+class Lanes:
+    def __init__(self, max_connections: int) -> None:
+        half = math.ceil(max_connections / 2)
+        self.default = Lane(max_connections)
+        self.retries = Lane(half)
+        """A retry in the default lane needs a slot here, too. So the keys of a sick shard leave room for others."""
+        self._waits = Lane(max_connections, frees_parked=True)
+        self._unlimited = Lane(math.inf)
+        upkeep = {name: Lane(max(half, _UPKEEP_SLOTS_MIN)) for name in UPKEEP.values()}
+        self._by_path = {path: upkeep[name] for path, name in UPKEEP.items()} | {"/lock/acquire": self._waits}
+
+    def of(self, call: Call) -> Lane:
+        if call.waits_s:
+            return self._unlimited if call.path in ("/queue/consume", "/queue/heartbeat") else self._waits
+        is_ack = call.path == "/atomic" and b'"queue.ack"' in call.body
+        return self._by_path.get("/queue/ack" if is_ack else call.path, self.default)

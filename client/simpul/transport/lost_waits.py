@@ -1,0 +1,64 @@
+"""Detects a wait for a lock that a load balancer has passed to a silent node.
+
+A liveness probe cannot, because it may reach another node. So the client reads the lock's state. A request that is not
+listed there has no queue position to lose, and is repeated with its id. Any other response aborts nothing.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from urllib.parse import quote
+
+import msgspec
+
+from simpul.transport.call import Call, read
+
+FIRST_CHECK_S = 1.0
+CHECK_TIMEOUT_S = 1.0
+_PAUSE_S_MAX = 30.0
+
+
+class WaitLost(OSError):
+    """No node has the request."""
+
+
+class _Owned(msgspec.Struct):
+    owner: str
+
+
+class _Request(_Owned):
+    resource: str = ""
+    resources: tuple[str, ...] = ()
+
+
+class _LockState(msgspec.Struct):
+    holder_count: int
+    holders: list[_Owned]
+    waiter_count: int
+    waiters: list[_Owned]
+
+
+class WaitCheck:
+    """The checks for one attempt. It is lost if `is_absent` holds for the responses to all `reads`."""
+
+    def __init__(self, acquire: Call) -> None:
+        request = msgspec.json.decode(acquire.body, type=_Request)
+        self.reads = [read(f"/lock/{quote(name, safe='')}") for name in request.resources or (request.resource,)]
+        self._owner = request.owner
+        self._is_useless = False
+
+    def pauses_s(self) -> Iterator[float]:
+        """The pause after each check. They end if the key may not read locks, or a node lists only some owners."""
+        pause_s = FIRST_CHECK_S
+        while not self._is_useless:
+            yield (pause_s := min(pause_s * 2, _PAUSE_S_MAX))
+
+    def is_absent(self, status: int, _retry_after: str | None, body: bytes) -> bool:
+        self._is_useless = status == 403
+        try:
+            state = msgspec.json.decode(body, type=_LockState)
+        except (msgspec.DecodeError, UnicodeDecodeError):
+            return False
+        owners = [entry.owner for entry in (*state.holders, *state.waiters)]
+        self._is_useless = len(owners) < state.holder_count + state.waiter_count
+        return not self._is_useless and self._owner not in owners
