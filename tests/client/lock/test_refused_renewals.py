@@ -78,21 +78,3 @@ def test_an_error_in_the_background_ends_no_other_renewal(sp: Simpul, name: Call
         sp._renewals.do(fail)
         first_end_at = held._ends_at
         wait_until(lambda: held._ends_at > first_end_at + 1, "renewals")
-
-
-@pytest.mark.slow
-def test_proxy_page_does_not_count_as_a_response(
-    sp: Simpul, name: Callable[[], str], monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """It stands for a proxy that is restarted, and answers 200 and 404 with pages of its own meanwhile."""
-    send, pages = sp._connections.send, [200, 404]
-
-    def send_to_proxy(*request: Any) -> Any:
-        return (pages.pop(), None, b"<html>maintenance</html>") if pages else send(*request)
-
-    with sp.lock(name(), ttl=3) as held:
-        monkeypatch.setattr(sp._connections, "send", send_to_proxy)
-        first_end_at = held._ends_at
-        wait_until(lambda: held._ends_at > first_end_at, "a renewal")
-        pages.append(200)
-        assert sp.get("none") is None

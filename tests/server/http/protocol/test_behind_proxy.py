@@ -2,21 +2,30 @@
 
 import http.client
 import json
+import re
 import shutil
 import ssl
 import subprocess
-from collections.abc import Iterator
+import sys
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from itertools import islice
+from pathlib import Path
 from typing import Any, NamedTuple
 
 import pytest
+from simpul import api_types
+from simpul.transport.call import read
+from simpul.transport.verdict import foreign_error
 
 from simpul_server.catalog import OPERATIONS, READS
 from simpul_server.limits import BODY_BYTES_MAX, LOCK_WAIT_S_MAX
 from simpul_server.settings.definitions import SETTINGS
+from tests.client.transport.programs import command_of, started
+from tests.client.transport.scripted_server import ScriptedServer, response
 from tests.cluster.redis.test_tls import certificate
 from tests.docs.pages import page
-from tests.harness.support import DEADLINE_S, NodeProcess, free_port, redis_server, shared_cluster, wait_until
+from tests.harness.support import DEADLINE_S, ROOT, NodeProcess, free_port, redis_server, shared_cluster, wait_until
 
 HOST = "simpul.example.org"
 CONF = next(block.text for block in page("docs/operate/secure.md").blocks if "proxy_pass" in block.text)
@@ -33,11 +42,10 @@ CLOSED = (
     "/metrics",
     "/openapi.json",
     "/health",
-    "/livez",
 )
 CLOSED_OPERATIONS = (
     "/lock/force-release",
-    *(f"/queue/{one}" for one in ("delete", "import", "kick", "pause", "purge", "settings")),
+    *(f"/queue/{one}" for one in ("delete", "import", "kick", "pause", "purge")),
 )
 ALICE = {"Authorization": "Basic YWxpY2U6c2VjcmV0"}
 
@@ -56,6 +64,11 @@ class Reply(NamedTuple):
 class Proxy(NamedTuple):
     port: int
     node: NodeProcess
+    authority: Path
+
+    @property
+    def url(self) -> str:
+        return f"https://alice:secret@127.0.0.1:{self.port}"
 
     def connect(self) -> http.client.HTTPSConnection:
         context = ssl._create_unverified_context()  # noqa: S323
@@ -72,41 +85,108 @@ class Proxy(NamedTuple):
             connection.close()
 
 
-@pytest.fixture(scope="module")
-def proxy(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Proxy]:
+@contextmanager
+def nginx_before(node: NodeProcess, folder: Path, ports: Sequence[int], conf: str = CONF) -> Iterator[Proxy]:
+    """`ports` are those of the three upstreams. The first request goes to the first."""
     nginx = shutil.which("nginx") or shutil.which("/usr/sbin/nginx")
     if nginx is None:
         pytest.skip("no nginx on this machine (Debian: nginx-light)")
-    folder, port = tmp_path_factory.mktemp("proxy"), free_port()
+    port = free_port()
     key, crt = certificate(folder)
     (folder / "users").write_text("alice:{PLAIN}secret\n")
-    with redis_server(folder / "redis") as server, shared_cluster(folder, server.url, 1, SIMPUL_HOSTS=HOST) as (node,):
-        conf = CONF.replace("10.0.0.1:8001", f"127.0.0.1:{node.port}").replace("listen 443", f"listen 127.0.0.1:{port}")
-        for shown, real in {"simpul.crt": crt, "simpul.key": key, "simpul.users": folder / "users"}.items():
-            conf = conf.replace(f"/etc/nginx/{shown}", str(real))
-        conf = "".join(line for line in conf.splitlines(keepends=True) if "server 10.0.0" not in line)
-        kinds = ("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
-        own = "".join(f"{kind}_temp_path {folder}/{kind};\n" for kind in kinds)
-        (folder / "nginx.conf").write_text(
-            f"daemon off; user root; pid {folder}/pid; error_log {folder}/error.log;\n"
-            f"events {{}}\nhttp {{\naccess_log off;\n{own}{conf}}}\n"
-        )
-        running = subprocess.Popen([nginx, "-p", str(folder), "-c", str(folder / "nginx.conf")])
-        made = Proxy(port, node)
+    conf = conf.replace("listen 443", f"listen 127.0.0.1:{port}")
+    for number, upstream in enumerate(ports, 1):
+        conf = conf.replace(f"10.0.0.{number}:8001", f"127.0.0.1:{upstream}")
+    assert "10.0.0." not in conf
+    for shown, real in {"simpul.crt": crt, "simpul.key": key, "simpul.users": folder / "users"}.items():
+        conf = conf.replace(f"/etc/nginx/{shown}", str(real))
+    kinds = ("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
+    own = "".join(f"{kind}_temp_path {folder}/{kind};\n" for kind in kinds)
+    (folder / "nginx.conf").write_text(
+        f"daemon off; user root; pid {folder}/pid; error_log {folder}/error.log;\n"
+        f"events {{}}\nhttp {{\naccess_log off;\n{own}{conf}}}\n"
+    )
+    running = subprocess.Popen([nginx, "-p", str(folder), "-c", str(folder / "nginx.conf")])
+    made = Proxy(port, node, crt)
 
-        def answers() -> bool:
-            assert running.poll() is None, (folder / "error.log").read_text()
-            try:
-                return made.ask("GET", "/readyz").status == 200
-            except OSError:
-                return False
-
+    def responds() -> bool:
+        assert running.poll() is None, (folder / "error.log").read_text()
         try:
-            wait_until(answers, "nginx")
-            yield made
-        finally:
-            running.terminate()
-            running.wait()
+            return made.ask("GET", "/").status == 404
+        except OSError:
+            return False
+
+    try:
+        wait_until(responds, "nginx")
+        yield made
+    finally:
+        running.terminate()
+        running.wait()
+
+
+@pytest.fixture(scope="module")
+def proxy(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Proxy]:
+    folder = tmp_path_factory.mktemp("proxy")
+    with (
+        redis_server(folder / "redis") as server,
+        shared_cluster(folder, server.url, 1, SIMPUL_HOSTS=HOST) as (node,),
+        nginx_before(node, folder, [node.port] * 3) as running,
+    ):
+        yield running
+
+
+@pytest.mark.slow
+def test_readme_program_runs_through_the_proxy(proxy: Proxy, tmp_path: Path) -> None:
+    source = next(block.text for block in page("README.md").blocks if block.text.startswith("# shop.py"))
+    source, replaced = re.subn(r'Simpul\("[^"]*"\)', "Simpul()", source)
+    assert replaced == 1
+    (tmp_path / "shop.py").write_text(source)
+    with started([sys.executable, "-u", "shop.py"], tmp_path, proxy.url, SSL_CERT_FILE=str(proxy.authority)) as shop:
+        shop.wait_until(lambda: "writing the report of" in shop.output, "the job")
+        assert shop.stop() == 0
+    assert "Simpul node" not in shop.output
+    topic = proxy.node.get("/queue/reports").json
+    assert (topic["settings"]["max_deliveries"], topic["ready"], topic["inflight"]) == (10, 0, 0)
+
+
+def test_only_these_paths_of_the_clients_are_closed(proxy: Proxy) -> None:
+    files = [*(ROOT / "client/simpul").rglob("*.py"), *(ROOT / "client/js/src").rglob("*.ts")]
+    source = "".join(file.read_text() for file in files if file.stem not in ("api_types", "openapi"))
+    literals = set(re.findall(r'"(/[a-z/-]+)"', source))
+    literals |= {getattr(getattr(api_types, name, None), "path", "") for name in re.findall(r"\b\w+Request\b", source)}
+    used = literals & {endpoint.path for endpoint in (*OPERATIONS, *READS)}
+    closed = {path for path in used if not proxy.ask("GET", path).is_of_the_node}
+    # The pytest plugin reads /health, and the addresses in /nodes are of no use behind a proxy.
+    assert closed == {*CLOSED_OPERATIONS, "/health", "/nodes"}
+    for path in closed - {"/nodes"}:
+        assert foreign_error(read(path), 404, b"", "", has_reached_node=True).retry == "no", path
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("client", ["blocking", "async", "typescript"])
+def test_wait_at_a_silent_upstream_is_repeated_even_if_livez_is_closed(
+    proxy: Proxy, tmp_path: Path, client: str
+) -> None:
+    """The program waits for 300 s, so only a repeat ends this test in time."""
+    conf = CONF.replace("location = /livez", "location = /unused")
+    with (
+        ScriptedServer(lambda _: b"") as silent,
+        nginx_before(proxy.node, tmp_path, [silent.port, proxy.node.port, proxy.node.port], conf) as nginx,
+        started(command_of(client, "lock", client), tmp_path, nginx.url, SSL_CERT_FILE=str(nginx.authority)) as program,
+    ):
+        program.wait_until(lambda: "held" in program.output, "the grant")
+    assert silent.requests[0].path == "/lock/acquire"
+
+
+@pytest.mark.slow
+def test_liveness_probe_skips_a_silent_upstream(proxy: Proxy, tmp_path: Path) -> None:
+    with (
+        ScriptedServer(lambda _: b"") as silent,
+        ScriptedServer(lambda _: response(b"{}")) as live,
+        nginx_before(proxy.node, tmp_path, [silent.port, live.port, live.port]) as nginx,
+    ):
+        assert nginx.ask("GET", "/livez").status == 200
+        wait_until(lambda: silent.requests, "the probe at the silent upstream")
 
 
 def test_proxy_forwards_names_bodies_and_same_origin_requests_unchanged(proxy: Proxy) -> None:
@@ -126,7 +206,7 @@ def test_proxy_refuses_unauthenticated_clients(proxy: Proxy) -> None:
 
 def test_proxy_blocks_operator_paths_in_every_spelling(proxy: Proxy) -> None:
     for method, path in [*(("POST", one.path) for one in OPERATIONS), *(("GET", one.path) for one in READS)]:
-        is_closed = path in CLOSED_OPERATIONS or path.startswith(CLOSED)
+        is_closed = path in CLOSED_OPERATIONS or (path.startswith(CLOSED) and path != "/cluster/emptied")
         if path == "/events":
             continue  # it does not end
         assert proxy.ask(method, path, b"{}" if method == "POST" else None).is_of_the_node is not is_closed, path
@@ -161,7 +241,11 @@ def test_proxy_does_not_buffer_events(proxy: Proxy) -> None:
 
 
 def test_documented_proxy_limits_match_those_of_the_node() -> None:
-    numbers = dict(line.strip(" ;").rsplit(" ", 1) for line in CONF.splitlines() if line.endswith(("s;", "m;")))
+    numbers = dict(
+        line.strip(" ;").rsplit(" ", 1)
+        for line in CONF.partition("location")[0].splitlines()
+        if line.endswith(("s;", "m;"))
+    )
     idle_ms = next(int(setting.default) for setting in SETTINGS if setting.env == "SIMPUL_IDLE_MS")
     assert int(numbers["proxy_read_timeout"].strip("s")) >= LOCK_WAIT_S_MAX + 2
     assert int(numbers["keepalive_timeout"].strip("s")) * 1000 < idle_ms

@@ -1,0 +1,177 @@
+"""A response that is not from a node says nothing about a lock or a delivery, in every client."""
+
+import sys
+import threading
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterator
+from contextlib import closing
+from http.client import HTTPConnection
+from pathlib import Path
+
+import msgspec
+import pytest
+from simpul import NoAnswer, SimpulError
+from simpul.transport.call import UPKEEP, Call
+from simpul.transport.nodes import Nodes
+from simpul.transport.retry_policy import Exchange
+from simpul.transport.verdict import is_success
+
+from simpul_server.catalog import OPERATIONS
+from tests.celery.workers import Project, url_of
+from tests.client.transport.programs import LEASE_S, command_of, started
+from tests.client.transport.scripted_server import Request, ScriptedServer, response
+from tests.harness.support import DEADLINE_S, NodeProcess, wait_until
+
+PAGES = {
+    "missing route": (404, b"404 page not found\n"),
+    "rate limit": (429, b"Too Many Requests"),
+    "maintenance as JSON": (200, b'{"message":"Down for maintenance"}'),
+    "gateway with one of our codes": (404, b'{"code":"not_found","message":"no route"}'),
+    "bad request": (400, b"<html><h1>400 Bad Request</h1></html>"),
+    "platform with a numeric code": (502, b'{"status":"error","code":502,"message":"no response"}'),
+    "authentication": (401, b'{"message":"Unauthorized"}'),
+    "firewall": (403, b"error code: 1020"),
+    "idle timeout": (408, b""),
+    "no upstream": (503, b"no healthy upstream"),
+    "upstream timeout": (504, b'{"message":"Endpoint request timed out"}'),
+    "maintenance page": (200, b"<html>Back soon \xe9</html>"),
+    "login redirect": (302, b""),
+}
+JOBS = len(PAGES)
+
+
+def error_for(call: Call, status: int, body: bytes, *, has_responded: bool) -> SimpulError:
+    nodes = Nodes(["http://proxy"])
+    nodes.has_responded = has_responded
+    exchange = Exchange(nodes, call, 0)
+    exchange.begin()
+    with pytest.raises(SimpulError) as raised:
+        exchange.on_response(status, None, body)
+    return raised.value
+
+
+def test_example_response_of_each_operation_counts_as_a_success() -> None:
+    for operation in OPERATIONS:
+        for example in operation.examples:
+            assert is_success(operation.path, 200, msgspec.json.encode(example.response)), operation.path
+
+
+def test_foreign_response_is_an_unknown_outcome() -> None:
+    for path in {*UPKEEP, "/lock/acquire", "/queue/consume", "/queue/publish", "/cache/get"}:
+        for status, body in (*PAGES.values(), (413, b"")):
+            error = error_for(Call(path, b"{}"), status, body, has_responded=path not in UPKEEP)
+            assert (type(error), error.retry, error.status) == (NoAnswer, "same-id", status)
+
+
+@pytest.mark.parametrize(
+    ("call", "status", "has_responded", "advice"),
+    [
+        (Call("/lock/acquire", b"{}"), 404, False, "Check what is listening"),
+        (Call("/queue/settings", b"{}"), 404, True, "must pass on /queue/settings"),
+        (Call("/queue/ack", bytes(2000)), 413, True, "client_max_body_size"),
+    ],
+)
+def test_configuration_mistake_is_final(call: Call, status: int, has_responded: bool, advice: str) -> None:
+    error = error_for(call, status, b"<html>", has_responded=has_responded)
+    assert (error.retry, advice in error.action) == ("no", True)
+
+
+class Gateway(ScriptedServer):
+    """Replaces the first response to each request, until it has sent each page for that path. The client's first call
+    passes. With a 5xx, the node has executed the request."""
+
+    def __init__(self, node: NodeProcess) -> None:
+        super().__init__(self._respond)
+        self.node = node
+        self.pages = [*PAGES.values()]
+        self.replaced = defaultdict[str, set[object]](set)
+        self.passed = Counter[str]()
+        self._counting = threading.Lock()
+
+    def _respond(self, request: Request) -> bytes:
+        with self._counting:
+            replaced, page = self.replaced[request.path], None
+            identity = request.body and request.fields.get("request_id", request.body)
+            is_due = identity not in replaced and len(replaced) < len(self.pages)
+            if is_due and self.passed and request.path != "/queue/settings":
+                page = self.pages[len(replaced)]
+                replaced.add(identity)
+        if page is None:
+            page = self._forward(request)
+            with self._counting:
+                self.passed[request.path] += 1
+        elif page[0] >= 500:
+            self._forward(request)
+        return response(page[1], *["Location: /livez"] * (page[0] == 302), status=f"{page[0]} Status")
+
+    def _forward(self, request: Request) -> tuple[int, bytes]:
+        with closing(HTTPConnection("127.0.0.1", self.node.port)) as connection:
+            connection.request(request.method, request.path, request.body or None)
+            reply = connection.getresponse()
+            return reply.status, reply.read()
+
+
+@pytest.fixture
+def gateway(nodes: list[NodeProcess]) -> Iterator[Gateway]:
+    with Gateway(nodes[0]) as running:
+        yield running
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("client", ["blocking", "async", "typescript"])
+def test_jobs_and_locks_survive_foreign_responses(
+    gateway: Gateway, tmp_path: Path, name: Callable[[], str], client: str
+) -> None:
+    topic = name()
+    with started(command_of(client, "work", topic, str(JOBS)), tmp_path, gateway.url) as worker:
+        worker.wait_until(lambda: min(gateway.passed["/lock/renew"], gateway.passed["/queue/extend"]) >= JOBS, "upkeep")
+        (tmp_path / "gate").touch()
+        for job in (f"{topic}-{number}" for number in range(JOBS)):
+            found = gateway.node.ok("/queue/find", topic=topic, id=job, wait_ms=50_000)
+            assert (found["state"], found["attempts"]) == ("done", 2)
+            assert not gateway.node.get(f"/lock/{job}").json["holders"]
+        assert (worker.process.poll(), worker.output.splitlines().count("held")) == (None, JOBS)
+        assert worker.stop() == 0
+    assert all(gateway.replaced[path] for path in {*UPKEEP} - {"/lock/downgrade", "/queue/bury", "/queue/undeliver"})
+
+
+@pytest.mark.slow
+def test_celery_survives_foreign_responses(gateway: Gateway, tmp_path: Path) -> None:
+    project = Project(tmp_path, url_of([gateway]), broker_transport_options={"visibility_timeout": LEASE_S})
+    gateway.pages = []  # until both programs have made their first calls
+    with project.app, project.worker("-P", "threads", "-c", str(JOBS), "--without-mingle") as worker:
+        assert project.task("add", 1, 2).delay().get(DEADLINE_S) == 3
+        gateway.pages = [*PAGES.values()]
+        results = [project.task("gated", number, str(tmp_path / "gate")).delay() for number in range(JOBS)]
+        wait_until(lambda: gateway.passed["/queue/extend"] >= JOBS, "extensions")
+        (tmp_path / "gate").touch()
+        assert [result.get(DEADLINE_S) for result in results] == [*range(JOBS)]
+        wait_until(lambda: not gateway.node.get(f"/queue/{project.prefix}celery").json["inflight"], "the acks")
+        assert (worker.poll(), [*project.runs().values()]) == (None, [1] * JOBS)
+
+
+@pytest.mark.slow
+def test_lock_command_survives_foreign_responses(gateway: Gateway, tmp_path: Path, name: Callable[[], str]) -> None:
+    gateway.pages, lock = [PAGES["gateway with one of our codes"]], name()
+    command = [str(Path(sys.executable).with_name("simpul")), "lock", lock, "--ttl", str(LEASE_S), "--"]
+    with started([*command, "sh", "-c", "until [ -e gate ]; do sleep 0.1; done"], tmp_path, gateway.url) as program:
+        program.wait_until(lambda: gateway.passed["/lock/renew"], "a renewal")
+        (tmp_path / "gate").touch()
+        assert program.process.wait(DEADLINE_S) == 0
+    assert gateway.replaced["/lock/release"]
+    assert not gateway.node.get(f"/lock/{lock}").json["holders"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("client", ["blocking", "async", "typescript"])
+def test_check_of_a_queued_wait_aborts_nothing(
+    gateway: Gateway, tmp_path: Path, name: Callable[[], str], client: str
+) -> None:
+    """The first check gets a foreign response, and the second finds the request in the queue."""
+    gateway.passed["/livez"], gateway.pages, lock = 1, [PAGES["maintenance as JSON"]], name()
+    gateway.node.ok("/lock/acquire", resource=lock, owner="other", ttl_ms=600_000)
+    with started(command_of(client, "lock", lock), tmp_path, gateway.url) as program:
+        program.wait_until(lambda: gateway.passed[f"/lock/{lock}"], "two checks")
+        gateway.node.ok("/lock/release", resource=lock, owner="other")
+        assert program.process.wait(DEADLINE_S) == 0
+    assert [request.path for request in gateway.requests].count("/lock/acquire") == 2  # the first got a page
