@@ -28,7 +28,8 @@ from tests.harness.support import DEADLINE_S, eventually, wait_until
 
 pytestmark = pytest.mark.usefixtures("no_timeouts")
 SILENCE = None
-DONE = 200, {}, {"ok": True, "version": 1, "renewed": True, "token": 1, "ttl_ms": 30_000, "waited_ms": 0}
+FLAGS = dict.fromkeys(("ok", "granted", "renewed", "released"), True)
+DONE = 200, {}, {**FLAGS, "version": 1, "token": 1, "ttl_ms": 30_000, "waited_ms": 0}
 
 
 class Asked(NamedTuple):

@@ -96,6 +96,7 @@ class Lanes:
         self._waits = Lane(max_connections, frees_parked=True)
         self._unlimited = Lane(math.inf)
         upkeep = {name: Lane(max(half, _UPKEEP_SLOTS_MIN)) for name in UPKEEP.values()}
+        upkeep["renewals"] = self._unlimited  # one for each lease at most, and one that hangs must cost no other
         self._by_path = {path: upkeep[name] for path, name in UPKEEP.items()} | {"/lock/acquire": self._waits}
 
     def of(self, call: Call) -> Lane:

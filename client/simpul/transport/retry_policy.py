@@ -165,7 +165,7 @@ class Exchange:
 
     def on_response(self, status: int, retry_after: str | None, body: bytes) -> Reply | None:
         """The reply, or None if the request must be sent again. Raises an error that is not retried."""
-        if is_success(self.call.path, status, body):
+        if is_success(self.call, status, body):
             self._nodes.on_response()
             self._end_outage()
             return Reply(body, self.sent_at, self.is_repeat)

@@ -49,9 +49,10 @@ _SMALL_BYTES = 1024
 """No proxy's size limit is below this."""
 
 
-def is_success(path: str, status: int, body: bytes) -> bool:
+def is_success(call: Call, status: int, body: bytes) -> bool:
     """Whether a node has accepted the request."""
-    sign = _SIGNS_OF_SUCCESS.get(path, _NO_GATEWAY_FIELD)
+    # GET /queue/ack reads a topic of that name.
+    sign = _SIGNS_OF_SUCCESS.get(call.path, _NO_GATEWAY_FIELD) if call.body else _NO_GATEWAY_FIELD
     return status < 300 and body.startswith(b"{") and sign.search(body) is not None
 
 

@@ -53,7 +53,11 @@ def error_for(call: Call, status: int, body: bytes, *, has_responded: bool) -> S
 def test_example_response_of_each_operation_counts_as_a_success() -> None:
     for operation in OPERATIONS:
         for example in operation.examples:
-            assert is_success(operation.path, 200, msgspec.json.encode(example.response)), operation.path
+            assert is_success(Call(operation.path, b"{}"), 200, msgspec.json.encode(example.response))
+
+
+def test_topic_may_have_the_name_of_an_operation() -> None:
+    assert is_success(Call("/queue/publish", b""), 200, b'{"topic":"publish"}')
 
 
 def test_foreign_response_is_an_unknown_outcome() -> None:

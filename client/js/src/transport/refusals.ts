@@ -57,7 +57,7 @@ export function parseObject(text: string): Record<string, unknown> | undefined {
   }
 }
 
-/** The body of the response, if a node has accepted the request. */
+/** The body of the response, if a node has accepted the request. `path` is empty for a GET. */
 export function successOf(path: string, { status, text }: Response): Record<string, unknown> | undefined {
   return status < 300 && (SIGNS_OF_SUCCESS[path] ?? NO_GATEWAY_FIELD).test(text) ? parseObject(text) : undefined;
 }

@@ -172,6 +172,7 @@ export class Transport {
     const policy = new RetryPolicy(this.nodes, path, { waitMs, timeoutMs, failFast }, this.advice);
     const headers = requestHeaders(path, waitMs + timeoutMs + idReusedForMs, inStep);
     const request: Pending = { path, headers, body, waitMs, lane, policy, signal };
+    const isPost = waitMs > 0 || body(0) !== ""; // GET /queue/ack reads a topic of that name
     const interrupt = () => request.attempt?.interrupt();
     signal?.addEventListener("abort", interrupt);
     this.pending.add(request);
@@ -179,7 +180,7 @@ export class Transport {
       for (;;) {
         const { outcome, node, sentAt } = await this.attempt(request);
         if ("reason" in outcome) signal?.throwIfAborted();
-        const response = "status" in outcome && successOf(path, outcome);
+        const response = "status" in outcome && successOf(isPost ? path : "", outcome);
         if (response) {
           policy.succeeded();
           this.limiters[lane].respondedAt = now();
