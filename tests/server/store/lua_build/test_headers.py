@@ -39,7 +39,14 @@ OF_A_LIST = {"queue.save_report", "queue.heartbeat"}
 
 OF_IDLENESS = {"queue.expire_subscription"}
 """It decides by the time of Redis alone, so any node may call it any number of times."""
-OF_EVICTION = {"cache.evict", "cache.record_reads", "queue.admit", "queue.drop_journals", "queue.release_reserves"}
+OF_EVICTION = {
+    "cache.evict",
+    "cache.record_reads",
+    "queue.admit",
+    "queue.drop_journals",
+    "queue.release_reserves",
+    "queue.sweep_reserving",
+}
 """Nodes call them, not clients, and a retry does no harm."""
 OF_A_JOURNAL = {"queue.step", "queue.steps"}
 """A step is known by its name: a repeat finds the stored one."""
