@@ -155,13 +155,14 @@ class Connections:
         self, url: str, call: Call, connection: Connection, pending: asyncio.Future[Response]
     ) -> Response:
         """Raises WaitLost if no node has the request. Most waits end before the first check, and start no task."""
+        checking: asyncio.TimerHandle | asyncio.Task[None]
 
         def start() -> None:
             nonlocal checking
             checking = loop.create_task(self._abort_if_lost(url, call, connection), name="simpul lost waits")
 
         loop = pending.get_loop()
-        checking: asyncio.TimerHandle | asyncio.Task[None] = loop.call_later(FIRST_CHECK_S, start)
+        checking = loop.call_later(FIRST_CHECK_S, start)
         try:
             return await pending
         finally:
