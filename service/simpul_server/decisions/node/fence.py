@@ -149,10 +149,24 @@ class Fence:
                         await background.first_of((moved.wait(),), REPORT_RETRY_S)
         except TimeoutError:
             raise self._unblessed(link, response) from None
-        refusals = {version: await self._load(version, link) for version in list(self._sets)}
-        if refused := refusals.get(self.script_set):
+        if refused := await self._load_for_admission(link):
             raise refused
         self._follow_in_sync(link)
+
+    async def _load_for_admission(self, link: Link) -> SimpulError | None:
+        """Returns the error of the active set. Redis Cluster needs most scripts in two forms, and calls wait for the
+        admission during a planned failover. So there, only the scripts that they need are loaded before it."""
+        if not self._primaries.is_cluster:
+            return (await self._load_every_set(link)).get(self.script_set)
+        if active := self._sets.get(self.script_set):
+            error, _ = await _load_all(list(self._as_called(active).scripts.values()), link)
+            if error is not None:
+                return error
+        background.finite(self._load_every_set(link), f"loading scripts at {link.address}")
+        return None
+
+    async def _load_every_set(self, link: Link) -> dict[str, SimpulError | None]:
+        return {version: await self._load(version, link) for version in list(self._sets)}
 
     async def refused(self, seen: bytes | None, partition: int) -> bool:
         """Handle a call that Redis refused because the partition has the fence `seen`, or none, instead of ours.
