@@ -25,6 +25,8 @@ def coalesced_job_begins_after_the_request(history: History) -> list[Violation]:
         if is_drained and job not in deliveries:
             found.append(conflict("coalesced job lost", f"{job} was never delivered", request))
         for delivery in deliveries.get(job, ()):
+            if delivery.asked_ms <= last_loss_ms:
+                continue  # Redis may have lost this delivery, and kept the job
             data = delivery.values["data"]
             is_stale = acknowledged_ms.get(data, float("inf")) < request.asked_ms
             if is_stale or key_of.get(data) != request.values["key"] or delivery.completed_ms < request.asked_ms:

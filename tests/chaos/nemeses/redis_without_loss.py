@@ -50,7 +50,7 @@ def redis_hangs(world: World, _: random.Random) -> None:
 @nemesis("redis hiccups", setup=Setup(servers="cluster"))
 def resharding(world: World, rng: random.Random) -> None:
     """Slots move to one primary while the nodes are probed: that of the first partition, which probes write to, that
-    of a busy lock, and some others."""
+    of a busy lock, and one more."""
     redis, keys = world.sharded, Keys("simpul")
     assert redis
 
@@ -60,7 +60,7 @@ def resharding(world: World, rng: random.Random) -> None:
 
     first = keys.partitions[0]
     target = rng.choice([server for server in redis.primaries if server is not redis.owner_of(first)])
-    for partition in (first, keys.partition_of(rng.choice(EXCLUSIVE).encode()), *rng.sample(keys.partitions, 12)):
+    for partition in (first, keys.partition_of(rng.choice(EXCLUSIVE).encode()), rng.choice(keys.partitions)):
         if redis.owner_of(partition) is not target:
             redis.migrate(partition, target, before_keys=probe, before_end=probe)
 

@@ -24,3 +24,7 @@ def test_only_a_later_delivery_with_the_new_data_is_accepted() -> None:
 def test_only_a_loss_of_data_excuses_a_missing_delivery() -> None:
     assert rules() == ["coalesced job lost"] * 2
     assert rules(event(NEMESIS, 15, loses=True)) == []
+
+
+def test_delivery_that_redis_may_have_lost_does_not_count() -> None:
+    assert rules(event("begin", 3, data="old"), event(NEMESIS, 6, loses=True), event("begin", 20, data="new")) == []

@@ -193,6 +193,9 @@ class Loop(_AsyncioLoop):  # type: ignore[misc]
     def create_task(self, coro: Any, *, name: str | None = None, context: Context | None = None) -> asyncio.Task[Any]:
         return asyncio.Task(coro, loop=self, name=name, context=context)
 
+    def get_task_factory(self) -> None:
+        return None
+
     def run_in_executor(self, executor: Any, func: Callable[..., Any], *args: Any) -> asyncio.Future[Any]:
         """Run `func` on the loop after a random delay. The simulator has no threads."""
         future = self.create_future()
