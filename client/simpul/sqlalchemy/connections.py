@@ -9,7 +9,8 @@ from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, closing, contextmanager
 from weakref import WeakKeyDictionary, WeakSet
 
-from sqlalchemy import AssertionPool, Connection, Engine, SingletonThreadPool, StaticPool, event, util
+from sqlalchemy import Connection, Engine, event, util
+from sqlalchemy.pool import AssertionPool, SingletonThreadPool, StaticPool
 
 from simpul.outbox.store import Postponed
 

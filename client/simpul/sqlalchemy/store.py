@@ -126,7 +126,9 @@ class SqlStore:
                 connection.commit()
                 return
             level = connection.get_execution_options().get("isolation_level") or connection.default_isolation_level
-            if str(level).upper().replace("_", " ") in UNSAFE_ISOLATION.get(connection.dialect.name, ()):
+            is_unsafe = str(level).upper().replace("_", " ") in UNSAFE_ISOLATION.get(connection.dialect.name, ())
+            # The pool restores the level afterwards, but not the driver's autocommit.
+            if is_unsafe and getattr(connection.connection, "autocommit", False) is not True:
                 connection.execution_options(isolation_level="READ COMMITTED")
             yield connection
 

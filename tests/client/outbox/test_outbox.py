@@ -106,9 +106,9 @@ def test_rollback_drops_the_jobs_of_its_transaction_or_savepoint(sp: Simpul, orm
             orm.execute("SELECT 1")
         with orm.savepoint():
             orm.enqueue(note.call("inside"))
-        orm.execute("SAVEPOINT manual")
+        orm.execute("SAVEPOINT by_hand")
         orm.enqueue(note.call("manual savepoint"))
-        orm.execute("ROLLBACK TO SAVEPOINT manual")
+        orm.execute("ROLLBACK TO SAVEPOINT by_hand")
         assert sp.topic(note.topic).status().ready == 0
     work_until_empty(sp, orm)
     assert ran == ["before", "inside"]

@@ -30,6 +30,7 @@ from sqlalchemy.orm import DeclarativeBase, Mapped, Session, mapped_column, scop
 from sqlalchemy.util import greenlet_spawn
 
 from tests.client.outbox.orms import async_engine_of
+from tests.client.outbox.setups import SERIALIZABLE
 from tests.harness.support import DEADLINE_S, eventually, wait_until
 
 on_sqlite = pytest.mark.parametrize("database", ["sqlite"], indirect=True)
@@ -276,6 +277,7 @@ def test_wrong_arguments_are_named(sp: Simpul, caplog: pytest.LogCaptureFixture)
     assert caplog.text.count("run no outbox relay") == 1
 
 
+@pytest.mark.slow
 @on_sqlite
 @pytest.mark.parametrize(
     "when", ["before_flush", "after_flush", "after_flush_postexec", "before_commit", "after_commit"]
@@ -294,6 +296,7 @@ def test_job_of_a_listener_commits_or_is_warned_of(
     assert topic.status().ready == 1
 
 
+@pytest.mark.slow
 @on_sqlite
 def test_session_does_not_commit_without_its_job_and_drops_it_when_closed(sp: Simpul, engine: Engine) -> None:
     outbox = Outbox(sp, engine, MetaData())
@@ -364,6 +367,7 @@ async def test_async_connection_does_not_commit_without_its_job(
         assert await connection.scalar(select(Order)) is None
 
 
+@pytest.mark.slow
 @on_sqlite
 async def test_cancel_of_a_job_that_has_only_its_row_raises(
     sp: Simpul, asp: AsyncSimpul, name: Callable[[], str], engine: Engine
@@ -440,3 +444,28 @@ def test_alembic_needs_no_type_of_ours_and_finds_no_change_after_pinning(sp: Sim
         table.create(connection)
         pinned = Outbox(sp, engine, MetaData(), schema=connection.dialect.default_schema_name).table
         assert compare_metadata(context, table.metadata) == compare_metadata(context, pinned.metadata) == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("database", ["postgresql"], indirect=True)
+@pytest.mark.parametrize("autocommit", [False, True])
+def test_store_returns_a_pooled_connection_with_its_isolation_level(
+    sp: Simpul, engine: Engine, autocommit: bool
+) -> None:
+    with engine.begin() as connection:
+        connection.exec_driver_sql(SERIALIZABLE)
+    strict = create_engine(engine.url.set(drivername="postgresql+psycopg"), connect_args={"autocommit": autocommit})
+    assert SqlStore(strict, create_outbox(sp, strict, engine).table).due([], None) == []
+    with strict.connect() as connection:
+        assert (connection.get_isolation_level(), connection.connection.autocommit) == ("SERIALIZABLE", autocommit)
+    strict.dispose()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("database", ["mysql"], indirect=True)
+def test_text_survives_a_latin1_connection(sp: Simpul, name: Callable[[], str], database: URL) -> None:
+    engine = create_engine(database, poolclass=NullPool, connect_args={"charset": "latin1"})
+    task = sp.task(name(), name="echo")(lambda text: text)
+    with Session(engine) as session, session.begin():
+        job = create_outbox(sp, engine, engine).enqueue(session, task.options(id="é").call("5 €"))
+    assert job.status().args == ["5 €"]
