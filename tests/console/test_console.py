@@ -462,3 +462,9 @@ def test_chart_does_not_widen_the_page_before_it_is_resized(page: Page, node: No
     }"""
     assert page.evaluate(widen) is False
     node.ok("/queue/delete", topic="charted")
+
+
+def test_lock_page_reports_the_end_of_its_event_stream(page: Page) -> None:
+    page.route("**/events?lock=*", lambda route: route.fulfill(body="", content_type="text/event-stream"), times=1)
+    page.goto("/#/locks/nightly%20report")
+    expect(page.get_by_text("New events are no longer shown")).to_be_visible()

@@ -38,6 +38,7 @@ function useEvents(lock) {
     const run = async () => {
       add((await get(nameIn("/lock", lock), { history: 50 }, end.signal)).history.events);
       await follow(`/events?lock=${encodeURIComponent(lock)}`, (name, event) => !live.isPaused && event.event && add([event]), end.signal);
+      setError({ title: "New events are no longer shown.", detail: "The node has stopped or lost Redis. Reload the page." });
     };
     run().catch((problem) => problem.name === "AbortError" || setError(problem));
     return () => end.abort();
