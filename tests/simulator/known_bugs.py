@@ -250,7 +250,7 @@ _in_lua("jobs: an end is not announced", job=text('"e" .. queue.ready', '"" .. q
 _in_lua("jobs: a cancelled message is requeued", job=function("is_cancelled", "return false"))
 _in_lua("jobs: a batch does not wait for its last member", job=text("batch.pending > 0", "batch.pending > 1"))
 _in_lua("jobs: a batch is never followed", job=text("batch.pending > 0", "batch.pending >= 0"))
-_in_lua("jobs: a batch is followed twice", job=text("make_ready(queue, id, priority)", r"\0 \0"))
+_in_lua("jobs: a batch is followed twice", job=text("make_ready_from_now(queue, id, priority)", r"\0 \0"))
 _in_lua(
     "jobs: a dead member has not failed", job=text('how == "done" and 0', '(how == "done" or how == "buried") and 0')
 )
