@@ -24,6 +24,7 @@ from simpul_server.catalog import OPERATIONS, READS, SECTIONS
 from simpul_server.cluster import host_checks
 from simpul_server.http.api_document.openapi import ApiDocument
 from simpul_server.http.app import Application
+from simpul_server.http.middleware import load_middleware
 from simpul_server.http.operation_endpoint import OperationEndpoint
 from simpul_server.http.protocol import protocol_for
 from simpul_server.raft.errors import RaftError
@@ -42,12 +43,12 @@ log = logging.getLogger("simpul.node")
 STOP_GRACE_S = 5
 LAG_EVERY_S = 1.0
 TICK_EVERY_S = 1.0
+"""How often the Date header of responses is updated."""
 _TCP_KEEPALIVE = {"TCP_KEEPIDLE": 10, "TCP_KEEPALIVE": 10, "TCP_KEEPINTVL": 5, "TCP_KEEPCNT": 3}
 """When the system checks whether the other host still exists. If it was switched off, the connection ends after 25 s.
 Otherwise a request from there would keep its place in a wait queue, and be granted the lock. TCP_KEEPALIVE is
 what macOS calls TCP_KEEPIDLE.
 """
-"""How often the Date header of responses is updated."""
 
 
 def application(context: NodeContext, for_peers: socket.socket | None = None) -> Application:
@@ -252,6 +253,7 @@ def run(config: Config) -> int:
     """Serve until SIGINT or SIGTERM. Returns the exit code. Raises ConfigError."""
     logs.configure(config)
     _check_movable_time(config)
+    load_middleware(config.middleware)  # a mistake in it stops the node before anything is written
     for warning in redis_url.parse(config.redis_url).warnings:
         log.warning(warning)
     keep_new_files_private()

@@ -1,13 +1,14 @@
-"""The application: it handles operations and reads itself, and leaves the rest to Starlette."""
+"""The Starlette application of a node."""
 
 from collections.abc import AsyncIterator, Callable, Sequence
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
 
 from starlette.applications import Starlette
 from starlette.exceptions import HTTPException
+from starlette.middleware import Middleware
 from starlette.requests import Request
 from starlette.responses import Response
-from starlette.types import Receive, Scope, Send
+from starlette.types import ASGIApp, Receive, Scope, Send
 
 from simpul_server import console
 from simpul_server.access.keyring import Keyring
@@ -19,9 +20,10 @@ from simpul_server.api.traffic import Traffic
 from simpul_server.error_registry import MethodNotAllowed, QuotaExceeded
 from simpul_server.errors import SimpulError
 from simpul_server.http.connection_limits import Clients
-from simpul_server.http.endpoint import send_response
+from simpul_server.http.endpoint import CLIENT_CLOSED_REQUEST, send_response
 from simpul_server.http.event_stream import StreamEndpoint
 from simpul_server.http.http_caller import AsgiCaller
+from simpul_server.http.middleware import load_middleware
 from simpul_server.http.operation_endpoint import OperationEndpoint
 from simpul_server.http.paths import not_found
 from simpul_server.http.problem import problem
@@ -40,7 +42,7 @@ Lifetime = Callable[[], AbstractAsyncContextManager[None]]
 
 
 class Application(Starlette):
-    """A Starlette application in which operations and reads skip the router and the middleware."""
+    """Has a route for each operation and read, and those of the console."""
 
     def __init__(
         self,
@@ -51,11 +53,11 @@ class Application(Starlette):
         endpoint: type[OperationEndpoint] = OperationEndpoint,
     ) -> None:
         self.services = services
-        self._turns = StepScheduler(LONG_REQUESTS_PER_ITERATION)
+        turns = StepScheduler(LONG_REQUESTS_PER_ITERATION)
         self.endpoints = Routes(
             (endpoint(operation, services) for operation in operations),
             (
-                (StreamEndpoint if issubclass(read.reply, EventStream) else ReadEndpoint)(read, services, self._turns)
+                (StreamEndpoint if issubclass(read.reply, EventStream) else ReadEndpoint)(read, services, turns)
                 for read in reads
             ),
         )
@@ -74,28 +76,44 @@ class Application(Starlette):
                     await background.stop(watch)
 
         super().__init__(
-            routes=console.ROUTES,
+            routes=[*self.endpoints.for_starlette, *console.ROUTES],
+            middleware=[
+                *load_middleware(services[Config].middleware),
+                Middleware(OtherRequestLimiter, self.endpoints, services, turns),
+            ],
             exception_handlers={HTTPException: _not_found, Exception: _internal_error},
             lifespan=lifespan,
         )
+        self.router.redirect_slashes = False
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] == "http":
             # The path as it was sent: see simpul_server/http/paths.py.
-            path = scope["path"] = scope["raw_path"].decode("ascii")
-            endpoint = self.endpoints.find(scope["method"], path)
-            if endpoint is not None:
-                await endpoint(scope, receive, send)
-                return
+            scope["path"] = scope["raw_path"].decode("ascii")
+        await super().__call__(scope, receive, send)
+
+
+class OtherRequestLimiter:
+    """Middleware that applies the quota to requests for the console and for unknown paths, and paces them."""
+
+    def __init__(self, app: ASGIApp, endpoints: Routes, services: Services, turns: StepScheduler) -> None:
+        self.app = app
+        self._endpoints = endpoints
+        self._services = services
+        self._turns = turns
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        if scope["type"] == "http" and self._endpoints.find(scope["method"], scope["path"]) is None:
             try:
-                await admit_other(self.services[Guards], AsgiCaller(self.services[Keyring], scope, receive))
+                await admit_other(self._services[Guards], AsgiCaller(self._services[Keyring], scope, send))
             except QuotaExceeded as refusal:
                 await send_response(send, *problem(refusal))
                 return
             except CallerGone:
+                await send_response(send, CLIENT_CLOSED_REQUEST, None, b"")
                 return
             await self._turns.next()
-        await super().__call__(scope, receive, send)
+        await self.app(scope, receive, send)
 
 
 async def _not_found(request: Request, _: Exception) -> Response:

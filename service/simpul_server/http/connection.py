@@ -39,7 +39,7 @@ class Connection(HttpToolsProtocol):
     heads: Heads
 
     cycle: Any
-    """The latest whole request: an Exchange, or uvicorn's own object if the application handles it."""
+    """The latest whole request: an Exchange, or an AsgiCycle if the application handles it."""
     is_throttled = False
     _requests = 0
     _parser: RequestParser
@@ -172,7 +172,7 @@ class Connection(HttpToolsProtocol):
         if len(self._buffer) > self.limits.pipeline_bytes_max and not self._is_reading_paused:
             self._is_reading_paused = True
             self.transport.pause_reading()
-            if type(self.cycle) is Exchange and self.cycle.on_disconnect is not None:
+            if self.cycle is not None and self.cycle.on_disconnect is not None:
                 self._abort_if_reading_paused()
 
     def _parse_buffered(self) -> None:
@@ -318,7 +318,7 @@ class Connection(HttpToolsProtocol):
         return State(step, self._requests, unread_bytes)
 
     def held_bytes(self) -> int:
-        body_bytes = len(self.cycle.body) if type(self.cycle) is Exchange and self._is_responding() else 0
+        body_bytes = len(self.cycle.body) if self._is_responding() else 0
         return len(self._buffer) + self._parser.held_bytes + body_bytes + self._unsent_bytes()
 
     def time_out(self, step: Step) -> None:

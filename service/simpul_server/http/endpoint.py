@@ -1,5 +1,6 @@
 """What the endpoints of operations and reads share."""
 
+import asyncio
 from typing import Any
 
 from starlette.types import Receive, Scope, Send
@@ -15,17 +16,21 @@ from simpul_server.http.http_caller import AsgiCaller
 from simpul_server.http.problem import Headers, HttpResponse, headers_of
 from simpul_server.settings.config import Config
 
+CLIENT_CLOSED_REQUEST = 499
+"""The status that middleware sees if the client has disconnected, as in the log of nginx."""
+
 
 class Endpoint:
     """Decodes requests for `invoke`, and encodes its replies."""
 
     def __init__(self, declared: Operation | Read, services: Services) -> None:
         self.operation = operation = BoundOperation(declared, services)
-        path = declared.path
+        self.name, path = declared.name, declared.path
         self.paths = (path, f"{path}/") if operation.is_for_clients or path in PROBES else (path,)
         """The paths of the endpoint. One for operators has a single path, so that a proxy can forbid it."""
         self._keyring: Keyring = services[Keyring]
         self._body_bytes_max: int = services[Config].body_bytes_max
+        self._tasks: set[asyncio.Task[None]] = set()
 
     async def handle(self, exchange: Exchange, caller: RemoteCaller, /) -> HttpResponse:
         """Raises CallerGone."""
@@ -36,21 +41,38 @@ class Endpoint:
         raise NotImplementedError
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """The endpoint as an ASGI application. `simpul_server.http.protocol` calls `handle` directly."""
-        target, headers = b"%b?%b" % (scope["raw_path"], scope["query_string"]), scope["headers"]
-        caller = AsgiCaller(self._keyring, scope, receive)
+        """The endpoint as an ASGI application. `simpul_server.http.protocol` calls `handle` directly.
+
+        It runs in a task of its own. Middleware with a timeout would otherwise cancel it during a call to Redis, and
+        nothing could roll back what that call grants.
+        """
+        caller = AsgiCaller(self._keyring, scope, send)
+        task = asyncio.create_task(self._serve(scope, caller, receive), name="request")
+        self._tasks.add(task)
+        task.add_done_callback(self._tasks.discard)
         try:
-            body = await read_body(receive, self._body_bytes_max)
-            await self._respond(scope, Exchange(Head.of(self, target, headers, dict(headers)), body), caller, send)
+            await asyncio.shield(task)
+        except asyncio.CancelledError:
+            if caller.exchange is None or caller.is_response_started:
+                task.cancel()
+            else:
+                caller.cancel()
+            raise
+
+    async def _serve(self, scope: Scope, caller: AsgiCaller, receive: Receive) -> None:
+        target, headers = b"%b?%b" % (scope["path"].encode(), scope["query_string"]), scope["headers"]
+        head = Head.of(self, target, headers, dict(headers))
+        try:
+            caller.exchange = Exchange(head, await read_body(receive, self._body_bytes_max))
+            await self._respond(scope, caller.exchange, caller, caller.send)
         except CallerGone:
-            return
+            if not caller.is_response_started:  # BaseHTTPMiddleware raises an error if it gets no response
+                await send_response(caller.send, CLIENT_CLOSED_REQUEST, None, b"")
 
     async def _respond(self, _: Scope, exchange: Exchange, caller: AsgiCaller, send: Send, /) -> None:
         response = await self.handle(exchange, caller)
-        if caller.rollback is not None and await caller.has_disconnected():
-            caller.rollback()
-        else:
-            await send_response(send, *response)
+        caller.roll_back_unless_sent()
+        await send_response(send, *response)
 
 
 async def send_response(send: Send, status: int, headers: Headers | None, reply: bytes) -> None:

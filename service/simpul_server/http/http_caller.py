@@ -1,29 +1,24 @@
 """The client of one HTTP request. Its key is in the header `Authorization`."""
 
-import asyncio
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Protocol
 
-from starlette.types import Receive, Scope
+from starlette.types import Message, Scope, Send
 
 from simpul_server.access.keyring import Keyring
 from simpul_server.api.remote_caller import CallerConnection, CallerGone, RemoteCaller
 from simpul_server.api.scope import ANYBODY, Access
 from simpul_server.errors import SimpulError
-from simpul_server.http.exchange import key_in
+from simpul_server.http.asgi_cycle import CYCLE, AsgiCycle, WatchedConnection
+from simpul_server.http.exchange import Exchange, key_in
 
 CONNECTION = "simpul.connection"
 """The name of the connection in the extensions of an ASGI scope."""
 
 
-class WatchedConnection(CallerConnection, Protocol):
-    def watch_disconnect(self, end: Callable[[Exception], None] | None) -> None: ...
-
-
 @dataclass
 class _ForeignConnection:
-    """A connection of another ASGI server, which exposes only its address."""
+    """A connection of another ASGI server, with which tests compare the node's own. It reports no disconnect."""
 
     address: str
     is_abandoned = is_throttled = False
@@ -84,30 +79,50 @@ class ConnectedCaller(HttpCaller):
 class AsgiCaller(HttpCaller):
     """The client of an ASGI application."""
 
-    _disconnect_task: "asyncio.Task[None]"
+    exchange: Exchange | None = None
+    is_cancelled = is_response_started = False
+    _end: Callable[[Exception], None] | None = None
 
-    def __init__(self, keyring: Keyring, scope: Scope, receive: Receive) -> None:
-        connection = scope.get("extensions", {}).get(CONNECTION) or _ForeignConnection(
-            (scope.get("client") or ("",))[0]
-        )
+    def __init__(self, keyring: Keyring, scope: Scope, send: Send) -> None:
+        cycle: AsgiCycle | None = scope.get(CYCLE)
+        connection = cycle.connection if cycle else _ForeignConnection((scope.get("client") or ("",))[0])
         super().__init__(keyring, key_in(scope["headers"]), connection)
-        self._receive = receive
+        self._cycle, self._send = cycle, send
+        self.refusal = cycle.refusal if cycle else None
 
-    async def has_disconnected(self) -> bool:
-        disconnect_task = asyncio.create_task(self._wait_for_disconnect(lambda _: None))
-        await asyncio.sleep(0)
-        return not disconnect_task.cancel()
+    @property
+    def is_abandoned(self) -> bool:
+        return self.is_cancelled or self.connection.is_abandoned
+
+    async def send(self, message: Message) -> None:
+        if "headers" in message:  # responses may share one list, and middleware may append to it
+            message["headers"] = list(message["headers"])
+        self.is_response_started = True
+        if not self.is_cancelled:
+            await self._send(message)
+
+    def cancel(self) -> None:
+        """Middleware has stopped waiting for the response. To the operation, that is a disconnect."""
+        self.is_cancelled = True
+        if self._end is not None:
+            self._end(CallerGone())
+
+    def roll_back_unless_sent(self) -> None:
+        if self.rollback is None:
+            return
+        if self.is_cancelled:
+            self.rollback()
+        elif self._cycle:
+            self._cycle.roll_back_unless_sent(self.rollback)
 
     def _watch_disconnect(self, end: Callable[[Exception], None] | None) -> None:
-        if end is None:
-            self._disconnect_task.cancel()
-        else:
-            self._disconnect_task = asyncio.create_task(self._wait_for_disconnect(end))
-
-    async def _wait_for_disconnect(self, end: Callable[[Exception], None]) -> None:
-        while (await self._receive())["type"] != "http.disconnect":
-            continue
-        end(CallerGone())
+        self._end = end
+        if self.exchange:
+            self.exchange.forget_request()
+        if end and self.is_cancelled:
+            end(CallerGone())
+        elif self._cycle:
+            self._cycle.watch_disconnect(end)
 
 
 def refusal_of_key(keyring: Keyring, authorization: bytes | None) -> SimpulError | None:

@@ -3,17 +3,18 @@
 A response through ASGI takes two writes. uvloop passes each one to the kernel separately, and the second system call
 costs a third of a request's CPU time. ASGI's scope, events and header checks cost as much as the Lua call. So this
 module handles POST requests to operations and GET requests to reads itself. The application handles all other requests,
-as in uvicorn. If an operation or read reaches the application after all, the same endpoint handles it: the two ways
-differ only in cost. tests/server/http/protocol/test_fuzz.py checks this.
+and every request of a node with SIMPUL_MIDDLEWARE. Its routes lead to the same endpoints: the two ways differ only in
+cost. tests/server/http/protocol/test_fuzz.py checks this.
 """
 
 import asyncio
 from collections.abc import Callable
+from contextvars import Context, copy_context
 from functools import partial
 from typing import Any, cast
 
 from starlette.types import ASGIApp
-from uvicorn.protocols.http.httptools_impl import STATUS_LINE, RequestResponseCycle
+from uvicorn.protocols.http.httptools_impl import STATUS_LINE
 from uvicorn.protocols.utils import get_local_addr
 
 from simpul_server.access.keyring import Keyring
@@ -22,6 +23,7 @@ from simpul_server.api.remote_caller import CallerGone
 from simpul_server.api.traffic import Traffic
 from simpul_server.error_registry import BodyTooLarge
 from simpul_server.http.app import Application
+from simpul_server.http.asgi_cycle import AsgiCycle
 from simpul_server.http.connection import Connection
 from simpul_server.http.exchange import Exchange, RequestHandler
 from simpul_server.http.heads import Heads
@@ -42,8 +44,10 @@ class OperationsProtocol(Connection):
     """Set on the subclass that `protocol_for` makes."""
     metrics: ASGIApp
     heads_for_metrics: Heads
+    context: Context
+    """Each request starts with a copy. A pipelined one would otherwise inherit the variables of the one before."""
 
-    _is_cut_short = False
+    is_cut_short = False
     """Whether the connection was lost before the last response had left this node completely."""
     _hang_up: Callable[[], object] | None = None
     """Returns whether the client has closed its side."""
@@ -93,13 +97,13 @@ class OperationsProtocol(Connection):
             status, headers, body = await endpoint.handle(exchange, caller)
             exchange.response_complete = True
             rollback = caller.rollback
-            is_gone = exchange.disconnected or self.transport.is_closing() or (rollback and self._has_hung_up())
+            is_gone = exchange.disconnected or self.transport.is_closing() or (rollback and self.has_hung_up())
             if not is_gone:
                 self._write(exchange, status, headers, body)
                 if not self.flow.write_paused:
                     return
                 await self.flow.drain()
-                is_gone = self._is_cut_short
+                is_gone = self.is_cut_short
             if is_gone and rollback:
                 rollback()
         except CallerGone:
@@ -123,24 +127,19 @@ class OperationsProtocol(Connection):
             "state": self.app_state.copy(),
             "extensions": {CONNECTION: self},
         }
-        body_is_here = asyncio.Event()
-        body_is_here.set()
-        self.cycle = cycle = RequestResponseCycle(
-            scope=cast("Any", scope),
+        self.cycle = AsgiCycle(
+            self,
+            exchange,
+            scope=scope,
             transport=self.transport,
             flow=self.flow,
             logger=self.logger,
             access_logger=self.access_logger,
             access_log=self.access_log,
             default_headers=self.server_state.default_headers,
-            message_event=body_is_here,
-            expect_100_continue=False,
-            keep_alive=exchange.keep_alive,
             on_response=self.on_response_complete,
         )
-        cycle.body += exchange.body
-        cycle.more_body = False
-        self._start_asgi_task(cycle, self.app)
+        self.context.copy().run(self._start_asgi_task, self.cycle, self.app)
 
     def _write(self, exchange: Exchange, status: int, headers: Headers | None, body: bytes) -> None:
         if headers is None and exchange.keep_alive:
@@ -158,10 +157,10 @@ class OperationsProtocol(Connection):
         self.on_response_complete()
 
     def connection_lost(self, exc: Exception | None) -> None:
-        self._is_cut_short = self.flow.write_paused
+        self.is_cut_short = self.flow.write_paused
         super().connection_lost(exc)
 
-    def _has_hung_up(self) -> bool:
+    def has_hung_up(self) -> bool:
         """Whether the client has closed its side, even if the event loop has not reported this yet."""
         if self._hang_up is None:
             self._hang_up = watch_hang_up(self.transport.get_extra_info("socket").fileno())
@@ -175,8 +174,9 @@ def protocol_for(application: Application) -> type[OperationsProtocol]:
         "limits": config,
         "clients": application.clients,
         "limits_met": application.services[Traffic].limits_met,
-        "heads": Heads(application.endpoints, application.hosts, config),
+        "heads": Heads(Routes() if config.middleware else application.endpoints, application.hosts, config),
         "heads_for_metrics": Heads(Routes(), application.hosts, config),
+        "context": copy_context(),
         "keyring": application.services[Keyring],
         "metrics": application.endpoints.find_read(METRICS),
     }

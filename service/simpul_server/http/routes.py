@@ -6,11 +6,36 @@ value with the key `touch`.
 
 from collections.abc import Iterable
 
+from starlette.routing import Match, Route
+from starlette.types import Scope
+
 from simpul_server.http.operation_endpoint import OperationEndpoint
 from simpul_server.http.read_endpoint import ReadEndpoint
 
+_NO_MATCH: tuple[Match, Scope] = Match.NONE, {}
+
+
+class EndpointRoute(Route):
+    """The Starlette route of an operation or a read. It matches each of the endpoint's paths as it was sent."""
+
+    def __init__(self, endpoint: OperationEndpoint | ReadEndpoint, method: str) -> None:
+        path = endpoint.operation.path
+        super().__init__(path.replace("}", ":path}"), endpoint, methods=[method], name=endpoint.name)
+        self._prefix, self._paths = path.partition("{")[0], endpoint.paths
+
+    def matches(self, scope: Scope) -> tuple[Match, Scope]:
+        path = scope["path"]
+        if not path.startswith(self._prefix) or scope.get("method") not in (self.methods or ()):
+            return _NO_MATCH
+        if not self.param_convertors and path not in self._paths:
+            return _NO_MATCH
+        names = dict.fromkeys(self.param_convertors, path.removeprefix(self._prefix))
+        return Match.FULL, {"endpoint": self.endpoint, "path_params": names}
+
 
 class Routes:
+    """The endpoints of a node: as Starlette routes, and in tables for the fast path."""
+
     def __init__(self, operations: Iterable[OperationEndpoint] = (), reads: Iterable[ReadEndpoint] = ()) -> None:
         """Raises ValueError if one read would hide a name from another."""
         self.operations: dict[bytes, OperationEndpoint] = {}
@@ -18,9 +43,12 @@ class Routes:
         self._reads: dict[str, ReadEndpoint] = {}
         self._named: dict[str, ReadEndpoint] = {}
         """Reads with a name at the end of their path, by the prefix of the path."""
+        self.for_starlette: list[Route] = []
         for operation in operations:
+            self.for_starlette.append(EndpointRoute(operation, "POST"))
             self.operations |= {path.encode(): operation for path in operation.paths}
         for endpoint in reads:
+            self.for_starlette.append(EndpointRoute(endpoint, "GET"))
             if endpoint.read.name_field:
                 self._named[endpoint.read.before_name] = endpoint
             else:

@@ -167,6 +167,9 @@ class Settings:
     """Further host names of this node, for example those of load balancers and proxies. Requests for other names are
     refused. So are requests from web pages that neither this node nor one of these hosts served. Addresses, localhost
     and the names in SELF_URL and PEERS need not be listed. Use the same value on every node."""
+    middleware: str = _setting("SIMPUL_MIDDLEWARE", "", "name", "empty, or module:name")
+    """List of Starlette `Middleware` through which the requests on HTTP_PORT pass. It turns off the fast path, so a
+    request needs more CPU time."""
     connections_max: int = _setting("SIMPUL_CONNECTIONS", "0", "connections", "0-1000000")
     """Largest number of connected clients. 0 means as many as the limit for open files allows."""
     parked_max: int = _setting("SIMPUL_PARKED", "10000", "requests", "1-1000000")
