@@ -5,13 +5,14 @@ It is independent of the transport, which supplies a `Request` and a `RemoteCall
 
 import logging
 from collections import defaultdict
+from contextvars import copy_context
 from functools import partial
 from time import perf_counter
 from typing import Any, NamedTuple
 
 from simpul_server.api.audit_log import AuditLog
 from simpul_server.api.caller import Caller
-from simpul_server.api.memory_classes import REFUSED_FROM, STORES_NOTHING, refused_from
+from simpul_server.api.memory_classes import FOLLOW_UP, REFUSED_FROM, STORES_NOTHING, refused_from
 from simpul_server.api.names import request_id_of
 from simpul_server.api.operation import Declared, Operation, Perform, Services
 from simpul_server.api.quotas.refusal_pace import RefusalPace
@@ -53,6 +54,9 @@ class BoundOperation:
         self.guards: Guards = services[Guards]
         self.traffic = self.guards.traffic
         self.memory = declared.memory if isinstance(declared, Operation) else STORES_NOTHING
+        self.context = copy_context()
+        """Each request runs in a copy of this context. That is cheaper than setting its variables each time."""
+        self.context.run(REFUSED_FROM.set, self.memory.refused_from)
         self.needs_key = bool(needs)
         self.is_audited = any(isinstance(need, Need) and need.verb in AUDITED for need in needs)
         self.is_for_clients = self.needs_key and not self.is_audited and Need("cluster:read") not in needs
@@ -97,6 +101,7 @@ async def invoke(operation: BoundOperation, request: Request, caller: RemoteCall
     """Perform a request, and return its reply. Raises CallerGone, and a SimpulError for every other failure.
 
     The request is decoded only when its key is accepted and the rate limit admits it, so a flood costs the node little.
+    The current task must have its own copy of `operation.context`, or have set the same variables.
     """
     traffic, started_s = operation.traffic, 0.0
     try:
@@ -110,7 +115,8 @@ async def invoke(operation: BoundOperation, request: Request, caller: RemoteCall
         started_s = perf_counter()
         traffic.in_flight += operation.in_flight_step
         try:
-            REFUSED_FROM.set(operation.memory.refused_from and refused_from(operation.memory, request))
+            if operation.memory.refused_from and (request.is_in_step or operation.memory is FOLLOW_UP):
+                REFUSED_FROM.set(refused_from(operation.memory, request))
             decoded = await request.decode()
             perform = operation.performs[type(decoded)]
             if access is not ANYBODY:

@@ -202,7 +202,6 @@ class Connection(HttpToolsProtocol):
             self.clients.note_long(self)
 
     def on_response_complete(self) -> None:
-        self.server_state.total_requests += 1
         self._requests += 1
         if self.flow.write_paused:
             return  # wait until the response is flushed: see resume_writing

@@ -7,6 +7,7 @@ from starlette.types import Receive, Scope, Send
 
 from simpul_server.access.keyring import Keyring
 from simpul_server.api.invoke import PROBES, BoundOperation
+from simpul_server.api.memory_classes import REFUSED_FROM
 from simpul_server.api.operation import Operation, Services
 from simpul_server.api.read import Read
 from simpul_server.api.remote_caller import CallerGone, RemoteCaller
@@ -60,6 +61,7 @@ class Endpoint:
             raise
 
     async def _serve(self, scope: Scope, caller: AsgiCaller, receive: Receive) -> None:
+        REFUSED_FROM.set(self.operation.memory.refused_from)  # the task has the context of the middleware
         target, headers = b"%b?%b" % (scope["path"].encode(), scope["query_string"]), scope["headers"]
         head = Head.of(self, target, headers, dict(headers))
         try:

@@ -41,6 +41,8 @@ and sent in the next."""
 _KEEP_THE_USUAL_TIME = ("simpul_server.lock", "simpul_server.atomic")
 """Packages whose outcomes a client cannot shorten, because a late copy of a request must not grant or end a hold."""
 _REQUEST_ID_TTL_MS_MIN = 1_000
+_OF_FIELDS = (msgspec.ValidationError, RecursionError)
+"""Errors of the decoder for a body that may fit the other form of an operation."""
 
 
 class _OtherForm:
@@ -81,6 +83,7 @@ class OperationEndpoint(Endpoint):
     def __init__(self, declared: Operation, services: Services) -> None:
         super().__init__(declared, services)
         self._declared = declared
+        self._short_bytes_max = min(self._body_bytes_max, LONG_BYTES)
         self._decoder = msgspec.json.Decoder(declared.request)
         self._encode = msgspec.json.Encoder().encode
         self._variant = _OtherForm(declared.variant) if declared.variant else None
@@ -104,9 +107,9 @@ class OperationEndpoint(Endpoint):
 
     async def decode(self, exchange: Exchange) -> Any:
         head, body = exchange.head, exchange.body
-        if len(body) > self._body_bytes_max:
-            raise BodyTooLarge(limit_bytes=self._body_bytes_max)
-        if len(body) > LONG_BYTES:
+        if len(body) > self._short_bytes_max:
+            if len(body) > self._body_bytes_max:
+                raise BodyTooLarge(limit_bytes=self._body_bytes_max)
             body = in_utf8(body)
             await self._check_texts(head.headers, body)
         try:
@@ -115,14 +118,13 @@ class OperationEndpoint(Endpoint):
             request = await self._read_loosely(head.headers, body)
         if head.has_fields:
             self._read_headers(head.headers, request)
-        # The task of a request may have inherited the value of the request before it.
-        if head.request_id_ttl_ms is not None or REQUEST_ID_TTL_MS.get():
+        if head.request_id_ttl_ms is not None:
             REQUEST_ID_TTL_MS.set(self._request_id_ttl_ms(head.request_id_ttl_ms))
         return request
 
-    def _request_id_ttl_ms(self, header: bytes | None) -> int:
+    def _request_id_ttl_ms(self, header: bytes) -> int:
         """How long the outcome is kept; 0 for the usual time. Raises FieldInvalid."""
-        if header is None or not self._request_id_ttl_ms_max:
+        if not self._request_id_ttl_ms_max:
             return 0
         digits = header.strip()
         if not digits.isdigit() or len(digits) > len(str(INTEGER_MAX)):
@@ -143,11 +145,11 @@ class OperationEndpoint(Endpoint):
     def _read(self, body: bytes) -> Any:
         """The request in one of its forms. Raises the errors of `decode`."""
         try:
-            return decode(self._decoder, body, self._declared.payload_field)
-        except FIELD_ERRORS:
-            if self._variant is None or not self._variant.matches(body):
-                raise
-            return decode(self._variant.decoder, body, "body")
+            return self._decoder.decode(body)
+        except UNREADABLE as error:
+            if not (isinstance(error, _OF_FIELDS) and self._variant and self._variant.matches(body)):
+                raise refusal_of(error, body, self._declared.payload_field) from None
+        return decode(self._variant.decoder, body, "body")
 
     async def _read_loosely(self, headers: Headers, body: bytes) -> Any:
         """Reads a body that `_read` has refused: see `loose_bodies`. Raises the errors of `decode`."""

@@ -45,7 +45,7 @@ class OperationsProtocol(Connection):
     metrics: ASGIApp
     heads_for_metrics: Heads
     context: Context
-    """Each request starts with a copy. A pipelined one would otherwise inherit the variables of the one before."""
+    """The application gets a copy for each request, so that a pipelined one inherits nothing from the one before."""
 
     is_cut_short = False
     """Whether the connection was lost before the last response had left this node completely."""
@@ -87,8 +87,10 @@ class OperationsProtocol(Connection):
             return
         self.cycle = exchange
         # `create_task` would make up a name for each task.
-        exchange.task = asyncio.Task(self._serve(exchange, endpoint), loop=self.loop, name="request")
-        self.tasks.add(exchange.task)
+        task = exchange.task = asyncio.Task(
+            self._serve(exchange, endpoint), loop=self.loop, name="request", context=endpoint.operation.context.copy()
+        )
+        self.tasks.add(task)
 
     async def _serve(self, exchange: Exchange, endpoint: RequestHandler) -> None:
         caller = ConnectedCaller(self.keyring, exchange.head.authorization, self)

@@ -27,6 +27,7 @@ CHUNKED_PIECE_BYTES = 4 * 1024
 """How many bytes of a chunked body are parsed at once. There may be only one byte in each chunk."""
 
 _IDLE, _HEAD, _BODY = Step.IDLE, Step.HEAD, Step.BODY
+_HEAD_END_BYTES = len(HEAD_END)
 _SPACE = 0x20
 ExchangeCallback = Callable[[Exchange], None]
 
@@ -39,6 +40,7 @@ class RequestParser:
 
     def __init__(self, heads: Heads, limits: Config, on_head: ExchangeCallback, on_request: ExchangeCallback) -> None:
         self._heads, self._limits, self._on_head, self._on_request = heads, limits, on_head, on_request
+        self._known_heads = heads.known.whole
         self.step = _IDLE
         self.body_bytes = self._chunks = 0
         self._other_bytes = 0
@@ -65,8 +67,8 @@ class RequestParser:
 
     def parse_short(self, data: bytes) -> bool:
         """Parse bytes with exactly one short head, as almost all are. Returns False, and does nothing, for others."""
-        body_at = data.find(HEAD_END) + len(HEAD_END)
-        known = self._heads.known.whole.get(data[:body_at])
+        body_at = data.find(HEAD_END) + _HEAD_END_BYTES
+        known = self._known_heads.get(data[:body_at])
         if known is not None and len(data) == body_at + known[1]:
             self._on_request(Exchange(known[0], data[body_at:]))
             return True
