@@ -106,6 +106,8 @@ class QueueContext:
         same ids again."""
         if request_id is None:
             prefix, numbers = self._id_prefix, self._id_numbers
+            if len(messages) == 1:  # the most frequent write; a comprehension costs a call
+                return [messages[0].id or f"{prefix}-{next(numbers)}"]
             return [message.id or f"{prefix}-{next(numbers)}" for message in messages]
         stem = blake2b(request_id.encode(), digest_size=10).hexdigest()
         return [message.id or f"{stem}-{position}" for position, message in enumerate(messages, 1)]

@@ -63,7 +63,7 @@ class RequestBatcher:
 
         `item` has the repeated arguments of the script, and `common` the others. Raises store errors.
         """
-        if self._script.needs_memory and self._scripts.is_nearly_full(topic.partition):
+        if self._script.needs_memory and self._scripts.memory_limit(topic.partition).level:
             return None  # each request has its own memory class
         open_calls = self._open
         batch_key = (topic, *common.values()) if common else topic

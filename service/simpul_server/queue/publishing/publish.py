@@ -42,6 +42,7 @@ from simpul_server.queue.topics import Topic
 
 _STORED, _DEAD, _FINISHED = 1, -1, -2
 """Results of the scripts for a message: it is stored, or its id belongs to a dead letter or to a finished message."""
+_FIRST_IN_MESSAGES = outgoing.IN_MESSAGES.format(0)
 _coalesces, _delay_ms, _deliver_at_ms = attrgetter("coalesce"), attrgetter("delay_ms"), attrgetter("deliver_at_ms")
 _message_fields = attrgetter(*OutgoingMessage.__struct_fields__)
 """Reads the fields that a request has in common with one message of a batch."""
@@ -122,31 +123,38 @@ async def publish(queues: QueueContext, request: PublishRequest) -> Published | 
 
     Either all messages are stored or none.
     """
-    messages = _messages_of(request)
+    if isinstance(request.messages, list):
+        return await _publish_batch(queues, request, request.messages)
+    if not isinstance(request.data, msgspec.Raw):
+        raise FieldMissing(field="data")
+    if request.id is not None:
+        encode_name("id", request.id)
+    topic = queues.topics.get(request.topic)
+    identity = identity_of("queue.publish", request, request.request_id)
+    store = _coalesce if request.coalesce else _store
+    (message_id,), (result,) = await store(
+        queues, request, topic, identity, [OutgoingMessage(*_message_fields(request))]
+    )
+    queues.rates.published(topic, result == _STORED)
+    return Published(ok=True, id=message_id) if result == _STORED else _published(message_id, result)
+
+
+async def _publish_batch(
+    queues: QueueContext, request: PublishRequest, messages: list[OutgoingMessage]
+) -> PublishedBatch:
+    if _has_single_message_fields(request):
+        raise FieldInvalid(
+            field="messages", reason="cannot be combined with data or what belongs to one message; put it inside"
+        )
+    check_ids(messages)
     if not messages:
         return PublishedBatch(ok=True, ids=[], duplicates=[])
     topic = queues.topics.get(request.topic)
     identity = identity_of("queue.publish", request, request.request_id)
     store = _coalesce if any(map(_coalesces, messages)) else _store
     ids, results = await store(queues, request, topic, identity, messages)
-    queues.rates.published(topic, results.count(_STORED))
-    return _published(ids[0], results[0]) if request.messages is UNSET else _published_batch(ids, results)
-
-
-def _messages_of(request: PublishRequest) -> list[OutgoingMessage]:
-    """The messages of a request in either form. Their ids are checked, their payloads are not."""
-    if isinstance(request.messages, list):
-        if _has_single_message_fields(request):
-            raise FieldInvalid(
-                field="messages", reason="cannot be combined with data or what belongs to one message; put it inside"
-            )
-        check_ids(request.messages)
-        return request.messages
-    if not isinstance(request.data, msgspec.Raw):
-        raise FieldMissing(field="data")
-    if request.id is not None:
-        encode_name("id", request.id)
-    return [OutgoingMessage(*_message_fields(request))]
+    queues.rates.published(topic, stored := results.count(_STORED))
+    return PublishedBatch(ok=True, ids=ids, duplicates=[]) if stored == len(ids) else _published_batch(ids, results)
 
 
 async def _store(
@@ -159,11 +167,13 @@ async def _store(
     """Returns the id and the result of each message. A small one that is alone may share its call with others."""
     ids = queues.ids_of(messages, request.request_id)
     if len(messages) == 1:
-        arguments = outgoing.arguments(_field_prefix(request).format(0), messages[0], ids[0])
-        may_share = not topic.subscriptions and len(messages[0].data) <= request_batcher.PAYLOAD_BYTES_MAX
+        (message,) = messages
+        arguments = outgoing.arguments("" if request.messages is UNSET else _FIRST_IN_MESSAGES, message, ids[0])
+        may_share = not topic.subscriptions and len(message.data) <= request_batcher.PAYLOAD_BYTES_MAX
+        is_delayed = arguments["delay_ms"] != 0
     else:
         arguments, may_share = await outgoing.batch_arguments(messages, ids), False
-    is_delayed = any(map(_delay_ms, messages)) or any(map(_deliver_at_ms, messages))
+        is_delayed = any(map(_delay_ms, messages)) or any(map(_deliver_at_ms, messages))
     if is_delayed or arguments["options"]:
         queues.require_fields_of(messages)
     common = {"reserves": queues.memory.reserves(topic.partition, len(ids) * (len(topic.subscriptions) or 1))}
