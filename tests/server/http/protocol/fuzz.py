@@ -1,7 +1,7 @@
 """`make fuzz`: the same requests over two connections to one node, until a difference is found.
 
 One connection is a client's: all requests leave together, cut anywhere, with offers of other protocols, in chunks, with
-headers behind them. The other one speaks to uvicorn's own protocol before the same application: each request by itself,
+headers behind them. The other one speaks to uvicorn's own protocol and Starlette's router: each request by itself,
 whole and plain. Answers must be the same, and so must be what the node has afterwards. Each side has names of its own,
 which differ in one letter.
 """
@@ -131,10 +131,11 @@ def _request(name: str, random: Random) -> Request:
     if kind < 0.75:
         path, document = random.choice(operations)
         body = json.dumps(document).encode()
-        return Request("POST", path + random.choice(["", "", "?x=1"]), body, once if "put" in path else ())
+        return Request("POST", path + random.choice(["", "", "?x=1", "/", "//"]), body, once if "put" in path else ())
     if kind < 0.8:
         return Request("POST", "/cache/put", random.choice([b"", b"{", b"[]", b"\xff", b'{"key":"@"}x', b"\r\n\r\n"]))
     pages = [f"/cache/{name}", f"/lock/{name}", f"/queue/{name}", "/health", "/atomic", "/nothing", "/lock/%61"]
+    pages += [f"/lock/{name}%2Fx", f"/lock/{name}/", "/lock/", "/lock", "/lock/acquire", "/health/", "/metrics/"]
     return Request(random.choice(["GET", "GET", "GET", "PUT", "DELETE"]), random.choice(pages))
 
 
