@@ -32,6 +32,7 @@ def measure(stage: Stage) -> Iterator[str]:
 
     lines = []
     for orm in ("SQLAlchemy", "Django"):
+        seconds(orm, ROOT)
         sides = {"new": partial(seconds, orm, ROOT), "old": partial(seconds, orm, old)}
         found = in_turns(sides, stage.rounds(3), warm_up=False)
         lines.append([orm, figure(found["new"]), figure(found["old"]), ratio(found["old"], found["new"], 1)])

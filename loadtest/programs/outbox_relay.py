@@ -1,6 +1,6 @@
 """Prints how many seconds a starting worker needs to check all rows of an outbox. It also runs on 0.6.0.
 
-Arguments: the ORM, a node's URL, the port of PostgreSQL, and the number of rows. The first run adds the rows.
+Arguments: the ORM, a node's URL, the port of PostgreSQL, and the number of rows. The first run adds and publishes them.
 """
 
 import sys
@@ -60,6 +60,7 @@ def with_django(url: str, engine: Engine) -> Application:
     def commit(count: int) -> None:
         for order in range(count):
             task.enqueue(order)
+        transaction.get_connection().run_on_commit.clear()  # a relay publishes them faster
 
     return task.get_backend().client, "simpul_outbox_outboxtask", commit
 
