@@ -106,6 +106,8 @@ def _all_processes() -> Iterator[Process]:
                 pid, parent, group, state, *words = line.decode(errors="replace").split()
                 yield Process(int(pid), int(parent), int(group), " ".join(words), state.startswith("Z"))
         return
+    if os.readlink("/proc/self") != str(os.getpid()):
+        return  # these are the ids of another PID namespace
     for pid in filter(str.isdigit, os.listdir("/proc")):
         with suppress(OSError):
             head, _, tail = Path(f"/proc/{pid}/stat").read_text(errors="replace").rpartition(")")

@@ -21,6 +21,7 @@ import sys
 import threading
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
+from typing import NoReturn
 
 from msgspec.structs import replace
 
@@ -42,12 +43,20 @@ _SUCCEEDED, _FAILED = 0, -1
 
 def run(sp: Simpul, command: tuple[str, ...], options: LockOptions) -> int:
     """Run the command with the lock. Returns the exit code."""
+    signal.signal(signal.SIGCHLD, signal.SIG_DFL)  # if the caller ignores it, exit codes are discarded
+    if os.getpid() == 1:  # the first process of a container gets only the signals that it handles
+        signal.signal(signal.SIGTERM, lambda number, _: os._exit(128 + number))
     connection, keeper_connection = socket.socketpair()
     keeper = os.fork()
     if keeper == 0:
         connection.close()
-        os._exit(_Keeper(keeper_connection, sp, command, options).run())
+        _Keeper(keeper_connection, sp, command, options).run()
     keeper_connection.close()
+    with connection:
+        return _run_command(keeper, connection, command, options)
+
+
+def _run_command(keeper: int, connection: socket.socket, command: tuple[str, ...], options: LockOptions) -> int:
     with connection.makefile("rb", buffering=0) as lines:
         variables = lines.readline()
     if not variables:
@@ -98,7 +107,10 @@ def _receive(connection: socket.socket, size: int) -> bytes:
 
 
 def _exit_code(process: int) -> int:
-    code = os.waitstatus_to_exitcode(os.waitpid(process, 0)[1])
+    try:
+        code = os.waitstatus_to_exitcode(os.waitpid(process, 0)[1])
+    except ChildProcessError:  # it has ended before the command, and was reaped then
+        return EXIT_LOST
     return code if code >= 0 else EXIT_LOST
 
 
@@ -113,8 +125,8 @@ class _Keeper:
         self._is_granted = False
         self._session = os.getsid(0)
 
-    def run(self) -> int:
-        """Run the keeper. Returns its exit code."""
+    def run(self) -> NoReturn:
+        """Runs the keeper, and ends its process."""
         # The keeper outlasts the command, also if a signal goes to the shell's job or to every process of a service.
         os.setsid()
         for number in process_group.FORWARDED:
@@ -123,7 +135,7 @@ class _Keeper:
         is_lost, loss_notifier = socket.socketpair()
         threading.Thread(target=self._exit_with_runner, daemon=True).start()
         options = replace(self._options, on_lost=lambda _: loss_notifier.sendall(b"."))
-        return run_while_held(self._sp, options, lambda held: 0 if self._keep(held, is_lost) else EXIT_LOST)
+        os._exit(run_while_held(self._sp, options, lambda held: 0 if self._keep(held, is_lost) else EXIT_LOST))
 
     def _exit_with_runner(self) -> None:
         """Ends the keeper if the other process ends. Nothing is sent before the lock is granted, so anything readable

@@ -10,16 +10,15 @@ import shutil
 import signal
 import subprocess
 import sys
-import termios
 import threading
 import time
 from collections.abc import Callable, Mapping, Sequence
 from types import FrameType
-from typing import Any
 
 from simpul.cli.command_processes import CommandProcesses, signal_groups
 from simpul.cli.lock_exits import report
 from simpul.cli.lock_holding import OWNER_VARIABLE
+from simpul.cli.terminal import ACCESS_SIGNALS, Terminal
 
 assert sys.platform != "win32"  # noqa: S101 - for mypy
 
@@ -30,6 +29,7 @@ _BROADCAST_WAIT_S = 0.2
 """How long a SIGTERM is held back, to learn whether its sender has sent it to the command, too."""
 _BROADCAST_VALID_S = 5.0
 _REPORT_AFTER_S = 0.2
+_PR_SET_CHILD_SUBREAPER = 36
 
 
 def processes_of(group: int, session: int, variables: Mapping[str, str]) -> CommandProcesses:
@@ -48,11 +48,18 @@ class ProcessGroup:
         """The last signal that asked the command to stop. SIGHUP and SIGUSR1 may ask for a reload instead."""
         self._broadcast_at = -math.inf
         self._signalled_groups: set[int] = set()
+        if OWNER_VARIABLE in os.environ:
+            _adopt_orphans()
         # Blocks signals until they can be forwarded to the command.
         before = signal.pthread_sigmask(signal.SIG_BLOCK, FORWARDED)
+        self._terminal: Terminal | None = None
+        with contextlib.suppress(OSError):
+            self._terminal = Terminal()
 
         def prepare() -> None:
             os.setpgrp()
+            if self._terminal:
+                self._terminal.watch_own_group()
             before_exec()
             signal.pthread_sigmask(signal.SIG_SETMASK, before)
 
@@ -63,12 +70,13 @@ class ProcessGroup:
             self._signalled_groups.add(self.id)
             for number in FORWARDED:
                 signal.signal(number, self._forward)
+        except OSError:
+            if self._terminal:
+                self._terminal.stop_watching()
+            raise
         finally:
             signal.pthread_sigmask(signal.SIG_SETMASK, before)
-        self._terminal: int | None = None
-        """The terminal; opened when the command first needs it."""
-        self._modes: list[Any] = []
-        # A stopped process cannot renew a lock.
+        # Ctrl-Z would stop only this process, and leave the command running.
         signal.signal(signal.SIGTSTP, lambda *_: None)
 
     def record_broadcast(self) -> None:
@@ -85,6 +93,8 @@ class ProcessGroup:
             self._signalled_groups |= {process.group for process in self.processes.running()}
         else:
             signal_groups(tuple(self._signalled_groups), number)
+        if number in _STOP_SIGNALS:  # a suspended process would not act on it
+            signal_groups(tuple(self._signalled_groups), signal.SIGCONT)
 
     def _is_broadcast(self) -> bool:
         received_at = time.monotonic()
@@ -97,67 +107,67 @@ class ProcessGroup:
     def wait(self) -> int:
         """Wait for the end of the command's work. Returns the exit code as shells do: 128 + N for signal N."""
         self._process.returncode = code = self._wait_for_command()
+        if self._terminal:
+            self._terminal.stop_watching()
         # A wrapper script that a signal has ended leaves its service running.
         if self.stop_signal or code < 0 or code - 128 in (*FORWARDED, signal.SIGKILL):
             self._wait_for_remaining_processes()
         self.has_ended = True
-        with contextlib.suppress(OSError, termios.error):  # the terminal may have hung up
-            self._reclaim_terminal(code)
+        if self._terminal:
+            self._terminal.reclaim(self.id, code)
         return code if code >= 0 else 128 - code
 
     def _wait_for_remaining_processes(self) -> None:
         report_at = time.monotonic() + _REPORT_AFTER_S
         for processes in self.processes.poll():
+            _reap_children()
             # A process gets the stop signal from its parent, unless that has ended.
             ids = {process.id for process in processes}
             orphaned = {process.group for process in processes if process.parent not in ids} - self._signalled_groups
             self._signalled_groups |= orphaned
             if self.stop_signal:
                 signal_groups(orphaned, self.stop_signal)
+                signal_groups(orphaned, signal.SIGCONT)
             if time.monotonic() >= report_at:
                 report_at = math.inf
                 names = ", ".join(f"{process.id} ({process.name})" for process in processes)
                 report(f"the command was stopped. The lock is held until these processes have ended: {names}")
 
     def _wait_for_command(self) -> int:
+        """Also reaps the other children, which include all orphans if this is the first process of a container."""
+        terminal, wants_terminal = self._terminal, False
         while True:
-            _, status = os.waitpid(self.id, os.WUNTRACED)
-            if not os.WIFSTOPPED(status):
-                break
-            if os.WSTOPSIG(status) in (signal.SIGTTIN, signal.SIGTTOU) and (last := self._lend_terminal()) is not None:
-                status = last
-                break
-            if os.WSTOPSIG(status) != signal.SIGSTOP:
-                signal_groups([self.id], signal.SIGCONT)
-        return os.waitstatus_to_exitcode(status)
+            child, status = os.waitpid(-1, os.WUNTRACED | (os.WNOHANG if wants_terminal else 0))
+            if not child:
+                if terminal and not terminal.lend(self.id):
+                    time.sleep(_POLL_INTERVAL_S)
+                else:
+                    wants_terminal = False
+                    signal_groups([self.id], signal.SIGCONT)
+            elif not os.WIFSTOPPED(status):
+                if child == self.id:
+                    return os.waitstatus_to_exitcode(status)
+            elif child == self.id or (terminal and child == terminal.detector):
+                if os.WSTOPSIG(status) in ACCESS_SIGNALS:
+                    wants_terminal = True
+                # `top` reacts to the terminal's signals with SIGSTOP, which would block the terminal for good.
+                elif os.WSTOPSIG(status) != signal.SIGSTOP or (terminal and terminal.belongs_to(self.id)):
+                    signal_groups([self.id], signal.SIGCONT)
 
-    def _lend_terminal(self) -> int | None:
-        """Lends the terminal to the command after it was stopped for using the terminal from the background.
 
-        The terminal is not lent earlier, because another program of a pipeline, such as `less`, may need it.
-        Returns the command's status if it has ended meanwhile.
-        """
-        if self._terminal is None:
-            self._terminal = os.open("/dev/tty", os.O_RDWR)
-            self._modes = termios.tcgetattr(self._terminal)
-        # With `simpul lock ... &`, this program is in the background itself until the user enters `fg`.
-        while os.tcgetpgrp(self._terminal) not in (os.getpgrp(), self.id):
-            ended, status = os.waitpid(self.id, os.WNOHANG)
-            if ended:
-                return status
-            time.sleep(_POLL_INTERVAL_S)
-        _set_foreground(self._terminal, self.id)
-        return None
+def _reap_children() -> None:
+    with contextlib.suppress(ChildProcessError):
+        while os.waitpid(-1, os.WNOHANG)[0]:
+            pass
 
-    def _reclaim_terminal(self, code: int) -> None:
-        if self._terminal is None or os.tcgetpgrp(self._terminal) != self.id:
-            return
-        _set_foreground(self._terminal, os.getpgrp())
-        if code < 0:
-            termios.tcsetattr(self._terminal, termios.TCSADRAIN, self._modes)
-        if code == -signal.SIGINT:
-            # Ctrl-C is also meant for the script that runs this program.
-            os.killpg(os.getpgrp(), signal.SIGINT)
+
+def _adopt_orphans() -> None:
+    """Keeps the command's orphans among the descendants of this process, where an outer `simpul lock` finds them."""
+    if sys.platform == "linux":
+        with contextlib.suppress(ImportError, OSError):  # a Python without ctypes, or a statically linked one
+            import ctypes  # noqa: PLC0415
+
+            ctypes.CDLL(None).prctl(_PR_SET_CHILD_SUBREAPER, ctypes.c_ulong(1))
 
 
 def _start(command: Sequence[str], env: Mapping[str, str], prepare: Callable[[], None]) -> subprocess.Popen[bytes]:
@@ -185,14 +195,3 @@ def start_thread_without_signals(target: Callable[[], None]) -> threading.Thread
         return thread
     finally:
         signal.pthread_sigmask(signal.SIG_SETMASK, before)
-
-
-def _set_foreground(terminal: int, group: int) -> None:
-    """Makes a process group the foreground one. This also works from the background, where the kernel would otherwise
-    stop this program.
-    """
-    before = signal.signal(signal.SIGTTOU, signal.SIG_IGN)
-    try:
-        os.tcsetpgrp(terminal, group)
-    finally:
-        signal.signal(signal.SIGTTOU, before)

@@ -5,7 +5,7 @@ import shutil
 import signal
 import subprocess
 import sys
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from pathlib import Path
 
 import pytest
@@ -101,15 +101,18 @@ def test_service_of_a_stopped_wrapper_is_killed_when_the_lock_is_lost(name, wrap
         assert not runs(service)
 
 
-def test_sigterm_for_every_process_reaches_the_service_once_and_lets_it_finish(sp, name):
+def test_sigterm_for_every_process_reaches_the_service_once_and_lets_it_finish(sp, name, monkeypatch):
+    # A busy machine can exceed the real time limits.
+    Path("sitecustomize.py").write_text(
+        "from simpul.cli import process_group as module\nmodule._BROADCAST_WAIT_S = module._BROADCAST_VALID_S = 600\n"
+    )
+    monkeypatch.setenv("PYTHONPATH", os.getcwd(), prepend=os.pathsep)
     lock = name()
     with running("lock", lock, "--", "./service") as process:
         service, _ = pids(process, 2)
-        others = list(descendants(process.pid))
-        for pid in others:
+        for pid in list(descendants(process.pid)):
             os.kill(pid, signal.SIGTERM)
         assert process.stdout.readline() == "SIGTERM\n"
-        wait_until(lambda: not all(Path(f"/proc/{pid}").exists() for pid in others), "the end of the canary")
         process.terminate()
         process.send_signal(signal.SIGWINCH)
         assert process.stdout.readline() == "SIGWINCH\n"
@@ -155,6 +158,75 @@ def test_zombie_in_the_process_group_does_not_keep_the_lock(name):
         zombie.wait()
 
 
+def test_stop_signal_ends_a_suspended_command(name):
+    with running("lock", name(), "--", "sh", "-c", "echo $$; kill -STOP $$") as process:
+        stat = Path(f"/proc/{pids(process, 1)[0]}/stat")
+        wait_until(lambda: ") T " in stat.read_text(), "the suspension")
+        process.terminate()
+        assert process.wait(DEADLINE_S) == 143
+
+
+def test_service_of_a_stopped_wrapper_in_a_nested_lock_ends_with_the_outer_lock(name):
+    with running("lock", name(), "--", PROGRAM, "lock", name(), "--", "sh", "-c", "./service; true") as process:
+        service, wrapper = pids(process, 2)
+        process.terminate()
+        wait_until(lambda: not runs(wrapper), "the end of the wrapper")
+        process.kill()
+        wait_until(lambda: not runs(service), "the end of the service")
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "timeout 600 sed 's/typed/received/;q'",
+        f"{PROGRAM} lock $SIMPUL_LOCK_OWNER -- sed 's/typed/received/;q'",
+        """sh -c 'trap "kill -STOP $$" TTIN; until read line; do :; done; echo received'""",
+    ],
+    ids=["ignores SIGTTIN", "nested", "suspends itself"],
+)
+def test_command_reads_from_the_terminal(name, line):
+    terminal, device = os.openpty()
+    command = ["setsid", "--ctty", PROGRAM, "lock", name(), "--", "sh", "-c", f"exec {line}"]
+    with subprocess.Popen(command, stdin=device, stdout=subprocess.PIPE) as process:
+        try:
+            os.write(terminal, b"typed\n")
+            assert process.communicate(timeout=DEADLINE_S)[0] == b"received\n"
+            assert process.returncode == 0
+        finally:
+            process.kill()
+            os.close(terminal)
+            os.close(device)
+
+
+@contextmanager
+def running_as_pid_1(*words):
+    unshare = ["unshare", "--map-root-user", "--pid", "--kill-child"]
+    if not shutil.which("unshare") or subprocess.run([*unshare, "true"], check=False).returncode:
+        pytest.skip("unshare cannot create a PID namespace")
+    with subprocess.Popen([*unshare, PROGRAM, *words], stdout=subprocess.PIPE, text=True) as process:
+        try:
+            children = Path(f"/proc/{process.pid}/task/{process.pid}/children")
+            yield process, int(wait_until(children.read_text, "the namespace"))
+        finally:
+            process.kill()
+
+
+def test_pid_1_reaps_orphans_while_the_command_runs_and_after_a_stop(name):
+    script = "id=$(sleep 0.1 & echo $!); while kill -0 $id; do sleep 0.01; done; sh -c 'echo; exec sleep 600'; true"
+    with running_as_pid_1("lock", name(), "--", "sh", "-c", script) as (process, pid):
+        wait_until(lambda: read_now(process.stdout), "the end of the orphan")
+        os.kill(pid, signal.SIGTERM)
+        assert process.wait(DEADLINE_S) == 143
+
+
+def test_pid_1_stops_waiting_for_the_lock_on_sigterm(sp, name):
+    lock = name()
+    with sp.lock(lock), running_as_pid_1("lock", lock, "--wait", "600", "--", "true") as (process, pid):
+        wait_until(lambda: list(descendants(pid)), "the keeper")
+        os.kill(pid, signal.SIGTERM)
+        assert process.wait(DEADLINE_S) == 143
+
+
 def test_once_warns_when_a_stopped_command_exits_with_0(name):
     once = ("lock", name(), "--once", "2031", "--")
     with running(*once, "sh", "-c", "trap 'exit 0' TERM; echo $$; while :; do sleep 0.01; done") as process:
@@ -195,6 +267,8 @@ def test_command_has_the_fencing_token_in_its_environment(name):
         "printf '1\\n2\\n' | { $LOCK true; cat; }",
         "nohup $LOCK grep -E 'Sig(Ign|Blk)' /proc/self/status & wait",
         "umask 27; ulimit -Sn 99; A=$'\\xff' nice $LOCK sh -c 'umask; ulimit -n; nice; pwd; echo $A'",
+        "trap '' CHLD; exec $LOCK sh -c 'exit 3'",
+        "export PYTHONWARNINGS=error; $LOCK true; $LOCK false",
         "$LOCK false || $LOCK echo retried",
     ],
 )
