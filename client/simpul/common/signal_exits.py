@@ -31,6 +31,8 @@ def _handles_stop_signal(frame: FrameType) -> bool:
     handler may be wrapped, may replace itself, or may be called by the program at its normal end.
     """
     names, rest, _, values = inspect.getargvalues(frame)
+    if frame.f_globals.get("__name__") == "gevent.hub" and frame.f_code.co_qualname == "signal.handle":
+        return True  # gevent.signal_handler passes neither
     if any(name not in values for name in (*names, rest) if name):  # it has deleted its arguments
         return any(getattr(signal.getsignal(number), "__code__", None) is frame.f_code for number in _STOP_SIGNALS)
     arguments = [values[name] for name in names]

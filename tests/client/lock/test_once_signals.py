@@ -1,6 +1,7 @@
 """Whether a `once` block that ends with exit code 0 has done its work."""
 
 import signal
+import subprocess
 import sys
 from functools import partial
 
@@ -73,3 +74,18 @@ def test_once_is_done_when_the_block_calls_the_signal_handler_itself(sp, name):
         shut_down()
     with pytest.raises(AlreadyDone), lock:
         pytest.fail("it runs again")
+
+
+@pytest.mark.slow
+def test_once_is_unfinished_after_an_exit_by_a_signal_handler_of_gevent(sp, urls, name):
+    lock = name()
+    program = f"""
+import gevent, signal, simpul, sys
+handler = gevent.signal_handler(signal.SIGTERM, sys.exit)
+with simpul.Simpul({urls[0]!r}).lock({lock!r}, once="2031"):
+    signal.raise_signal(signal.SIGTERM)
+    gevent.sleep(600)
+"""
+    subprocess.run([sys.executable, "-c", program], check=True)
+    with sp.lock(lock, once="2031") as held:
+        assert held.token
