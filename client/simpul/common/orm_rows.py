@@ -7,11 +7,16 @@ import logging
 import sys
 from collections import deque
 from collections.abc import Iterator
+from datetime import date, datetime, time, timedelta
+from decimal import Decimal
+from enum import EnumMeta
 from functools import cache, lru_cache
-from typing import Any
+from types import UnionType
+from typing import Any, Literal, Union, get_args, get_origin
+from uuid import UUID
 
 LOAD_ADVICE = "Call session.refresh(row) after the commit or set expire_on_commit=False, and undefer deferred columns"
-_SCALARS = frozenset({str, int, float, bool, type(None)})
+_SCALARS = frozenset({str, int, float, bool, type(None), bytes, Decimal, UUID, date, datetime, time, timedelta})
 _log = logging.getLogger("simpul")
 
 
@@ -32,12 +37,35 @@ def rows_in(value: Any) -> Iterator[Any]:
             pending += part.values()
         elif issubclass(kind, (list, tuple, set, frozenset, deque)):
             pending += part
-        elif names := written_fields(kind):
+        elif (names := _fields_to_search(kind)) is not None:
             if "_sa_instance_state" in (loaded := getattr(part, "__dict__", {})):
                 yield part
                 pending += map(loaded.get, names)
             else:
                 pending += [getattr(part, name, None) if name not in loaded else loaded[name] for name in names]
+
+
+@lru_cache(maxsize=1024)
+def _fields_to_search(kind: Any) -> tuple[str, ...] | None:
+    """The fields of a record that can hold a row. None if the type neither is a row nor can hold one."""
+    if not (names := written_fields(kind)):
+        return None
+    if hasattr(kind, "model_fields_set"):
+        names = tuple(name for name in names if not _is_plain(kind.model_fields[name].annotation))
+    return names if names or hasattr(kind, "__mapper__") else None
+
+
+def _is_plain(annotation: Any) -> bool:
+    """Whether this is a scalar type, or a collection or union of such types."""
+    origin, args = get_origin(annotation), get_args(annotation)
+    if args and origin in (Union, UnionType, list, tuple, set, frozenset, dict):
+        return all(arg is ... or _is_plain(arg) for arg in args)
+    return origin is Literal or isinstance(annotation, EnumMeta) or annotation in tuple(_SCALARS)
+
+
+def may_hold_rows(kind: Any) -> bool:
+    """Whether an instance of this class can be a row or contain one. Only Pydantic models are ruled out."""
+    return not (isinstance(kind, type) and hasattr(kind, "model_fields_set")) or _fields_to_search(kind) is not None
 
 
 @lru_cache(maxsize=1024)
@@ -67,7 +95,7 @@ def describe_unloaded(row: Any) -> str | None:
 
 def warn_of_omissions(model: Any) -> None:
     """Logs what Pydantic silently leaves out of the SQLModel rows in a model."""
-    for row in rows_in(model) if "sqlmodel" in sys.modules else ():
+    for row in rows_in(model) if "sqlmodel" in sys.modules and may_hold_rows(type(model)) else ():
         if problem := describe_unloaded(row):
             _warn_once(f"{problem}, which arrive as their defaults. {LOAD_ADVICE}")
         for name in getattr(row, "__sqlmodel_relationships__", ()):

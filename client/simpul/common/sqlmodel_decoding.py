@@ -15,7 +15,7 @@ from typing import Annotated, Any, Union, get_args, get_origin
 
 import msgspec
 
-from simpul.common.orm_rows import is_table_model, rows_in, written_fields
+from simpul.common.orm_rows import is_table_model, may_hold_rows, rows_in, written_fields
 
 _JSON_TYPES = (str, int, float, list, dict)
 Decoder = Callable[[bytes], Any]
@@ -23,7 +23,7 @@ Decoder = Callable[[bytes], Any]
 
 def converting_rows(kind: Any, validate: Decoder) -> Decoder:
     """`validate`, which also converts the columns of the rows in its result."""
-    if "sqlmodel" not in sys.modules:
+    if "sqlmodel" not in sys.modules or not may_hold_rows(kind):
         return validate
     from pydantic import TypeAdapter  # noqa: PLC0415 - there if the program has SQLModel
 

@@ -252,3 +252,14 @@ def test_refusal_of_a_committed_argument_says_refresh(sp, name, session) -> None
     session.commit()
     with pytest.raises(TypeError, match=r"row\.price would be lost: .*session\.refresh"):
         ship.enqueue(row)
+
+
+def test_only_models_that_can_hold_rows_are_searched() -> None:
+    class Prices(BaseModel):
+        by_size: dict[Size, list[Decimal | None]]
+
+    class Envelope(BaseModel):
+        content: dict[str, Any]
+
+    kinds = (Prices, Problem, Envelope, Page, Maker)
+    assert [kind for kind in kinds if orm_rows.may_hold_rows(kind)] == [Envelope, Page, Maker]
