@@ -55,6 +55,10 @@ OTHER_WORDS = {
     *("REVERSE_KEY_FUNCTION", "serialization_alias", "synchronous_commit"),
     # names in Alembic and in the example application
     *("target_metadata", "DATABASE_URL"),
+    # the environment of a command under `simpul lock`
+    *("SIMPUL_LOCK_TOKEN", "SIMPUL_LOCK_OWNER", "LC_ALL", "LC_CTYPE"),
+    # the module of the example for SIMPUL_MIDDLEWARE
+    "node_middleware",
     # a reply of scripts
     "TOPIC_KEYS_WANTED",
     # options of the integrations, and error codes of the TypeScript client
