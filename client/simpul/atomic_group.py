@@ -129,5 +129,3 @@ class Group:
 
     def _done(self, body: bytes) -> None:
         self.results = msgspec.json.decode(body, type=AtomicDone).results
-        for message in self._acked:
-            message.is_settled = True

@@ -6,6 +6,7 @@ from types import TracebackType
 
 from simpul.aio.base_client import AsyncBaseClient
 from simpul.atomic_group import Group
+from simpul.queue.settling import send, settle
 
 
 class AsyncAtomic(Group):
@@ -30,4 +31,4 @@ class AsyncAtomic(Group):
             for topic in self._topics.values():
                 await self._client._send_settings(topic)
             with self._client._local_cache.writing(self._written_keys()):
-                self._done((await self._client._call(call)).body)
+                self._done((await self._client._run(settle(self._acked, send(call)))).body)

@@ -19,15 +19,15 @@ from simpul.common.seconds import seconds_to_wait
 from simpul.errors import AlreadyAcked
 from simpul.queue import schedules, settling, topic_admin, topic_status, transfer
 from simpul.queue.failure import Failure
-from simpul.queue.message import Delivered, fetching
+from simpul.queue.message import Delivered, cancelled, fetching
 from simpul.queue.publish_options import PublishOptions, checked, outgoing, takes_publish_options
 from simpul.queue.publishing import Published, publish_all
 from simpul.queue.schedules import Missed, Schedule
+from simpul.queue.settling import send, settle
 from simpul.queue.topic_admin import DeadGroups, Found, Peeked, RestingState, State
 from simpul.queue.topic_settings import TopicSettings, read_topic
 from simpul.queue.topic_status import TopicStatus
 from simpul.queue.transfer import Exported, Imported
-from simpul.steps.running_job import cancel, settle
 from simpul.tasks import jobs
 from simpul.worker.registration import RegisteredWorker, options_of, register
 
@@ -51,11 +51,13 @@ class AsyncMessage(Delivered[Data]):
         again.
         """
         try:
-            await self._client._run(settle(self, settling.ack(self, None if result is None else encode(result))))
+            await self._client._run(
+                settle([self], send(settling.ack(self, None if result is None else encode(result))))
+            )
         except AlreadyAcked as error:
             if not error.is_repeat:
                 raise
-        self.is_settled = True
+            self.is_settled = True
 
     async def nack(
         self,
@@ -84,7 +86,7 @@ class AsyncMessage(Delivered[Data]):
         """
         request = settling.extend(self, visibility, None if progress is None else encode(progress))
         if settling.is_cancelling((await self._client._call(request)).body):
-            raise cancel(self)
+            raise cancelled(self)
 
     async def bury(self, reason: str = "buried", *, traceback: str | None = None) -> None:
         """Make the message a dead letter, with this reason and the end of the `traceback`."""
@@ -107,8 +109,7 @@ class AsyncMessage(Delivered[Data]):
         return group
 
     async def _fail(self, failure: Failure) -> None:
-        reply = await self._client._run(settle(self, settling.nack(self, failure)))
-        self.is_settled = True
+        reply = await self._client._run(settle([self], send(settling.nack(self, failure))))
         settling.log_if_dead(self, failure, reply.body)
 
 

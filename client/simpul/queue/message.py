@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import logging
 import random
 from collections.abc import Callable, Iterable
 from contextlib import suppress
 from contextvars import Context
 from datetime import UTC, datetime
 from typing import Any, Generic, Protocol, TypeVar
+from weakref import ref
 
 import msgspec
 
@@ -27,6 +29,9 @@ RETRY_S = 1.0
 hour."""
 RETRY_DOUBLINGS_MAX = 12
 _TASK_NAME_CHARS_MAX = 200
+_log = logging.getLogger("simpul")
+_warned: set[tuple[str, str, str | None]] = set()
+"""Texts, with the topics and tasks for which they were logged."""
 
 
 class Source(Protocol):
@@ -117,6 +122,8 @@ class Delivered(Generic[Data]):
 
     _job_context: Context | None = None
     """The context variables inside the hooks of its job, for the log records of a failure."""
+    _attempt: Callable[[], Attempt | None] = staticmethod(lambda: None)
+    """A weak reference, if a worker handles the message."""
 
     def __init__(self, topic: str, subscription: str | None, delivery: Delivery, kind: type[Data] | None) -> None:
         self.topic = topic
@@ -191,7 +198,11 @@ def back_off_s(message: Delivered) -> float:
 
 
 def cancelled(message: Delivered) -> JobCancelled:
-    return JobCancelled(f"{message.id} of {message.topic} is cancelled.", "Stop its work.")
+    """The error for a message that is found to be cancelled. It becomes the interruption of a worker's attempt."""
+    error = JobCancelled(f"{message.id} of {message.topic} is cancelled.", "Stop its work.")
+    if attempt := message._attempt():
+        attempt.interruption = error
+    return error
 
 
 class Attempt:
@@ -211,14 +222,17 @@ class Attempt:
         self.message = message
         self.delivery = message._delivery
         self.worker_name = worker_name
+        message._attempt = ref(self)
 
     @property
     def unsent_progress(self) -> bytes | None:
         return None if self.progress == self.sent_progress else self.progress
 
-    def cancel(self) -> JobCancelled:
-        self.interruption = cancelled(self.message)
-        return self.interruption
+    def warn_once(self, text: str, *values: object) -> None:
+        """Logs a warning once for each task in this process."""
+        if (key := (text, self.message.topic, task_name_of(self.message))) not in _warned:
+            _warned.add(key)
+            _log.warning(f"%s {text} This is logged once.", self, *values)
 
     def poll_interruption(self) -> JobCancelled | TimeLimitExceeded | None:
         """Called by the function. A child process asks its parent here."""

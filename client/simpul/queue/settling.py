@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from typing import Any, TypeVar
 
@@ -23,16 +23,21 @@ from simpul.api_types import (
     Request,
 )
 from simpul.common.seconds import to_ms
+from simpul.error import SimpulError
 from simpul.errors import FieldUnknown
 from simpul.queue.failure import Failure, encodable
-from simpul.queue.message import Delivered, Source, back_off_s, in_job_context, label_of, requeue_request
-from simpul.transport.call import Call, Flow, Reply, call
+from simpul.queue.message import Attempt, Delivered, Source, back_off_s, in_job_context, label_of, requeue_request
+from simpul.transport.call import Call, Flow, Reply, Result, call
+from simpul.transport.flow_driver import Sleep
 from simpul.transport.request_id import new_request_id
 from simpul.transport.tracing import contexts_of
 
 Settled = TypeVar("Settled", bound=Delivered[Any])
 
 _REASON_BYTES_MAX = 512
+_POLL_S = 0.005
+_POLLS_MAX = 200
+_LAST_EXTENSION_S = 1.0
 _CONTROL = re.compile("[\x00-\x1f\x7f-\x9f]+")
 _log = logging.getLogger("simpul")
 
@@ -42,6 +47,39 @@ class _Response(msgspec.Struct):
 
     state: str | None = None
     cancelling: bool | None = None
+
+
+def settle(
+    messages: Sequence[Delivered], requests: Flow[Result], has_ended: Callable[[Result], bool] = lambda _: True
+) -> Flow[Result]:
+    """Ends deliveries, with an ack, a nack, a suspension or a postponement. Their progress is stored first, because the
+    end voids their receipts.
+    """
+    for message in messages:
+        if (attempt := message._attempt()) and attempt.progress is not None:
+            yield from flush_progress(attempt)
+    if has_ended(response := (yield from requests)):
+        for message in messages:
+            message.is_settled = True
+    return response
+
+
+def send(request: Call) -> Flow[Reply]:
+    return (yield request)
+
+
+def flush_progress(attempt: Attempt) -> Flow[None]:
+    """Tries once, because the delivery must end also without its progress."""
+    for _ in range(_POLLS_MAX):
+        if not attempt.is_extending:
+            break
+        yield Sleep(_POLL_S)  # the extension in flight may carry an earlier value
+    progress, attempt.progress, attempt.sent_progress = attempt.unsent_progress, None, None
+    if progress is not None:
+        try:
+            yield extend(attempt.message, _LAST_EXTENSION_S, progress).as_optional()
+        except SimpulError as error:
+            attempt.warn_once("could not store its progress: %s", error)
 
 
 # -- one message
@@ -104,9 +142,12 @@ def report_failure(message: Delivered, failure: Failure, delay: float | None = N
         delay = default_delay
     failure = msgspec.structs.replace(failure, delay=delay)
     try:
-        reply = yield nack(message, failure, default_delay)
+        reply = yield from settle([message], send(nack(message, failure, default_delay)))
     except FieldUnknown:  # a node of release 0.2.0 keeps no traceback
-        reply = yield nack(message, msgspec.structs.replace(failure, traceback=None), default_delay)
+        request = nack(message, msgspec.structs.replace(failure, traceback=None), default_delay)
+        reply = yield from settle([message], send(request))
+    if attempt := message._attempt():
+        attempt.is_finished = is_finished(failure, reply.body)
     in_job_context(message, lambda: log_if_dead(message, failure, reply.body))
     return reply
 
@@ -163,7 +204,7 @@ def ack_many(source: Source, messages: Iterable[Settled]) -> Flow[list[Settled]]
     """Returns the messages whose deliveries had ended."""
     late = []
     for batch in _batches(source, messages):
-        response = yield from ack_batch(source, batch)
+        response = yield from settle(batch, ack_batch(source, batch))
         refused = {refusal.receipt for refusal in response.refused if refusal.code != "already_acked"}
         for message in batch:
             message.is_settled = message.receipt not in refused
@@ -173,9 +214,7 @@ def ack_many(source: Source, messages: Iterable[Settled]) -> Flow[list[Settled]]
 
 def give_back(source: Source, messages: Iterable[Settled]) -> Flow[None]:
     for batch in _batches(source, messages):
-        yield requeue_request(source, batch)
-        for message in batch:
-            message.is_settled = True
+        yield from settle(batch, send(requeue_request(source, batch)))
 
 
 def _batches(source: Source, messages: Iterable[Settled]) -> Iterator[list[Settled]]:

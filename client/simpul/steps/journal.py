@@ -26,7 +26,7 @@ from simpul.steps.run import Activity, Run, enclosing_steps
 from simpul.steps.step_order import StepOrder
 from simpul.steps.writer import StepWriter
 from simpul.tasks.functions import TaskFunction
-from simpul.transport.call import Call, Flow, call, in_step
+from simpul.transport.call import Flow, call, in_step
 from simpul.transport.request_id import new_request_id
 
 WAIT_FOR_ANY = "wait for one of several signals"
@@ -38,6 +38,7 @@ _KIND_OF_STATE = {
     **dict.fromkeys(("sleeping", "slept"), "sleep"),
     **dict.fromkeys(("waiting", "received", "timed_out"), "wait"),
 }
+_suspension = msgspec.json.Decoder(api_types.Suspension).decode
 _result_types: WeakKeyDictionary[FunctionType, Any] = WeakKeyDictionary()
 _changed_results: set[tuple[str | None, str]] = set()
 
@@ -53,7 +54,7 @@ class Journal:
     """Threads and tasks may use it concurrently. The run decides when they proceed."""
 
     def __init__(self, run: Run) -> None:
-        self._run = run
+        self._run, self._message = run, run.attempt.message
         self._steps: dict[str, Step] = {}
         """Those of earlier runs."""
         self._signals: dict[str, msgspec.Raw] = {}
@@ -125,7 +126,7 @@ class Journal:
             return None
         winner = step.signal or step.name
         if (first := self._returned_signals.setdefault(winner, pause.name)) != pause.name:
-            self._run.warn_once(
+            self._run.attempt.warn_once(
                 "got the signal %r in its wait %r, and again in %r, because a wait does not consume its signal. In a "
                 "loop, put the round into the names of the signals.",
                 *(winner, first, pause.name),
@@ -167,8 +168,8 @@ class Journal:
         if stored.postpone_ms is not None:
             # Redis is nearly full. Refusing the first step's result instead would repeat that step.
             postponement = Failure("", delay=stored.postpone_ms / 1000, count_attempt=False)
-            request = settling.nack(self._run.attempt.message, postponement)
-            yield from self._end_delivery(request, "the job cannot be postponed")
+            request = settling.nack(self._message, postponement).with_reused_id()
+            yield from settling.settle([self._message], self._writer.write(request, "the job cannot be postponed"))
             raise self._run.suspend()
         self._steps = {step.name: step for step in stored.steps}
         self._signals = {signal.name: signal.data for signal in stored.signals}
@@ -184,24 +185,19 @@ class Journal:
             request_id=new_request_id(),
             **self._delivery,
         )
+        writing = self._writer.write(call(request).with_reused_id(), f"{pause.kind} {pause.name} cannot be stored")
         try:
-            body = yield from self._end_delivery(call(request), f"{pause.kind} {pause.name} cannot be stored")
+            body = yield from settling.settle([self._message], writing, lambda body: _suspension(body).suspended)
         except (FieldUnknown, ScriptAbsent) as error:
             if signals is not None:
                 error.add_note("A wait for one of several signals needs release 0.6.0 on all nodes. Upgrade them.")
             raise
-        response = msgspec.json.decode(body, type=api_types.Suspension)
-        if response.suspended:
+        if (response := _suspension(body)).suspended:
             raise self._run.suspend()
         if response.data is not msgspec.UNSET:
             self._signals[response.step.signal or pause.name] = response.data
         self._positions.setdefault(pause.name, len(self._positions))
         return response.step
-
-    def _end_delivery(self, request: Call, problem: str) -> Flow[bytes]:
-        """Sends the request of a suspension or a postponement."""
-        yield from self._run.flush_progress()
-        return (yield from self._writer.write(request.with_reused_id(), problem))
 
 
 def _kind_of(step: Step) -> str:

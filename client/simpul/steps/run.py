@@ -19,8 +19,7 @@ from simpul.common.tracebacks import free_locals
 from simpul.error import SimpulError
 from simpul.errors import StoreNearlyFull, StoreOutOfMemory
 from simpul.queue.failure import Reject, Retry
-from simpul.queue.message import Attempt, task_name_of
-from simpul.steps.progress import flush_progress
+from simpul.queue.message import Attempt
 from simpul.steps.run_states import Phase, Status, after
 from simpul.steps.waits import LetOthersRun, Pending, Start, Wait, Waiters
 from simpul.transport.call import Flow, Result
@@ -37,8 +36,6 @@ _THREAD_START_S = 0.001
 _THREAD_CONTINUE_S = 0.05
 """How long a sleep or a wait lets a thread whose step has ended start the next one, or pass on its error."""
 _log = logging.getLogger("simpul")
-_warned: set[tuple[str, str, str | None]] = set()
-"""Texts, with the topics and tasks for which they were logged."""
 
 
 class Suspended(BaseException):
@@ -92,7 +89,6 @@ class Run:
     def __init__(self, attempt: Attempt, client: Any, visibility_s: float) -> None:
         self.attempt = attempt
         self.client = client
-        self.visibility_s = visibility_s
         self.patience_s = max(visibility_s, PATIENCE_S_MIN)
         self._began_at = steady_s()
         self._lock = threading.Lock()
@@ -103,12 +99,6 @@ class Run:
         self._pauses: list[Activity] = []
         self._tasks: set[ref[asyncio.Task[Any]]] = set()
         """The tasks that have called for a step, a sleep or a wait."""
-
-    def warn_once(self, text: str, *values: object) -> None:
-        """Logs a mistake of the program, once for each task in this process."""
-        if (key := (text, self.attempt.message.topic, task_name_of(self.attempt.message))) not in _warned:
-            _warned.add(key)
-            _log.warning(f"%s {text} This is logged once.", self.attempt, *values)
 
     # -- steps
 
@@ -232,7 +222,7 @@ class Run:
             self._pauses.append(pause)
             try:
                 if (first := self._pauses[0]) is not pause and {first.kind, pause.kind} != {"sleep"}:
-                    self.warn_once(
+                    self.attempt.warn_once(
                         "waits for %r and %r concurrently, and wakes only for one at a time. That is correct if it "
                         "needs all of them. To continue with the first, use wait_for_any() or await_any_signal(), with "
                         "a timeout in place of a sleep.",
@@ -247,13 +237,8 @@ class Run:
             finally:
                 self._pauses.remove(pause)
 
-    def flush_progress(self) -> Flow[None]:
-        if error := (yield from flush_progress(self.attempt, self.visibility_s)):
-            self.warn_once("could not store its progress: %s", error)
-
     def suspend(self) -> Suspended:
         """Notes that the delivery has ended."""
-        self.attempt.message.is_settled = True
         self.status = after(self.status, "suspend")
         return Suspended()
 

@@ -12,10 +12,10 @@ from simpul.api_types import PROGRESS_BYTES_MAX
 from simpul.common.function_checks import finished
 from simpul.common.payload import encode
 from simpul.error import JobCancelled
-from simpul.queue.message import Delivered, cancelled, task_name_of
+from simpul.queue.message import task_name_of
 from simpul.steps.journal import WAIT_FOR_ANY, Journal, Signal, name_of_wait, result_of, signal_names
 from simpul.steps.run import Activity, Run, RunEnded
-from simpul.transport.call import Call, Flow, Reply
+from simpul.transport.call import Flow
 from simpul.transport.flow_driver import run_flow, run_flow_async
 
 Arguments = ParamSpec("Arguments")
@@ -220,15 +220,3 @@ def make_current(run: Run) -> RunningJob:
 
 def current_run() -> Run | None:
     return job._run if (job := _current.get(None)) else None
-
-
-def cancel(message: Delivered) -> JobCancelled:
-    """The error for a message that is found to be cancelled. If it is the current job, the worker is notified."""
-    return run.attempt.cancel() if (run := current_run()) and run.attempt.message is message else cancelled(message)
-
-
-def settle(message: Delivered, request: Call) -> Flow[Reply]:
-    """Sends a program's own ack or nack. If the message is the current job, its progress is stored first."""
-    if (run := current_run()) and run.attempt.message is message:
-        yield from run.flush_progress()
-    return (yield request)

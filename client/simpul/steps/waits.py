@@ -6,7 +6,6 @@ import asyncio
 import inspect
 import math
 import threading
-import time
 from collections.abc import Callable
 from contextvars import copy_context
 from functools import partial
@@ -14,6 +13,7 @@ from typing import Any, Generic, NamedTuple, cast
 
 from simpul.common.clock import steady_s
 from simpul.transport.call import Flow, Result
+from simpul.transport.flow_driver import Sleep
 
 LOOP_ITERATIONS = 20
 """Enough for a result or an error to pass through nested calls of `gather`, `wait_for` and task groups."""
@@ -67,17 +67,8 @@ def _wake(future: asyncio.Future[None], thread: int | None = None) -> None:
         pass  # the loop is closed
 
 
-def sleep(seconds: float) -> Wait:
-    return Wait(Waiters(), lambda: False, seconds)
-
-
-class LetOthersRun(NamedTuple):
-    """Gives other tasks some iterations of the event loop, or other threads this many seconds."""
-
-    thread_s: float
-
-    def perform(self) -> None:
-        time.sleep(self.thread_s)
+class LetOthersRun(Sleep):
+    """Gives other threads this many seconds, or other tasks some iterations of the event loop."""
 
     async def perform_async(self) -> None:
         for _ in range(LOOP_ITERATIONS):

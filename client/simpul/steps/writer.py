@@ -15,8 +15,9 @@ from simpul.error import SimpulError
 from simpul.errors import FieldInvalid, JournalFull, ScriptAbsent
 from simpul.queue.settling import delivery_of
 from simpul.steps.run import Activity, Run
-from simpul.steps.waits import Pending, Start, sleep
+from simpul.steps.waits import Pending, Start
 from simpul.transport.call import Call, Flow, call
+from simpul.transport.flow_driver import Sleep
 
 _RETRY_PAUSE_S = 0.5
 _BATCH_MAX = 101
@@ -114,4 +115,4 @@ class StepWriter:
                 if error.retry == "no" or needs_upgrade or steady_s() >= ends_at or self._run.is_stopping:
                     self._run.on_store_error(error)
                     raise
-            yield sleep(_RETRY_PAUSE_S)
+            yield Sleep(_RETRY_PAUSE_S)

@@ -21,7 +21,6 @@ from simpul.outbox.relay import Sweeper, check_blocking
 from simpul.queue import settling
 from simpul.queue.failure import Reject, Retry, failure_of
 from simpul.queue.message import Attempt
-from simpul.steps.progress import flush_progress
 from simpul.transport.call import Flow
 from simpul.worker import task_schedules
 from simpul.worker.execution import run, start_async
@@ -35,7 +34,6 @@ TICK_S = 0.001
 _MOVED_WITHIN_S = 10.0
 _WORKERS_TIMEOUT_S = 10.0
 _PEEK_MAX = 100
-_EXTENDED_S = 1.0
 _POLL_INTERVAL_S = 0.01
 _log = logging.getLogger("simpul")
 before_drain: set[Callable[[], None]] = set()
@@ -208,9 +206,8 @@ class _RetryPolicy:
         message = attempt.message
         if message.is_settled:
             return
-        yield from flush_progress(attempt, _EXTENDED_S)
         if not isinstance(outcome, Exception):
-            yield settling.ack(message, outcome)
+            yield from settling.settle([message], settling.send(settling.ack(message, outcome)))
             return
         failure = failure_of(outcome)
         asked = not failure.count_attempt or (failure.delay is not None and not self.retry)

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from typing import Protocol
+import asyncio
+import time
+from typing import NamedTuple, Protocol
 
 import msgspec
 
@@ -17,6 +19,16 @@ class Caller(Protocol):
 
 class AsyncCaller(Protocol):
     async def _call(self, call: Call, *, timeout_s: float | None = None) -> Reply: ...
+
+
+class Sleep(NamedTuple):
+    seconds: float
+
+    def perform(self) -> None:
+        time.sleep(self.seconds)
+
+    async def perform_async(self) -> None:
+        await asyncio.sleep(self.seconds)
 
 
 def run_flow(client: Caller, flow: Flow[Result]) -> Result:

@@ -59,7 +59,7 @@ class Deliveries:
         self.changed.set()
 
     def end(self, deliveries: Sequence[Delivery]) -> None:
-        """The only end of a delivery: after an ack, a nack, a requeue, a suspension or a postponement."""
+        """Forgets deliveries that are settled or requeued, or that the worker has given up."""
         self.move(deliveries, "ended")
         self.held.difference_update(deliveries)
         for delivery in deliveries:

@@ -8,6 +8,7 @@ from functools import partial
 from simpul.api_types import CONSUME_BATCH_MAX
 from simpul.common.clock import steady_s
 from simpul.error import TimeLimitExceeded
+from simpul.queue.message import cancelled
 from simpul.worker.delivery import Deliveries, Delivery
 from simpul.worker.execution import Outcome
 from simpul.worker.fetcher import Fetcher
@@ -95,7 +96,7 @@ class Dispatcher:
         self._settler.settle(delivery, outcome)
 
     def cancel(self, delivery: Delivery) -> None:
-        delivery.cancel()
+        cancelled(delivery.message)
         self.wake()
         if delivery in self.handlers.running():
             self.handlers.interrupt(delivery)

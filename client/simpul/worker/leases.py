@@ -11,7 +11,7 @@ from simpul.error import NoAnswer, SimpulError
 from simpul.queue import settling
 from simpul.worker.delivery import RETRY_PAUSE_S, Deliveries, Delivery
 
-NO_PROGRESS = "the progress of messages of %s is not stored"
+_NO_PROGRESS = "the progress of messages of %s is not stored"
 _EXTENSIONS_AT_ONCE = 256
 _log = logging.getLogger("simpul")
 
@@ -70,11 +70,11 @@ class Leases:
                 return error
             # A full Redis refuses progress, and the delivery must continue without it.
             delivery.sent_progress = progress
-            self._deliveries.report(NO_PROGRESS, error)
+            self._deliveries.report(_NO_PROGRESS, error)
             return await self._request(delivery, with_progress=False)
         if progress is not None:
             delivery.sent_progress = progress
-            self._deliveries.report(NO_PROGRESS, None)
+            self._deliveries.report(_NO_PROGRESS, None)
         delivery.hidden_until = reply.sent_at + self._visibility
         if delivery.state != "ended" and delivery.interruption is None and settling.is_cancelling(reply.body):
             self._on_cancelled(delivery)

@@ -6,7 +6,6 @@ import asyncio
 import logging
 from collections import deque
 from collections.abc import Callable
-from contextlib import suppress
 
 from simpul.api_types import ACK_BATCH_MAX, BODY_BYTES_MAX, CONSUME_BATCH_MAX
 from simpul.error import NoAnswer, SimpulError
@@ -14,14 +13,11 @@ from simpul.errors import FieldInvalid
 from simpul.queue import settling
 from simpul.queue.failure import Failure
 from simpul.queue.message import requeue_request
-from simpul.steps.progress import flush_progress
 from simpul.worker.delivery import RETRY_PAUSE_S, Deliveries, Delivery
 from simpul.worker.execution import Outcome, release
-from simpul.worker.leases import NO_PROGRESS
 
 LAST_ACK_S = 25.0
 """How many seconds a stopping program tries to settle its deliveries. Kubernetes kills it after 30 s."""
-_LAST_PROGRESS_S = 2.0
 _SINGLE_ACKS_AT_ONCE = 16
 _RESULTS_BYTES_MAX = BODY_BYTES_MAX // 4
 _NOT_ACKNOWLEDGED = "handled messages of %s are not acknowledged yet"
@@ -40,28 +36,23 @@ class Settler:
         self._deliveries.move((delivery,), "settling")
         if delivery.message.is_settled:  # by a suspension, a postponement, the function or its child process
             self._deliveries.end((delivery,))
-        elif delivery.progress is None and not isinstance(outcome, Failure):
+        elif isinstance(outcome, Failure):
+            self._deliveries.spawn(self._nack(delivery, outcome))
+        elif delivery.progress is not None:
+            self._deliveries.spawn(self._ack_after_progress(delivery))
+        else:
             release(delivery, outcome)  # at once, or the garbage collector would scan the runs of a whole batch
             self._acks.append(delivery)
-        else:
-            self._deliveries.spawn(self._settle_after_progress(delivery))
 
-    async def _settle_after_progress(self, delivery: Delivery) -> None:
-        with suppress(TimeoutError):
-            async with asyncio.timeout(_LAST_PROGRESS_S):
-                flush = flush_progress(delivery, self._deliveries.worker.options.visibility)
-                if refusal := await self._client._run(flush):
-                    self._deliveries.report(NO_PROGRESS, refusal)
-        if isinstance(delivery.outcome, Failure):
-            await self._nack(delivery, delivery.outcome)
-        else:
-            self._acks.append(delivery)
-            self._deliveries.changed.set()
+    async def _ack_after_progress(self, delivery: Delivery) -> None:
+        """A batch would store the progress of one message after the other."""
+        await self._client._run(settling.flush_progress(delivery))
+        self._acks.append(delivery)
+        self._deliveries.changed.set()
 
     async def _nack(self, delivery: Delivery, failure: Failure) -> None:
         try:
-            reply = await self._client._run(settling.report_failure(delivery.message, failure))
-            delivery.is_finished = settling.is_finished(failure, reply.body)
+            await self._client._run(settling.report_failure(delivery.message, failure))
         except SimpulError as error:
             _log.warning("%s will be redelivered when its visibility ends: %s", delivery, error)
         finally:
@@ -108,7 +99,8 @@ class Settler:
     async def _ack(self, batch: dict[Delivery, bytes | None]) -> None:
         messages, results = [delivery.message for delivery in batch], list(batch.values())
         try:
-            response = await self._client._run(settling.ack_batch(self._topic, messages, results))
+            acking = settling.ack_batch(self._topic, messages, results)
+            response = await self._client._run(settling.settle(messages, acking))
         except SimpulError as error:
             if any(results) and (_is_unfit(error) or (isinstance(error, NoAnswer) and 400 <= error.status < 500)):
                 for delivery, result in batch.items():

@@ -20,9 +20,7 @@ from simpul.common import stop_signals
 from simpul.error import JobCancelled, TimeLimitExceeded
 from simpul.queue import settling
 from simpul.queue.failure import Failure
-from simpul.queue.message import Attempt, Delivered
-from simpul.steps.progress import flush_progress
-from simpul.transport.call import Flow
+from simpul.queue.message import Attempt, Delivered, cancelled
 from simpul.worker.execution import Outcome, logged_failure, release, run, start_async
 from simpul.worker.registration import RegisteredWorker
 from simpul.worker_program.frames import (
@@ -88,7 +86,7 @@ class _AttemptInChild(Attempt):
         if not self.is_forked:
             with self._lock:
                 if not self._is_over and isinstance(self._parent.receive(wait=False), Cancel):
-                    self.cancel()
+                    cancelled(self.message)
         return self.interruption
 
     def report_progress(self, progress: bytes) -> None:
@@ -146,19 +144,12 @@ def _handle(
         parent.send(Reporting())
         # The job may have left this process unable to send anything. Then the parent reports the failure.
         with suppress(Exception):
-            reporting = worker.topic._client._run(_report(worker, attempt, outcome))
+            reporting = worker.topic._client._run(settling.report_failure(attempt.message, outcome))
             if loop is not None:
                 loop.run(reporting)
     ended = Ended.of(attempt, outcome)
     release(attempt, outcome)
     return ended
-
-
-def _report(worker: RegisteredWorker, attempt: Attempt, failure: Failure) -> Flow[None]:
-    message = attempt.message
-    yield from flush_progress(attempt, worker.options.visibility)
-    reply = yield from settling.report_failure(message, failure)
-    message.is_settled, attempt.is_finished = True, settling.is_finished(failure, reply.body)
 
 
 async def _until_cancelled(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:

@@ -568,15 +568,21 @@ async def test_kept_exception_has_its_places_but_no_local_variables(
     assert kept[0]() is None
 
 
-@pytest.mark.parametrize("ending", ["wait", "sleep", "ack", "nack"])
+@pytest.mark.parametrize("ending", ["wait_for", "sleep", "ack", "nack", "finish", "ack_many"])
 async def test_last_progress_is_stored_however_the_delivery_ends(sp: Simpul, enqueue: Enqueue, ending: str) -> None:
     def fulfil() -> None:
         job: Any = current_job()
         job.progress("awaiting approval")
         if ending in ("ack", "nack"):
-            getattr(job.message, ending)(3600)
+            with ThreadPoolExecutor(1) as thread:  # it has no current job
+                thread.submit(getattr(job.message, ending), 3600).result()
+        elif ending == "finish":
+            with job.message.finish():
+                pass
+        elif ending == "ack_many":
+            sp.topic(job.topic).ack_many([job.message])
         else:
-            (job.wait_for if ending == "wait" else job.sleep)("approved", 3600)
+            getattr(job, ending)("approved", 3600)
 
     job = enqueue(sp, fulfil)
     async with workers_of(sp):
