@@ -60,7 +60,7 @@ class Journal:
         self._signals: dict[str, msgspec.Raw] = {}
         self._is_loaded = False
         self._positions: dict[str, int] = {}
-        self._orders: dict[object, StepOrder] = defaultdict(StepOrder)
+        self._orders: dict[object, StepOrder] = defaultdict(lambda: StepOrder(run))
         """By event loop."""
         self._used_names: dict[str, object] = {}
         self._returned_signals: dict[str, str] = {}
@@ -141,6 +141,7 @@ class Journal:
             order = self._orders[activity.task and activity.task.get_loop()]
             order.loading += 1
             try:
+                yield from self._run.until_decided()  # most steps of a gather need no more than this
                 yield from self._run.exclusively(self._load(), unless=lambda: self._is_loaded)
             finally:
                 order.loading -= 1

@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 import inspect
 from collections.abc import Awaitable, Callable, Iterable
-from contextvars import ContextVar
 from typing import Any, NamedTuple, ParamSpec, TypeVar, cast
 
 from simpul.api_types import PROGRESS_BYTES_MAX
@@ -15,7 +14,7 @@ from simpul.error import JobCancelled
 from simpul.queue.message import task_name_of
 from simpul.steps.journal import WAIT_FOR_ANY, Journal, Signal, name_of_wait, result_of, signal_names
 from simpul.steps.run import Activity, Run, RunEnded
-from simpul.transport.call import Flow
+from simpul.steps.step_order import current
 from simpul.transport.flow_driver import run_flow, run_flow_async
 
 Arguments = ParamSpec("Arguments")
@@ -98,10 +97,10 @@ class RunningJob:
         the name, and Reject if the result cannot be stored.
         """
         step = self._start(name, "step")
-        if (stored := self._run_blocking(self._journal.begin(step))) is None:
+        if (stored := run_flow(self._run.client, self._journal.begin(step))) is None:
             with self._journal.running(step):
                 result = finished(function, function(*args, **kwargs))
-            stored = self._run_blocking(self._journal.store(step, result))
+            stored = run_flow(self._run.client, self._journal.store(step, result))
             return cast(Result, result_of(stored, function, result))
         return cast(Result, result_of(stored, function))
 
@@ -111,14 +110,14 @@ class RunningJob:
         Meanwhile the job needs no worker and uses no attempt, but it keeps its ordering key. Steps that run beside
         this call finish first.
         """
-        self._run_blocking(self._journal.pause(self._start(name, "sleep"), seconds))
+        self._pause(name, "sleep", seconds)
 
     def wait_for(self, name: str, timeout: float | None = None) -> Any:
         """The data of the signal with this name. Until `Job.signal` has sent it, the job stops as in `sleep`.
 
         Raises TimeoutError after `timeout` seconds, and then on every later run, too.
         """
-        return cast(Signal, self._run_blocking(self._journal.pause(self._start(name, "wait"), timeout))).data
+        return self._pause(name, "wait", timeout).data
 
     def wait_for_any(self, names: Iterable[str], timeout: float | None = None, *, name: str | None = None) -> Signal:
         """Like `wait_for`, for the first of several signals. Returns its `name` and `data`, in every later run too.
@@ -126,8 +125,7 @@ class RunningJob:
         A wait consumes no signal, so in a loop put the round into the signals' names. `name` is that of the step.
         """
         signals = signal_names(names)
-        wait = self._start(name_of_wait(signals) if name is None else name, WAIT_FOR_ANY)
-        return cast(Signal, self._run_blocking(self._journal.pause(wait, timeout, signals)))
+        return self._pause(name_of_wait(signals) if name is None else name, WAIT_FOR_ANY, timeout, signals)
 
     async def astep(
         self,
@@ -139,23 +137,21 @@ class RunningJob:
     ) -> Result:
         """`step` for async code."""
         step = await self._start_async(name, "step")
-        if (stored := await self._run_async(self._journal.begin(step))) is None:
+        if (stored := await run_flow_async(self._run.client, self._journal.begin(step))) is None:
             with self._journal.running(step):
                 called: Any = function(*args, **kwargs)
                 result = await called if inspect.isawaitable(called) else called
-            stored = await self._run_async(self._journal.store(step, result))
+            stored = await run_flow_async(self._run.client, self._journal.store(step, result))
             return cast(Result, result_of(stored, function, result))
         return cast(Result, result_of(stored, function))
 
     async def asleep(self, name: str, seconds: float) -> None:
         """`sleep` for async code."""
-        await self._run_async(self._journal.pause(await self._start_async(name, "sleep"), seconds))
+        await self._pause_async(name, "sleep", seconds)
 
     async def await_signal(self, name: str, timeout: float | None = None) -> Any:  # noqa: ASYNC109 - the node keeps it
         """`wait_for` for async code."""
-        return cast(
-            Signal, await self._run_async(self._journal.pause(await self._start_async(name, "wait"), timeout))
-        ).data
+        return (await self._pause_async(name, "wait", timeout)).data
 
     async def await_any_signal(
         self,
@@ -166,8 +162,7 @@ class RunningJob:
     ) -> Signal:
         """`wait_for_any` for async code."""
         signals = signal_names(names)
-        wait = await self._start_async(name_of_wait(signals) if name is None else name, WAIT_FOR_ANY)
-        return cast(Signal, await self._run_async(self._journal.pause(wait, timeout, signals)))
+        return await self._pause_async(name_of_wait(signals) if name is None else name, WAIT_FOR_ANY, timeout, signals)
 
     def _start(self, name: str, kind: str) -> Activity:
         self.check()
@@ -185,24 +180,22 @@ class RunningJob:
             await run_flow_async(self._run.client, self._run.delay_refusal(asyncio.current_task()))
             raise
 
-    def _run_blocking(self, flow: Flow[Result]) -> Result:
-        return run_flow(self._run.client, flow)
+    def _pause(self, name: str, kind: str, seconds: float | None, signals: list[str] | None = None) -> Signal:
+        return cast(Signal, run_flow(self._run.client, self._journal.pause(self._start(name, kind), seconds, signals)))
 
-    async def _run_async(self, flow: Flow[Result]) -> Result:
+    async def _pause_async(self, name: str, kind: str, seconds: float | None, names: list[str] | None = None) -> Signal:
+        pause = await self._start_async(name, kind)
         try:
-            return await run_flow_async(self._run.client, flow)
+            return cast(Signal, await run_flow_async(self._run.client, self._journal.pause(pause, seconds, names)))
         except RunEnded:
             await run_flow_async(self._run.client, self._run.delay_refusal(asyncio.current_task()))
             raise
 
 
-_current: ContextVar[RunningJob] = ContextVar("simpul_job")
-
-
 def current_job() -> RunningJob:
     """The job, or the message of `topic.worker`, that this code runs for. Raises LookupError outside of any."""
     try:
-        job = _current.get()
+        job: RunningJob = current.get()
     except LookupError:
         raise LookupError(
             "There is no current job: no worker has called this function. Use enqueue(), and in tests simpul.drain()."
@@ -213,10 +206,9 @@ def current_job() -> RunningJob:
 
 def make_current(run: Run) -> RunningJob:
     """Sets the current job, in a context that ends with the attempt."""
-    job = RunningJob(run)
-    _current.set(job)
+    current.set(job := RunningJob(run))
     return job
 
 
 def current_run() -> Run | None:
-    return job._run if (job := _current.get(None)) else None
+    return job._run if (job := current.get(None)) else None

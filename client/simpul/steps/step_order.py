@@ -4,9 +4,16 @@ from __future__ import annotations
 
 import asyncio
 import heapq
+from contextvars import Context, ContextVar, copy_context
+from typing import Any
 
 from simpul.steps.waits import LOOP_ITERATIONS, Pending
 from simpul.transport.call import Flow
+
+current: ContextVar[Any] = ContextVar("simpul_job")
+"""The RunningJob."""
+_CALLBACKS_MAX = 256
+"""Searching more callbacks would cost more than waiting."""
 
 
 class StepOrder:
@@ -14,7 +21,10 @@ class StepOrder:
     replayed. Threads are left out, because no order of returning decides which of them continues first.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, run: object) -> None:
+        self._run = run
+        self._has_foreign_tasks = False
+        """Whether a task without the job's context runs steps, so that any callback may be the job's."""
         self.loading = 0
         """How many steps wait for the journal, and so do not know their position yet."""
         self._waiting: list[tuple[int, int, Pending[None]]] = []
@@ -25,6 +35,7 @@ class StepOrder:
 
     def wait(self, position: int, task: asyncio.Task[object]) -> Flow[None]:
         """Waits until the earlier steps of other tasks have returned, and the program has seen that."""
+        self._has_foreign_tasks |= not self._is_own(copy_context())
         if self._last in ((position - 1, id(task)), (position - 1, None)):
             self._last, self._iterations = (position, id(task)), 0
             return
@@ -34,11 +45,19 @@ class StepOrder:
         heapq.heappush(self._waiting, (position, id(task), released))
         yield released
 
+    def _is_own(self, context: Context) -> bool:
+        return self._has_foreign_tasks or ((job := context.get(current)) is not None and job._run is self._run)
+
+    def _is_job_idle(self, loop: asyncio.AbstractEventLoop) -> bool:
+        """With none of its callbacks ready, the job has seen all that it will. Only the loops of asyncio show that."""
+        if (ready := getattr(loop, "_ready", None)) is None or len(ready) > _CALLBACKS_MAX:
+            return False
+        return not any(self._is_own(callback._context) for callback in ready.copy())
+
     def _release_next(self, loop: asyncio.AbstractEventLoop) -> None:
         """Runs in each iteration of the event loop while a step waits."""
         self._iterations += 1
-        # With no other callback ready, the program has seen all that it will. Only the loops of asyncio show that.
-        is_due = self._waiting[0][0] == self._last[0] + 1 and not getattr(loop, "_ready", True)
+        is_due = self._waiting[0][0] == self._last[0] + 1 and self._is_job_idle(loop)
         if not self.loading and (is_due or self._iterations > LOOP_ITERATIONS):
             position, task_id, released = heapq.heappop(self._waiting)
             self._last, self._iterations = (position, task_id), 0

@@ -2,7 +2,10 @@
 
 import asyncio
 import json
+import statistics
 from collections.abc import Callable
+from contextvars import Context, copy_context
+from itertools import pairwise
 from typing import Any
 
 import pytest
@@ -78,9 +81,37 @@ async def test_conditions_are_checked_in_proportion_to_the_steps(
     assert 0 < checks[1] <= 12 * checks[0]
 
 
+def test_other_work_in_the_event_loop_does_not_delay_steps(urls: list[str], name: Name) -> None:
+    iterations = 0
+
+    async def other_work() -> None:
+        nonlocal iterations
+        while True:
+            iterations += 1
+            await asyncio.sleep(0)
+
+    async def branch(number: int) -> int:
+        await current_job().astep(str(number), echo, number)
+        return iterations
+
+    async def iterations_per_step() -> float:
+        returned_at = await asyncio.gather(*map(branch, range(41)))
+        return statistics.median(later - earlier for earlier, later in pairwise(returned_at))
+
+    async def main() -> None:
+        working = asyncio.create_task(other_work())
+        async with AsyncSimpul(urls) as client:
+            assert max(await run_and_replay(client, name(), iterations_per_step)) <= 3
+        working.cancel()
+
+    with asyncio.Runner(loop_factory=asyncio.SelectorEventLoop) as runner:
+        runner.run(main())
+
+
+@pytest.mark.parametrize("has_context", [True, False])
 @pytest.mark.parametrize("client", ["sp", "asp"])
 async def test_race_of_steps_that_share_a_request_has_one_winner_in_every_run(
-    sp: Simpul, asp: AsyncSimpul, name: Name, client: str
+    sp: Simpul, asp: AsyncSimpul, name: Name, client: str, has_context: bool
 ) -> None:
     async def after(iterations: int) -> int:
         for _ in range(iterations):
@@ -89,7 +120,8 @@ async def test_race_of_steps_that_share_a_request_has_one_winner_in_every_run(
 
     async def race() -> list[Any]:
         job = current_job()
-        steps = [asyncio.gather(job.astep(str(number), after, number)) for number in (3, 2, 1)]
+        context = copy_context() if has_context else Context()
+        steps = [context.run(asyncio.gather, job.astep(str(number), after, number)) for number in (3, 2, 1)]
         first = asyncio.create_task(job.astep("keeps the writer busy", echo, 0))
         done, _ = await asyncio.wait(steps, return_when=asyncio.FIRST_COMPLETED)
         await asyncio.gather(first, *steps)
