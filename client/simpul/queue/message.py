@@ -212,6 +212,8 @@ class Attempt:
     """What the function has reported last, as JSON."""
     sent_progress: bytes | None = None
     is_extending = False
+    awaits_slot = False
+    """Whether the function waits for the result of a job that needs a slot of the same pool."""
     interruption: JobCancelled | TimeLimitExceeded | None = None
     """Why the function must stop."""
     time_limit_s: float | None = None
@@ -241,6 +243,10 @@ class Attempt:
     def report_progress(self, progress: bytes) -> None:
         """Called by the function. A child process sends it to its parent here."""
         self.progress = progress
+
+    def report_wait(self, topic: str | None) -> None:
+        """The function waits for a job that is ready in this topic, or no longer does."""
+        self.awaits_slot = topic == self.message.topic
 
     def __str__(self) -> str:
         return label_of(self.message)

@@ -25,6 +25,7 @@ from simpul.transport.call import Flow
 from simpul.worker import task_schedules
 from simpul.worker.execution import run, start_async
 from simpul.worker.registration import RegisteredWorker
+from simpul.worker.result_wait import NO_SLOT
 from simpul.worker.worker import Worker, running
 
 Result = TypeVar("Result")
@@ -38,6 +39,13 @@ _POLL_INTERVAL_S = 0.01
 _log = logging.getLogger("simpul")
 before_drain: set[Callable[[], None]] = set()
 """Functions that `drain` calls before each round. With them, an integration publishes the jobs that it holds back."""
+
+
+class _DrainedAttempt(Attempt):
+    def report_wait(self, topic: str | None) -> None:
+        """A drain has one slot for all topics."""
+        if topic is not None and not running:
+            self.warn_once(NO_SLOT)
 
 
 class Drain:
@@ -80,7 +88,7 @@ class Drain:
                 check_blocking(store, publisher, self._fixture, topic, ids)
         for worker in _blocking_workers():
             while messages := worker.topic.consume():
-                attempt = Attempt(messages[0], process_owner())
+                attempt = _DrainedAttempt(messages[0], process_owner())
                 try:
                     result = run(worker, attempt)
                 except Exception as error:
@@ -94,7 +102,7 @@ class Drain:
     async def _run_async(self) -> None:
         for worker in _async_workers():
             while messages := await worker.topic.consume():
-                attempt = Attempt(messages[0], process_owner())
+                attempt = _DrainedAttempt(messages[0], process_owner())
                 try:
                     result = await start_async(worker, attempt)
                 except Exception as error:

@@ -28,6 +28,8 @@ class Delivery(Attempt):
     """A late lease has run out, but an extension may still succeed. A node has refused to extend a lost one."""
     hidden_until = 0.0
     """Until when, by `steady_s`, other consumers do not get the message."""
+    began_at = 0.0
+    """When its function was called, by `steady_s`."""
     outcome: Outcome = None
 
     @property

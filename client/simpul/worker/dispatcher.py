@@ -15,6 +15,7 @@ from simpul.worker.fetcher import Fetcher
 from simpul.worker.handler_pool import MakePool
 from simpul.worker.leases import Leases
 from simpul.worker.pace import Pace
+from simpul.worker.result_wait import NO_SLOT
 from simpul.worker.settler import Settler
 
 FETCHED_AHEAD_S = 0.1
@@ -90,9 +91,9 @@ class Dispatcher:
     def wake(self) -> None:
         self._deliveries.changed.set()
 
-    def handled(self, delivery: Delivery, outcome: Outcome, took_s: float) -> None:
+    def handled(self, delivery: Delivery, outcome: Outcome, ended_at: float) -> None:
         self._last_activity_at = steady_s()
-        self._pace.add(took_s)
+        self._pace.add(ended_at - delivery.began_at)
         self._settler.settle(delivery, outcome)
 
     def cancel(self, delivery: Delivery) -> None:
@@ -112,9 +113,11 @@ class Dispatcher:
         while True:
             await self._deliveries.until(lambda: self.dispatched)
             await asyncio.sleep(_CHECK_EVERY_S)
-            now = steady_s()
-            for delivery, began_at in self.handlers.running().items():
-                if (limit_s := delivery.time_limit_s) is not None and now >= began_at + limit_s:
+            now, is_stalled = steady_s(), self.handlers.is_stalled()
+            for delivery in self.handlers.running():
+                if is_stalled:
+                    delivery.warn_once(NO_SLOT)
+                if (limit_s := delivery.time_limit_s) is not None and now >= delivery.began_at + limit_s:
                     delivery.time_limit_s = None
                     delivery.interruption = TimeLimitExceeded(f"The function has run for more than {limit_s:g} s.")
                     self.handlers.interrupt(delivery)

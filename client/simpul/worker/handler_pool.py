@@ -9,12 +9,13 @@ import logging
 import sys
 import threading
 import traceback
+from abc import ABC, abstractmethod
 from collections import deque
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator
 from contextvars import Context, copy_context
 from functools import partial
 from queue import Empty, SimpleQueue
-from typing import Protocol
+from typing import Any, Protocol
 
 from simpul.common.clock import steady_s
 from simpul.common.tracebacks import free_locals
@@ -31,66 +32,74 @@ _log = logging.getLogger("simpul")
 class Owner(Protocol):
     """The worker for which a pool runs a function. The pool calls it in the event loop."""
 
-    def handled(self, delivery: Delivery, outcome: Outcome, took_s: float) -> None: ...
+    def handled(self, delivery: Delivery, outcome: Outcome, ended_at: float) -> None: ...
 
     def wake(self) -> None:
         """The concurrency of the pool may have grown."""
 
 
-class HandlerPool(Protocol):
+class HandlerPool(ABC):
     """Where the function of one worker runs."""
+
+    _running: dict[Delivery, Any]
+
+    def __init__(self, worker: RegisteredWorker, owner: Owner) -> None:
+        self._worker, self.owner = worker, owner
 
     @property
     def concurrency(self) -> int:
         """How many messages it can handle at a time."""
+        return self._worker.options.concurrency
 
+    @abstractmethod
     def begin(self, delivery: Delivery) -> None:
         """Handle a message as soon as a slot is free."""
 
-    def running(self) -> Mapping[Delivery, float]:
-        """The messages whose functions run, and since when by `steady_s`."""
+    def running(self) -> list[Delivery]:
+        return list(self._running.copy())
 
+    def is_stalled(self) -> bool:
+        """Whether every slot has a job that waits for another one, which needs a slot."""
+        return sum(delivery.awaits_slot for delivery in self.running()) >= self.concurrency
+
+    @abstractmethod
     def interrupt(self, delivery: Delivery) -> None:
         """Stop the function of a message for its `interruption`, as far as that is possible."""
 
+    @abstractmethod
     def withdraw_waiting(self) -> Iterator[Delivery]:
         """Remove and return the deliveries whose handling has not started."""
 
+    @abstractmethod
     def end(self) -> None: ...
 
 
 MakePool = Callable[[RegisteredWorker, Owner], HandlerPool]
 
 
-class Tasks:
+class Tasks(HandlerPool):
     """Runs an async function for up to `concurrency` messages at a time, each in its own task. An interruption cancels
     the task.
     """
 
     def __init__(self, worker: RegisteredWorker, owner: Owner) -> None:
-        self.concurrency = worker.options.concurrency
-        self._worker = worker
-        self._owner = owner
+        super().__init__(worker, owner)
         self._context = copy_context()
         self._is_over = False
         self._waiting: deque[Delivery] = deque()
-        self._running: dict[Delivery, tuple[float, asyncio.Task[bytes | None]]] = {}
-        """Since when each function runs, and in which task."""
+        self._running: dict[Delivery, asyncio.Task[bytes | None]] = {}
 
     def begin(self, delivery: Delivery) -> None:
         if len(self._running) >= self.concurrency:
             self._waiting.append(delivery)
             return
-        task = start_async(self._worker, delivery, self._context)
-        self._running[delivery] = steady_s(), task
+        delivery.began_at = steady_s()
+        task = self._running[delivery] = start_async(self._worker, delivery, self._context)
         task.add_done_callback(partial(self._on_done, delivery))
-
-    def running(self) -> Mapping[Delivery, float]:
-        return {delivery: began_at for delivery, (began_at, _) in self._running.items()}
 
     def interrupt(self, delivery: Delivery) -> None:
         if delivery in self._running:
-            self._running[delivery][1].cancel(str(delivery.interruption))
+            self._running[delivery].cancel(str(delivery.interruption))
 
     def withdraw_waiting(self) -> Iterator[Delivery]:
         while self._waiting:
@@ -98,11 +107,11 @@ class Tasks:
 
     def end(self) -> None:
         self._is_over = True
-        for _, task in self._running.values():
+        for task in self._running.values():
             task.cancel()
 
     def _on_done(self, delivery: Delivery, task: asyncio.Task[bytes | None]) -> None:
-        began_at, _ = self._running.pop(delivery)
+        del self._running[delivery]
         if self._is_over:
             return
         outcome: Outcome
@@ -117,10 +126,10 @@ class Tasks:
             outcome = logged_failure(delivery, error)
         if self._waiting:
             self.begin(self._waiting.popleft())
-        self._owner.handled(delivery, outcome, steady_s() - began_at)
+        self.owner.handled(delivery, outcome, steady_s())
 
 
-class Threads:
+class Threads(HandlerPool):
     """Runs a blocking function for up to `concurrency` messages at a time. The event loop is woken only once for all
     messages that end in the meantime.
 
@@ -128,14 +137,12 @@ class Threads:
     """
 
     def __init__(self, worker: RegisteredWorker, owner: Owner) -> None:
-        self.concurrency = worker.options.concurrency
-        self._worker = worker
+        super().__init__(worker, owner)
         self._context = _context_for_threads()
-        self._owner = owner
         self._loop = asyncio.get_running_loop()
         self._waiting: SimpleQueue[Delivery | None] = SimpleQueue()
-        self._running: dict[Delivery, tuple[float, int]] = {}
-        """Since when each function runs, and in which thread. Whoever removes an entry reports the end."""
+        self._running: dict[Delivery, int] = {}
+        """The thread of each function. Whoever removes an entry reports the end."""
         self._ended: deque[tuple[Delivery, Outcome, float]] = deque()
         self._is_woken = False
         self._numbers = itertools.count(1)
@@ -149,20 +156,16 @@ class Threads:
     def begin(self, delivery: Delivery) -> None:
         self._waiting.put(delivery)
 
-    def running(self) -> Mapping[Delivery, float]:
-        return {delivery: began_at for delivery, (began_at, _) in self._running.copy().items()}
-
     def interrupt(self, delivery: Delivery) -> None:
         error = delivery.interruption
-        if not isinstance(error, TimeLimitExceeded) or (entry := self._running.pop(delivery, None)) is None:
+        if not isinstance(error, TimeLimitExceeded) or (thread := self._running.pop(delivery, None)) is None:
             return
-        began_at, thread = entry
         self._start_thread()
         frame = sys._current_frames().get(thread)
         stack = encodable("".join(traceback.format_stack(frame))) if frame else None
         text = f"{described(error)} Its thread keeps running, because only a process can be stopped."
         in_job_context(delivery.message, lambda: log_failed(delivery, f"{text} See `simpul worker --processes`."))
-        self._owner.handled(delivery, Failure(text, stack, exception=error), steady_s() - began_at)
+        self.owner.handled(delivery, Failure(text, stack, exception=error), steady_s())
 
     def withdraw_waiting(self) -> Iterator[Delivery]:
         with contextlib.suppress(Empty):
@@ -181,9 +184,9 @@ class Threads:
         """Returns whether the thread continues. An idle thread has no variable that refers to its last job."""
         if (delivery := self._waiting.get()) is None:
             return False
-        began_at = steady_s()
+        delivery.began_at = steady_s()
         outcome: Outcome = None
-        self._running[delivery] = began_at, threading.get_ident()
+        self._running[delivery] = threading.get_ident()
         try:
             outcome = run(self._worker, delivery)
         except BaseException as error:
@@ -196,7 +199,7 @@ class Threads:
             _log.info("%s: the abandoned thread has ended", delivery)
             release(delivery, outcome)
             return False
-        self._ended.append((delivery, outcome, steady_s() - began_at))
+        self._ended.append((delivery, outcome, steady_s()))
         if not self._is_woken:
             self._is_woken = True
             self._loop.call_soon_threadsafe(self._collect)
@@ -205,7 +208,7 @@ class Threads:
     def _collect(self) -> None:
         self._is_woken = False
         while self._ended:
-            self._owner.handled(*self._ended.popleft())
+            self.owner.handled(*self._ended.popleft())
 
 
 def _context_for_threads() -> Context:

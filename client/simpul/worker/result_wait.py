@@ -1,4 +1,4 @@
-"""Waits for a job's result, and warns if the caller is a job that may itself keep the other one from starting."""
+"""Waits for a job's result, and warns if the caller is a job that itself keeps the other one from starting."""
 
 from typing import Any
 
@@ -6,30 +6,36 @@ from simpul.common.clock import steady_s
 from simpul.common.seconds import seconds_to_wait
 from simpul.error import JobPending
 from simpul.queue.message import Source
+from simpul.queue.topic_admin import found
 from simpul.steps.running_job import current_run
 from simpul.tasks import jobs
 from simpul.transport.call import Flow
-from simpul.worker.registration import clients_with_workers
 
+NO_SLOT = (
+    "waits for the result of a job that cannot start here, because all slots of the worker wait for such results. Call "
+    "the task directly, give it a topic with its own workers, or wait for a signal, which frees the slot."
+)
+_SAME_KEY = "waits for the result of job %s, which cannot start, because both have the ordering key %r. Use two keys."
 _UNSTARTED_S = 3.0
+"""Workers of other programs have this long to take the awaited job."""
 
 
 def wait_for_result(source: Source, job_id: str, wait: float | None, kind: Any) -> Flow[Any]:
-    """No process knows whether another has a free slot, so the sign is that the other job does not start."""
-    run = current_run()
-    if run and any(
-        worker.topic.name == source.name for client in [*clients_with_workers] for worker in client._workers
-    ):
-        ends_at = steady_s() + seconds_to_wait(wait)
-        while wait := max(ends_at - steady_s(), 0):
+    if (run := current_run()) is None:
+        return (yield from jobs.result(source, job_id, wait, kind))
+    attempt, ends_at = run.attempt, steady_s() + seconds_to_wait(wait)
+    key = attempt.message.key if attempt.message.topic == source.name else None
+    try:
+        while (left_s := ends_at - steady_s()) > _UNSTARTED_S:
             try:
-                return (yield from jobs.result(source, job_id, min(wait, _UNSTARTED_S), kind))
+                return (yield from jobs.result(source, job_id, _UNSTARTED_S, kind))
             except JobPending as pending:
-                if pending.state in ("ready", "waiting"):
-                    run.warn_once(
-                        "waits for the result of job %s of %s, which has not started. A waiting job keeps its slot and "
-                        "its ordering key, so if the other job needs one of them, neither continues. Call the task "
-                        "directly, give it a topic with its own workers, or wait for a signal with wait_for().",
-                        *(job_id, source.name),
-                    )
-    return (yield from jobs.result(source, job_id, wait, kind))
+                state = pending.state
+            attempt.report_wait(source.name if state == "ready" else None)
+            if key is not None and state == "waiting":
+                if found((yield from jobs.finding(source, job_id, 0)), None).message.key == key:
+                    attempt.warn_once(_SAME_KEY, job_id, key)
+                key = None
+        return (yield from jobs.result(source, job_id, max(left_s, 0), kind))
+    finally:
+        attempt.report_wait(None)

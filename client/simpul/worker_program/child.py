@@ -23,18 +23,8 @@ from simpul.queue.failure import Failure
 from simpul.queue.message import Attempt, Delivered, cancelled
 from simpul.worker.execution import Outcome, logged_failure, release, run, start_async
 from simpul.worker.registration import RegisteredWorker
-from simpul.worker_program.frames import (
-    READ_BYTES,
-    Cancel,
-    Ended,
-    Frame,
-    Load,
-    Progress,
-    Reader,
-    Ready,
-    Reporting,
-    Work,
-)
+from simpul.worker_program import frames
+from simpul.worker_program.frames import READ_BYTES, Ended, Frame, Reader, Work
 from simpul.worker_program.loading import is_async
 from simpul.worker_program.log_setup import log_destinations
 
@@ -47,6 +37,8 @@ class _Parent:
     def __init__(self, connection: socket.socket) -> None:
         self._connection = connection
         self._reader = Reader()
+        self.shared_topics: set[str] = set()
+        """The topics whose jobs need one of its children."""
 
     def send(self, frame: Frame) -> None:
         self._connection.sendall(frame.encoded())
@@ -85,28 +77,36 @@ class _AttemptInChild(Attempt):
     def poll_interruption(self) -> JobCancelled | TimeLimitExceeded | None:
         if not self.is_forked:
             with self._lock:
-                if not self._is_over and isinstance(self._parent.receive(wait=False), Cancel):
+                if not self._is_over and isinstance(self._parent.receive(wait=False), frames.Cancel):
                     cancelled(self.message)
         return self.interruption
 
     def report_progress(self, progress: bytes) -> None:
+        self.progress = progress
+        self._send(frames.Progress(msgspec.Raw(progress)))
+
+    def report_wait(self, topic: str | None) -> None:
+        if topics := self._parent.shared_topics:
+            self._send(frames.AwaitsSlot(topic in topics))
+
+    def _send(self, frame: Frame) -> None:
         if not self.is_forked:
             with self._lock:
                 if not self._is_over:
-                    self.progress = progress
-                    self._parent.send(Progress(msgspec.Raw(progress)))
+                    self._parent.send(frame)
 
 
 def _serve(parent: _Parent) -> None:
     load = parent.receive()
-    if not isinstance(load, Load):
+    if not isinstance(load, frames.Load):
         return
     sys.path[:] = load.path
     workers = {
         (worker.topic.name, worker.topic.subscription): (worker, is_async(worker)) for worker in load.program.load()
     }
+    parent.shared_topics = {topic for topic, _ in workers if load.watches_slots}
     loop, has_tasks, reports = asyncio.Runner(), False, load.log_destinations <= log_destinations()
-    parent.send(Ready())
+    parent.send(frames.Ready())
     try:
         while (frame := loop.run(_receive(parent)) if has_tasks else parent.receive()) is not None:
             if isinstance(frame, Work):
@@ -141,7 +141,7 @@ def _handle(
     with suppress(OSError, ValueError):
         sys.stdout.flush()
     if reports and isinstance(outcome, Failure) and not attempt.message.is_settled:
-        parent.send(Reporting())
+        parent.send(frames.Reporting())
         # The job may have left this process unable to send anything. Then the parent reports the failure.
         with suppress(Exception):
             reporting = worker.topic._client._run(settling.report_failure(attempt.message, outcome))

@@ -35,6 +35,8 @@ class Load(Frame):
     """The parent's sys.path."""
     log_destinations: set[str]
     """A child that lacks one of these leaves its failures to the parent, so that dead letters are logged there."""
+    watches_slots: bool = False
+    """False in a parent of 0.6.0 that keeps running during an upgrade. It cannot read AwaitsSlot."""
 
 
 class Ready(Frame):
@@ -54,6 +56,10 @@ class Cancel(Frame):
 
 class Progress(Frame):
     value: msgspec.Raw
+
+
+class AwaitsSlot(Frame):
+    value: bool
 
 
 class Reporting(Frame):
@@ -85,7 +91,7 @@ class Ended(Frame):
         return msgspec.structs.replace(self.failure, exception=self.exception and self.exception.rebuilt())
 
 
-_decode = msgspec.json.Decoder(Load | Ready | Work | Cancel | Progress | Reporting | Ended).decode
+_decode = msgspec.json.Decoder(Load | Ready | Work | Cancel | Progress | AwaitsSlot | Reporting | Ended).decode
 
 
 class Reader:

@@ -22,11 +22,22 @@ from simpul.queue.failure import Failure
 from simpul.worker.delivery import Delivery
 from simpul.worker.dispatcher import STUCK_S
 from simpul.worker.execution import Outcome, log_failed
-from simpul.worker.handler_pool import Owner
+from simpul.worker.handler_pool import HandlerPool, Owner
 from simpul.worker.registration import RegisteredWorker
 from simpul.worker_program import guardian
 from simpul.worker_program.child import main as run_child
-from simpul.worker_program.frames import READ_BYTES, Cancel, Ended, Load, Progress, Reader, Ready, Reporting, Work
+from simpul.worker_program.frames import (
+    READ_BYTES,
+    AwaitsSlot,
+    Cancel,
+    Ended,
+    Load,
+    Progress,
+    Reader,
+    Ready,
+    Reporting,
+    Work,
+)
 from simpul.worker_program.loading import Program
 from simpul.worker_program.log_setup import log_destinations
 
@@ -76,7 +87,8 @@ class _Child(asyncio.BufferedProtocol):
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         self._transport = cast("asyncio.Transport", transport)
-        self._transport.write(Load(self._pool.program, list(map(str, sys.path)), log_destinations()).encoded())
+        load = Load(self._pool.program, list(map(str, sys.path)), log_destinations(), watches_slots=True)
+        self._transport.write(load.encoded())
 
     def connection_lost(self, exc: Exception | None) -> None:
         self._pool.forget(self)
@@ -92,6 +104,8 @@ class _Child(asyncio.BufferedProtocol):
                 self._ended(self.job, frame)
             elif isinstance(frame, Progress) and self.job is not None:
                 self.job.attempt.progress = bytes(frame.value)
+            elif isinstance(frame, AwaitsSlot) and self.job is not None:
+                self.job.attempt.awaits_slot = frame.value
             elif isinstance(frame, Reporting) and self.job is not None:
                 # From now on an extension may be refused, and a kill would lose the report.
                 self.job.attempt.message.is_settled, self.job.attempt.time_limit_s = True, None
@@ -148,15 +162,15 @@ class _Child(asyncio.BufferedProtocol):
         return code
 
 
-class Share:
-    """The part that one topic has in the processes: a HandlerPool."""
+class Share(HandlerPool):
+    """The part that one topic has in the processes."""
 
-    def __init__(self, pool: Processes, owner: Owner) -> None:
-        self.owner = owner
+    def __init__(self, pool: Processes, worker: RegisteredWorker, owner: Owner) -> None:
+        super().__init__(worker, owner)
         self.began_at = 0.0
         """When a job of this topic began last."""
         self._pool = pool
-        self._running: dict[Delivery, tuple[float, _Child]] = {}
+        self._running: dict[Delivery, _Child] = {}
 
     @property
     def concurrency(self) -> int:
@@ -172,19 +186,19 @@ class Share:
             self._pool.waiting.append(_Job(self, attempt))
 
     def began(self, attempt: Delivery, child: _Child) -> None:
-        self.began_at = steady_s()
-        self._running[attempt] = self.began_at, child
+        self.began_at = attempt.began_at = steady_s()
+        self._running[attempt] = child
 
     def ended(self, attempt: Delivery, outcome: Outcome) -> None:
-        began_at, _ = self._running.pop(attempt)
-        self.owner.handled(attempt, outcome, steady_s() - began_at)
+        del self._running[attempt]
+        self.owner.handled(attempt, outcome, steady_s())
 
-    def running(self) -> Mapping[Delivery, float]:
-        return {attempt: began_at for attempt, (began_at, _) in self._running.items()}
+    def is_stalled(self) -> bool:
+        return sum(job.awaits_slot for share in self._pool._shares for job in share.running()) >= self._pool.count
 
     def interrupt(self, attempt: Delivery) -> None:
         if attempt in self._running:
-            self._running[attempt][1].interrupt(attempt)
+            self._running[attempt].interrupt(attempt)
 
     def withdraw_waiting(self) -> Iterator[Delivery]:
         waiting = self._pool.waiting
@@ -214,8 +228,8 @@ class Processes:
         self._start_error: ChildProcessError | None = None
         self._guardian: subprocess.Popen[bytes]
 
-    def share(self, _: RegisteredWorker, owner: Owner) -> Share:
-        self._shares.append(Share(self, owner))
+    def share(self, worker: RegisteredWorker, owner: Owner) -> Share:
+        self._shares.append(Share(self, worker, owner))
         return self._shares[-1]
 
     def offer(self, child: _Child) -> None:

@@ -14,9 +14,11 @@ import pytest
 from click.testing import CliRunner
 from simpul import AsyncSimpul, NoAnswer, Simpul, TaskCall
 from simpul.cli.main import cli
+from simpul.queue.message import Attempt
 from simpul.testing import SimpulFixture, draining
 from simpul.transport.call import Call
 from simpul.worker import services as worker_services
+from simpul.worker.handler_pool import Threads
 from simpul.worker.worker import Worker
 
 from tests.client.worker.test_worker_health import create_key
@@ -210,9 +212,33 @@ def test_job_that_blocks_the_job_whose_result_it_awaits_warns(
     inner = sp.task(topic, name="inner", concurrency=concurrency)(lambda: 1).options(key=key, id="inner")
     sp.task(topic, name="outer")(lambda: inner.enqueue().result(DEADLINE_S)).options(key=key).enqueue()
     with sp.running_workers():
-        wait_until(lambda: "keeps its slot and its ordering key" in caplog.text, "the warning")
+        reason = f"both have the ordering key {key!r}" if key else "all slots of the worker wait"
+        wait_until(lambda: reason in caplog.text, "the warning")
         topic.cancel("inner")
-    assert caplog.text.count(f"waits for the result of job inner of {topic.name}") == 1
+    assert caplog.text.count("waits for the result of") == 1
+
+
+@pytest.mark.parametrize("key", [None, "other"])
+def test_result_behind_a_backlog_gives_no_warning(
+    sp: Simpul, name: Name, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch, key: str | None
+) -> None:
+    monkeypatch.setattr("simpul.worker.result_wait._UNSTARTED_S", 0.001)
+    topic, was_checked, is_stalled = sp.topic(name(), keep=60), threading.Event(), Threads.is_stalled
+    reports, report_wait = list[object](), Attempt.report_wait
+
+    def check(pool: Threads) -> bool:
+        if len(reports) > 1 and (key or any(delivery.awaits_slot for delivery in pool.running())):
+            was_checked.set()
+        return is_stalled(pool)
+
+    monkeypatch.setattr(Threads, "is_stalled", check)
+    monkeypatch.setattr(Attempt, "report_wait", lambda *given: reports.append(report_wait(*given)))
+    slow = sp.task(topic, name="slow", concurrency=2)(lambda: was_checked.wait(DEADLINE_S)).options(key=key)
+    slow.enqueue()
+    outer = sp.task(topic, name="outer")(lambda: slow.enqueue().result(DEADLINE_S)).options(key="own").enqueue()
+    with sp.running_workers():
+        assert outer.result(DEADLINE_S)
+    assert "waits for the result of" not in caplog.text
 
 
 @pytest.mark.parametrize("hangs", [False, True])
