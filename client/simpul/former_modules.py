@@ -7,6 +7,9 @@ from collections.abc import Sequence
 from importlib import import_module
 from importlib.machinery import ModuleSpec
 from types import CodeType, ModuleType
+from typing import TypeVar
+
+Class = TypeVar("Class", bound=type)
 
 _MOVED = {
     "simpul.aio.background_workers": "simpul.aio.workers",
@@ -49,6 +52,17 @@ _MOVED = {
     "simpul.worker.processes": "simpul.worker_program.processes",
     "simpul.worker.program": "simpul.worker_program.program",
 }
+
+
+def pickled_by_former_name(kind: Class) -> Class:
+    """Makes pickles of a moved class name its former module, so that 0.6.0 loads them during a deploy."""
+    module = sys.modules[kind.__module__]
+    (kind.__module__,) = (former for former, name in _MOVED.items() if name == module.__name__)
+    # Annotations are resolved in the module of that name. Importing it here could deadlock with another thread.
+    package, _, name = kind.__module__.rpartition(".")
+    setattr(import_module(package), name, module)
+    sys.modules[kind.__module__] = module
+    return kind
 
 
 class FormerModules:

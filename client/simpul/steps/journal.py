@@ -20,6 +20,7 @@ from simpul.common.require_list import require_list
 from simpul.common.seconds import to_ms
 from simpul.common.value_changes import warn_of_change
 from simpul.errors import FieldUnknown, ScriptAbsent
+from simpul.former_modules import pickled_by_former_name
 from simpul.queue import settling
 from simpul.queue.failure import Failure, Reject
 from simpul.steps.run import Activity, Run, enclosing_steps
@@ -43,6 +44,7 @@ _result_types: WeakKeyDictionary[FunctionType, Any] = WeakKeyDictionary()
 _changed_results: set[tuple[str | None, str]] = set()
 
 
+@pickled_by_former_name
 class Signal(NamedTuple):
     """The signal that has ended `RunningJob.wait_for_any`."""
 

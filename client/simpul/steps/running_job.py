@@ -11,6 +11,7 @@ from simpul.api_types import PROGRESS_BYTES_MAX
 from simpul.common.function_checks import finished
 from simpul.common.payload import encode
 from simpul.error import JobCancelled
+from simpul.former_modules import pickled_by_former_name
 from simpul.queue.message import task_name_of
 from simpul.steps.journal import WAIT_FOR_ANY, Journal, Signal, name_of_wait, result_of, signal_names
 from simpul.steps.run import Activity, Run, RunEnded
@@ -21,6 +22,7 @@ Arguments = ParamSpec("Arguments")
 Result = TypeVar("Result")
 
 
+@pickled_by_former_name
 class BatchEnd(NamedTuple):
     """How the jobs of a batch have ended."""
 

@@ -17,11 +17,13 @@ from simpul.api_types import RESULT_BYTES_MAX
 from simpul.common.function_checks import signature_of
 from simpul.common.payload import Data, decode, encode
 from simpul.common.seconds import require_time_limit
+from simpul.former_modules import pickled_by_former_name
 from simpul.queue.failure import Reject, UnknownTask
 from simpul.queue.message import Attempt, task_name_of
 from simpul.tasks.argument_loss import first_change, is_plain, losses
 
 
+@pickled_by_former_name
 class TaskCall(msgspec.Struct, Generic[Data], dict=True):
     """The data of a job: which task is called with which arguments. Made by `Task.call`."""
 

@@ -22,6 +22,7 @@ from simpul.common.payload import decode, encode
 from simpul.common.seconds import seconds_to_wait, to_ms
 from simpul.error import JobCancelled, JobFailed, JobPending, SimpulError
 from simpul.errors import FieldUnknown, MessageUnknown, ScriptAbsent
+from simpul.former_modules import pickled_by_former_name
 from simpul.queue import topic_admin
 from simpul.queue.message import Source
 from simpul.queue.publishing import Published, in_requests
@@ -41,6 +42,7 @@ def require_topic_name(topic: object) -> str:
     return topic
 
 
+@pickled_by_former_name
 @dataclass(frozen=True)
 class JobStatus:
     """A snapshot of a job. Times are in seconds since 1970."""
@@ -251,6 +253,7 @@ def _warn_of_surprises(topic: str, batch_id: str | None, lost: Sequence[str], *,
         )
 
 
+@pickled_by_former_name
 class BatchStatus(NamedTuple):
     """How many jobs of a batch have ended."""
 
