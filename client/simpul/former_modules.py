@@ -18,7 +18,7 @@ _MOVED = {
     "simpul.aio.health": "simpul.worker.health",
     "simpul.aio.heartbeat": "simpul.worker.heartbeat",
     "simpul.aio.worker": "simpul.worker.worker",
-    "simpul.aio.worker_services": "simpul.worker.services",
+    "simpul.aio.worker_services": "simpul.worker.crew",
     "simpul.batching": "simpul.queue.publishing",
     "simpul.blocking.background_workers": "simpul.blocking.workers",
     "simpul.blocking.crew": "simpul.blocking.workers",

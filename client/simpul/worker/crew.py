@@ -5,18 +5,18 @@ from __future__ import annotations
 import asyncio
 import logging
 import sys
-from collections.abc import Iterator, Sequence
-from contextlib import AsyncExitStack, contextmanager, nullcontext
+from collections.abc import AsyncIterator, Iterator, Sequence
+from contextlib import AsyncExitStack, asynccontextmanager, contextmanager, nullcontext
 from typing import NamedTuple
 
 from simpul.common import stop_signals
 from simpul.common.cancellation import shielded
+from simpul.worker import task_schedules
 from simpul.worker.handler_pool import MakePool
 from simpul.worker.health import Health
 from simpul.worker.heartbeat import Heartbeat, heartbeats_for
 from simpul.worker.registration import RegisteredWorker
 from simpul.worker.sender import Sender
-from simpul.worker.services import running_services
 from simpul.worker.worker import Worker
 
 _log = logging.getLogger("simpul")
@@ -29,6 +29,24 @@ class Crew(NamedTuple):
     workers: Sequence[RegisteredWorker]
     pool: MakePool
     processes: int | None = None
+
+
+@asynccontextmanager
+async def running_services(sender: Sender, workers: Sequence[RegisteredWorker]) -> AsyncIterator[None]:
+    """Declares the schedules of the workers' tasks, and runs the outbox relays of the client with which they were
+    registered. `sender` sends the requests.
+    """
+    topics = sorted({worker.topic.name for worker in workers})
+    async with AsyncExitStack() as stack:
+        for relay in workers[0].relays if workers else ():
+            await stack.enter_async_context(relay.running(sender, topics))
+        scheduling = [asyncio.create_task(sender._run(task_schedules.maintain(worker))) for worker in workers]
+        try:
+            yield
+        finally:
+            for task in scheduling:
+                task.cancel()
+            await asyncio.gather(*scheduling, return_exceptions=True)
 
 
 async def _workers_of(

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import logging
 import shlex
+from collections.abc import Callable
 from contextlib import suppress
+from functools import partial
 
 from simpul import api_types
 from simpul.common.payload import decode
@@ -13,16 +15,59 @@ from simpul.queue import schedules
 from simpul.queue.cron import normalised
 from simpul.tasks.functions import TaskCall, TaskFunction, TaskTable
 from simpul.transport.call import Flow
+from simpul.transport.flow_driver import Sleep
 from simpul.worker.registration import RegisteredWorker
 
 _MARK = {"declared-by": "task"}
 """The header that distinguishes these schedules from those of `Topic.schedule`."""
+_RETRY_S = 2.0
+_COMPARE_EVERY_S = 30.0
 _log = logging.getLogger("simpul")
 
 
 def scheduled_tasks(worker: RegisteredWorker) -> list[TaskFunction]:
     tasks = worker.handler.tasks.values() if isinstance(worker.handler, TaskTable) else ()
     return [task for task in tasks if task.schedule]
+
+
+def maintain(worker: RegisteredWorker) -> Flow[None]:
+    """Declares the schedules of a worker, and then watches their times. No error stops the worker."""
+    topic, tasks = worker.topic.name, scheduled_tasks(worker)
+    known = yield from other_times(worker)
+    for task in tasks:
+        try:
+            yield from _retry(partial(declare, worker, task))
+        except Exception as error:
+            is_from_hook = not isinstance(error, SimpulError)
+            _log.error("The schedule %r of %r is not declared: %s", task.name, topic, error, exc_info=is_from_hook)
+        else:
+            if times := known.pop(task.name, None):
+                text = "The schedule %r of %r has other times now, for all programs: %s (was %s)."
+                _log.warning(text, task.name, topic, *reversed(times))
+    try:
+        yield from _retry(partial(warn_of_leftovers, worker))
+    except SimpulError as error:
+        _log.debug("The schedules of %r are not checked: %s", topic, error)
+    while tasks:  # this only warns, because the workers of two releases would overwrite each other for ever
+        yield Sleep(_COMPARE_EVERY_S)
+        logged, known = known, (yield from other_times(worker))
+        for name, times in known.items() - logged.items():
+            _log.warning(
+                "The schedule %r of %r publishes at other times: %s, but this worker declares %s. Another program has "
+                "changed it, such as a worker of another release. Restart a worker that declares the right times.",
+                *(name, topic, *times),
+            )
+
+
+def _retry(flow: Callable[[], Flow[None]]) -> Flow[None]:
+    """Outlasts an outage, because a worker may start before the cluster."""
+    while True:
+        try:
+            return (yield from flow())
+        except SimpulError as error:
+            if error.retry == "no":
+                raise
+        yield Sleep(_RETRY_S)
 
 
 def declare(worker: RegisteredWorker, task: TaskFunction) -> Flow[None]:

@@ -17,7 +17,7 @@ from simpul.cli.main import cli
 from simpul.queue.message import Attempt
 from simpul.testing import SimpulFixture, draining
 from simpul.transport.call import Call
-from simpul.worker import services as worker_services
+from simpul.worker import task_schedules
 from simpul.worker.handler_pool import Threads
 from simpul.worker.worker import Worker
 
@@ -141,7 +141,7 @@ async def test_declaration_outlasts_an_outage_and_an_invalid_one_is_logged(
         return reply
 
     monkeypatch.setattr(asp, "_call", call)
-    monkeypatch.setattr(worker_services, "_RETRY_S", 0)
+    monkeypatch.setattr(task_schedules, "_RETRY_S", 0)
     async with asp.running_workers():
         await is_declared.wait()
         assert await (await task.enqueue()).result(DEADLINE_S) == "done"
@@ -183,7 +183,7 @@ def test_invalid_schedule_is_refused_by_the_decorator(options: dict, function: A
 def test_worker_warns_when_another_release_has_changed_its_schedule(
     sp: Simpul, urls: list[str], name: Name, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(worker_services, "_COMPARE_EVERY_S", 0.01)
+    monkeypatch.setattr(task_schedules, "_COMPARE_EVERY_S", 0.01)
     topic = sp.topic(name())
     sp.task(topic, name="report", cron=YEARLY)(lambda: None)
     sp.task(topic, name="same", cron="@yearly", time_zone="europe/berlin")(lambda: None)
