@@ -19,7 +19,7 @@ def load_middleware(reference: str) -> list[Middleware]:
     setting = f"SIMPUL_MIDDLEWARE={reference!r}"
     module, _, name = reference.partition(":")
     if not all(part.isidentifier() for part in f"{module}.{name}".split(".")):
-        raise ConfigError(f"{setting} is not valid: write module:name, as in node_middleware:MIDDLEWARE")
+        raise ConfigError(f"{setting} is not valid: write module:name, as in middleware:MIDDLEWARE")
     if (folder := str(Path.cwd())) not in sys.path:
         sys.path.append(folder)
     try:
