@@ -1,19 +1,20 @@
 """Users of the API for locust: `locust -f loadtest/locustfile.py [User …] --headless -u 50 -r 50 -t 60s --host URL`.
 
 Without names all kinds of users run. `--host` takes several URLs with commas between them; users are
-spread over them, as a client may call any node. Every answer is checked for its promised shape, not only for its
-status: a service that answers 200 with the wrong thing fails here.
+spread over them. A request without a response counts as a failure, and its user moves to the next URL. Every response
+is checked for its shape, not only for its status.
 
 OriginalClient is the scenario of the service this one grew from, with its very requests.
 """
 
 import os
 from collections.abc import Callable
-from itertools import count
+from itertools import count, cycle, islice
 from random import choice, randrange
 from typing import Any
 
 from locust import FastHttpUser, between, task
+from locust.contrib.fasthttp import LocustBadStatusCode
 from locust.env import Environment
 
 Fits = Callable[[dict[str, Any]], bool]
@@ -31,16 +32,22 @@ class ApiUser(FastHttpUser):
     def __init__(self, environment: Environment) -> None:
         number = next(_numbers)
         urls = str(self.host or "http://127.0.0.1:8001").split(",")
-        self.host = urls[number % len(urls)]
+        self._hosts = islice(cycle(urls), number % len(urls), None)
+        self.host = next(self._hosts)
         self.name = f"u{number}-{RUN}"
         super().__init__(environment)
 
     def call(self, path: str, body: dict[str, Any], fits: Fits, *statuses: int) -> dict[str, Any]:
         """The answer, or {} after reporting what is wrong with it."""
         with self.client.post(path, json=body, catch_response=True) as response:
+            error = response.request_meta["exception"]
+            if error is not None and not isinstance(error, LocustBadStatusCode):
+                response.failure(f"no response from {self.host}: {type(error).__name__}")
+                self.host = self.client.base_url = next(self._hosts)
+                return {}
             try:
                 answer: Any = response.json()
-            except ValueError:
+            except (ValueError, TypeError):  # TypeError: the body is not text
                 answer = None
             if response.status_code not in (statuses or (200,)):
                 response.failure(f"{response.status_code}: {response.text}")

@@ -1,25 +1,65 @@
-"""The README's `make load` runs locust against three nodes, and no request fails."""
+"""The README's `make load` runs locust against three nodes, and counts exactly the requests that fail."""
 
+import json
 import os
 import re
 import shlex
 import signal
 import subprocess
 import sys
+import threading
 from contextlib import suppress
+from http.server import BaseHTTPRequestHandler, HTTPServer
 from importlib.util import find_spec
 from pathlib import Path
 
 import pytest
 
 from tests.docs.pages import page
-from tests.harness.support import DEADLINE_S, ROOT, cluster, redis_server, wait_until
+from tests.harness.support import DEADLINE_S, ROOT, cluster, free_port, redis_server, wait_until
 
 LAST_CALLS = ("/lock/release", "/queue/ack", "/cache/get")
+CALL_EACH_HOST = """
+import json, sys
+from locust.env import Environment
+from loadtest.locustfile import OriginalClient
+
+environment = Environment()
+environment.events.request.add_listener(lambda url, exception, **_: print(json.dumps([url, exception is not None])))
+OriginalClient.host = ",".join(sys.argv[1:])
+user = OriginalClient(environment)
+for _ in range(len(sys.argv)):
+    user.publish_one()
+"""
+
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.skipif(find_spec("locust") is None, reason="locust is not installed; make test-slow installs it"),
+]
 
 
-@pytest.mark.slow
-@pytest.mark.skipif(find_spec("locust") is None, reason="locust is not installed; make test-slow installs it")
+class DyingNode(BaseHTTPRequestHandler):
+    """The first segment of the path is the number of bytes after which it closes the connection."""
+
+    def do_POST(self) -> None:
+        self.rfile.read(int(self.headers["Content-Length"]))
+        response = b'HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: 20\r\n\r\n{"ok":true,"id":"1"}'
+        self.wfile.write(response[: int(self.path.split("/")[1])])
+
+
+def test_locust_user_counts_each_missing_response_and_moves_to_the_next_host() -> None:
+    with HTTPServer(("127.0.0.1", 0), DyingNode) as server:
+        threading.Thread(target=server.serve_forever).start()
+        *cut_off, healthy = (f"http://127.0.0.1:{server.server_port}/{size}" for size in (0, 25, 70, 100))
+        dead = [f"http://127.0.0.1:{free_port()}", *cut_off]
+        try:
+            printed = subprocess.check_output([sys.executable, "-c", CALL_EACH_HOST, *dead, healthy], cwd=ROOT)
+        finally:
+            server.shutdown()
+    expected = [[f"{host}/queue/publish", host in dead] for host in (*dead, healthy, healthy)]
+    assert list(map(json.loads, printed.splitlines())) == expected
+
+
 def test_make_load_uses_locks_queues_and_caches_without_a_failure(tmp_path: Path) -> None:
     (example,) = (block.text for block in page("README.md").blocks if block.text.startswith("make load"))
     *make, arguments = shlex.split(example, comments=True)
