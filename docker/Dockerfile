@@ -23,6 +23,10 @@ FROM ${BASE}
 RUN useradd --system --uid 10001 --home-dir /data --shell /usr/sbin/nologin simpul \
     && install -d -o simpul -g simpul -m 700 /data /secret
 COPY --from=build /opt/simpul /opt/simpul
+COPY --chown=simpul docker/healthcheck.py /opt/simpul/
+# The official Python images have no bytecode for the standard library, and a container cannot save any. This writes it
+# for the modules that the health check and a node import.
+RUN /opt/simpul/bin/python -I -c 'import socket, ssl, simpul_server.node'
 ENV PATH=/opt/simpul/bin:$PATH PYTHONDONTWRITEBYTECODE=1 \
     SIMPUL_HOST=0.0.0.0 SIMPUL_DATA=/data HTTP_PORT=8001 METRICS_PORT=9001
 USER simpul
@@ -30,6 +34,7 @@ WORKDIR /data
 VOLUME /data
 # 18001 is for the other nodes.
 EXPOSE 8001 9001 18001
-HEALTHCHECK --interval=5s --timeout=3s --start-period=15s --retries=3 \
-    CMD ["python3", "-c", "import os, urllib.request; urllib.request.urlopen(f\"http://127.0.0.1:{os.environ['HTTP_PORT']}/readyz\", timeout=2)"]
+# The start period ends with the first success, so only a node that never becomes ready uses all of it.
+HEALTHCHECK --interval=5s --timeout=10s --start-period=5m --retries=3 \
+    CMD ["python3", "-I", "-S", "/opt/simpul/healthcheck.py"]
 CMD ["simpul", "node"]

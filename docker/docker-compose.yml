@@ -41,7 +41,8 @@ services:
     healthcheck:
       test: ["CMD", "redis-cli", "ping"]
       interval: 2s
-      timeout: 2s
+      timeout: 10s
+      start_period: 5m
       retries: 15
     restart: unless-stopped
     stop_grace_period: 30s

@@ -1,11 +1,18 @@
 # The same cluster for a network: on all addresses of this machine, with TLS, and with keys.
 #   simpul certs --out docker/certs n1,simpul.example.org n2,simpul.example.org n3,simpul.example.org
 #   openssl rand -hex 32 > docker/certs/cluster-secret
-#   chmod a+r docker/certs/n*-key.pem  # nodes run as a user of their own; the folder keeps all others out
-#   docker compose -f docker/docker-compose.yml -f docker/network.yml up -d --wait
+#   chmod a+r docker/certs/n*.pem docker/certs/ca.pem docker/certs/cluster-secret  # for the nodes' user; the folder is private
+#   export COMPOSE_FILE=docker/docker-compose.yml:docker/network.yml
+#   docker compose up -d --build
+# Only if the cluster has run without this file, its nodes now report node_moved. Confirm the new addresses; the data stays:
+#   for n in 1 2 3; do
+#     curl -s --retry 60 --retry-delay 2 --retry-all-errors --noproxy '*' --cacert docker/certs/ca.pem https://127.0.0.1:800$n/livez
+#     docker compose exec -T n$n simpul members move http://n$n:800$n https://n$n:800$n
+#   done
+# Wait until it is ready, and make the first key (docs/operate/secure.md#keys):
+#   docker compose up -d --wait
+#   docker compose exec -T n1 simpul keys create billing --allow queue:publish:orders/
 # For another name than simpul.example.org, put it in the certificates and in SIMPUL_HOSTS. Git ignores docker/certs.
-# Then make the first key (docs/operate/secure.md#keys):
-#   docker exec simpul-n1-1 simpul keys create billing --allow queue:publish:orders/
 
 x-settings: &settings
   SIMPUL_ACCESS: keys
@@ -16,30 +23,23 @@ x-settings: &settings
   SIMPUL_TLS_KEY: /run/secrets/key
   SIMPUL_TLS_NODES_CA: /run/secrets/ca
 
-x-healthcheck: &healthcheck
-  # Over TLS, without checking the certificate: it only probes this container.
-  test: ["CMD", "python3", "-c", "import os, ssl, urllib.request; urllib.request.urlopen(f\"https://127.0.0.1:{os.environ['HTTP_PORT']}/readyz\", timeout=2, context=ssl._create_unverified_context())"]
-
 services:
   n1:
     environment:
       <<: *settings
       SELF_URL: https://n1:8001
-    healthcheck: *healthcheck
     ports: !override ["8001:8001"]
     secrets: [cluster-secret, ca, { source: n1-certificate, target: certificate }, { source: n1-key, target: key }]
   n2:
     environment:
       <<: *settings
       SELF_URL: https://n2:8002
-    healthcheck: *healthcheck
     ports: !override ["8002:8002"]
     secrets: [cluster-secret, ca, { source: n2-certificate, target: certificate }, { source: n2-key, target: key }]
   n3:
     environment:
       <<: *settings
       SELF_URL: https://n3:8003
-    healthcheck: *healthcheck
     ports: !override ["8003:8003"]
     secrets: [cluster-secret, ca, { source: n3-certificate, target: certificate }, { source: n3-key, target: key }]
 
