@@ -1,4 +1,4 @@
-# One Redis to try the rest with. It is lost together with its machine: docs/operate/install.md#sentinel
+# One Redis for a trial. It is lost together with its machine, and only the overlay protects it: docs/operate/install.md#a-trial
 apiVersion: v1
 kind: Service
 metadata:
