@@ -15,7 +15,7 @@ export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help run redis servers test test-slow test-newest-python test-all check check-rest lint types imports lua node bun js js-lint generate simulate-raft simulate mutants model job-programs fuzz chaos install-test upgrade-test hosts-test celery-test django-test clients bench load clean
+.PHONY: help run redis servers test test-slow test-newest-python test-all check check-rest lint types imports lua node bun js js-lint generate simulate-raft simulate mutants model job-programs fuzz chaos install-test upgrade-test hosts-test compose-test kubernetes-test version dist image celery-test django-test clients bench load clean
 
 help:  ## Show this list
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | awk -F '\t' '{printf "  make %-19s %s\n", $$1, $$2}'
@@ -137,6 +137,15 @@ upgrade-test: $(VENV)/.test redis  ## Upgrade a cluster of the last release to t
 hosts-test: $(VENV)/.test  ## Run the operator's guide on three systemd containers; needs root, Debian and debootstrap; ARGS="-k Upgraded" chooses
 	@$(BIN)/python -m pytest -q -x -p no:cacheprovider tests/hosts/scenarios.py $(ARGS)
 
+compose-test: $(VENV)/.test $(VENV)/.load  ## The Compose files on the engine that DOCKER_HOST names; needs ports 8001-8003 and 9001-9003
+	@$(BIN)/python -m pytest -q -x -p no:cacheprovider tests/containers/compose.py $(ARGS)
+
+kubernetes-test: $(VENV)/.test build/kubernetes  ## Apply the manifests to a kube-apiserver of its own; needs micromamba
+	@PATH="$(CURDIR)/build/kubernetes/bin:$$PATH" $(BIN)/python -m pytest -q -p no:cacheprovider tests/containers/kubernetes.py $(ARGS)
+
+build/kubernetes:
+	@micromamba create -y -q -p $(CURDIR)/$@ --override-channels -c conda-forge etcd kubernetes-server kubernetes-client || { rm -rf $@; exit 1; }
+
 celery-test: $(VENV)/.test redis  ## Celery under faults, then its own tests from the package index; ARGS="canvas --on-redis" chooses
 	@$(if $(ARGS),,$(BIN)/python -m pytest -q tests/celery/scenarios.py &&) $(BIN)/python -m tests.celery $(ARGS)
 
@@ -151,6 +160,17 @@ bench: $(VENV)/.test $(VENV)/.load redis  ## The measurements of docs/performanc
 
 load: $(VENV)/.load  ## locust against a running cluster; ARGS="--headless -u 50 -r 50 -t 1m"
 	@$(BIN)/locust -f loadtest/locustfile.py --host http://127.0.0.1:8001 $(ARGS)
+
+version: $(VENV)/.test  ## Set the version everywhere: make version VERSION=1.2.3
+	@$(BIN)/python -m tools.set_version $(VERSION) && $(BIN)/python -m tools.generate
+
+dist: | $(BIN)/python  ## Build both wheels and the npm package into dist/
+	@rm -rf dist $(JS)/dist; PIP_CONSTRAINT=constraints.txt $(BIN)/python -m pip wheel -qq --disable-pip-version-check --no-deps -w dist . ./client
+	@cd $(JS) && npm pack --loglevel error --pack-destination $(CURDIR)/dist > /dev/null
+	@ls dist
+
+image:  ## Build the image simpul:local; SIMPUL_IMAGE gives it another name
+	@docker compose -f docker/docker-compose.yml build
 
 clean:  ## Remove the virtual environment and caches; the data in .simpul stays
 	@rm -rf $(VENV) build dist .mypy_cache .pytest_cache .ruff_cache .import_linter_cache .hypothesis

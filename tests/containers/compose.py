@@ -1,0 +1,171 @@
+"""`make compose-test`: the Compose files and the manual's commands on the engine that DOCKER_HOST names.
+
+The tests run in order on one cluster. It has its own project name and image tag, but publishes the usual ports.
+"""
+
+import csv
+import json
+import os
+import re
+import signal
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import httpx2
+import pytest
+
+from tests.containers.checkout import HANG_S, Checkout, example
+from tests.harness.support import wait_until
+
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(2 * HANG_S)]
+
+COMPOSE = "docker compose -f docker/docker-compose.yml"
+UP = f"{COMPOSE} up -d --wait"
+NODES = ("n1", "n2", "n3")
+
+
+@pytest.fixture(scope="module")
+def checkout(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Checkout]:
+    assert os.environ.get("DOCKER_HOST"), "Set DOCKER_HOST to an engine on this machine."
+    copy = Checkout(tmp_path_factory.mktemp("compose"), COMPOSE_PROJECT_NAME="simpul-test", SIMPUL_IMAGE="simpul:test")
+    copy.run(f"{COMPOSE} down --volumes; docker image rm --force --no-prune simpul:test")
+    try:
+        copy.run(example("README.md", UP))
+        yield copy
+    finally:
+        print(copy.run(f"{COMPOSE} logs --tail 30; {COMPOSE} down --volumes"))
+        copy.run("docker image rm --force --no-prune simpul:test")
+
+
+def call(node: str, path: str, **body: Any) -> dict[str, Any]:
+    """The body of the response, or {} if there is none."""
+    url = f"http://127.0.0.1:800{node[1]}{path}"
+    try:
+        return httpx2.request("POST" if body else "GET", url, json=body or None, trust_env=False, timeout=60).json()
+    except httpx2.TransportError:
+        return {}
+
+
+def publish(node: str, topic: str) -> None:
+    wait_until(lambda: call(node, "/queue/publish", topic=topic, data=topic, request_id=topic).get("ok"), "a publish")
+
+
+def consume(node: str, topic: str) -> str:
+    request = {"topic": topic, "consumer": "test", "request_id": f"consume-{topic}"}
+    return wait_until(lambda: call(node, "/queue/consume", **request).get("message"), "a delivery")["data"]
+
+
+def leader_of(node: str) -> str:
+    return re.sub(r"http://|:\d+", "", call(node, "/raft/state").get("leader") or "")
+
+
+def inspect(checkout: Checkout, service: str) -> dict[str, Any]:
+    return json.loads(checkout.run(f"docker inspect simpul-test-{service}-1"))[0]
+
+
+def test_readme_program_runs_its_job(checkout: Checkout) -> None:
+    (checkout.folder / "shop.py").write_text(example("README.md", "# shop.py"))
+    with checkout.start("exec python3 -u shop.py") as program:
+        assert program.stdout.readline().startswith("writing the report of 2031-05-01 with token")
+        program.terminate()
+        assert program.wait(HANG_S) == 0
+
+
+def test_evalsha_takes_a_lock_while_redis_is_unpublished(checkout: Checkout) -> None:
+    token = checkout.run(example("docs/operate/runbook.md", "exec -T redis")).split()[-1]
+    assert [(hold["owner"], hold["token"]) for hold in call("n2", "/lock/r1")["holders"]] == [("alice", int(token))]
+    assert not inspect(checkout, "redis")["HostConfig"]["PortBindings"]
+
+
+def test_health_check_compiles_no_module(checkout: Checkout) -> None:
+    _, python, *arguments = inspect(checkout, "n1")["Config"]["Healthcheck"]["Test"]
+    printed = checkout.run(f"{COMPOSE} exec -T n1 {python} -v {' '.join(arguments)} 2>&1")
+    assert set(re.findall(r"# code object from .*\.(pyc?)\b", printed)) == {"pyc"}
+
+
+def test_locust_drill_counts_failures_and_continues_on_other_nodes(checkout: Checkout) -> None:
+    load, kill, restart = example("docs/operate/runbook.md", "make load").splitlines()
+    history, log = checkout.folder / "drill_stats_history.csv", checkout.folder / "drill.log"
+
+    def totals() -> list[tuple[int, int]]:
+        """The requests and failures so far, once a second."""
+        rows = csv.DictReader(history.read_text().splitlines()[:-1] if history.exists() else ())
+        return [(0, 0), *((int(row["Total Request Count"]), int(row["Total Failure Count"])) for row in rows)]
+
+    def has_recovered() -> bool:
+        *earlier, (requests, failures) = totals()
+        return failures > 0 and any(failed == failures and sent < requests - 300 for sent, failed in earlier)
+
+    command = f"LOCUST_CSV=drill {load} VENV={sys.prefix} --assume-old={sys.prefix}/.load"
+    with log.open("w") as output, checkout.start(command, output) as locust:
+        wait_until(lambda: totals()[-1][0] > 300, f"requests in {log}", HANG_S)
+        assert totals()[-1][1] == 0, log.read_text()
+        checkout.run(kill)
+        wait_until(has_recovered, f"failures, and then 300 requests without one, in {log}", HANG_S)
+        assert "Traceback" not in log.read_text()
+        os.killpg(locust.pid, signal.SIGINT)
+        locust.wait(HANG_S)
+    checkout.run(restart)
+
+
+def test_killed_leader_is_replaced_and_rejoins(checkout: Checkout) -> None:
+    leader = wait_until(lambda: leader_of("n1"), "a leader")
+    others = [node for node in NODES if node != leader]
+    checkout.run(f"{COMPOSE} kill {leader}")
+    wait_until(lambda: leader_of(others[0]) in others, "another leader")
+    publish(others[0], "during-failover")
+    checkout.run(UP)
+    assert consume(leader, "during-failover") == "during-failover"
+
+
+def test_down_and_up_keep_the_data_also_with_a_proxy_configured(checkout: Checkout, tmp_path: Path) -> None:
+    proxy = "http://127.0.0.1:9"  # closed in each container
+    plugins = Path(os.environ.get("DOCKER_CONFIG", Path.home() / ".docker"), "cli-plugins")
+    config = {"proxies": {"default": {"httpProxy": proxy, "httpsProxy": proxy}}, "cliPluginsExtraDirs": [str(plugins)]}
+    (tmp_path / "config.json").write_text(json.dumps(config))
+    publish("n1", "before-down")
+    checkout.run(f"{COMPOSE} down; DOCKER_CONFIG={tmp_path} {UP}")
+    assert f"http_proxy={proxy}" in inspect(checkout, "n1")["Config"]["Env"]
+    assert consume("n2", "before-down") == "before-down"
+
+
+def test_up_waits_for_a_node_with_a_lost_volume_until_it_is_repaired(checkout: Checkout) -> None:
+    publish("n1", "before-loss")
+    checkout.run(f"{COMPOSE} rm --stop --force n3; docker volume rm simpul-test_n3-data; {COMPOSE} up -d")
+    failures = set()
+
+    def has_failed_eight_probes() -> bool:
+        log = inspect(checkout, "n3")["State"]["Health"]["Log"] or ()
+        failures.update((probe["Start"], probe["Output"]) for probe in log if probe["ExitCode"])
+        return len(failures) >= 8 and "replace-disk" in max(failures)[1]
+
+    with checkout.start(UP) as up:
+        wait_until(has_failed_eight_probes, "a slow start", HANG_S)
+        assert up.poll() is None
+        repair = json.loads(max(failures)[1])["action"].partition("run: ")[2]
+        checkout.run(f"{COMPOSE} exec -T n1 {repair}")
+        _, errors = up.communicate(timeout=HANG_S)
+        assert up.returncode == 0, errors
+    assert consume("n3", "before-loss") == "before-loss"
+
+
+def test_lock_keeps_its_holder_when_redis_loses_its_volume(checkout: Checkout) -> None:
+    def acquire(node: str, owner: str) -> dict[str, Any]:
+        return call(node, "/lock/acquire", resource="kept", owner=owner, ttl_ms=600_000, timeout=0, request_id=owner)
+
+    wait_until(lambda: acquire("n1", "alice").get("granted"), "the lock")
+    checkout.run(f"{COMPOSE} rm --stop --force redis; docker volume rm simpul-test_redis-data; {COMPOSE} up -d")
+    wait_until(lambda: acquire("n2", "bob").get("code") == "lock_held", "the restored lock", HANG_S)
+    assert [hold["owner"] for hold in call("n2", "/lock/kept")["holders"]] == ["alice"]
+
+
+def test_network_header_adds_tls_and_keys_to_a_cluster_that_has_run(checkout: Checkout) -> None:
+    publish("n1", "orders/old")
+    header = re.findall(r"^#   (.*)", (checkout.folder / "docker/network.yml").read_text(), re.MULTILINE)
+    checkout.run("\n".join(header))
+    key = checkout.run(f"{COMPOSE} exec -T n2 simpul keys create reader --allow queue:consume:orders/")
+    consumer = "SSL_CERT_FILE=docker/certs/ca.pem SIMPUL_URL=https://localhost:8002 simpul queue consume orders/old"
+    assert "key" in checkout.run(f"! {consumer} 2>&1")
+    assert checkout.run(f"SIMPUL_KEY={key} {consumer}") == "orders/old"

@@ -1,0 +1,151 @@
+"""`make kubernetes-test`: a real kube-apiserver admits the manifests under the Pod Security level "restricted".
+
+There is no scheduler and no kubelet, so no pod runs.
+"""
+
+import base64
+import json
+import re
+import secrets
+import shlex
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+
+from simpul_server.settings import config
+from tests.containers.checkout import HANG_S, Checkout, example
+from tests.harness.support import free_ports, wait_until
+
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(HANG_S)]
+
+INSTALL = "docs/operate/install.md"
+
+
+@pytest.fixture(scope="module")
+def api_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Checkout]:
+    folder, token = tmp_path_factory.mktemp("kubernetes"), secrets.token_hex()
+    checkout = Checkout(folder, KUBECONFIG=str(folder / "kubeconfig"), KUBECACHEDIR=str(folder / "cache"))
+    port, *etcd_ports = free_ports(3)
+    etcd, peer = (f"http://127.0.0.1:{number}" for number in etcd_ports)
+    checkout.run(f"""
+        openssl genrsa -out accounts.pem
+        echo {token},admin,1,system:masters > tokens.csv
+        kubectl config set-cluster test --server https://127.0.0.1:{port} --certificate-authority api/apiserver.crt
+        kubectl config set-credentials test --token {token}
+        kubectl config set-context test --cluster test --user test
+        kubectl config use-context test
+    """)
+    servers = f"""
+        etcd --listen-client-urls {etcd} --advertise-client-urls {etcd} --listen-peer-urls {peer} \
+            --initial-advertise-peer-urls {peer} --initial-cluster default={peer} &
+        kube-apiserver --etcd-servers {etcd} --bind-address 127.0.0.1 --advertise-address 127.0.0.1 \
+            --secure-port {port} --cert-dir api --endpoint-reconciler-type none --service-cluster-ip-range 10.0.0.0/24 \
+            --token-auth-file tokens.csv --authorization-mode RBAC --service-account-issuer test \
+            --service-account-key-file accounts.pem --service-account-signing-key-file accounts.pem
+    """
+    with (folder / "servers.log").open("w") as log, checkout.start(servers, log) as process:
+        wait_until(lambda: process.poll() or checkout.run("kubectl get --raw /readyz || true"), "the server", HANG_S)
+        assert process.poll() is None, f"see {log.name}"
+        yield checkout
+
+
+@pytest.fixture
+def checkout(api_server: Checkout) -> Checkout:
+    """Its kubectl uses a new, restricted namespace."""
+    name = f"test-{secrets.token_hex(4)}"
+    api_server.run(f"""
+        kubectl create namespace {name}
+        kubectl label namespace {name} pod-security.kubernetes.io/enforce=restricted
+        kubectl config set-context --current --namespace {name}
+        kubectl create serviceaccount default
+    """)
+    return api_server
+
+
+def get(checkout: Checkout, kinds: str) -> dict[str, Any]:
+    return {
+        item["metadata"]["name"]: item for item in json.loads(checkout.run(f"kubectl get {kinds} -o json"))["items"]
+    }
+
+
+def create_pods(checkout: Checkout) -> dict[str, Any]:
+    """Creates a pod of each workload, as its controller would: the level is enforced only on pods."""
+    for name, workload in get(checkout, "statefulsets,deployments").items():
+        pod = {"apiVersion": "v1", "kind": "Pod", **workload["spec"]["template"]}
+        pod["metadata"]["name"] = f"{name}-0"
+        for claim in workload["spec"].get("volumeClaimTemplates", ()):
+            volume = {"name": claim["metadata"]["name"], "persistentVolumeClaim": {"claimName": name}}
+            pod["spec"].setdefault("volumes", []).append(volume)
+        checkout.run(f"echo {shlex.quote(json.dumps(pod))} | kubectl create -f -")
+    return get(checkout, "pods")
+
+
+def environment(checkout: Checkout, pod: Any) -> dict[str, str]:
+    """The variables that a kubelet would set. A reference to something that does not exist raises KeyError."""
+    (container,) = pod["spec"]["containers"]
+    sources = {
+        "configMapRef": {name: found["data"] for name, found in get(checkout, "configmaps").items()},
+        "secretRef": {
+            name: {key: base64.b64decode(value).decode() for key, value in found["data"].items()}
+            for name, found in get(checkout, "secrets").items()
+        },
+    }
+    fields = {"status.podIP": "10.1.0.1", **{f"metadata.{key}": value for key, value in pod["metadata"].items()}}
+    env = {}
+    for source in container.get("envFrom", ()):
+        ((kind, reference),) = source.items()
+        env |= sources[kind][reference["name"]]
+    for variable in container["env"]:
+        match variable.get("valueFrom"):
+            case {"fieldRef": {"fieldPath": path}}:
+                env[variable["name"]] = fields[path]
+            case {"secretKeyRef": {"name": name, "key": key}}:
+                env[variable["name"]] = sources["secretRef"][name][key]
+            case _:
+                env[variable["name"]] = re.sub(r"\$\((\w+)\)", lambda found: env[found[1]], variable["value"])
+    return env
+
+
+def test_namespace_refuses_an_unrestricted_pod(checkout: Checkout) -> None:
+    assert "violates PodSecurity" in checkout.run("! kubectl run plain --image simpul:local 2>&1")
+
+
+def test_base_folder_applies_without_kustomize(checkout: Checkout) -> None:
+    checkout.run("kubectl apply --warnings-as-errors -f docker/kubernetes")
+    assert set(create_pods(checkout)) == {"simpul-0", "simpul-learners-0", "redis-0", "shop-worker-0"}
+
+
+def test_trial_gives_redis_a_password_and_a_policy_that_only_nodes_pass(checkout: Checkout) -> None:
+    checkout.run(example(INSTALL, "apply -k docker/kubernetes-overlays/trial"))
+    pods = create_pods(checkout)
+    redis = pods.pop("redis-0")
+    assert set(pods) == {"simpul-0", "simpul-learners-0"}
+    assert redis["spec"]["containers"][0]["args"][-2:] == ["--requirepass", "$(REDISCLI_AUTH)"]
+    password = environment(checkout, redis)["REDISCLI_AUTH"]
+    policy = get(checkout, "networkpolicies")["redis"]["spec"]
+    assert policy["podSelector"]["matchLabels"] == redis["metadata"]["labels"]
+    ((allowed,),) = (rule["from"] for rule in policy["ingress"])
+    for pod in pods.values():
+        assert allowed["podSelector"]["matchLabels"].items() <= pod["metadata"]["labels"].items()
+        assert config.load(environment(checkout, pod)).redis_url == f"redis://:{password}@redis:6379/0"
+
+
+def test_production_has_tls_separate_voters_and_no_redis(checkout: Checkout) -> None:
+    checkout.run(example(INSTALL, "apply -k docker/kubernetes-overlays/production"))
+    pods = create_pods(checkout)
+    assert set(pods) == {"simpul-0", "simpul-learners-0"}
+    assert set(get(checkout, "services")) == {"simpul", "simpul-voters"}
+    for pod in pods.values():
+        (container,), env = pod["spec"]["containers"], environment(checkout, pod)
+        assert container["image"] in example(INSTALL, "docker push")
+        assert {url.partition(":")[0] for url in config.load(env).known_urls} == {"https"}
+        assert {container[probe]["httpGet"]["scheme"] for probe in ("readinessProbe", "livenessProbe")} == {"HTTPS"}
+        (volume,) = (volume for volume in pod["spec"]["volumes"] if "secret" in volume)
+        secret = get(checkout, "secrets")[volume["secret"]["secretName"]]
+        mounted = {f"{container['volumeMounts'][-1]['mountPath']}/{name}" for name in secret["data"]}
+        assert {env[f"SIMPUL_TLS_{name}"] for name in ("CERT", "KEY", "NODES_CA")} == mounted
+    voter = pods["simpul-0"]
+    assert voter["spec"]["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"] == [
+        {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": voter["metadata"]["labels"]}}
+    ]
