@@ -1,0 +1,62 @@
+# Tests and builds. Nothing is published.
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  test:
+    name: make ${{ matrix.target }} (Python ${{ matrix.python }})
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {python: "3.11", target: test}
+          - {python: "3.11", target: servers bun check-rest}
+          - {python: "3.14", target: test-newest-python}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          # The upgrade tests run earlier releases from the history.
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version: ${{ matrix.python }}
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 20
+      - uses: mamba-org/setup-micromamba@v2
+      - name: Install the programs that the tests start
+        run: |
+          sudo apt-get update
+          sudo apt-get install -y --no-install-recommends redis-server lua-check wrk faketime prometheus pgbouncer
+      - run: make ${{ matrix.target }}
+
+  build:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.11"
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 20
+      - run: make dist image
+      - run: docker run --rm simpul:local simpul version
