@@ -104,7 +104,7 @@ OTHER_WORDS = {
     "ignore_maxmemory",  # a function of lua/lib/memory.lua
     # variables of the compose file
     "LD_PRELOAD",
-    *("REDIS_MAXMEMORY", "SIMPUL_IMAGE", "SIMPUL_REDIS_IMAGE"),
+    *("DOCKER_HOST", "REDIS_MAXMEMORY", "SIMPUL_IMAGE", "SIMPUL_REDIS_IMAGE"),
 }
 
 
