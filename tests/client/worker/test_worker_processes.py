@@ -42,6 +42,13 @@ def durable():
     job.sleep("nap", 0.05)
     return [first != os.getpid(), job.attempt, job.wait_for("go")]
 
+@sp.task(name + "-durable")
+def await_pid():
+    from simpul.worker import result_wait
+    result_wait._UNSTARTED_S = 0.01
+    while True:
+        pid.enqueue().result()
+
 def pay(path):
     with open(path, "a") as file:
         file.write("paid ")
@@ -227,3 +234,11 @@ def test_task_that_a_job_leaves_behind_releases_its_lock_in_an_idle_child(worker
     proceed.touch()
     with worker.sp.lock(worker.topic, wait=DEADLINE_S):
         assert worker.enqueue("pid").result(DEADLINE_S)
+
+
+@pytest.mark.slow
+def test_parent_warns_when_every_child_waits_for_a_result(worker: Worker, capfd: pytest.CaptureFixture[str]) -> None:
+    for _ in range(2):
+        worker.sp.enqueue(f"{worker.topic}-durable", "await_pid")
+    worker.start("--processes", "2")
+    wait_until(lambda: "all slots of the worker wait" in capfd.readouterr().err, "the warning")
