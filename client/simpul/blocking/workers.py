@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import encodings.idna  # noqa: F401 - if the thread imported it during a fork, the child would hang at its first request
 import os
 import sys
 import threading

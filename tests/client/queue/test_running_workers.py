@@ -296,3 +296,28 @@ def test_forked_child_and_its_parent_exit_after_workers_were_started_at_import(
     urls: list[str], name: Name, ending: str
 ) -> None:
     subprocess.run([sys.executable, "-c", PRELOADED, urls[0], name(), ending, f"{DEADLINE_S:.0f}"], check=True)
+
+
+IMPORTS_OF_THREADS = """
+import sys, threading
+from simpul import Simpul
+
+def on_event(event, arguments):
+    if event == "import" and threading.current_thread() is not threading.main_thread():
+        print(arguments[0])
+
+sp, has_run = Simpul(sys.argv[1]), threading.Event()
+sp.task(sys.argv[2], name="job", cron="@yearly")(lambda: has_run.set())
+sys.addaudithook(on_event)
+with sp.running_workers():
+    has_run.wait()
+"""
+
+
+@pytest.mark.slow
+def test_background_workers_import_nothing_that_a_forked_child_would_wait_for(
+    sp: Simpul, urls: list[str], name: Name
+) -> None:
+    sp.enqueue(topic := name(), "job")
+    command = [sys.executable, "-c", IMPORTS_OF_THREADS, urls[0], topic]
+    assert subprocess.check_output(command, text=True, timeout=DEADLINE_S).split() == []
