@@ -11,6 +11,7 @@ import msgspec
 
 from simpul.api_types import DELAY_S_MAX
 from simpul.common.seconds import not_seconds, to_ms
+from simpul.common.tracebacks import free_locals as drop_tracebacks  # noqa: F401 - was here in 0.6.0
 
 _FRAMES_MAX = 20
 _OWN_FRAMES = {f"simpul.{name}" for name in ("aio", "blocking", "queue", "steps", "tasks", "worker", "worker_program")}

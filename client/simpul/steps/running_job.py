@@ -12,6 +12,7 @@ from simpul.common.function_checks import finished
 from simpul.common.payload import encode
 from simpul.error import JobCancelled
 from simpul.former_modules import pickled_by_former_name
+from simpul.queue.message import cancelled as cancel  # noqa: F401 - was here in 0.6.0
 from simpul.queue.message import task_name_of
 from simpul.steps.journal import WAIT_FOR_ANY, Journal, Signal, name_of_wait, result_of, signal_names
 from simpul.steps.run import Activity, Run, RunEnded

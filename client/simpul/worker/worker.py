@@ -7,8 +7,8 @@ import logging
 from contextlib import suppress
 
 from simpul.worker.delivery import Deliveries
-from simpul.worker.dispatcher import Dispatcher
-from simpul.worker.fetcher import Fetcher
+from simpul.worker.dispatcher import FETCHED_AHEAD_S, STUCK_S, Dispatcher  # noqa: F401 - were here in 0.6.0
+from simpul.worker.fetcher import WAIT_S, Fetcher  # noqa: F401
 from simpul.worker.handler_pool import MakePool
 from simpul.worker.health import Health
 from simpul.worker.leases import Leases
