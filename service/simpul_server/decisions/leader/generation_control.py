@@ -123,6 +123,8 @@ class GenerationControl:
         """Partitions whose fence differed from the decided one at the last check."""
         self._found: dict[Partition, int] = {}
         """The generation of each partition's fence at the last check; 0 if the fence or a counter was missing."""
+        self._highest_found: dict[Partition, int] = {}
+        """The highest of these in this term, since the last generation began. A lower one is always a loss."""
         self.closed: set[Partition] = set()
         """Partitions that have the closed fence, or may have it."""
         self._adopted_from: dict[Partition, str] = {}
@@ -160,6 +162,7 @@ class GenerationControl:
         """Begin a new term. The unfinished work of an earlier term is not known any more."""
         self._checked.clear()
         self._unfenced.clear()
+        self._highest_found.clear()
         self._other_clusters.clear()
         self._serving.clear()
 
@@ -287,6 +290,7 @@ class GenerationControl:
         for partition, reply in zip(partitions, await asyncio.gather(*checks), strict=True):
             finding = interpret(reply, state.generation)
             self._found[partition] = finding.generation
+            self._highest_found[partition] = max(finding.generation, self._highest_found.get(partition, 0))
             if finding.other_cluster:
                 self._other_clusters.add(finding.other_cluster)
                 if finding.other_cluster not in state.adopted:
@@ -298,7 +302,9 @@ class GenerationControl:
                 self._unfenced.pop(partition, None)
                 continue
             self._outdated.add(partition)
-            if finding.why and not self._is_expected(partition, finding.generation):
+            if finding.why and finding.generation < self._highest_found[partition]:
+                reason.note(finding.why)
+            elif finding.why and not self._is_expected(partition, finding.generation):
                 unexpected[partition] = finding
         await self._note_unexpected(link, unexpected, reason)
         if await self.tokens.find_rollback(link, partitions, state.generation):
@@ -310,7 +316,7 @@ class GenerationControl:
         generations, unfenced, may_be_unrecorded = self._machine.state.generations, set(), False
         if findings and generations:
             unfenced = await recorded_findings.matching(link, {p: self._found[p] for p in findings}, generations[-1])
-            may_be_unrecorded = generations[-1].why.endswith(UNREACHED) and not self._serving
+            may_be_unrecorded = generations[-1].why.endswith(UNREACHED)
         for partition, finding in findings.items():
             if partition in unfenced:
                 reason.is_unfenced = True
@@ -359,9 +365,11 @@ class GenerationControl:
         could be granted again.
         """
         serving = [p for p in self._primaries.partitions_of(link) if p in loss.partitions and p not in self._outdated]
+        removed = dict.fromkeys(serving, 0)
+        self._highest_found |= removed
         await asyncio.gather(*(self._scripts.run(link, REMOVE, p, self._fence()) for p in serving))
         if not loss.is_certain:
-            current, removed = self._machine.state.generations[-1], dict.fromkeys(serving, 0)
+            current = self._machine.state.generations[-1]
             await recorded_findings.record(
                 self._scripts, link, removed, current.number, is_loss_certain=current.is_loss_certain
             )
@@ -399,6 +407,7 @@ class GenerationControl:
             BeginGeneration(command, in_sync_index, sets, loss.is_intact) if needs_begin else command
         )
         self._unfenced = dict.fromkeys(self._keys.partitions, False)
+        self._highest_found = dict(self._found)
         self._outdated = {p for link in inspected for p in self._primaries.partitions_of(link)}
         log.log(
             logging.WARNING if len(state.generations) > 1 else logging.INFO,  # the first one follows no loss
@@ -432,6 +441,7 @@ class GenerationControl:
             self._unfenced[partition] = True
         elif isinstance(reply, Reply) and reply.is_ok:
             self._unfenced.pop(partition, None)
+            self._highest_found[partition] = self._machine.state.generation
 
     def _install_one(self, link: Link, p: Partition, hold_ms: int, *, is_held_back: bool) -> Awaitable[Reply]:
         state = self._machine.state

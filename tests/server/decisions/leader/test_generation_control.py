@@ -254,6 +254,34 @@ class TestInterruptedInstallation:
         assert await leader.settle() == "done"
         assert leader.reports == ["maybe", "lost"]
 
+    @pytest.mark.parametrize("is_successor", [False, True])
+    async def test_record_that_outlives_the_installation_hides_no_loss(
+        self, redis: FencedRedis, is_successor: bool
+    ) -> None:
+        """A leader of 0.6.0 installs fences without deleting the records, and a snapshot can bring them back."""
+        leader, (link,), key = Leader(redis), redis.links, redis.keys.partitions[7].findings
+        records: list[bytes] = []
+        link.on_call[INSTALL] = lambda: records.extend(link.ask("HKEYS", key))
+        assert await leader.settle() == "done"
+        link.ask("HSET", key, records[0], "")
+        if is_successor:
+            leader.begin_term()
+            assert await leader.settle() == "done"
+        forget_one(redis)
+        leader.control.check_all_again()
+        assert await leader.settle(500_000) == "done"
+        assert (leader.reports, await leader.held_back()) == (["lost"], ALL)
+
+    async def test_loss_while_the_same_leader_retries_the_installation_is_reported(self, leader: Leader) -> None:
+        (link,) = leader.redis.links
+        replace_process(leader.redis)
+        link.on_call[INSTALL] = lambda: READ_ONLY
+        assert await leader.settle() == "store_read_only"
+        link.on_call.clear()
+        forget_all(leader.redis)
+        assert await leader.settle(500_000) == "done"
+        assert (leader.reports, await leader.held_back()) == (["maybe", "lost"], ALL)
+
     async def test_first_generation_waits_for_its_records(self, redis: FencedRedis) -> None:
         leader = Leader(redis)
         redis.links[0].on_call[RECORD_FINDING] = lambda: "TRYAGAIN Multiple keys request during rehashing of slot"
