@@ -172,6 +172,7 @@ def test_migrating_slot_loses_no_key_and_raises_no_alarm(tmp_path: Path, flavour
         def probe_and_empty_the_tag() -> None:
             probe()
             assert ask(source, "EXISTS", moving.fence)
+            node.ok("/cache/touch", key=key, ttl_ms=600_000)
             before = refusals(source, "TRYAGAIN", "ERR")
             invalidations.append(pool.submit(node.post, "/cache/invalidate", {"tag": "t"}))
             wait_until(lambda: refusals(source, "TRYAGAIN", "ERR") > before, "the invalidation to reach the slot")

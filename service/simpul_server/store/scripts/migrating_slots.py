@@ -12,7 +12,8 @@ from dataclasses import replace
 
 from simpul_server.store.lua_build.bundle import LuaScript, ScriptSet
 
-_REMOVING_COMMAND = re.compile(r'"[A-Z]*(DEL|UNLINK|REM|POP|TRIM|MOVE|RENAME|STORE|EXPIRE)[A-Z]*"')
+_REMOVING_COMMAND = re.compile(r'"[A-Z]*(DEL|UNLINK|REM|POP|TRIM|MOVE|RENAME|STORE|EXPIREAT)[A-Z]*"')
+"""PEXPIRE is not among them, because scripts give it only positive times."""
 _DROP_LAST_KEY = "KEYS[#KEYS] = nil "
 
 
