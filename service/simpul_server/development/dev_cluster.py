@@ -116,8 +116,8 @@ class Cluster:
         finally:
             starting.cancel()
             await asyncio.gather(starting, return_exceptions=True)
-            is_data_kept = await self._stop()
-        if not is_data_kept:
+            has_lost_writes = await self._stop()
+        if has_lost_writes:
             raise UpError("the stop was not clean: after the next start, check your latest writes")
         return exit_code
 
@@ -187,21 +187,23 @@ class Cluster:
         )
 
     async def _stop(self) -> bool:
-        """Returns whether all writes are on the disk."""
+        """Returns whether writes are lost for certain."""
         # If this command stops a child itself, that is no crash.
         if not self._over.done():
             self._over.cancel()
         if self._children():
             log.info("stopping %s", ", ".join(running.name for running in self._children()))
         await asyncio.gather(*(node.stop(NODE_STOP_GRACE_S) for node in self._nodes))
-        loss = await self._redis.stop() if self._redis else ""
+        lost_bytes = await self._redis.stop() if self._redis else 0
         for name in (URL_FILE, NODE_FILE):
             (self._options.data / name).unlink(missing_ok=True)
-        if loss:
-            log.error("stopped: %s", loss)
+        if lost_bytes:
+            log.error("stopped: Redis could not save %d bytes to the disk, so its latest writes are lost", lost_bytes)
+        elif self._redis and self._redis.child.exit_code:
+            log.warning("stopped: Redis did not stop cleanly, so its latest writes may be lost")
         elif self._nodes:
             log.info("stopped, data is kept in %s", self._options.data)
-        return not loss
+        return lost_bytes > 0
 
     def _children(self) -> list[Child]:
         every = [*self._nodes, *([self._redis.child] if self._redis else [])]

@@ -52,8 +52,8 @@ class LocalRedis:
         logged = self.log_path.read_text(encoding="utf-8", errors="replace") if self.log_path.exists() else ""
         return [*self.child.tail, *filter(None, logged.splitlines())][-count:]
 
-    async def stop(self) -> str:
-        """Stop the server gracefully. Returns why writes are or may be lost; no text if all are on the disk.
+    async def stop(self) -> int:
+        """Stop the server gracefully. Returns the number of bytes that it is known not to have saved.
 
         On SIGTERM Redis flushes its AOF buffer, but it exits with code 0 even if that fails.
         """
@@ -61,10 +61,8 @@ class LocalRedis:
         await self.child.stop(STOP_GRACE_S)
         buffered = int(info.get("aof_buffer_length", 0))
         if buffered and redis_files.aof_bytes(self.log_path.parent) < int(info["aof_current_size"]) + buffered:
-            return f"Redis could not save {buffered} bytes to the disk, so its latest writes are lost"
-        if self.child.exit_code:
-            return "Redis did not stop cleanly, so its latest writes may be lost"
-        return ""
+            return buffered
+        return 0
 
 
 async def start(folder: Path, *, port: int = 0, appendfsync: str = "everysec", password: str = "") -> LocalRedis:

@@ -3,6 +3,7 @@
 import asyncio
 import re
 import shutil
+import signal
 import subprocess
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -102,6 +103,16 @@ def test_stop_after_a_full_disk_says_whether_a_publish_was_lost(disk: Path, is_f
     is_saved = any(b"x" * 200_000 in aof.read_bytes() for aof in disk.rglob("*.aof"))
     assert is_saved == is_freed == (exit_code == 0) == ("stopped, data is kept" in up.said), up.said
     assert ("latest writes are lost" in up.said) != is_saved
+
+
+def test_second_stop_signal_warns_and_exits_with_0(tmp_path: Path) -> None:
+    """Wrappers such as `timeout` signal both the process and its group."""
+    up = Up(tmp_path, nodes=1).ready()
+    for number in (signal.SIGSTOP, signal.SIGINT, signal.SIGTERM, signal.SIGCONT):
+        up.process.send_signal(number)
+    assert up.process.wait(DEADLINE_S) == 0, up.said
+    assert "latest writes may be lost" in up.said
+    assert "stopped, data is kept" not in up.said
 
 
 @pytest.mark.parametrize("left", [b"", bytes(32)], ids=["full disk", "power loss"])
