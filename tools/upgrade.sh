@@ -21,13 +21,11 @@ releases=/opt/simpul-releases
 mkdir -p $releases
 exec 9< $releases
 flock -n 9 || fail "another upgrade is running on this host"
-# An installation that fills the disk would stop Redis and the node. It is about as large as the one in use.
+# The size of the release in use is only an estimate: it may have packages that the new one does not get.
 needed=$(du -sm /opt/simpul/ | cut -f1)
 free=$(df -Pm $releases | awk 'NR == 2 { print $4 }')
-case $options in
-    *--force*) ;;
-    *) [ "$free" -gt "$needed" ] || fail "$releases has $free MiB free, and needs over $needed MiB. Nothing was changed" ;;
-esac
+[ "$free" -gt "$needed" ] ||
+    echo "upgrade.sh: warning: $releases has $free MiB free, and may need $needed MiB. Make room: a full disk stops Redis" >&2
 release=$releases/$(date -u +%Y-%m-%dT%H%M%SZ)
 mkdir "$release"
 trap '[ "$release" -ef /opt/simpul ] || rm -rf "$release"' EXIT
