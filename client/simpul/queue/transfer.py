@@ -17,6 +17,7 @@ from __future__ import annotations
 
 import logging
 import re
+import time
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from tempfile import SpooledTemporaryFile
@@ -28,7 +29,7 @@ from simpul import api_types
 from simpul.api_types import BODY_BYTES_MAX, ExportedPage, ExportRequest, ImportedMessage, ImportedPage, ImportRequest
 from simpul.common.saved_text import NotUnicode, arriving_lines
 from simpul.error import SimpulError
-from simpul.errors import FieldUnknown, JournalFull, MessageUnknown, ScopeMissing, TopicUnknown
+from simpul.errors import FieldUnknown, JournalFull, MessageUnknown, ScopeMissing, StoreNearlyFull, TopicUnknown
 from simpul.queue import schedules, topic_admin, topic_settings, topic_status
 from simpul.queue.message import Source
 from simpul.transport.call import Flow, call
@@ -331,6 +332,15 @@ class _Import:
                     "0.7.0. Publish them with `simpul queue run-schedule`.",
                     schedule.name,
                 )
+        catches_up = request.catch_up_from_ms and schedule.missed != "skip"
+        if catches_up and is_planned and is_planned[0].timestamp() < time.time():
+            _log.warning(
+                "The schedule %s has missed ticks since %s, and publishes %s when the topic is resumed. If the "
+                "exported topic has published them already, first remove the schedule here and declare it again.",
+                schedule.name,
+                is_planned[0],
+                "all of them" if schedule.missed == "all" else "the last one",
+            )
         self.summary.schedules += bool(is_planned or is_paused)
 
     def send(self) -> Flow[None]:
@@ -379,7 +389,7 @@ class _Import:
                 outcome = msgspec.json.decode((yield call(request)).body, type=api_types.Signalled).outcome
             except MessageUnknown:
                 return  # it has expired
-            except (JournalFull, ScopeMissing) as error:
+            except (JournalFull, ScopeMissing, StoreNearlyFull) as error:
                 _log.warning("The job %s may lack the signal %s: %s", id, signal.name, error.detail)
                 continue
             self.summary.signals += outcome == "stored"

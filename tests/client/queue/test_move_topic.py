@@ -35,7 +35,7 @@ def export_of_three_days_ago(topic, *, is_paused: bool = True, **changes) -> tup
 @pytest.mark.parametrize(("missed", "count"), [("all", 3), ("once", 1), ("skip", 0)])
 @pytest.mark.parametrize("has_ended", [False, True])
 def test_ticks_that_came_due_during_the_pause_are_published_once(
-    sp: Simpul, name: Name, missed: str, count: int, has_ended: bool
+    sp: Simpul, name: Name, caplog, *, missed: str, count: int, has_ended: bool
 ) -> None:
     end = {"ends_at_ms": int(time.time() - 3600) * 1000} if has_ended else {}
     file, ticks = export_of_three_days_ago(sp.topic(name()), missed=missed, **end)
@@ -43,6 +43,7 @@ def test_ticks_that_came_due_during_the_pause_are_published_once(
     for _ in range(2):
         file.seek(0)
         assert new.import_from(file).schedules == 1
+    assert ("daily has missed ticks since" in caplog.text) == (count > 0)
     new.resume()
     wait_until(lambda: all(s.next_ms > ticks[-1] for s in sp._run(schedules.stored(new.name))), "the due ticks")
     assert drained(new) == [f"daily@{tick}" for tick in ticks[3 - count :]]
