@@ -10,7 +10,6 @@ from typing import Any, Literal
 
 from simpul.error import NoAnswer, SimpulError
 from simpul.queue.message import Attempt
-from simpul.worker.execution import Outcome, release
 from simpul.worker.registration import RegisteredWorker
 from simpul.worker.sender import Sender
 
@@ -30,7 +29,7 @@ class Delivery(Attempt):
     """Until when, by `steady_s`, other consumers do not get the message."""
     began_at = 0.0
     """When its function was called, by `steady_s`."""
-    outcome: Outcome = None
+    result: bytes | None = None
 
     @property
     def is_extendable(self) -> bool:
@@ -65,8 +64,7 @@ class Deliveries:
         self.move(deliveries, "ended")
         self.held.difference_update(deliveries)
         for delivery in deliveries:
-            release(delivery, delivery.outcome)
-            delivery.outcome = None
+            delivery.result = None
         if finished := [delivery.message.id for delivery in deliveries if delivery.is_finished]:
             self.worker.on_ended(finished)
 

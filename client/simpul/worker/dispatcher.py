@@ -92,7 +92,7 @@ class Dispatcher:
         self._deliveries.changed.set()
 
     def handled(self, delivery: Delivery, outcome: Outcome, ended_at: float) -> None:
-        self._last_activity_at = steady_s()
+        self._last_activity_at = ended_at
         self._pace.add(ended_at - delivery.began_at)
         self._settler.settle(delivery, outcome)
 

@@ -90,7 +90,7 @@ class Tasks(HandlerPool):
         self._running: dict[Delivery, asyncio.Task[bytes | None]] = {}
 
     def begin(self, delivery: Delivery) -> None:
-        if len(self._running) >= self.concurrency:
+        if len(self._running) >= self._worker.options.concurrency:
             self._waiting.append(delivery)
             return
         delivery.began_at = steady_s()

@@ -32,16 +32,17 @@ class Settler:
 
     def settle(self, delivery: Delivery, outcome: Outcome) -> None:
         """Takes every delivery whose function has run."""
-        delivery.outcome = outcome
         self._deliveries.move((delivery,), "settling")
+        if type(outcome) is Failure and not delivery.message.is_settled:
+            self._deliveries.spawn(self._nack(delivery, outcome))
+            return
+        release(delivery, outcome)  # at once, or the garbage collector would scan the runs of a whole batch
+        delivery.result = outcome if type(outcome) is bytes else None
         if delivery.message.is_settled:  # by a suspension, a postponement, the function or its child process
             self._deliveries.end((delivery,))
-        elif isinstance(outcome, Failure):
-            self._deliveries.spawn(self._nack(delivery, outcome))
         elif delivery.progress is not None:
             self._deliveries.spawn(self._ack_after_progress(delivery))
         else:
-            release(delivery, outcome)  # at once, or the garbage collector would scan the runs of a whole batch
             self._acks.append(delivery)
 
     async def _ack_after_progress(self, delivery: Delivery) -> None:
@@ -56,6 +57,7 @@ class Settler:
         except SimpulError as error:
             _log.warning("%s will be redelivered when its visibility ends: %s", delivery, error)
         finally:
+            release(delivery, failure)
             self._deliveries.end((delivery,))
 
     def requeue(self, deliveries: list[Delivery]) -> None:
@@ -89,8 +91,8 @@ class Settler:
         """Removes as many as one request can acknowledge, and returns them with their results."""
         batch, size_bytes = dict[Delivery, bytes | None](), 0
         while self._acks and len(batch) < ACK_BATCH_MAX:
-            result = outcome if isinstance(outcome := self._acks[0].outcome, bytes) else None
-            size_bytes += len(result or b"")
+            if result := self._acks[0].result:
+                size_bytes += len(result)
             if batch and size_bytes > _RESULTS_BYTES_MAX:
                 break
             batch[self._acks.popleft()] = result
