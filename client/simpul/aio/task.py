@@ -62,6 +62,8 @@ class AsyncJob(Generic[Result]):
         try:
             return await self._topic.cancel(self.id)
         except MessageUnknown:
+            for relay in getattr(self._topic._client, "_relays", ()):
+                relay.on_unknown_cancel(self.topic, self.id)
             return False
 
     async def signal(self, name: str, data: Any = None) -> bool:

@@ -63,6 +63,8 @@ class Job(Generic[Result]):
         try:
             return self._topic.cancel(self.id)
         except MessageUnknown:
+            for relay in getattr(self._topic._client, "_relays", ()):
+                relay.on_unknown_cancel(self.topic, self.id)
             return False
 
     def signal(self, name: str, data: Any = None) -> bool:

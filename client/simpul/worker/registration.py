@@ -72,6 +72,9 @@ class OutboxRelay(Protocol):
     def on_ended(self, topic: str, ids: Collection[str]) -> None:
         """Notes that the cluster has confirmed the end of these jobs. It must not block."""
 
+    def on_unknown_cancel(self, topic: str, job_id: str) -> None:
+        """Notes that a cancel has returned False for a job that the cluster lacks, and that may have a row."""
+
 
 class RegisteredWorker(NamedTuple):
     """A function that handles the messages of a topic."""
