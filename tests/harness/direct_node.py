@@ -31,6 +31,7 @@ from simpul_server.queue.delivery.waiting_consumers import WaitingConsumers
 from simpul_server.queue.listing.list_topics import TopicListing
 from simpul_server.queue.listing.measured_rates import Rates
 from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.link import Link
 from simpul_server.store.connection.memory_limit import MemoryLimit
 from simpul_server.store.lua_build.bundle import shipped
 from simpul_server.store.scripts.script_call import Place, Request, Script
@@ -55,9 +56,12 @@ class DirectLink(BlockingRedis):
     is_up, may_evict, barrier = True, False, None
     incarnation = SimpleNamespace(run_id="1")
 
+    update_memory = Link.update_memory
+
     def __init__(self, port: int) -> None:
         super().__init__(port)
         self.memory = MemoryLimit(85, lambda: None)
+        self.lease_memory = MemoryLimit(95, lambda: None)
         self.sent = b""
         """The last call of a script."""
 

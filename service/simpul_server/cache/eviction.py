@@ -266,4 +266,4 @@ def _oldest(
 async def _refresh_memory(link: Link) -> None:
     info = await link.execute("INFO", "memory")
     if isinstance(info, bytes):
-        link.memory.update(info)
+        link.update_memory(info)

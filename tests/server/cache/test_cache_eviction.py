@@ -292,3 +292,12 @@ async def test_evictable_needs_a_ttl(node: EvictingNode) -> None:
     for path, body in (("/cache/put", single), ("/cache/mput", {"items": [single]})):
         refusal = await node.refusal(path, **body, evictable=True)
         assert (refusal.code, refusal.fields["field"]) == ("field_invalid", "evictable")
+
+
+async def test_memory_poll_of_the_evictor_also_lifts_the_limit_for_long_leases(node: EvictingNode) -> None:
+    node.fill_to(96)
+    node.link.lease_memory.update(node._info())
+    assert node.link.lease_memory.refusal
+    node.other_bytes = 0
+    await node.caches.evictor.maintain(node.link)
+    assert node.link.lease_memory.refusal is None

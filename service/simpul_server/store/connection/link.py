@@ -293,7 +293,7 @@ class Link(background.Daemon, work="redis link"):
         """Examines the server of a new connection. Raises the errors of `examine`."""
         cause = await write_refusal(send, self._rights)
         self._update_offers(await examine(send, server, info, self._rights))
-        self._update_memory(info)
+        self.update_memory(info)
         # These reasons are outdated now. If Redis refuses writes, that is what callers need to know during admission.
         if cause is not None and isinstance(self._refusal, StoreUnavailable | StoreReadOnly | StoreLoading):
             self._refusal = cause
@@ -369,7 +369,7 @@ class Link(background.Daemon, work="redis link"):
         except SimpulError:
             return None  # the connection is ending or has too many calls, so this check shows nothing
         if isinstance(info, bytes) and self.offers is not None:
-            self._update_memory(info)
+            self.update_memory(info)
             self._update_offers(self.offers.with_info(info))
             if not identity.is_still(found, info):
                 return identity.parse(info)
@@ -384,14 +384,14 @@ class Link(background.Daemon, work="redis link"):
         with contextlib.suppress(SimpulError):
             self.send(_INFO_MEMORY).add_done_callback(self._on_memory_info)
 
-    def _update_memory(self, info: bytes) -> None:
+    def update_memory(self, info: bytes) -> None:
         self.memory.update(info)
         self.lease_memory.update(info)
 
     def _on_memory_info(self, reply: "asyncio.Future[Any]") -> None:
         # Without a reply, the earlier values stay valid until the next check.
         if not reply.cancelled() and reply.exception() is None and isinstance(reply.result(), bytes):
-            self._update_memory(reply.result())
+            self.update_memory(reply.result())
 
     async def _verify_rights(self, server: Server) -> None:
         if self._must_check_rights:
