@@ -251,6 +251,8 @@ def _class(kind: type[Any]) -> Iterator[str]:
         yield from _function(subject, kind.__init__)
     yield from (f"{subject}.{name}: exists" for base in bases for name, _ in _attributes(base) if name[0] != "_")
     yield from (f"{subject}.{name}: position {at}" for at, name in enumerate(getattr(kind, "_fields", ()), 1))
+    if hasattr(kind, "_fields"):
+        yield f"{subject}: unpacks into {len(kind._fields)} items"
     for name, member in inspect.getmembers(kind, inspect.isfunction):
         if name[0] != "_" and member.__module__.startswith("simpul"):
             yield from _function(f"{subject}.{name}", member)

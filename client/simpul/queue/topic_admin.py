@@ -21,6 +21,7 @@ from simpul.api_types import (
     Unsubscribed,
     UnsubscribeRequest,
 )
+from simpul.common.extended_tuple import ExtendedTuple
 from simpul.common.payload import decode
 from simpul.common.require_list import require_list
 from simpul.common.seconds import to_ms
@@ -56,10 +57,9 @@ class _PeekedFields(NamedTuple):
     """When it was delivered last, in seconds since 1970."""
 
 
-class Peeked(_PeekedFields):
+class Peeked(ExtendedTuple, _PeekedFields):
     """A message that was read without being consumed."""
 
-    # Programs unpack the tuple, so these are not items of it.
     traceback: str | None = None
     """The last frames of the error that made it a dead letter."""
     progress: Any = None
@@ -79,15 +79,6 @@ class Peeked(_PeekedFields):
     batch: str | None = None
     """The batch of which it is a member."""
 
-    def _asdict(self) -> dict[str, Any]:
-        return super()._asdict() | {name: getattr(self, name) for name in Peeked.__annotations__}
-
-    def _replace(self, /, **changes: Any) -> Peeked:
-        values = self._asdict() | changes
-        changed = Peeked(*(values.pop(name) for name in self._fields))
-        vars(changed).update(values)
-        return changed
-
 
 class Found(NamedTuple):
     """The state and queue position of one message."""
@@ -102,9 +93,7 @@ class Found(NamedTuple):
 TopicOrder = Literal["name", "depth", "oldest", "dead", "running", "ready_age", "finished"]
 
 
-class ListedTopic(NamedTuple):
-    """A snapshot of a topic or a subscription."""
-
+class _ListedTopicFields(NamedTuple):
     name: str
     subscription: str | None
     """None for the topic itself. Each subscription is listed separately, with its own messages."""
@@ -130,6 +119,11 @@ class ListedTopic(NamedTuple):
     """How many seconds the longest running delivery has lasted, extensions included; None when there is none."""
     is_full: bool = False
     """Whether publishing raises TopicFull, because there are `max_length` messages."""
+
+
+class ListedTopic(ExtendedTuple, _ListedTopicFields):
+    """A snapshot of a topic or a subscription."""
+
     ready_age: float | None = None
     """Seconds for which the next message has been ready, so without delays and sleeps; None when none is ready."""
     finished: int = 0
@@ -217,6 +211,7 @@ def _listed(topic: api_types.ListedTopic) -> ListedTopic:
         acknowledged=topic.acknowledged_per_s,
         longest_delivery=None if topic.longest_delivery_ms is None else topic.longest_delivery_ms / 1000,
         is_full=bool(topic.is_full),
+    )._replace(
         ready_age=None if topic.ready_age_ms is None else topic.ready_age_ms / 1000,
         finished=topic.finished or 0,
     )

@@ -7,15 +7,14 @@ from typing import NamedTuple
 import msgspec
 
 from simpul.api_types import PauseRequest
+from simpul.common.extended_tuple import ExtendedTuple
 from simpul.queue.message import Source
 from simpul.queue.topic_settings import TopicSettings, from_response
 from simpul.transport.call import Call, call
 from simpul.transport.request_id import new_request_id
 
 
-class TopicStatus(NamedTuple):
-    """How many messages a topic or a subscription has in each state, and its settings."""
-
+class _TopicStatusFields(NamedTuple):
     ready: int
     """Messages that can be delivered now."""
     delayed: int
@@ -40,6 +39,11 @@ class TopicStatus(NamedTuple):
     """False if the topic has neither messages nor settings. Then its name may be wrong."""
     subscriptions: tuple[str, ...] = ()
     """The subscriptions of the topic. Each has messages and settings of its own, which are not counted here."""
+
+
+class TopicStatus(ExtendedTuple, _TopicStatusFields):
+    """How many messages a topic or a subscription has in each state, and its settings."""
+
     ready_age: float | None = None
     """Seconds for which the next message has been ready, so without delays and sleeps; None when none is ready."""
     finished: int = 0
@@ -75,6 +79,7 @@ def status_of(body: bytes) -> TopicStatus:
         settings=from_response(response["settings"]),
         exists=response.get("exists", True),
         subscriptions=tuple(response.get("subscriptions", ())),
+    )._replace(
         ready_age=None if ready_ms is None else ready_ms / 1000,
         finished=response.get("finished", 0),
     )
