@@ -31,6 +31,7 @@ NAMES = (
     "latency",
     "stalls",
     "cost",
+    "middleware",
 )
 PAGE = ROOT / "docs" / "performance.md"
 
