@@ -26,10 +26,10 @@ from simpul_server.http.http_caller import AsgiCaller
 from simpul_server.http.middleware import load_middleware
 from simpul_server.http.operation_endpoint import OperationEndpoint
 from simpul_server.http.paths import not_found
-from simpul_server.http.problem import problem
+from simpul_server.http.problem import closing, problem
 from simpul_server.http.read_endpoint import ReadEndpoint
 from simpul_server.http.routes import Routes
-from simpul_server.http.trusted_hosts import TrustedHosts
+from simpul_server.http.trusted_hosts import HOST_REFUSAL, TrustedHosts
 from simpul_server.runtime import background
 from simpul_server.runtime.time_slices import StepScheduler
 from simpul_server.settings.config import Config
@@ -79,6 +79,7 @@ class Application(Starlette):
             routes=[*self.endpoints.for_starlette, *console.ROUTES],
             middleware=[
                 *load_middleware(services[Config].middleware),
+                Middleware(HostGuard, services[Traffic]),
                 Middleware(OtherRequestLimiter, self.endpoints, services, turns),
             ],
             exception_handlers={HTTPException: _not_found, Exception: _internal_error},
@@ -91,6 +92,22 @@ class Application(Starlette):
             # The path as it was sent: see simpul_server/http/paths.py.
             scope["path"] = scope["raw_path"].decode("ascii")
         await super().__call__(scope, receive, send)
+
+
+class HostGuard:
+    """Middleware that sends the refusal of a foreign host or origin, so that the user's middleware sees it."""
+
+    def __init__(self, app: ASGIApp, traffic: Traffic) -> None:
+        self.app = app
+        self._traffic = traffic
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        if (refusal := scope.get(HOST_REFUSAL)) is None:
+            await self.app(scope, receive, send)
+            return
+        self._traffic.limits_met.count_error(refusal)
+        status, headers, body = problem(refusal)
+        await send_response(send, status, closing(headers), body)
 
 
 class OtherRequestLimiter:

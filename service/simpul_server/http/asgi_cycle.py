@@ -51,7 +51,7 @@ class AsgiCycle(RequestResponseCycle):
             message_event=_Ended(), expect_100_continue=False, keep_alive=exchange.keep_alive, **of_uvicorn
         )
         self.connection = connection
-        self.body, self.refusal = exchange.body, exchange.refusal
+        self.body = exchange.body
 
     @property
     def on_disconnect(self) -> Callable[[Exception], None] | None:

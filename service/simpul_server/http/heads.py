@@ -6,12 +6,13 @@ from typing import Any
 import httptools
 
 from simpul_server.api.invoke import PROBES
-from simpul_server.error_registry import HeadTooLarge, MethodNotAllowed, RequestMalformed
+from simpul_server.error_registry import HeadTooLarge, HostUnknown, MethodNotAllowed, OriginForeign, RequestMalformed
+from simpul_server.errors import SimpulError
 from simpul_server.http.exchange import Head, RequestHandler
 from simpul_server.http.known_heads import HEAD_END, KnownHeads
 from simpul_server.http.problem import Headers
 from simpul_server.http.routes import Routes
-from simpul_server.http.trusted_hosts import TrustedHosts
+from simpul_server.http.trusted_hosts import HOST_REFUSAL, TrustedHosts
 from simpul_server.settings.config import Config
 
 _UPGRADE_HEADERS = (b"upgrade", b"http2-settings")
@@ -21,21 +22,23 @@ _SENT_BY_BROWSERS = frozenset((b"origin", b"sec-fetch-site"))
 class Heads:
     """Reads the heads of all connections to one port."""
 
-    def __init__(self, routes: Routes, hosts: TrustedHosts, limits: Config) -> None:
-        self._routes = routes
+    def __init__(self, routes: Routes, hosts: TrustedHosts, limits: Config, *, has_middleware: bool = False) -> None:
+        self.has_middleware = has_middleware
+        """Whether every request goes to the application, even one whose host, origin or key it will refuse."""
+        self._routes = Routes() if has_middleware else routes
         self._hosts = hosts
         self._headers_max = limits.headers_max
         self.known = KnownHeads(limits.head_bytes_max)
 
     def read(self, parser: httptools.HttpRequestParser, url: bytes, headers: Headers) -> Head:
         """Raises HeadTooLarge, RequestMalformed, HostUnknown, OriginForeign or UnicodeDecodeError."""
-        names = dict(headers)
+        names, refusal = dict(headers), None
         if (
             names.get(b"host") not in self._hosts.accepted
             or not _SENT_BY_BROWSERS.isdisjoint(names)
             or not len(names) == len(headers) <= self._headers_max
         ):
-            self._check(url, parser.get_http_version(), headers, names)
+            refusal = self._check(url, parser.get_http_version(), headers, names)
         keep_alive = parser.should_keep_alive()
         if not keep_alive or b"connection" in names:
             version = parser.get_http_version()
@@ -47,18 +50,19 @@ class Heads:
         scope: dict[str, Any] | None = None
         endpoint: RequestHandler | None = self._routes.operations.get(url) if method == b"POST" else None
         if endpoint is None:
-            url = self._target(url)
+            url, refusal_of_target = self._target(url)
             path, _, query = url.partition(b"?")
             endpoint = self._routes.find_direct(method, path)
             if endpoint is None:
                 scope = {"method": method.decode("ascii"), "http_version": parser.get_http_version()}
                 scope |= {"path": path.decode("ascii"), "raw_path": path, "query_string": query, "headers": headers}
+                scope[HOST_REFUSAL] = refusal or refusal_of_target
         head = Head.of(endpoint, url, headers, names)
         head.keep_alive, head.scope = keep_alive, scope
         head.expects_continue = b"expect" in names and names[b"expect"].lower() == b"100-continue"
         return head
 
-    def _check(self, url: bytes, version: str, headers: Headers, names: Mapping[bytes, bytes]) -> None:
+    def _check(self, url: bytes, version: str, headers: Headers, names: Mapping[bytes, bytes]) -> SimpulError | None:
         if len(headers) > self._headers_max:
             raise HeadTooLarge(limit=self._headers_max, unit="headers")
         for once in (b"host", b"origin"):
@@ -66,19 +70,28 @@ class Heads:
                 raise RequestMalformed(reason=f"it has more than one {once.decode()} header")
         if b"host" not in names and version == "1.1":
             raise RequestMalformed(reason="it has no host header")
-        if url.decode("latin-1") not in PROBES:  # these are served for any host name
-            self._hosts.check(names)
+        # Probes are served for any host name.
+        return None if url.decode("latin-1") in PROBES else self._check_host(names)
 
-    def _target(self, url: bytes) -> bytes:
+    def _check_host(self, names: Mapping[bytes, bytes]) -> SimpulError | None:
+        """Raises the refusal of a foreign host or origin, or returns it if it must pass through middleware."""
+        try:
+            self._hosts.check(names)
+        except (HostUnknown, OriginForeign) as refusal:
+            if not self.has_middleware:
+                raise
+            return refusal.with_traceback(None)
+        return None
+
+    def _target(self, url: bytes) -> tuple[bytes, SimpulError | None]:
         """The path and the query. A request for a proxy has a whole URL, whose host counts."""
         if ord("#") in url:
             raise RequestMalformed(reason="there is a # in its path")
         if url.startswith((b"/", b"*")):
-            return url
+            return url, None
         before, mark, query = url.partition(b"?")
         host, _, path = before.partition(b"://")[2].partition(b"/")
-        self._hosts.check({b"host": host})
-        return b"/" + path + mark + query
+        return b"/" + path + mark + query, self._check_host({b"host": host})
 
 
 def without_upgrade(parser: httptools.HttpRequestParser, url: bytes, headers: Headers) -> bytes:

@@ -88,7 +88,6 @@ class AsgiCaller(HttpCaller):
         connection = cycle.connection if cycle else _ForeignConnection((scope.get("client") or ("",))[0])
         super().__init__(keyring, key_in(scope["headers"]), connection)
         self._cycle, self._send = cycle, send
-        self.refusal = cycle.refusal if cycle else None
 
     @property
     def is_abandoned(self) -> bool:

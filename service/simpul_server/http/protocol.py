@@ -61,7 +61,7 @@ class OperationsProtocol(Connection):
 
     def on_head(self, exchange: Exchange) -> None:
         head = exchange.head
-        if head.authorization is not None or self.keyring.must_check:
+        if (head.authorization is not None or self.keyring.must_check) and not self.heads.has_middleware:
             exchange.refusal = refusal_of_key(self.keyring, head.authorization)
         if not head.expects_continue:
             return
@@ -176,7 +176,7 @@ def protocol_for(application: Application) -> type[OperationsProtocol]:
         "limits": config,
         "clients": application.clients,
         "limits_met": application.services[Traffic].limits_met,
-        "heads": Heads(Routes() if config.middleware else application.endpoints, application.hosts, config),
+        "heads": Heads(application.endpoints, application.hosts, config, has_middleware=bool(config.middleware)),
         "heads_for_metrics": Heads(Routes(), application.hosts, config),
         "context": copy_context(),
         "keyring": application.services[Keyring],

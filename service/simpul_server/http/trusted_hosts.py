@@ -21,6 +21,8 @@ from urllib.parse import urlsplit
 from simpul_server.error_registry import HostUnknown, OriginForeign, RequestMalformed
 from simpul_server.settings.config import Config
 
+HOST_REFUSAL = "simpul.host_refusal"
+"""The key in an ASGI scope of the error for a foreign host or origin, which the application sends."""
 _ACCEPTED_MAX = 1_000
 """How many accepted `Host` headers are remembered. Clients can write an address in more ways than that."""
 _NUMERIC = re.compile(r"[0-9.]+")

@@ -4,6 +4,7 @@ import asyncio
 from contextvars import ContextVar
 from queue import Queue
 
+from starlette.datastructures import MutableHeaders
 from starlette.middleware import Middleware
 from starlette.middleware.base import BaseHTTPMiddleware, RequestResponseEndpoint
 from starlette.requests import Request
@@ -49,6 +50,8 @@ async def _control(request: Request, call_next: RequestResponseEndpoint) -> Resp
 def _plain_asgi(app: ASGIApp) -> ASGIApp:
     async def call(scope: Scope, receive: Receive, send: Send) -> None:
         action = dict(scope.get("headers", ())).get(b"x-test")
+        if action and action.startswith(b"Bearer "):
+            MutableHeaders(scope=scope)["authorization"] = action.decode()
 
         async def send_with_gate(message: Message) -> None:
             if action == b"hold-end" and message.get("body") == b"":

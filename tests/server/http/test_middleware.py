@@ -11,6 +11,7 @@ import pytest
 from starlette.routing import Route
 
 from simpul_server import limits
+from simpul_server.access.credential import Credential
 from simpul_server.catalog import OPERATIONS, READS
 from simpul_server.http.middleware import load_middleware
 from simpul_server.settings.config import ConfigError
@@ -89,6 +90,43 @@ def test_pipelined_requests_of_every_kind_pass_through_middleware(wire: Wire) ->
     for request, status, route in cases:
         reply = wire.answer()
         assert (reply.status, reply.headers["x-route"]) == (status, route), request
+
+
+@pytest.mark.parametrize(
+    ("target", "headers", "code"),
+    [
+        (b"/cache/put", b"Host: other.example", "host_unknown"),
+        (b"http://other.example/cache/put", b"Host: localhost", "host_unknown"),
+        (b"/cache/put", b"Host: localhost\r\nOrigin: https://other.example", "origin_foreign"),
+        (b"http://localhost/cache/put", b"Host: localhost\r\nSec-Fetch-Site: cross-site", "origin_foreign"),
+    ],
+)
+def test_foreign_host_or_origin_is_refused_behind_middleware(
+    loop_node: LoopNode, wire: Wire, target: bytes, headers: bytes, code: str
+) -> None:
+    body = b'{"key":"foreign","value":1}'
+    wire.send(b"POST %b HTTP/1.1\r\n%b\r\nContent-Length: %d\r\n\r\n%b" % (target, headers, len(body), body))
+    reply = wire.answer()
+    assert (reply.document["code"], seen) == (code, [("/cache/put", reply.status)])
+    assert wire.is_closed()
+    assert loop_node.get("/cache/foreign").status == 404
+
+
+@pytest.mark.slow
+def test_api_key_is_checked_as_middleware_leaves_it(tmp_path: Path) -> None:
+    secret = "the-secret-of-this-cluster"
+    key, value = f"Bearer {Credential.root(secret)}".encode(), {"key": "a", "value": 1}
+    env = {"SIMPUL_MIDDLEWARE": SETTING, "SIMPUL_ACCESS": "keys", "SIMPUL_CLUSTER_SECRET": secret}
+    with shared_loop_node(tmp_path, **env) as node, node.connected() as wire:
+        for headers, status in (
+            ([b"X-Test: " + key], 200),
+            ([b"X-Test: " + key, b"Authorization: Bearer token-of-a-user"], 200),
+            ([b"Authorization: " + key], 200),
+            ([], 401),
+            ([b"X-Test: Bearer unknown", b"Authorization: " + key], 401),
+        ):
+            wire.send(post("/cache/put", value, *headers))
+            assert wire.answer().status == status, headers
 
 
 def test_event_stream_passes_through_middleware_and_ends_at_a_disconnect(loop_node: LoopNode, lock: str) -> None:
