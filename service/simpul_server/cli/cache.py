@@ -32,7 +32,7 @@ def audit(*, sample: int, node: Node, as_json: bool) -> None:
     respond.
     """
     urls = urls_by_name(node)
-    found = from_each(urls.values(), f"/caches/audit?sample={sample}", _TIMEOUT_S)
+    found = from_each(node, urls.values(), f"/caches/audit?sample={sample}", _TIMEOUT_S)
     audits = {name: found[url] for name, url in sorted(urls.items())}
     click.echo(json.dumps(audits, indent=2) if as_json else "\n".join(_lines(audits)))
     silent = [name for name, report in audits.items() if report is None]

@@ -162,7 +162,7 @@ def _confirm_enforcement(node: Node, *, is_agreed: bool) -> None:
     if not node.get("/access/keys")["keys"]:
         raise Misuse("there are no keys yet, so every client would be cut off: simpul keys create NAME --allow SCOPE")
     nodes = urls_by_name(node, _QUERY_TIMEOUT_S)
-    pages = from_each(nodes.values(), "/access/keys", _QUERY_TIMEOUT_S)
+    pages = from_each(node, nodes.values(), "/access/keys", _QUERY_TIMEOUT_S)
     rows = [("node", "address", "requests", "latest", "ago")]
     for name, url in nodes.items():
         if pages[url] is None:

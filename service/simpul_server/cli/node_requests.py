@@ -24,6 +24,8 @@ TIMEOUT_S = 10.0
 LIVES_S = 2.0
 """Timeout in seconds for the liveness probe, used while there are other nodes to try."""
 _CONCURRENCY_MAX = 8
+_NAME_MISMATCH = (62, 64)
+"""OpenSSL's verification codes for a certificate that lacks the host name or the IP address."""
 
 
 class NodeAway(Failure):
@@ -45,7 +47,9 @@ class Refusal(Failure):
 class Node:
     """Any node of the cluster. If the one at `url` does not respond, `url` becomes the next of `others`."""
 
-    def __init__(self, url: str, *others: str) -> None:
+    def __init__(self, url: str, *others: str, tls_alias: str = "") -> None:
+        """`tls_alias` is a name that the node's certificate may have instead of the host in its URL."""
+        self._tls_alias = tls_alias
         self.url = url
         self._others = list(others)
 
@@ -87,7 +91,7 @@ class Node:
                 raise
         return self._send(path, body, timeout_s, "")
 
-    def _send(self, path: str, body: dict[str, Any] | None, timeout_s: float, key: str) -> Any:
+    def _send(self, path: str, body: dict[str, Any] | None, timeout_s: float, key: str, tls_name: str = "") -> Any:
         # This is imported only when it is needed, because the import takes longer than most commands.
         import urllib.error  # noqa: PLC0415
         import urllib.request  # noqa: PLC0415
@@ -97,7 +101,7 @@ class Node:
         headers = {"Authorization": f"Bearer {key}"} if key else {}
         request = urllib.request.Request(self.url + path, data, headers)  # noqa: S310 - config.load takes http and https only
         # Nodes are asked directly: a proxy from the environment is for addresses outside the network.
-        opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), *_tls(self.url))
+        opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), *_tls(self.url, tls_name))
         try:
             with opener.open(request, timeout=timeout_s) as reply:
                 return json.loads(reply.read())
@@ -108,11 +112,16 @@ class Node:
             from simpul.transport.response_errors import why_failed  # noqa: PLC0415
 
             reason = error.reason if isinstance(error, urllib.error.URLError) else error
+            if tls_name != self._tls_alias and getattr(reason, "verify_code", None) in _NAME_MISMATCH:
+                return self._send(path, body, timeout_s, key, self._tls_alias)
             raise NodeAway(self.url, why_failed(reason, self.url)) from None
 
 
-def _tls(url: str) -> list[Any]:
-    """A TLS context that also trusts the authority in SIMPUL_TLS_NODES_CA, which `simpul certs` creates."""
+def _tls(url: str, name: str) -> list[Any]:
+    """A TLS context that also trusts the authority in SIMPUL_TLS_NODES_CA, which `simpul certs` creates.
+
+    It verifies the certificate for `name`, if given, instead of the host in the URL.
+    """
     if not url.startswith("https:"):
         return []
     import ssl  # noqa: PLC0415
@@ -127,6 +136,9 @@ def _tls(url: str) -> list[Any]:
                 f"SIMPUL_TLS_NODES_CA: {own} has no certificate that can be read: {error.strerror}. If you have moved "
                 "the folder of `simpul init`, correct this path in its operator.env"
             ) from None
+    if name:
+        wrap = context.wrap_socket  # urllib has no option for the name
+        context.wrap_socket = lambda sock, *_, **__: wrap(sock, server_hostname=name)  # type: ignore[method-assign]
     return [urllib.request.HTTPSHandler(context=context)]
 
 
@@ -146,12 +158,18 @@ def urls_by_name(node: Node, timeout_s: float = TIMEOUT_S) -> dict[str, str]:
     return {info["name"]: url for url, info in nodes.items() if "#" not in url}
 
 
-def from_each(urls: Iterable[str], path: str, timeout_s: float) -> dict[str, Any]:
-    """Queries several nodes concurrently. The result is None for a node that does not respond or returns an error."""
+def from_each(node: Node, urls: Iterable[str], path: str, timeout_s: float) -> dict[str, Any]:
+    """Queries members that `node` has listed, concurrently. The result is None for one that is away or refuses.
+
+    A member may present a certificate for the name of `node`, because no certificate can list the changing addresses of
+    pods. A loopback name does not count, because it identifies no server.
+    """
+    host = urlsplit(node.url).hostname or ""
+    alias = host if node.url.startswith("https:") and not config.is_loopback(host) else ""
 
     def ask(url: str) -> Any:
         try:
-            return Node(url).get(path, timeout_s)
+            return Node(url, tls_alias=alias).get(path, timeout_s)
         except Failure:
             return None
 

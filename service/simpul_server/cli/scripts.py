@@ -60,7 +60,7 @@ def _cluster_sets(node: Node) -> dict[str, Any]:
     """The script sets that `node` knows, each with the state that every node of the cluster reports."""
     page = node.get("/scripts", _QUERY_TIMEOUT_S)
     names = urls_by_name(node, _QUERY_TIMEOUT_S)
-    pages = from_each(names.values(), "/scripts", _QUERY_TIMEOUT_S)
+    pages = from_each(node, names.values(), "/scripts", _QUERY_TIMEOUT_S)
     for version, info in page["sets"].items():
         info["loaded"] = {name: _loaded(version, pages[names[name]]) for name in sorted(names)}
     return {"url": node.url, "fence": page["fence"], "layout": page["layout"], "sets": page["sets"]}
@@ -204,7 +204,7 @@ def _way_back(node: Node, before: Any, version: str) -> str:
 def _shipped_by_all(node: Node) -> str:
     """The script set in the installation of every node. Raises Failure if they differ, or one does not respond."""
     urls = urls_by_name(node, _QUERY_TIMEOUT_S)
-    pages = from_each(urls.values(), "/scripts", _QUERY_TIMEOUT_S)
+    pages = from_each(node, urls.values(), "/scripts", _QUERY_TIMEOUT_S)
     shipped = {name: page["shipped"] if (page := pages[url]) else None for name, url in sorted(urls.items())}
     version, *others = set(shipped.values())
     if version is None or others:
