@@ -7,6 +7,7 @@ import csv
 import json
 import os
 import re
+import shlex
 import signal
 import sys
 from collections.abc import Iterator
@@ -169,3 +170,10 @@ def test_network_header_adds_tls_and_keys_to_a_cluster_that_has_run(checkout: Ch
     consumer = "SSL_CERT_FILE=docker/certs/ca.pem SIMPUL_URL=https://localhost:8002 simpul queue consume orders/old"
     assert "key" in checkout.run(f"! {consumer} 2>&1")
     assert checkout.run(f"SIMPUL_KEY={key} {consumer}") == "orders/old"
+
+
+def test_network_health_check_works_in_an_older_image_without_the_script(checkout: Checkout) -> None:
+    _, command = inspect(checkout, "n1")["Config"]["Healthcheck"]["Test"]
+    probe = f"simpul-test-n1-1 sh -c {shlex.quote(command.replace('healthcheck.py', 'absent.py'))}"
+    checkout.run(f"docker exec {probe}")
+    assert "refused" in checkout.run(f"! docker exec -e HTTP_PORT=9 {probe} 2>&1")
