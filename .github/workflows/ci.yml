@@ -39,10 +39,11 @@ jobs:
         with:
           node-version: 20
       - uses: mamba-org/setup-micromamba@v2
+      # The runner has PostgreSQL, nginx, Chrome and Go. Its MySQL is replaced by MariaDB, which .ci/run uses too.
       - name: Install the programs that the tests start
         run: |
           sudo apt-get update
-          sudo apt-get install -y --no-install-recommends redis-server lua-check wrk faketime prometheus pgbouncer
+          sudo apt-get install -y --no-install-recommends redis-server lua-check wrk faketime prometheus pgbouncer mariadb-server-core
       - run: make ${{ matrix.target }}
 
   build:
