@@ -74,6 +74,17 @@ test("after a proxy's page or a 503, the only address is retried on a new connec
   await assert.rejects(firstCall, { code: "not_a_node", message: new RegExp(`^http://${address} `) });
 });
 
+test("a mock needs no retry field, and a proxy's second denial is final", async (t) => {
+  const { address } = await mockNode(
+    t,
+    scripted([401, { code: "key_expired" }], [403, "no"], [200, { status: "new", version: 1 }], [401, "no"], [401, "no"]),
+  );
+  const { cache } = client(t, { urls: address }).sp;
+  await assert.rejects(cache.put("a", 1), { code: "key_expired" });
+  assert.equal(await cache.put("a", 1), 1);
+  await assert.rejects(cache.put("a", 1), { code: "not_a_node", status: 401, retry: "no" });
+});
+
 test("what would be misread is refused before anything is sent", async () => {
   const topic = sp.topic("refused");
   for (const [call, message] of [

@@ -18,7 +18,7 @@ from simpul.transport.retry_policy import Exchange
 _TICK_S = 0.1
 """How often a lane with a queue checks its timeouts. A timer for each request would slow a burst down."""
 _PARKED_AFTER_S = 0.25
-"""A long poll that takes longer is waiting at the node, and frees its slot."""
+"""A long poll or a renewal that takes longer frees its slot. So renewals at a sick shard cost no other lease."""
 _UPKEEP_SLOTS_MIN = 32
 
 
@@ -96,11 +96,10 @@ class Lanes:
         self._waits = Lane(max_connections, frees_parked=True)
         self._unlimited = Lane(math.inf)
         upkeep = {name: Lane(max(half, _UPKEEP_SLOTS_MIN)) for name in UPKEEP.values()}
-        upkeep["renewals"] = self._unlimited  # one for each lease at most, and one that hangs must cost no other
+        upkeep["renewals"] = Lane(max(max_connections, _UPKEEP_SLOTS_MIN), frees_parked=True)
         self._by_path = {path: upkeep[name] for path, name in UPKEEP.items()} | {"/lock/acquire": self._waits}
 
     def of(self, call: Call) -> Lane:
         if call.waits_s:
             return self._unlimited if call.path in ("/queue/consume", "/queue/heartbeat") else self._waits
-        is_ack = call.path == "/atomic" and b'"queue.ack"' in call.body
-        return self._by_path.get("/queue/ack" if is_ack else call.path, self.default)
+        return self._by_path.get("/queue/ack" if call.is_atomic_ack else call.path, self.default)

@@ -56,6 +56,10 @@ class Call(msgspec.Struct, frozen=True):
     """Whether it waits for a lock at an address that may be a load balancer: see `lost_waits`."""
 
     @property
+    def is_atomic_ack(self) -> bool:
+        return self.path == "/atomic" and b'"queue.ack"' in self.body
+
+    @property
     def method(self) -> str:
         return "POST" if self.body else "GET"
 

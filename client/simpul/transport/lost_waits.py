@@ -13,6 +13,7 @@ import msgspec
 
 from simpul.transport.call import Call, read
 
+CHECKED_PATHS = ("/lock/acquire", "/lock/upgrade")
 FIRST_CHECK_S = 1.0
 CHECK_TIMEOUT_S = 1.0
 _PAUSE_S_MAX = 30.0
@@ -41,10 +42,11 @@ class _LockState(msgspec.Struct):
 class WaitCheck:
     """The checks for one attempt. It is lost if `is_absent` holds for the responses to all `reads`."""
 
-    def __init__(self, acquire: Call) -> None:
-        request = msgspec.json.decode(acquire.body, type=_Request)
+    def __init__(self, call: Call) -> None:
+        request = msgspec.json.decode(call.body, type=_Request)
         self.reads = [read(f"/lock/{quote(name, safe='')}") for name in request.resources or (request.resource,)]
         self._owner = request.owner
+        self._is_upgrade = call.path == "/lock/upgrade"
         self._is_useless = False
 
     def pauses_s(self) -> Iterator[float]:
@@ -59,6 +61,8 @@ class WaitCheck:
             state = msgspec.json.decode(body, type=_LockState)
         except (msgspec.DecodeError, UnicodeDecodeError):
             return False
+        if self._is_upgrade:  # its owner is a holder in any case
+            state.holders, state.holder_count = [], 0
         owners = [entry.owner for entry in (*state.holders, *state.waiters)]
         self._is_useless = len(owners) < state.holder_count + state.waiter_count
         return not self._is_useless and self._owner not in owners

@@ -21,11 +21,11 @@ import msgspec
 from simpul.common.clock import steady_s
 from simpul.error import NoAnswer, SimpulError
 from simpul.transport.call import Call, Reply
-from simpul.transport.lost_waits import FIRST_CHECK_S, WaitLost
+from simpul.transport.lost_waits import CHECKED_PATHS, FIRST_CHECK_S, WaitLost
 from simpul.transport.nodes import Nodes
 from simpul.transport.real_node_guard import require_fixture
 from simpul.transport.response_errors import TIMED_OUT, why_failed
-from simpul.transport.verdict import foreign_error, is_success, refusal_of
+from simpul.transport.verdict import foreign_error, is_from_node, is_success, refusal_of
 
 RESPONSE_TIMEOUT_S = 3.0
 """How many seconds to wait for a response, in addition to the time that the request asks the node to wait. A node
@@ -140,7 +140,7 @@ class Exchange:
             self._began_at, self._ends_at = now, now + self._left_s
             if self._stalled_s:
                 self._shorten_wait(self.call.waits_s - self._stalled_s)
-        if self.call.waits_s > FIRST_CHECK_S and self.call.path == "/lock/acquire" and len(self._nodes.urls) == 1:
+        if self.call.waits_s > FIRST_CHECK_S and self.call.path in CHECKED_PATHS and len(self._nodes.urls) == 1:
             self.call = msgspec.structs.replace(self.call, may_get_lost=True)
         self._node = self._nodes.choose()
         timeout_s = max(min(RESPONSE_TIMEOUT_S + self.call.waits_s, self._ends_at - now), 0.001)
@@ -169,13 +169,21 @@ class Exchange:
             self._nodes.on_response()
             self._end_outage()
             return Reply(body, self.sent_at, self.is_repeat)
-        if error := refusal_of(status, body):
+        if (error := refusal_of(status, body)) and is_from_node(self.call, error):
             self._nodes.on_response()
             self._was_refused = True
             if status < 500:
                 self._end_outage()  # a cache miss or a held lock shows that Redis works
         else:
-            error = foreign_error(self.call, status, body, self._node, has_reached_node=self._nodes.has_responded)
+            previous = self._last_error.status if self._last_error else 0
+            error = foreign_error(
+                self.call,
+                status,
+                body,
+                self._node,
+                has_reached_node=self._nodes.has_responded,
+                previous_status=previous,
+            )
         error.is_repeat = self.is_repeat
         self._may_have_executed |= error.retry == "same-id"
         is_node_local = error.code in _NODE_LOCAL_ERRORS or error.retry == "same-id"

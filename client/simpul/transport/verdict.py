@@ -16,30 +16,31 @@ from simpul.errors import BY_CODE
 from simpul.transport.call import UPKEEP, Call
 from simpul.transport.error_messages import detail_and_action
 
+_PLAIN_OK = rb'^\{\s*\}|"(ok|success)"\s*:\s*true|"status"\s*:\s*"(ok|success)"'
+"""What a mock of a node may send where the client reads no field."""
+_SETTLED = rb'"(n?ack(ed)?|buried|downgraded|extended|released|results|state|undelivered|visibility_ms)"'
 _SIGNS_OF_SUCCESS = {
     path: re.compile(pattern)
     for path, pattern in {
-        "/cache/put": rb'"version"',
-        "/lock/acquire": rb'"granted"',
-        "/lock/downgrade": rb'"downgraded"',
-        "/lock/release": rb'"released"',
-        "/lock/renew": rb'"renewed"',
-        "/queue/ack": rb'"ack"',
-        "/queue/bury": rb'"buried"',
-        "/queue/consume": rb'"receipt"|"messages"|"message":\s*null',
-        "/queue/extend": rb'"extended"',
+        **dict.fromkeys(UPKEEP, _SETTLED + b"|" + _PLAIN_OK),
+        "/lock/acquire": rb'"(granted|tokens?)"',
+        "/lock/renew": rb'"(renewed|ttl_ms)"',
+        "/queue/consume": rb'"receipt"|"messages"|"message"\s*:\s*null|^\{\s*\}',
         "/queue/heartbeat": rb'"cancelling"',
-        "/queue/nack": rb'"nack"',
         "/queue/publish": rb'"ids?"',
-        "/queue/step": rb'"state"|"steps"',
+        "/queue/step": rb'"(state|steps)"',
         "/queue/steps": rb'"steps"',
         "/queue/suspend": rb'"suspended"',
-        "/queue/undeliver": rb'"undelivered"',
     }.items()
 }
-"""What the success of a node of any release contains. A gateway's maintenance response may be JSON with status 200."""
-_NO_GATEWAY_FIELD = re.compile(rb'^\{(?!\s*"(code|detail|errors?|maintenance|message|msg|status|statusCode|success)")')
-"""For the other paths: no node begins their responses as gateways do."""
+"""What the client needs from these responses. A gateway's maintenance notice may be JSON with status 200."""
+_NOTICE_FIELD = re.compile("code|detail|errors?|maintenance|message|msg|ok|status|statusCode|success")
+"""On other paths, a notice has only these fields. A node sends some of them among others, in any order."""
+_MAY_BE_NOTICE = re.compile(rb'\{\s*"(%b)"' % _NOTICE_FIELD.pattern.encode())
+_CONFLICTS = (409, 412, 422)
+"""Statuses that only the application behind a proxy sends."""
+_TRANSIENT = (404, 408, 429)
+"""A proxy's 4xx that may end by itself. Traefik responds with 404 while it has no route."""
 _OPERATOR_PATH = re.compile(
     r"/(access|cluster|health|scripts|test)\b|/(lock/force-release|queue/(delete|import|kick|pause|purge|settings))$"
 )
@@ -51,28 +52,50 @@ _SMALL_BYTES = 1024
 
 def is_success(call: Call, status: int, body: bytes) -> bool:
     """Whether a node has accepted the request."""
-    # GET /queue/ack reads a topic of that name.
-    sign = _SIGNS_OF_SUCCESS.get(call.path, _NO_GATEWAY_FIELD) if call.body else _NO_GATEWAY_FIELD
-    return status < 300 and body.startswith(b"{") and sign.search(body) is not None
+    if status >= 300 or not body.startswith(b"{"):
+        return False
+    if call.body and (sign := _SIGNS_OF_SUCCESS.get(call.path)):  # GET /queue/publish reads a topic of that name
+        return sign.search(body) is not None
+    if not _MAY_BE_NOTICE.match(body) or re.search(_PLAIN_OK, body):
+        return True
+    return not all(map(_NOTICE_FIELD.fullmatch, _fields_of(body)))
 
 
 def refusal_of(status: int, body: bytes) -> SimpulError | None:
-    """The error in a node's problem document, or None if this is none. Many gateways send a `code`, too."""
-    try:
-        fields = msgspec.json.decode(body, type=dict[str, Any])
-    except (msgspec.DecodeError, UnicodeDecodeError):
+    """The error in a problem document, or None if this is none."""
+    fields = _fields_of(body)
+    if not isinstance(code := fields.get("code"), str) or not code or not isinstance(fields.get("action", ""), str):
         return None
-    if not isinstance(fields.get("code"), str) or fields.get("retry") not in ("no", "later", "same-id"):
-        return None
-    error = BY_CODE.get(fields["code"], SimpulError)(*detail_and_action(fields), fields)
-    error.code, error.status, error.retry = fields["code"], status, fields["retry"]
+    error = BY_CODE.get(code, SimpulError)(*detail_and_action(fields), fields)
+    error.code, error.status, error.retry = code, status, fields.get("retry", "no")
     return error
 
 
-def foreign_error(call: Call, status: int, body: bytes, address: str, *, has_reached_node: bool) -> SimpulError:
+def is_from_node(call: Call, refusal: SimpulError) -> bool:
+    """Nodes of all releases send `retry`, but a mock of one may not. Gateways send a `code` too, with a `message`."""
+    if refusal.fields.get("retry") in ("no", "later", "same-id") or refusal.status in _CONFLICTS:
+        return True
+    return not _concerns_lease(call) and "message" not in refusal.fields
+
+
+def _fields_of(body: bytes) -> dict[str, Any]:
+    try:
+        return msgspec.json.decode(body, type=dict[str, Any])
+    except (msgspec.DecodeError, UnicodeDecodeError):
+        return {}
+
+
+def _concerns_lease(call: Call) -> bool:
+    return bool(call.body) and (call.path in UPKEEP or call.path == "/queue/consume" or call.is_atomic_ack)
+
+
+def foreign_error(
+    call: Call, status: int, body: bytes, address: str, *, has_reached_node: bool, previous_status: int = 0
+) -> SimpulError:
     """The error for a response that is not a node's. It is final only if it shows a mistake in the configuration: a
-    size limit, a closed path, or an address at which this client has never reached a node.
+    size limit, a closed path, an address at which this client has never reached a node, or a repeated denial.
     """
+    is_denied = status == previous_status and status not in _TRANSIENT and not _concerns_lease(call)
     excerpt = " ".join(body[:200].decode(errors="replace").split())
     detail = f"{address} does not respond like a Simpul node: HTTP {status}, {excerpt}"
     action = "Check what is listening at this address."
@@ -83,8 +106,8 @@ def foreign_error(call: Call, status: int, body: bytes, address: str, *, has_rea
         )
     elif status in _CLOSED and _OPERATOR_PATH.match(call.path):
         error = SimpulError(detail, f"{action} If it is a proxy, it must pass on {call.path}.")
-    elif 400 <= status < 500 and not has_reached_node and call.path not in UPKEEP:
-        error = SimpulError(detail, action)
+    elif 400 <= status < 500 and (is_denied or not (has_reached_node or call.path in UPKEEP)):
+        error = refusal_of(status, body) or SimpulError(detail, action)
     else:
         error = NoAnswer(detail, f"{action} The request may have been executed.")
     error.status = status

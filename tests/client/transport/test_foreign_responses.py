@@ -1,5 +1,6 @@
 """A response that is not from a node says nothing about a lock or a delivery, in every client."""
 
+import json
 import sys
 import threading
 from collections import Counter, defaultdict
@@ -11,6 +12,7 @@ from pathlib import Path
 import msgspec
 import pytest
 from simpul import NoAnswer, SimpulError
+from simpul.errors import BY_CODE
 from simpul.transport.call import UPKEEP, Call
 from simpul.transport.nodes import Nodes
 from simpul.transport.retry_policy import Exchange
@@ -50,10 +52,61 @@ def error_for(call: Call, status: int, body: bytes, *, has_responded: bool) -> S
     return raised.value
 
 
-def test_example_response_of_each_operation_counts_as_a_success() -> None:
+def test_example_responses_count_as_successes_in_any_order_of_fields() -> None:
     for operation in OPERATIONS:
         for example in operation.examples:
-            assert is_success(Call(operation.path, b"{}"), 200, msgspec.json.encode(example.response))
+            fields = json.loads(msgspec.json.encode(example.response))
+            for first in fields:
+                assert is_success(Call(operation.path, b"{}"), 200, json.dumps({first: 0} | fields, indent=1).encode())
+
+
+@pytest.mark.parametrize(
+    ("path", "body"),
+    [
+        ("/lock/acquire", b'{"token":1,"ttl_ms":1000}'),
+        ("/lock/renew", b'{"token":1,"ttl_ms":1000}'),
+        ("/lock/release", b"{}"),
+        ("/queue/ack", b'{"status":"ok"}'),
+        ("/queue/nack", b'{"success":true,"message":"requeued"}'),
+        ("/queue/consume", b"{}"),
+        ("/queue/consume", b'{ "message" : null }'),
+        ("/queue/find", b'{"error":"ValueError","id":"1","state":"dead"}'),
+        ("/cache/get", b'{"status":"hit","found":true,"value":1}'),
+    ],
+)
+def test_success_of_a_mock_or_a_reencoding_gateway_counts(path: str, body: bytes) -> None:
+    assert is_success(Call(path, b"{}"), 200, body)
+
+
+@pytest.mark.parametrize(
+    ("path", "status", "code"),
+    [("/lock/renew", 409, "lock_lost"), ("/cache/get", 404, "key_absent"), ("/queue/publish", 429, "topic_full")],
+)
+def test_refusal_of_a_mock_needs_no_retry_field(path: str, status: int, code: str) -> None:
+    error = error_for(Call(path, b"{}"), status, msgspec.json.encode({"code": code}), has_responded=True)
+    assert (type(error), error.retry) == (BY_CODE[code], "no")
+
+
+@pytest.mark.parametrize(("body", "code"), [(b"<html>", ""), (b'{"code":"expired","message":"Log in"}', "expired")])
+@pytest.mark.parametrize("status", [400, 401, 403])
+def test_repeated_denial_by_a_proxy_is_final_unless_a_lease_is_at_stake(status: int, body: bytes, code: str) -> None:
+    def deny_twice(call: Call) -> None:
+        nodes = Nodes(["http://proxy"])
+        nodes.on_response()
+        exchange = Exchange(nodes, call, DEADLINE_S)
+        for _ in range(2):
+            exchange.begin()
+            assert exchange.on_response(status, None, body) is None
+
+    for path in (*UPKEEP, "/queue/consume", "/atomic"):
+        deny_twice(Call(path, b'{"op":"queue.ack"}'))
+    with pytest.raises(SimpulError) as raised:
+        deny_twice(Call("/cache/put", b"{}"))
+    assert (type(raised.value), raised.value.retry, raised.value.code) == (SimpulError, "no", code)
+
+
+def test_unknown_json_keeps_or_ends_no_lease() -> None:
+    assert not any(is_success(Call(path, b"{}"), 200, b'{"title":"Back soon","ok":false}') for path in UPKEEP)
 
 
 def test_topic_may_have_the_name_of_an_operation() -> None:

@@ -110,10 +110,13 @@ async def test_upkeep_and_long_polls_do_not_queue_behind_short_calls(node: Node)
     await burst
 
 
-@pytest.mark.parametrize(("takes_s", "peak"), [(0.01, 2), (20, 10)])
-async def test_long_polls_are_bounded_unless_they_really_wait(node: Node, takes_s: float, peak: int) -> None:
-    node.takes_s, sp = lambda _: takes_s, AsyncSimpul("n1", max_connections=2)
-    await asyncio.gather(*(sp._call(Call("/lock/acquire", b"{}", waits_s=30)) for _ in range(10)))
+@pytest.mark.parametrize(("takes_s", "peak"), [(0.01, 128), (2, 300)])
+@pytest.mark.parametrize("call", [Call("/lock/acquire", b"{}", waits_s=30), Call("/lock/renew", b"{}")])
+async def test_long_polls_and_renewals_are_bounded_unless_they_hang(
+    node: Node, call: Call, takes_s: float, peak: int
+) -> None:
+    node.takes_s, sp = lambda _: takes_s, AsyncSimpul("n1")
+    await asyncio.gather(*(sp._call(call) for _ in range(300)))
     assert node.peak == peak
 
 

@@ -10,27 +10,26 @@ import { SimpulError } from "../errors";
 import type { Response } from "./connection";
 import { UPKEEP } from "./lanes";
 
-/** What the success of a node of any release contains. A gateway's maintenance response may be JSON with status 200. */
+/** What the client needs from these responses. A gateway's maintenance notice may be JSON with status 200. */
 const SIGNS_OF_SUCCESS: Record<string, RegExp> = {
-  "/cache/put": /"version"/,
-  "/lock/acquire": /"granted"/,
-  "/lock/downgrade": /"downgraded"/,
-  "/lock/release": /"released"/,
-  "/lock/renew": /"renewed"/,
-  "/queue/ack": /"ack"/,
-  "/queue/bury": /"buried"/,
-  "/queue/consume": /"receipt"|"messages"|"message":\s*null/,
-  "/queue/extend": /"extended"/,
+  "/lock/acquire": /"(granted|tokens?)"/,
+  "/lock/renew": /"(renewed|ttl_ms)"/,
+  "/queue/consume": /"receipt"|"messages"|"message"\s*:\s*null|^\{\s*\}/,
   "/queue/heartbeat": /"cancelling"/,
-  "/queue/nack": /"nack"/,
   "/queue/publish": /"ids?"/,
-  "/queue/step": /"state"|"steps"/,
+  "/queue/step": /"(state|steps)"/,
   "/queue/steps": /"steps"/,
   "/queue/suspend": /"suspended"/,
-  "/queue/undeliver": /"undelivered"/,
 };
-/** For the other paths: no node begins their responses as gateways do. */
-const NO_GATEWAY_FIELD = /^\{(?!\s*"(code|detail|errors?|maintenance|message|msg|status|statusCode|success)")/;
+const SETTLED = /"(n?ack(ed)?|buried|downgraded|extended|released|results|state|undelivered|visibility_ms)"/;
+/** What a mock of a node may send where the client reads no field. */
+const PLAIN_OK = /^\{\s*\}|"(ok|success)"\s*:\s*true|"status"\s*:\s*"(ok|success)"/;
+/** On other paths, a notice has only these fields. A node sends some of them among others, in any order. */
+const NOTICE_FIELD = /^(code|detail|errors?|maintenance|message|msg|ok|status|statusCode|success)$/;
+/** Statuses that only the application behind a proxy sends. */
+const CONFLICTS = [409, 412, 422];
+/** A proxy's 4xx that may end by itself. Traefik responds with 404 while it has no route. */
+const TRANSIENT = [404, 408, 429];
 /** Paths that a proxy may close on purpose. */
 const OPERATOR_PATH =
   /^\/((access|cluster|health|scripts|test)\b|(lock\/force-release|queue\/(delete|import|kick|pause|purge|settings))$)/;
@@ -59,7 +58,20 @@ export function parseObject(text: string): Record<string, unknown> | undefined {
 
 /** The body of the response, if a node has accepted the request. `path` is empty for a GET. */
 export function successOf(path: string, { status, text }: Response): Record<string, unknown> | undefined {
-  return status < 300 && (SIGNS_OF_SUCCESS[path] ?? NO_GATEWAY_FIELD).test(text) ? parseObject(text) : undefined;
+  const fields = status < 300 ? parseObject(text) : undefined;
+  if (!fields) return undefined;
+  const isNotice = path in UPKEEP ? !SETTLED.test(text) : Object.keys(fields).every((name) => NOTICE_FIELD.test(name));
+  return (SIGNS_OF_SUCCESS[path]?.test(text) ?? (!isNotice || PLAIN_OK.test(text))) ? fields : undefined;
+}
+
+function concernsLease(path = ""): boolean {
+  return path in UPKEEP || path === "/queue/consume";
+}
+
+/** Nodes of all releases send `retry`, but a mock of one may not. Gateways send a `code` too, with a `message`. */
+function isFromNode(status: number, fields: Record<string, unknown>, path?: string): boolean {
+  if (["no", "later", "same-id"].includes(fields.retry as string) || CONFLICTS.includes(status)) return true;
+  return !concernsLease(path) && !("message" in fields);
 }
 
 /** What is known about the request. `hasReachedNode`: a node has responded to this client before. */
@@ -67,13 +79,16 @@ interface Sent {
   path?: string;
   bytes?: number;
   hasReachedNode?: boolean;
+  previousStatus?: number;
 }
 
 export function refusalOf(status: number, text: string, address: string, sent: Sent = {}): SimpulError {
   const fields = parseObject(text);
-  // Many gateways send a `code`, too.
-  if (typeof fields?.code !== "string" || !["no", "later", "same-id"].includes(fields.retry as string)) {
-    return foreignError(status, text, address, sent);
+  if (typeof fields?.code !== "string") return foreignError(status, text, address, sent);
+  if (!isFromNode(status, fields, sent.path)) {
+    const error = foreignError(status, text, address, sent);
+    // A final denial keeps the gateway's code.
+    if (error.retry !== "no" || status === 413 || OPERATOR_PATH.test(sent.path ?? "")) return error;
   }
   const { code, detail = "", action = "" } = fields as Schemas["Problem"];
   return new SimpulError(code, detail, ACTIONS[code] ?? action, { ...fields, status });
@@ -81,10 +96,11 @@ export function refusalOf(status: number, text: string, address: string, sent: S
 
 /**
  * The error for a response that is not a node's. It is final only if it shows a mistake in the configuration: a size
- * limit, a closed path, or an address at which this client has never reached a node.
+ * limit, a closed path, an address at which this client has never reached a node, or a repeated denial.
  */
 function foreignError(status: number, text: string, address: string, sent: Sent): SimpulError {
-  const { path = "", bytes = 0, hasReachedNode } = sent;
+  const { path = "", bytes = 0, hasReachedNode, previousStatus } = sent;
+  const isDenied = status === previousStatus && !TRANSIENT.includes(status) && !concernsLease(path);
   const excerpt = text.slice(0, 200).replace(/\s+/g, " ").trim();
   let detail = `${address} does not respond like a Simpul node: HTTP ${status}, ${excerpt}`;
   let action = "Check what is listening at this address.";
@@ -94,7 +110,7 @@ function foreignError(status: number, text: string, address: string, sent: Sent)
     action = "Raise its limit for request bodies to 4 MB: in nginx, that is client_max_body_size.";
   } else if (CLOSED.includes(status) && OPERATOR_PATH.test(path)) {
     action += ` If it is a proxy, it must pass on ${path}.`;
-  } else if (status < 400 || status >= 500 || hasReachedNode || path in UPKEEP) {
+  } else if (status < 400 || status >= 500 || (hasReachedNode && !isDenied) || path in UPKEEP) {
     action += " The request may have been executed.";
     retry = "same-id";
   }

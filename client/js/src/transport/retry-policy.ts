@@ -47,6 +47,7 @@ export class RetryPolicy {
   private tried: string[] = [];
   private wasRefused = false;
   private backoffs = 0;
+  private previousStatus = 0;
   private hasReconnected = false;
   /** Whether a node may have received the request and executed it. */
   private mayBeExecuted = false;
@@ -96,7 +97,8 @@ export class RetryPolicy {
   /** `bytes` is the size of the request's body. */
   refused({ status, retryAfter, text }: Response, bytes: number): number {
     const sent = { path: this.path, bytes, hasReachedNode: this.nodes.hasResponded };
-    const error = refusalOf(status, text, this.node, sent);
+    const error = refusalOf(status, text, this.node, { ...sent, previousStatus: this.previousStatus });
+    this.previousStatus = status;
     error.isRepeat = this.mayBeExecuted;
     if (error.code !== "not_a_node") {
       this.nodes.responded();

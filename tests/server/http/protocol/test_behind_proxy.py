@@ -8,14 +8,15 @@ import ssl
 import subprocess
 import sys
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from itertools import islice
 from pathlib import Path
 from typing import Any, NamedTuple
 
 import pytest
 from simpul import api_types
-from simpul.transport.call import read
+from simpul.transport.call import Call, read
+from simpul.transport.lost_waits import WaitCheck
 from simpul.transport.verdict import foreign_error
 
 from simpul_server.catalog import OPERATIONS, READS
@@ -176,6 +177,18 @@ def test_wait_at_a_silent_upstream_is_repeated_even_if_livez_is_closed(
     ):
         program.wait_until(lambda: "held" in program.output, "the grant")
     assert silent.requests[0].path == "/lock/acquire"
+
+
+def test_upgrade_counts_as_lost_until_it_waits_at_a_node(proxy: Proxy) -> None:
+    for owner in ("other", "own"):
+        token = proxy.node.ok("/lock/acquire", resource="up", owner=owner, mode="shared", ttl_ms=600_000)["token"]
+    request = json.dumps({"resource": "up", "owner": "own", "token": token, "timeout": 300}).encode()
+    check = WaitCheck(Call("/lock/upgrade", request))
+    assert check.is_absent(200, None, proxy.ask("GET", "/lock/up").body)
+    with closing(proxy.connect()) as upgrading:
+        upgrading.request("POST", "/lock/upgrade", request, {"Host": HOST, **ALICE})
+        wait_until(lambda: proxy.node.get("/lock/up").json["waiters"], "the upgrade to wait")
+        assert not check.is_absent(200, None, proxy.ask("GET", "/lock/up").body)
 
 
 @pytest.mark.slow
