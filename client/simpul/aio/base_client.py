@@ -22,7 +22,6 @@ from simpul.cache.reader import CacheReader
 from simpul.cache.writer import CacheWriter
 from simpul.common.argument_names import explains_arguments
 from simpul.common.cancellation import shielded
-from simpul.common.clock import steady_s
 from simpul.common.seconds import require_seconds, warn_of_hours
 from simpul.queue import declarations
 from simpul.queue.declarations import Declarations
@@ -220,9 +219,7 @@ class AsyncBaseClient:
                         state.start(self._refresh_nodes(state.connections), "simpul nodes")
                     return reply
             finally:
-                if exchange.was_served:
-                    lane.responded_at = steady_s()
-                lane.release(exchange)
+                lane.release(exchange, was_served=exchange.was_served)
                 if is_retry:
                     lanes.retries.release(exchange)
             is_retry = True

@@ -33,7 +33,7 @@ class Lane:
     """A semaphore whose waiters time out only while no responses arrive."""
 
     def __init__(self, slots: float, *, frees_parked: bool = False) -> None:
-        self.responded_at = -math.inf
+        self._responded_at = -math.inf
         """When a node last served a request of this lane."""
         self._slots = slots
         self._frees_parked = frees_parked
@@ -57,9 +57,11 @@ class Lane:
         self._schedule_tick()
         if not await waiter.has_slot:
             raise exchange.timed_out_in_queue()
-        exchange.left_queue(steady_s() - max(waiter.since, self.responded_at))
+        exchange.left_queue(steady_s() - max(waiter.since, self._responded_at))
 
-    def release(self, exchange: Exchange) -> None:
+    def release(self, exchange: Exchange, *, was_served: bool = False) -> None:
+        if self._is_ticking and was_served:  # only waiters need the time
+            self._responded_at = steady_s()
         if self._holders.pop(exchange, None) is None:
             return
         while self._waiters:
@@ -79,9 +81,9 @@ class Lane:
         if self._frees_parked:
             for exchange in [exchange for exchange, at in self._holders.items() if now - at >= _PARKED_AFTER_S]:
                 self.release(exchange)
-        if now - self.responded_at >= _TICK_S:
+        if now - self._responded_at >= _TICK_S:
             for _, since, patience_s, has_slot in self._waiters:
-                if now - max(since, self.responded_at) >= patience_s and not has_slot.done():
+                if now - max(since, self._responded_at) >= patience_s and not has_slot.done():
                     has_slot.set_result(False)
             self._waiters = deque(waiter for waiter in self._waiters if not waiter.has_slot.done())
         self._schedule_tick()
@@ -102,4 +104,6 @@ class Lanes:
     def of(self, call: Call) -> Lane:
         if call.waits_s:
             return self._unlimited if call.path in ("/queue/consume", "/queue/heartbeat") else self._waits
-        return self._by_path.get("/queue/ack" if call.is_atomic_ack else call.path, self.default)
+        if call.path == "/atomic" and call.is_atomic_ack:
+            return self._by_path["/queue/ack"]
+        return self._by_path.get(call.path, self.default)

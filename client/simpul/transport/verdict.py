@@ -56,7 +56,7 @@ def is_success(call: Call, status: int, body: bytes) -> bool:
         return False
     if call.body and (sign := _SIGNS_OF_SUCCESS.get(call.path)):  # GET /queue/publish reads a topic of that name
         return sign.search(body) is not None
-    if not _MAY_BE_NOTICE.match(body) or re.search(_PLAIN_OK, body):
+    if body.startswith(b'{"ok":true') or not _MAY_BE_NOTICE.match(body) or re.search(_PLAIN_OK, body):
         return True
     return not all(map(_NOTICE_FIELD.fullmatch, _fields_of(body)))
 
