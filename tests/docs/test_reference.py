@@ -1,5 +1,6 @@
 """What the pages say of fields, limits, metrics and codes is what the code says."""
 
+import inspect
 import re
 from collections.abc import Iterator
 from importlib import import_module
@@ -8,6 +9,7 @@ from typing import Any, get_args
 
 import msgspec
 import pytest
+from simpul import AsyncSimpul
 
 from simpul_server import limits
 from simpul_server.api import limit_counts
@@ -246,3 +248,4 @@ def _known_words() -> Iterator[str]:
         yield from re.findall(r"\w+", " ".join(reply.values for reply in script.replies))
     yield from (row["metric"] for row in table(page("docs/reference/metrics.md").text))
     yield from re.findall(r"\w+", page("docs/reference/client.md").text.partition("\n## Every name\n")[2])
+    yield from inspect.signature(AsyncSimpul).parameters  # that section shows the blocking client
