@@ -79,7 +79,7 @@ def worker(project: Path, url: str, *arguments: str) -> Iterator[None]:
 
 
 def test_transactions_relay_and_settings(project: Path, url: str) -> None:
-    assert "Ran 15 tests" in manage(project, "test", "probe.outbox_tests", SIMPUL_URL=url)
+    assert "Ran 16 tests" in manage(project, "test", "probe.outbox_tests", SIMPUL_URL=url)
 
 
 @pytest.mark.slow

@@ -43,11 +43,12 @@ def before_publish(hook):
     return mock.patch.object(task_backends["default"].client._hooks, "_before_publish", [hook])
 
 
-def sweep_all():
+def sweep_all(queue="default"):
     backend = task_backends["default"]
-    backend.serve("default")
-    ids = list(OutboxTask.objects.order_by("enqueued_at").values_list("id", flat=True))
-    check_blocking(backend.outbox.store, backend.outbox._publisher, backend.client, TOPIC, ids)
+    backend.serve(queue)
+    topic = backend.topic_of(queue)
+    ids = [id for _, id in backend.outbox.store.due([topic], None)]
+    check_blocking(backend.outbox.store, backend.outbox._publisher, backend.client, topic, ids)
 
 
 class NoOutboxTable:
@@ -97,6 +98,18 @@ class Transactions(OutboxMixin, TransactionTestCase):
         sweep_all()
         OutboxTask.objects.all().delete()
         self.assertEqual(tasks.note.get_result(result.id).enqueued_at, result.enqueued_at)
+
+    def test_a_row_whose_queue_is_renamed_runs_in_the_new_queue(self):
+        with without_commit_hooks():
+            result = tasks.note.enqueue(1)
+        OutboxTask.objects.filter(queue="default").update(queue="bills")
+        sweep_all("bills")
+        with mock.patch.object(task_backends["default"], "queues", {"default", "bills"}):
+            self.assertEqual(self.drained(), [1])
+        sweep_all("bills")
+        job = task_backends["default"].client.job("django:bills", result.id)
+        self.assertEqual((job.status().state, OutboxTask.objects.count()), ("done", 0))
+        self.assertRaises(exceptions.TaskResultDoesNotExist, result.refresh)  # its id names the old queue
 
     def test_rows_have_the_format_of_0_5_0(self):
         """During a deploy, relays of both releases read the rows of both."""
