@@ -2,7 +2,7 @@
 """What type checkers know of a program that uses the client: mypy by `make types`, pyright by test_typed_program.py."""
 
 from dataclasses import dataclass
-from typing import Any, assert_type
+from typing import Any, TypeVar, assert_type
 
 from simpul import (
     AsyncJob,
@@ -134,3 +134,14 @@ def outboxes(sp: Simpul, asp: AsyncSimpul, connection: Connection) -> None:
     calls.append(describe.call())
     annotated: list[TaskCall] = [*calls, TaskCall("resize")]
     assert_type(outbox.enqueue(connection, annotated[0]), Job[Any])
+
+
+AnyJob = TypeVar("AnyJob")
+
+
+def outbox_of_either_client(outbox: Outbox[AnyJob], connection: Connection, call: TaskCall) -> AnyJob:
+    return outbox.enqueue(connection, call)
+
+
+def outbox_with_a_declared_result(outbox: Outbox[Job[int]], connection: Connection, call: TaskCall) -> int:
+    return outbox.enqueue(connection, call).result()

@@ -9,6 +9,7 @@ from sqlalchemy import Connection, Engine, Table, inspect
 from sqlalchemy.exc import UnboundExecutionError
 from sqlalchemy.orm import Mapper, Session, registry
 
+from simpul.sqlalchemy.pending import PendingRow
 from simpul.sqlalchemy.store import schema_of
 
 _PROGRAM_BINDS = object()
@@ -16,22 +17,26 @@ _PROGRAM_BINDS = object()
 
 
 class Router:
-    """Sessions choose their database by a mapper. So the table has a mapped class, which has no instances."""
+    """Sessions choose their database by a mapper. So the table has a mapped class."""
 
     def __init__(self, table: Table, engine: Engine) -> None:
         self._table = table
         self._engine = engine
         self._mapper = self._new_mapper()
 
+    @property
+    def mapper(self) -> Mapper[PendingRow]:
+        if inspect(self._mapper.class_, raiseerr=False) is None:  # after clear_mappers()
+            self._mapper = self._new_mapper()
+        return self._mapper
+
     def connection_of(self, session: Session) -> Connection:
-        mapper = self._mapper
-        if inspect(mapper.class_, raiseerr=False) is None:  # after clear_mappers()
-            mapper = self._mapper = self._new_mapper()
+        mapper = self.mapper
         _bind_outbox(session, mapper, self._engine)
         return session.connection(bind_arguments={"mapper": mapper})
 
     def _new_mapper(self) -> Mapper[Any]:
-        return registry().map_imperatively(type("OutboxRecord", (), {}), self._table)
+        return registry().map_imperatively(type("OutboxRecord", (PendingRow,), {}), self._table)
 
 
 def _bind_outbox(session: Session, mapper: Mapper[Any], engine: Engine) -> None:

@@ -21,7 +21,7 @@ from simpul.outbox.relay import Relay, batches
 from simpul.outbox.rows import FIRST_CHECK_S, KEEP_S, Row, checked_keep, grouped, new_row
 from simpul.sqlalchemy.binds import Router, location_of
 from simpul.sqlalchemy.connections import await_, connect_for_drain, connect_for_relay, connect_unpooled
-from simpul.sqlalchemy.pending import AsyncConnectionRows, Destination, SessionRows
+from simpul.sqlalchemy.pending import AsyncConnectionRows, Destination, InsertedRows
 from simpul.sqlalchemy.store import SqlStore, chosen_schema, insert, schema_of
 from simpul.sqlalchemy.table import outbox_table
 from simpul.tasks.functions import TaskCall
@@ -40,6 +40,8 @@ if TYPE_CHECKING:
 
 AnyJob = TypeVar("AnyJob")
 Result = TypeVar("Result")
+Declared = TypeVar("Declared")
+"""The type that a program has named in its annotation of an outbox."""
 
 _LOCATION_ADVICE = "Create an Outbox for each database, and pin its table to one schema with Outbox(..., schema=...)."
 _log = logging.getLogger("simpul")
@@ -108,12 +110,16 @@ class Outbox(Generic[AnyJob]):
 
     @overload
     def enqueue(
-        self: Outbox[Job[Any]], session: _Transactional, call: TaskCall[Result], *, topic: str | None = None
-    ) -> Job[Result]: ...
+        self: Outbox[Job[Declared]], session: _Transactional, call: TaskCall[Result], *, topic: str | None = None
+    ) -> Job[Result | Declared]: ...
     @overload
     def enqueue(
-        self: Outbox[AsyncJob[Any]], session: _Transactional, call: TaskCall[Result], *, topic: str | None = None
-    ) -> AsyncJob[Result]: ...
+        self: Outbox[AsyncJob[Declared]], session: _Transactional, call: TaskCall[Result], *, topic: str | None = None
+    ) -> AsyncJob[Result | Declared]: ...
+    @overload
+    def enqueue(  # without the annotation of `self`, mypy finds the overloads ambiguous
+        self: Outbox[Declared], session: _Transactional, call: TaskCall[Result], *, topic: str | None = None
+    ) -> Declared: ...
     def enqueue(self, session: _Transactional, call: TaskCall, *, topic: str | None = None) -> Any:
         """Add a job to the transaction of a session or connection. It is published after the commit.
 
@@ -123,9 +129,7 @@ class Outbox(Generic[AnyJob]):
         target, origin = _blocking_facade(session), self._origin_of(call, topic)
         row = new_row(self._client, origin.topic.name, call, origin.options)
         if isinstance(target, Session):
-            if self not in target.info:
-                target.info[self] = SessionRows(target, self._insert_in_session, self._publish_committed)
-            target.info[self].add(row)
+            self._router.mapper.class_(row, self._insert_in_session).add_to(target)
         elif target is session:
             self._insert_for_relay(target, [row])
         else:
@@ -154,8 +158,10 @@ class Outbox(Generic[AnyJob]):
             )
         return origin
 
-    def _insert_in_session(self, session: Session, rows: list[Row]) -> Destination:
-        return self._insert(self._router.connection_of(session), rows, FIRST_CHECK_S)
+    def _insert_in_session(self, session: Session, rows: list[Row]) -> None:
+        if self not in session.info:
+            session.info[self] = InsertedRows(session, self._publish_committed)
+        session.info[self].add(self._insert(self._router.connection_of(session), rows, FIRST_CHECK_S), rows)
 
     def _insert_for_relay(self, connection: Connection, rows: list[Row]) -> None:
         """A connection has no event after its commit, so its rows are due at once."""

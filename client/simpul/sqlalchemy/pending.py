@@ -1,18 +1,16 @@
-"""Rows between `enqueue` and the end of their transaction.
-
-They are not objects of the ORM, so the program's listeners and `session.new` never see them.
-"""
+"""Rows between `enqueue` and the end of their transaction."""
 
 from __future__ import annotations
 
 import logging
+import secrets
 from collections.abc import Callable
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import Connection, event
-from sqlalchemy.orm import Session, SessionTransaction
+from sqlalchemy import Connection, event, inspect
+from sqlalchemy.orm import Session, SessionTransaction, UOWTransaction, make_transient_to_detached
 
-from simpul.outbox.rows import Row
+from simpul.outbox.rows import Row, grouped
 
 _log = logging.getLogger("simpul")
 
@@ -24,69 +22,69 @@ class Destination(NamedTuple):
     chosen_schema: str | None
 
 
-class SessionRows:
-    """Calls `insert` at each flush of the session, and `on_commit` after its commit."""
+class PendingRow:
+    """Represents a row in `session.new`, so the session counts it as a change, and drops it like any new object.
 
-    def __init__(
-        self,
-        session: Session,
-        insert: Callable[[Session, list[Row]], Destination],
-        on_commit: Callable[[Destination, list[Row]], None],
-    ) -> None:
-        self._session = session
-        self._insert = insert
-        self._on_commit = on_commit
-        self._pending: dict[SessionTransaction | None, list[Row]] = {}
-        """By the transaction or savepoint whose end drops them."""
-        self._inserted: dict[Destination, list[Row]] = {}
-        self._has_committed = self._awaits_commit = False
-        # A session without changed objects emits no flush event, and its commit does not flush.
-        self._flush_objects, self._has_no_changes = session.flush, session._is_clean
-        vars(session).update(flush=self._flush, _is_clean=self._is_clean)
-        event.listen(session, "after_transaction_end", self._on_end)
+    It leaves the session when a flush begins, because flush listeners expect the program's own models.
+    """
 
-    def add(self, row: Row) -> None:
-        transaction = self._session._autobegin_t()
-        if not transaction.is_active:
+    def __init__(self, row: Row, insert: Callable[[Session, list[Row]], None]) -> None:
+        self.topic, self.id, self.job, self.enqueued_at, self.nonce = self.row = row
+        self.insert = insert
+
+    def add_to(self, session: Session) -> None:
+        if not session.is_active:
             _log.warning(
                 "Job %r of %r was enqueued after the end of its transaction, as in an after_commit listener, and is "
                 "not committed with it. Call outbox.enqueue before the commit, such as in a before_commit listener.",
-                *(row.id, row.topic),
+                *(self.row.id, self.row.topic),
             )
-        # Like an object that is added in `after_commit`, such a row waits for the session's next commit.
-        owner = transaction.parent if transaction._state.name == "COMMITTED" else transaction
-        self._pending.setdefault(owner, []).append(row)
-        if self._session._flushing:
-            self._insert_pending()
+        if session.is_active and session._flushing:  # SQLAlchemy's manual uses this attribute for `get_bind`
+            self.insert(session, [self.row])
+        else:
+            session.add(self)
 
-    def _is_clean(self) -> bool:
-        return not (self._pending and self._session.is_active) and self._has_no_changes()
 
-    def _flush(self, *args: Any, **kwargs: Any) -> None:
-        self._flush_objects(*args, **kwargs)
-        self._insert_pending()
+@event.listens_for(Session, "before_flush", insert=True)  # a session's own listeners run after those of its class
+def _insert_pending_rows(session: Session, flush: UOWTransaction, _objects: object) -> None:
+    """After an error the rows stay pending, so the session cannot commit without them."""
+    for insert, pending in grouped((new.insert, new) for new in session.new if isinstance(new, PendingRow)).items():
+        insert(session, [new.row for new in pending])
+        for new in pending:
+            session.expunge(new)
+        if not session.new:
+            _keep_flush_events(session, flush, pending[0])
 
-    def _insert_pending(self) -> None:
-        """After an error the rows stay pending, so the session cannot commit without them."""
-        session, rows = self._session, [row for rows in self._pending.values() for row in rows]
-        if not rows or not session.is_active:
-            return
-        was_flushing, session._flushing = session._flushing, True  # by this, a `get_bind` chooses the primary
-        try:
-            self._inserted.setdefault(self._insert(session, rows), []).extend(rows)
-        finally:
-            session._flushing = was_flushing
-        self._pending.clear()
-        if not self._awaits_commit:  # not earlier: no listener can be added during its own event
-            self._awaits_commit = True
-            event.listen(session, "after_commit", self._after_commit)
+
+def _keep_flush_events(session: Session, flush: UOWTransaction, inserted: PendingRow) -> None:
+    """A flush without objects emits no `after_flush`, and zope.sqlalchemy would then not commit.
+
+    So the flush gets an unchanged object, to which the session has only a weak reference.
+    """
+    stored = type(inserted)(inserted.row._replace(nonce=secrets.token_hex(8)), inserted.insert)
+    make_transient_to_detached(stored)
+    session.add(stored)
+    flush.register_object(inspect(stored, raiseerr=True), listonly=True)
+
+
+class InsertedRows:
+    """Calls `on_commit` with the rows of each transaction that the session commits."""
+
+    def __init__(self, session: Session, on_commit: Callable[[Destination, list[Row]], None]) -> None:
+        self._on_commit = on_commit
+        self._inserted: dict[Destination, list[Row]] = {}
+        self._has_committed = False
+        event.listen(session, "after_commit", self._after_commit)
+        event.listen(session, "after_transaction_end", self._on_end)
+
+    def add(self, destination: Destination, rows: list[Row]) -> None:
+        self._inserted.setdefault(destination, []).extend(rows)
 
     def _after_commit(self, session: Session) -> None:
         self._has_committed = not session.in_nested_transaction()
 
     def _on_end(self, _session: Session, transaction: SessionTransaction) -> None:
         """Unlike at `after_commit`, the session has returned its connection, so a pool of one is enough."""
-        self._pending.pop(transaction, None)
         if transaction.parent is None:
             inserted = self._inserted if self._has_committed else {}
             self._inserted, self._has_committed = {}, False

@@ -147,6 +147,9 @@ class SqlAlchemy(Orm):
     def __init__(self, sp: Simpul, url: sqlalchemy.URL, setup: Setup) -> None:
         super().__init__(url, setup)
         self._open(url, setup)
+        self._checked_out: set[Any] = set()
+        sqlalchemy.event.listen(self.engine.pool, "checkout", lambda _, record, _proxy: self._checked_out.add(record))
+        sqlalchemy.event.listen(self.engine.pool, "checkin", lambda _, record: self._checked_out.discard(record))
         metadata = sqlalchemy.MetaData(**setup.metadata)
         self.outbox = Outbox(sp, self.engine, metadata, **setup.outbox)
         schemas = self.engine.get_execution_options().get("schema_translate_map", {})
@@ -167,7 +170,7 @@ class SqlAlchemy(Orm):
         self.session.execute(sqlalchemy.text(statement))
 
     def connections_in_use(self) -> int:
-        return self.engine.pool.checkedout()
+        return len(self._checked_out)
 
 
 class AsyncSqlAlchemy(SqlAlchemy):

@@ -30,7 +30,8 @@ def _audit_all_models(orm: Any) -> None:
             signal.connect(audit)
             orm.stack.callback(signal.disconnect, audit)
     else:
-        event.listen(orm.session, "before_flush", lambda session, *_: list(map(audit, session.new)))
+        for name in ("before_flush", "after_flush"):  # the class is that of one sessionmaker
+            event.listen(type(orm.session), name, lambda session, *_: list(map(audit, session.new)))
         event.listen(Mapper, "before_insert", before_insert)
         orm.stack.callback(event.remove, Mapper, "before_insert", before_insert)
 
@@ -107,7 +108,12 @@ _SETUPS = {
         Setup(metadata={"naming_convention": {"pk": "pk_%(table_name)s"}}),
     ),
     "listeners": ("sqlite", _BLOCKING, Setup(prepare=_audit_all_models)),
-    "connect-listener": ("postgresql", [SqlAlchemy], Setup(prepare=_set_time_zone)),
+    "connect-listener": (
+        "postgresql",
+        [SqlAlchemy],
+        # Without this mode, SQLAlchemy 2.0.0 commits nothing on such a connection.
+        Setup(prepare=_set_time_zone, session={"join_transaction_mode": "control_fully"}),
+    ),
     "static-pool": ("sqlite", [SqlAlchemy], Setup(engine={"poolclass": StaticPool})),
     "wal-and-immediate": (
         "sqlite",

@@ -298,6 +298,21 @@ def test_job_of_a_listener_commits_or_is_warned_of(
 
 @pytest.mark.slow
 @on_sqlite
+def test_job_counts_as_a_change_of_its_session(sp: Simpul, name: Callable[[], str], engine: Engine) -> None:
+    """Programs commit only if `session.new` has objects or, like zope.sqlalchemy, if there was an `after_flush`."""
+    outbox, topic, flushed = create_outbox(sp, engine, engine), sp.topic(name()), []
+    with Session(engine) as session:
+        event.listen(session, "after_flush", lambda *_: flushed.append(list(session)))
+        outbox.enqueue(session, TaskCall("dropped"), topic=topic.name)
+        session.expunge_all()
+        job = outbox.enqueue(session, TaskCall("mail"), topic=topic.name)
+        assert len(session.new) == 1
+        session.commit()
+    assert (flushed, [message.id for message in topic.peek("ready")]) == ([[]], [job.id])
+
+
+@pytest.mark.slow
+@on_sqlite
 def test_session_does_not_commit_without_its_job_and_drops_it_when_closed(sp: Simpul, engine: Engine) -> None:
     outbox = Outbox(sp, engine, MetaData())
     Base.metadata.create_all(engine)
@@ -370,7 +385,7 @@ async def test_async_connection_does_not_commit_without_its_job(
 @pytest.mark.slow
 @on_sqlite
 async def test_cancel_of_a_job_that_has_only_its_row_raises(
-    sp: Simpul, asp: AsyncSimpul, name: Callable[[], str], engine: Engine
+    sp: Simpul, asp: AsyncSimpul, name: Callable[[], str], engine: Engine, caplog: pytest.LogCaptureFixture
 ) -> None:
     outbox, topic = create_outbox(sp, engine, engine), sp.topic(name(), max_length=1)
     with Session(engine) as session:
@@ -383,6 +398,8 @@ async def test_cancel_of_a_job_that_has_only_its_row_raises(
     with pytest.raises(MessageUnknown):
         refused.cancel()
     assert published.cancel()
+    assert [sp.job(topic, refused.id).cancel() for _ in range(2)] == [False, False]  # as for an ended job
+    assert caplog.text.count("it will still run") == 1
 
 
 @pytest.mark.slow
