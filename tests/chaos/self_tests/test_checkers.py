@@ -15,6 +15,7 @@ from tests.chaos.checkers.holds import (
     no_renewal_after_force_release,
     no_two_holders,
 )
+from tests.chaos.checkers.loss_reports import LOSS_REPORT, no_loss_is_reported_without_a_loss
 from tests.chaos.checkers.models import is_a_fenced_mutex, is_an_owner_aware_mutex
 from tests.chaos.checkers.permits import is_a_semaphore
 from tests.chaos.checkers.register import no_guarded_update_is_lost, no_plain_update_is_lost, stale_writers_fail
@@ -50,6 +51,10 @@ RELEASED_BY_A_REPEAT = [
 ]
 
 BAD: dict[str, tuple[Checker, list[Event]]] = {
+    "a certain loss report without a fault": (
+        no_loss_is_reported_without_a_loss,
+        [Event("operator", LOSS_REPORT, "generation 2", 2, 2, "ok", values={"is_certain": True, "detail": ""})],
+    ),
     "two grants within one lease": (no_two_holders, [acquire("a", (0, 5), 1), acquire("b", (10, 15), 2)]),
     "a grant within a renewed lease": (
         no_two_holders,
