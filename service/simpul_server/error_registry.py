@@ -1527,7 +1527,7 @@ class NodeDiskChanged(SimpulError):
         'The other nodes refuse {url}: they know it with the disk {known}, and its SIMPUL_DATA is empty or from another disk.'
     )
     action = (
-        'Mount its own folder again, and restart it. If that folder is permanently lost, leave the node running on the empty one, and run: simpul members replace-disk {url} {known}'
+        'Mount its own folder again, and restart it. If that folder is permanently lost, leave the node running on the empty one, and run `simpul members replace-disk {url} {known}`.'
     )
     retry = "later"
 

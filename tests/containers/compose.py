@@ -145,7 +145,7 @@ def test_up_waits_for_a_node_with_a_lost_volume_until_it_is_repaired(checkout: C
     with checkout.start(UP) as up:
         wait_until(has_failed_eight_probes, "a slow start", HANG_S)
         assert up.poll() is None
-        repair = json.loads(max(failures)[1])["action"].partition("run: ")[2]
+        repair = json.loads(max(failures)[1])["action"].split("`")[1]
         checkout.run(f"{COMPOSE} exec -T n1 {repair}")
         _, errors = up.communicate(timeout=HANG_S)
         assert up.returncode == 0, errors

@@ -221,7 +221,7 @@ def test_voter_with_an_empty_volume_names_its_disk_and_the_command_that_repairs_
     status = simpul(ROOT, "status").stdout
     assert "replace-disk" in status
     assert "REDIS_URL" not in status
-    command = wiped.get("/readyz").json["action"].partition("run: simpul ")[2].split()
+    command = wiped.get("/readyz").json["action"].split("`")[1].split()[1:]
     repaired = simpul(ROOT, *command)
     assert repaired.returncode == 0, repaired.stderr
     wiped.wait_for("/readyz?part=locks")
