@@ -12,10 +12,12 @@ local function pop_page(queue, staying)
     return
   end
   local tombstones, left, cleared, dropped = redis.call("HMGET", queue.removed, unpack(ids)), {}, {}, 0
+  -- The ids of ready messages that a redrive has claimed keep their places (see queue.claim).
+  local may_have_claims = redis.call("HEXISTS", queue.flow, "sent_here") == 1 and redis.call("EXISTS", queue.delayed) == 1
   for at, id in ipairs(ids) do
     -- If a message was published again under the same id, the removed one comes first.
     local count = tombstones[at] and (left[id] or tonumber(tombstones[at])) or 0
-    if count == 0 then
+    if count == 0 or may_have_claims and claimed_until(redis.call("HGET", queue.messages, reason_field .. id)) > 0 then
       staying[#staying + 1] = id
     else
       left[id], dropped = count - 1, dropped + 1
@@ -34,18 +36,12 @@ local function pop_page(queue, staying)
   return dropped
 end
 
--- Whether a redrive has claimed ready messages. Their ids keep their places in the list (see queue.claim).
-local function has_claims(queue)
-  local id = redis.call("HEXISTS", queue.flow, "sent_here") == 1 and redis.call("ZRANGE", queue.delayed, 0, 0)[1]
-  return id and without_claim(redis.call("HGET", queue.messages, reason_field .. id)) ~= ""
-end
-
 -- Compacts a list that is mostly removed ids. A call drops at least as many ids as it pushes back, so each removal costs O(1).
--- While publishing is paused, the list cannot grow, and an export relies on its positions. Returns whether to call again.
+-- During a pause, an export relies on the positions in the list. Returns whether to call again.
 local function compact_ready(queue)
   local removed = queue.packed_settings and tonumber(redis.call("HGET", queue.removed, ""))
   local ready = removed and redis.call("LLEN", queue.ready) - removed
-  if not removed or removed <= ready or ready > compaction_ready_max or queue.config.paused_in or has_claims(queue) then
+  if not removed or removed <= ready or ready > compaction_ready_max or queue.config.paused_in or queue.config.paused_out then
     return false
   end
   local staying, dropped = {}, 0

@@ -4,7 +4,7 @@ from random import Random
 
 import pytest
 
-from tests.lua.runner import Message, Runner, out_of_memory
+from tests.lua.runner import CLAIM_MS, Message, Runner, out_of_memory
 
 
 def compacted_length(run: Runner) -> int:
@@ -45,17 +45,23 @@ def test_compaction_begins_when_most_ids_are_removed_and_needs_no_memory(run: Ru
     assert not run.redis.exists(run.key("removed", "topic"))
 
 
-def test_compaction_waits_while_publishing_is_paused(run: Runner) -> None:
-    run.publish("a")
-    add_removed(run, 2)
-    run.configure(paused_in=True)
+@pytest.mark.parametrize("pause", ["paused_in", "paused_out"])
+def test_compaction_waits_during_a_pause_so_that_an_export_misses_nothing(run: Runner, pause: str) -> None:
+    run.publish("first")
+    add_removed(run, 99)
+    run.publish("between", "removed98")
+    run.configure(**{pause: True})
+    _, member, place, *_ = run.call("queue.export", "topic", part="ready").fields
+    assert member == b"removed98"
+    run.process_due()
+    assert b"between" in run.call("queue.export", "topic", part="ready", member=member, place=place).fields
+    run.configure(**{pause: ""})
     assert compacted_length(run) == 3
-    run.configure(paused_in="")
-    assert compacted_length(run) == 1
 
 
 def test_compaction_keeps_the_places_of_claimed_messages(run: Runner) -> None:
-    run.publish("own")
+    run.publish("own", Message("due before the claim ends", delay_ms=CLAIM_MS // 2))
+    add_removed(run, 1)
     run.move_in(*((f"{name}~1", Message(name, headers=b'{"dead-reason":"x"}')) for name in "ab"))
     claim = run.claim("sent")
     assert run.counted()["ready"] == 1
