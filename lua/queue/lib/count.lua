@@ -72,7 +72,7 @@ local function count_messages(queue, now_ms)
     return counts, 0, 0
   end
   counts[4] = now_ms - published_ms(record)
-  return counts, #record, ready_after_ms(record, redis.call("HGET", queue.messages, reserve_field .. head))
+  return counts, #record, ready_since_ms(record, redis.call("HGET", queue.messages, reserve_field .. head)) - published_ms(record)
 end
 
 -- Whether a publish would be refused because the topic has as many messages as its settings allow. `counts` as returned by

@@ -18,14 +18,21 @@ local function make_ready(queue, id, priority, is_first)
   redis.call("ZADD", queue.urgent, string.format("%.0f", score), id)
 end
 
--- The same for a message that becomes ready after its publication: its ready age begins now. `reserve`: the value of its
--- `reserve_field`, if the caller has read it.
+-- The same for a message that becomes ready after its publication: its ready age begins now. If it goes before other ready
+-- messages, it takes over their ready age, which it would hide otherwise. `reserve`: the value of its `reserve_field`, if the
+-- caller has read it.
 local function make_ready_from_now(queue, id, priority, is_first, reserve)
   if reserve == nil then
     reserve = redis.call("HGET", queue.messages, reserve_field .. id)
   end
   queue.now_digits = queue.now_digits or queue.now_ms .. ""
-  redis.call("HSET", queue.messages, reserve_field .. id, with_ready_time(reserve, queue.now_digits))
+  if is_first and not queue.head_digits then
+    local head = redis.call("LINDEX", queue.ready, 0) or redis.call("ZRANGE", queue.urgent, 0, 0)[1]
+    local found = head and redis.call("HMGET", queue.messages, head, reserve_field .. head)
+    queue.head_digits = found and found[1] and ready_since_ms(count_read(queue, found[1]), found[2]) .. "" or queue.now_digits
+  end
+  reserve = with_ready_time(reserve, is_first and queue.head_digits or queue.now_digits)
+  redis.call("HSET", queue.messages, reserve_field .. id, reserve)
   make_ready(queue, id, priority, is_first)
 end
 

@@ -69,9 +69,9 @@ local function with_ready_time(reserve, now_digits)
   return reserve and string.sub(reserve, 1, -14) .. now_digits or now_digits
 end
 
--- How long after its publication a message last became ready, in ms.
-local function ready_after_ms(record, reserve)
-  return math.max((tonumber(string.sub(reserve or "", -13)) or 0) - published_ms(record), 0)
+-- When a message last became ready.
+local function ready_since_ms(record, reserve)
+  return math.max(tonumber(string.sub(reserve or "", -13)) or 0, published_ms(record))
 end
 
 -- Reads priority, expiry and ordering key from a record.

@@ -47,3 +47,22 @@ def test_ready_time_is_stored_within_the_reserve_and_ends_with_the_message(run: 
     assert [run.redis.hstrlen(messages, field) for field in ("\tprompt", "\tlate")] == [0, reserved or 13]
     run.ack(run.receipt(), run.receipt())
     assert not run.redis.exists(messages)
+
+
+@pytest.mark.parametrize("priority", [0, 5])
+@pytest.mark.parametrize("is_nacked", [True, False])
+def test_returned_delivery_does_not_hide_the_ready_age_of_the_backlog(
+    run: Runner, priority: int, is_nacked: bool
+) -> None:
+    run.publish(Message("failing", priority=priority))
+    run.advance_clock(100_000)
+    run.publish(Message("backlog", priority=priority))
+    run.advance_clock(600_000)
+    receipt = run.receipt()
+    if is_nacked:
+        run.nack(receipt)
+    else:
+        run.advance_clock(60_001)
+        run.process_due()
+    *_, ready_after_ms, _ = run.call("queue.inspect", "topic").fields
+    assert 100_000 <= ready_after_ms < 600_000
