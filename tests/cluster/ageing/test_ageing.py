@@ -61,17 +61,18 @@ def test_ten_times_the_rounds_leave_the_same_in_redis(cluster: TimedCluster, pol
 
 @on_virtual_time
 @pytest.mark.slow
-def test_written_tags_are_swept_without_waiting_for_the_hourly_sweep(cluster: TimedCluster) -> None:
+def test_written_tags_are_swept_whenever_they_have_grown_by_a_quarter(cluster: TimedCluster) -> None:
     rounds = Rounds(cluster.replace_with_one_node())
     began_s, live = cluster.now_s, tag_sweeper.PAGE_SIZE + 1
     for _ in range(live):
         rounds.post("/cache/put", key=rounds.name(), value=1, tags=["put", "increment", "atomic"])
     cluster.pass_time(tag_sweeper.SWEEP_AFTER_S + 2)
-    rounds.post("/cache/put", key=rounds.name(), value=1, ttl_ms=1000, tags=["put"])
-    rounds.post("/cache/increment", key=rounds.name(), ttl_ms=1000, tags=["increment"])
-    put = {"op": "cache.put", "key": rounds.name(), "value": 1, "ttl_ms": 1000, "tags": ["atomic"]}
-    rounds.post("/atomic", operations=[put])
-    assert census(cluster)["length of tag"] == 3 * live + 3
-    cluster.pass_time(tag_sweeper.SWEEP_AFTER_S + 2)
-    assert census(cluster)["length of tag"] == 3 * live
+    for added, left in ((1, live + 1), (live // 4, live)):
+        for _ in range(added):
+            rounds.post("/cache/put", key=rounds.name(), value=1, ttl_ms=1000, tags=["put"])
+            rounds.post("/cache/increment", key=rounds.name(), ttl_ms=1000, tags=["increment"])
+            put = {"op": "cache.put", "key": rounds.name(), "value": 1, "ttl_ms": 1000, "tags": ["atomic"]}
+            rounds.post("/atomic", operations=[put])
+        cluster.pass_time(tag_sweeper.SWEEP_AFTER_S + 2)
+        assert census(cluster)["length of tag"] == 3 * left
     assert cluster.now_s - began_s < index_sweep.CHECK_EVERY_S
