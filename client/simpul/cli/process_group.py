@@ -15,10 +15,9 @@ import time
 from collections.abc import Callable, Mapping, Sequence
 from types import FrameType
 
-from simpul.cli.command_processes import CommandProcesses, signal_groups
+from simpul.cli import command_processes, terminal
 from simpul.cli.lock_exits import report
 from simpul.cli.lock_holding import OWNER_VARIABLE
-from simpul.cli.terminal import ACCESS_SIGNALS, Terminal
 
 assert sys.platform != "win32"  # noqa: S101 - for mypy
 
@@ -32,8 +31,8 @@ _REPORT_AFTER_S = 0.2
 _PR_SET_CHILD_SUBREAPER = 36
 
 
-def processes_of(group: int, session: int, variables: Mapping[str, str]) -> CommandProcesses:
-    return CommandProcesses(group, session, f"{OWNER_VARIABLE}={variables[OWNER_VARIABLE]}")
+def processes_of(group: int, session: int, variables: Mapping[str, str]) -> command_processes.CommandProcesses:
+    return command_processes.CommandProcesses(group, session, f"{OWNER_VARIABLE}={variables[OWNER_VARIABLE]}")
 
 
 class ProcessGroup:
@@ -52,9 +51,9 @@ class ProcessGroup:
             _adopt_orphans()
         # Blocks signals until they can be forwarded to the command.
         before = signal.pthread_sigmask(signal.SIG_BLOCK, FORWARDED)
-        self._terminal: Terminal | None = None
+        self._terminal: terminal.Terminal | None = None
         with contextlib.suppress(OSError):
-            self._terminal = Terminal()
+            self._terminal = terminal.Terminal()
 
         def prepare() -> None:
             os.setpgrp()
@@ -92,9 +91,9 @@ class ProcessGroup:
             self._broadcast_at = -math.inf
             self._signalled_groups |= {process.group for process in self.processes.running()}
         else:
-            signal_groups(tuple(self._signalled_groups), number)
+            command_processes.signal_groups(tuple(self._signalled_groups), number)
         if number in _STOP_SIGNALS:  # a suspended process would not act on it
-            signal_groups(tuple(self._signalled_groups), signal.SIGCONT)
+            command_processes.signal_groups(tuple(self._signalled_groups), signal.SIGCONT)
 
     def _is_broadcast(self) -> bool:
         received_at = time.monotonic()
@@ -126,8 +125,8 @@ class ProcessGroup:
             orphaned = {process.group for process in processes if process.parent not in ids} - self._signalled_groups
             self._signalled_groups |= orphaned
             if self.stop_signal:
-                signal_groups(orphaned, self.stop_signal)
-                signal_groups(orphaned, signal.SIGCONT)
+                command_processes.signal_groups(orphaned, self.stop_signal)
+                command_processes.signal_groups(orphaned, signal.SIGCONT)
             if time.monotonic() >= report_at:
                 report_at = math.inf
                 names = ", ".join(f"{process.id} ({process.name})" for process in processes)
@@ -143,16 +142,16 @@ class ProcessGroup:
                     time.sleep(_POLL_INTERVAL_S)
                 else:
                     wants_terminal = False
-                    signal_groups([self.id], signal.SIGCONT)
+                    command_processes.signal_groups([self.id], signal.SIGCONT)
             elif not os.WIFSTOPPED(status):
                 if child == self.id:
                     return os.waitstatus_to_exitcode(status)
             elif child == self.id or (terminal and child == terminal.detector):
-                if os.WSTOPSIG(status) in ACCESS_SIGNALS:
+                if os.WSTOPSIG(status) in terminal.ACCESS_SIGNALS:
                     wants_terminal = True
                 # `top` reacts to the terminal's signals with SIGSTOP, which would block the terminal for good.
                 elif os.WSTOPSIG(status) != signal.SIGSTOP or (terminal and terminal.belongs_to(self.id)):
-                    signal_groups([self.id], signal.SIGCONT)
+                    command_processes.signal_groups([self.id], signal.SIGCONT)
 
 
 def _reap_children() -> None:
