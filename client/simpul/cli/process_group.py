@@ -134,11 +134,11 @@ class ProcessGroup:
 
     def _wait_for_command(self) -> int:
         """Also reaps the other children, which include all orphans if this is the first process of a container."""
-        terminal, wants_terminal = self._terminal, False
+        tty, wants_terminal = self._terminal, False
         while True:
             child, status = os.waitpid(-1, os.WUNTRACED | (os.WNOHANG if wants_terminal else 0))
             if not child:
-                if terminal and not terminal.lend(self.id):
+                if tty and not tty.lend(self.id):
                     time.sleep(_POLL_INTERVAL_S)
                 else:
                     wants_terminal = False
@@ -146,11 +146,11 @@ class ProcessGroup:
             elif not os.WIFSTOPPED(status):
                 if child == self.id:
                     return os.waitstatus_to_exitcode(status)
-            elif child == self.id or (terminal and child == terminal.detector):
+            elif child == self.id or (tty and child == tty.detector):
                 if os.WSTOPSIG(status) in terminal.ACCESS_SIGNALS:
                     wants_terminal = True
                 # `top` reacts to the terminal's signals with SIGSTOP, which would block the terminal for good.
-                elif os.WSTOPSIG(status) != signal.SIGSTOP or (terminal and terminal.belongs_to(self.id)):
+                elif os.WSTOPSIG(status) != signal.SIGSTOP or (tty and tty.belongs_to(self.id)):
                     command_processes.signal_groups([self.id], signal.SIGCONT)
 
 
