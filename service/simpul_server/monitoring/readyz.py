@@ -66,10 +66,10 @@ async def readyz(
     primaries: Primaries, authority: Authority, subscriber: Subscriber, health: ProbedHealth, request: ReadyRequest
 ) -> Ready:
     """Check whether the node can serve requests. If so, send it traffic."""
-    if excluded := exclusion_of(authority):
+    if isinstance(excluded := exclusion_of(authority), NodeDiskChanged):
         raise excluded.with_traceback(None)
     if refusal_of_keys := authority.refusal_of_keys():
-        raise refusal_of_keys
+        raise (excluded or refusal_of_keys).with_traceback(None)
     if not primaries.serves:
         raise primaries.refusal.with_traceback(None)
     if authority.delegation.is_awaited(has_leader=authority.member.runner.soft_state.leader is not None):
