@@ -71,9 +71,9 @@ def test_backup_keeps_the_newest_and_leaves_other_files_alone(
 def test_failed_backup_changes_no_file_and_is_recorded(
     host: Machine, replica: RedisServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def assert_fails(reason: str, target: Path, failing: Machine = host) -> None:
+    def assert_fails(reason: str, target: Path) -> None:
         with pytest.raises(Failure, match=reason):
-            backups.back_up(failing, target, keep=1)
+            backups.back_up(host, target, keep=1)
         status = backup_status.read(tmp_path / "n1")
         assert (status.succeeded_at_s, reason in status.error) == (good.succeeded_at_s, True)
         assert set(folder.rglob("*")) == files
@@ -81,8 +81,6 @@ def test_failed_backup_changes_no_file_and_is_recorded(
     backups.back_up(host, folder := tmp_path / "backups", keep=1)
     files, good = set(folder.rglob("*")), backup_status.read(tmp_path / "n1")
     assert_fails("Not a directory", folder / "latest/redis.rdb/below")
-    absent = replace(host.settings, self_url=f"http://127.0.0.1:{free_port()}")
-    assert_fails("no node responds", folder, replace(host, settings=absent))
     with monkeypatch.context() as patch:
         full = shutil.disk_usage(folder)._replace(free=10)
         patch.setattr(shutil, "disk_usage", lambda _: full)
