@@ -39,6 +39,8 @@ _KIND_OF_STATE = {
     **dict.fromkeys(("sleeping", "slept"), "sleep"),
     **dict.fromkeys(("waiting", "received", "timed_out"), "wait"),
 }
+_PLAIN_TYPES = (bool, int, str)
+"""JSON keeps their values as they are."""
 _suspension = msgspec.json.Decoder(api_types.Suspension).decode
 _result_types: WeakKeyDictionary[FunctionType, Any] = WeakKeyDictionary()
 _changed_results: set[tuple[str | None, str]] = set()
@@ -238,7 +240,7 @@ def result_of(step: Step, function: Callable[..., Any], returned: Any = msgspec.
         value = decode(raw, kind := _return_type(function))
     except (TypeError, ValueError) as error:
         raise Reject(f"stored result of step {step.name} does not fit its function's return type: {error}") from None
-    if returned is not msgspec.UNSET:
+    if returned is not msgspec.UNSET and not (type(returned) is kind and kind in _PLAIN_TYPES):
         name = getattr(function, "__qualname__", type(function).__qualname__)
         key = getattr(function, "__module__", None), name
         if key not in _changed_results and warn_of_change(name, returned, raw, kind):
@@ -253,6 +255,8 @@ def _return_type(function: Callable[..., Any]) -> Any:
         kind = _annotated_result(function)
     except ValueError:  # a built-in function without a signature
         return None
+    if type(kind) is type:
+        return kind
     if (get_origin(kind) or kind) in (Awaitable, Coroutine):
         kind = (get_args(kind) or (None,))[-1]
     if kind is Self:

@@ -52,7 +52,7 @@ class StepOrder:
         """With none of its callbacks ready, the job has seen all that it will. Only the loops of asyncio show that."""
         if (ready := getattr(loop, "_ready", None)) is None or len(ready) > _CALLBACKS_MAX:
             return False
-        return not any(self._is_own(callback._context) for callback in ready.copy())
+        return not ready or not any(self._is_own(callback._context) for callback in ready.copy())
 
     def _release_next(self, loop: asyncio.AbstractEventLoop) -> None:
         """Runs in each iteration of the event loop while a step waits."""

@@ -25,7 +25,7 @@ class Waiters(dict[Callable[[], None], Callable[[], object]]):
     """For each waiting flow, the function that wakes it and its condition."""
 
     def notify(self) -> None:
-        for wake, until in self.copy().items():
+        for wake, until in self.copy().items() if self else ():
             if until() and self.pop(wake, None):
                 wake()
 

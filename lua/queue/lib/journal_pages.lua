@@ -15,7 +15,7 @@ local page_bytes = 512
 local function open_journal(queue, id)
   local last, packed = unpack(redis.call("HMGET", queue.messages, journal_field .. id, pages_field .. id))
   local full = packed and cmsgpack.unpack(packed) or { pages = 0, steps = 0, signals = 0, bytes = 0 }
-  return { queue = queue, id = id, last = last or "", full = full }
+  return { queue = queue, id = id, last = last or "", full = full, index = {} }
 end
 
 -- The whole text, as it is stored.
@@ -27,11 +27,15 @@ local function text_of(journal)
   return journal.text
 end
 
--- Returns the part of the index to which a step belongs, the field of that part, and the step's mark in it.
+-- Returns the part of the index to which a step belongs, which is read only once, and the step's mark in it.
 local function index_of(journal, name)
   local hash = redis.sha1hex(name)
-  local field = page_field(journal.id, -1 - tonumber(string.sub(hash, 1, 1), 16) % index_pages)
-  return redis.call("HGET", journal.queue.messages, field) or "", field, string.sub(hash, 2, 6) .. " "
+  local number = 1 + tonumber(string.sub(hash, 1, 1), 16) % index_pages
+  if not journal.index[number] then
+    local field = page_field(journal.id, -number)
+    journal.index[number] = { field = field, marks = redis.call("HGET", journal.queue.messages, field) or "" }
+  end
+  return journal.index[number], string.sub(hash, 2, 6) .. " "
 end
 
 local function find_step(journal, name)
@@ -39,8 +43,8 @@ local function find_step(journal, name)
   if entry or journal.full.pages == 0 then
     return entry
   end
-  local index, _, mark = index_of(journal, name)
-  return string.find(index, mark, 1, true) and find_entry(text_of(journal), step_section, name)
+  local part, mark = index_of(journal, name)
+  return string.find(part.marks, mark, 1, true) and find_entry(text_of(journal), step_section, name)
 end
 
 -- Adds steps or signals, or returns a refusal if they do not all fit. save_journal writes them.
@@ -92,11 +96,16 @@ local function fill_pages(journal)
       pages[#pages + 1] = entry
     end
     if section == step_section then
-      local index, field, mark = index_of(journal, (parse_entry(entry)))
-      redis.call("HSET", messages, field, index .. mark)
+      local part, mark = index_of(journal, (parse_entry(entry)))
+      part.marks, part.is_changed = part.marks .. mark, true
       full.steps = full.steps + 1
     elseif section == signal_section then
       full.signals = full.signals + 1
+    end
+  end
+  for _, part in pairs(journal.index) do
+    if part.is_changed then
+      redis.call("HSET", messages, part.field, part.marks)
     end
   end
   for _, page in ipairs(pages) do
