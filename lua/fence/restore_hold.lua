@@ -6,7 +6,7 @@
 --   remembers may come back, even beyond the limit of a semaphore. It works above maxmemory.
 -- KEYS: fence ended_holds lock_events hold+ readers+ reader_holds+
 -- ARGV:
---   guard=0: 1 = Redis may evict keys, so the holds are guarded (see lock/lib/guard)
+--   guard=0: 1 = Redis may evict keys, so the holds are guarded (see lock/lib/eviction_guard)
 --   owner+: holder of the lock
 --   grant+: "token ttl_ms", the token of the hold and the longest lease that it was given
 --   left_ms+: for how long Redis must keep the hold, ms

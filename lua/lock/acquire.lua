@@ -10,7 +10,7 @@
 --   mode?: shared or semaphore, empty = exclusive
 --   detail?: further options (see lock/lib/grant), empty = a plain lock
 --   caller?: caller that gets the grant and may withdraw it, hexadecimal; empty without a request id
---   guard=0: 1 = Redis may evict keys, so the holds are guarded (see lock/lib/guard)
+--   guard=0: 1 = Redis may evict keys, so the holds are guarded (see lock/lib/eviction_guard)
 --   proven=0: generation in whose quarantine the owner's hold may be taken again (see is_proven in lib/tokens)
 -- Replies:
 --   LIMIT_MISMATCH limit: refused: the semaphore is held with this other limit

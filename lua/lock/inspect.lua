@@ -9,7 +9,7 @@
 --     how long each has waited; for how long the lock may have a holder that Redis forgot, 0 = it has none
 -- Complexity: O(log h + log w) with h holders and w waiting requests
 -- Retry: read-only
---- @use lib/clock, lib/tokens, limits, lock/lib/describe_holders, lock/lib/guard, lock/lib/wait_queue
+--- @use lib/clock, lib/tokens, limits, lock/lib/describe_holders, lock/lib/eviction_guard, lock/lib/wait_queue
 --- @use lib/fence
 local found = redis.call("MGET", KEYS.fence, KEYS.hold, KEYS.tokens)
 if found[1] ~= ARGV.fence then

@@ -14,7 +14,7 @@
 --   mode?: shared or semaphore, empty = exclusive
 --   detail?: further options (see lock/lib/grant), empty = a plain lock
 --   caller?: caller that gets the grant and may withdraw it, hexadecimal; empty without a request id
---   guard=0: 1 = Redis may evict keys, so the holds are guarded (see lock/lib/guard)
+--   guard=0: 1 = Redis may evict keys, so the holds are guarded (see lock/lib/eviction_guard)
 -- Replies:
 --   LOCK_HELD places[position left_ms behind?:bytes]: the request waits in all queues. For each lock: position, from 1; left_ms,
 --     when the hold or turn that blocks it there ends, 0 = it is its turn there and it waits only for other locks; behind, the id

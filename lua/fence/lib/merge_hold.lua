@@ -1,5 +1,5 @@
 -- Merges what the nodes remember of one hold into Redis. `known` is a table with the values of one item of fence.restore_hold.
---- @use lib/clock, limits, lock/lib/change_hold, lock/lib/events, lock/lib/guard, lock/lib/hold, lock/lib/lease
+--- @use lib/clock, limits, lock/lib/change_hold, lock/lib/events, lock/lib/eviction_guard, lock/lib/hold, lock/lib/lease
 
 local function parse_known(owner, grant, left_ms, text)
   local token, ttl_ms = string.match(grant, "^(%d+) (%d+)$")

@@ -1,6 +1,6 @@
 -- Writes and ends holds, in the format of lock/lib/hold. Functions take a lock as a table with its keys: hold, readers,
--- reader_holds and ended_holds. With `is_guarded`, a new hold is guarded against eviction (see lock/lib/guard).
---- @use lib/clock, lock/lib/guard, lock/lib/hold
+-- reader_holds and ended_holds. With `is_guarded`, a new hold is guarded against eviction (see lock/lib/eviction_guard).
+--- @use lib/clock, lock/lib/eviction_guard, lock/lib/hold
 
 local function keep_guard(lock)
   local now_ms = redis_now_ms()

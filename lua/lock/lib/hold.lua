@@ -15,7 +15,7 @@
 --   granted_at: time of the first grant
 --   max_hold_ms: how long it may be held, 0 = as long as it is renewed
 --   metadata: any bytes
---- @use lib/clock, lock/lib/guard
+--- @use lib/clock, lock/lib/eviction_guard
 
 -- An upgrade gives a hold a new token. The first token is kept in reader_holds, under this byte followed by the owner's name.
 -- No owner's name begins with this byte. A hold that was released once also has a first token.

@@ -12,7 +12,7 @@
 --     At the read budget only the first ones have a value: call again for the others
 -- Complexity: O(n log m) with n messages, at most 100, and m messages of the queue
 --- @use lib/idempotency, limits, queue/lib/due, queue/lib/job, queue/lib/message, queue/lib/queue, queue/lib/read_budget
---- @use queue/lib/import_reserves, queue/lib/record, queue/lib/reserve, queue/lib/waiting_consumers
+--- @use queue/lib/import_reserves, queue/lib/record, queue/lib/memory_reserve, queue/lib/waiting_consumers
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then

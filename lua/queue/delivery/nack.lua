@@ -18,7 +18,7 @@
 --   OK state:text delay_ms: ready, delayed, dead, expired or cancelled
 -- Complexity: O(log m) with m messages of the topic that are delayed, in flight, dead or have attributes
 --- @use lib/idempotency, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/journal, queue/lib/last_errors
---- @use queue/lib/message, queue/lib/poison_messages, queue/lib/queue, queue/lib/receipt, queue/lib/record, queue/lib/reserve
+--- @use queue/lib/message, queue/lib/poison_messages, queue/lib/queue, queue/lib/receipt, queue/lib/record, queue/lib/memory_reserve
 --- @use queue/lib/subscription, queue/lib/waiting_consumers
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)

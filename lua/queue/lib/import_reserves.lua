@@ -1,8 +1,8 @@
--- Reserves of imported messages (see queue/lib/reserve). They give way to further imports, through any node.
+-- Reserves of imported messages (see queue/lib/memory_reserve). They give way to further imports, through any node.
 --
 -- The sorted set `reserving` lists the queues of a partition that may have any, each by the key of its ready messages. A score is
 -- the state of the search for them: twice its offset in the backlog, plus 1 if a reserve was added since this pass began.
---- @use queue/lib/record, queue/lib/reserve
+--- @use queue/lib/record, queue/lib/memory_reserve
 local import_filler = "i"
 
 -- Returns the offset, and 1 if the pass may have missed a reserve, else 0.

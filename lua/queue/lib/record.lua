@@ -14,7 +14,7 @@
 --                         queue.claim)
 --   place_field .. id     its member of `ordering_queue`, while it waits for its ordering key: key, <nul>, 16 digits, id
 --   traceback_field .. id the traceback of a dead letter
---   reserve_field .. id   blanks that reserve memory for its end (see queue/lib/reserve). If it became ready after its
+--   reserve_field .. id   blanks that reserve memory for its end (see queue/lib/memory_reserve). If it became ready after its
 --                         publication, the last 13 bytes are that time in ms; without a reserve they are the whole field
 --
 -- In a queue with `has_jobs` it can have more (see queue/lib/job):

@@ -4,7 +4,7 @@
 --   TOPIC_FULL length: the topic or a subscription has this many messages and is full
 --   BATCH_TOO_LARGE limit: so many messages never fit: one request can publish at most `limit`
 --- @use queue/lib/due, queue/lib/ending, queue/lib/message, queue/lib/queue, queue/lib/read_budget, queue/lib/record
---- @use queue/lib/reserve
+--- @use queue/lib/memory_reserve
 
 -- A publish may drop at most this many messages in addition to one for each that it stores, and may skip at most this many
 -- removed ones. It also stops at the read budget. Later publishes drop the rest; until then the queue is longer than its
@@ -13,7 +13,7 @@ local extra_drops_max = 100
 
 -- Stores messages without attributes or delay. One command for many is cheaper than one for each. `list` has id, delay_ms and
 -- data of a message at `first`, `first + step`, and so on. Returns false, and stores nothing, if one of the ids exists.
--- `reserves`: see queue/lib/reserve.
+-- `reserves`: see queue/lib/memory_reserve.
 local function store_plainly(messages, ready, now_ms, list, first, step, reserves)
   local published, ids, records, is_named = plain_record(now_ms, ""), {}, {}, {}
   for at = first, #list, step do
@@ -152,7 +152,7 @@ end
 
 -- Stores one message; `at` is its position among those that are stored together. Returns 1 if it was stored, 0 when its id is
 -- in the queue or was published within its dedup_ms. `options` come from queue/lib/options. With `is_held` the caller gives it
--- its state. With `queue.reserves` it reserves memory (see queue/lib/reserve).
+-- its state. With `queue.reserves` it reserves memory (see queue/lib/memory_reserve).
 local function store(queue, id, delay_ms, data, options, at, is_held)
   local dedup_ms, now_ms = queue.config.dedup_ms, queue.now_ms
   local until_ms = dedup_ms and redis.call("ZSCORE", queue.seen, id)

@@ -5,7 +5,7 @@ import { waitAtMost } from "../clock";
 import { SimpulError } from "../errors";
 import { toJson } from "../json";
 import { CLEANUP_TIMEOUT_MS } from "../transport/transport";
-import type { Channel } from "./channel";
+import type { WorkerRequests } from "./worker-requests";
 import type { Message } from "./message";
 import { Run, type RunSettings, type Suspension } from "./run";
 import { Steps } from "./steps";
@@ -27,7 +27,7 @@ export class Delivery {
   private controller: AbortController | undefined;
 
   constructor(
-    private readonly channel: Channel,
+    private readonly requests: WorkerRequests,
     { id, receipt, attempt, message, handle_alone }: Schemas["Delivery"],
     readonly fetchedAt: number,
     private readonly leases: { flushProgress(delivery: Delivery): Promise<void> | undefined },
@@ -36,7 +36,7 @@ export class Delivery {
     const task = (message.data as { task?: unknown } | null)?.task;
     const getSignal = () => this.signal;
     this.message = {
-      topic: channel.source.topic,
+      topic: requests.source.topic,
       id,
       data: message.data,
       task: typeof task === "string" ? task : undefined,
@@ -70,7 +70,7 @@ export class Delivery {
 
   /** Settles with the handler, or resolves when the job is suspended. */
   start(settings: RunSettings): Promise<unknown> {
-    this.run = new Run(this, settings, this.channel.log);
+    this.run = new Run(this, settings, this.requests.log);
     return this.run.execute();
   }
 
@@ -100,7 +100,7 @@ export class Delivery {
   }
 
   private get steps(): Steps {
-    return (this.startedSteps ??= new Steps(this.channel, this.run!));
+    return (this.startedSteps ??= new Steps(this.requests, this.run!));
   }
 
   private get signal(): AbortSignal {
@@ -111,7 +111,7 @@ export class Delivery {
 
   private setProgress(value: unknown): void {
     if (this.interruption) throw this.interruption;
-    const json = toJson(value ?? null, this.channel.log, `The progress of a job of ${this.message.topic}`);
+    const json = toJson(value ?? null, this.requests.log, `The progress of a job of ${this.message.topic}`);
     const bytes = Buffer.byteLength(json);
     if (bytes > PROGRESS_BYTES_MAX) throw new RangeError(`progress: ${bytes} bytes exceed ${PROGRESS_BYTES_MAX}`);
     this.unsentProgress = json;

@@ -9,7 +9,7 @@ import { after, clearInterval, nextIteration, now, setInterval, waitAtMost } fro
 import { Condition } from "../condition";
 import { SimpulError } from "../errors";
 import { CLEANUP_TIMEOUT_MS } from "../transport/transport";
-import type { Channel } from "./channel";
+import type { WorkerRequests } from "./worker-requests";
 import { Delivery } from "./delivery";
 import { type Fetched, Fetcher } from "./fetcher";
 import { sendHeartbeats } from "./heartbeat";
@@ -54,13 +54,13 @@ export class Dispatcher {
   private lastFinishedAt = 0;
 
   constructor(
-    private readonly channel: Channel,
+    private readonly requests: WorkerRequests,
     private readonly settings: DispatcherSettings,
   ) {
     const { name, visibilityMs, emit } = settings;
-    this.leases = new Leases(channel, visibilityMs, () => this.changed.notify());
-    this.settler = new Settler(channel, this.leases, emit);
-    this.fetcher = new Fetcher(channel, { consumer: name, visibility_ms: visibilityMs }, this.stopping.signal);
+    this.leases = new Leases(requests, visibilityMs, () => this.changed.notify());
+    this.settler = new Settler(requests, this.leases, emit);
+    this.fetcher = new Fetcher(requests, { consumer: name, visibility_ms: visibilityMs }, this.stopping.signal);
     const stallMs = Math.max(visibilityMs * STALLED_AFTER, BLOCKED_MS);
     this.stallGuard = new StallGuard(stallMs, () => this.leases.extendWhileBlocked());
   }
@@ -70,10 +70,10 @@ export class Dispatcher {
     const { name, concurrency, visibilityMs } = this.settings;
     const finished = new AbortController();
     const cancel = (id: string) => this.leases.cancel(id);
-    const heartbeats = sendHeartbeats(this.channel, { consumer: name, concurrency }, cancel, finished.signal);
+    const heartbeats = sendHeartbeats(this.requests, { consumer: name, concurrency }, cancel, finished.signal);
     const ticker = setInterval(() => this.tick(), Math.min(visibilityMs / 20, TICK_MS));
     const running = () => Array.from(this.running.keys(), ({ message }) => message);
-    const slots = { topic: this.channel.source.topic, concurrency, running };
+    const slots = { topic: this.requests.source.topic, concurrency, running };
     workerSlots.add(slots);
     try {
       await Promise.all([this.fetchLoop(), this.startLoop()]);
@@ -99,10 +99,10 @@ export class Dispatcher {
     for (const delivery of deliveries) {
       this.finish(delivery);
       delivery.interrupt(new SimpulError("worker_stopped", "The worker's time to stop is over.", "Stop this job."));
-      this.channel.log.warn(`${delivery.label} was still running when the worker stopped, and is requeued.`);
+      this.requests.log.warn(`${delivery.label} was still running when the worker stopped, and is requeued.`);
     }
     void this.settler.requeue(deliveries);
-    after(CLEANUP_TIMEOUT_MS, () => this.channel.abort()).unref();
+    after(CLEANUP_TIMEOUT_MS, () => this.requests.abort()).unref();
   }
 
   private get isStopping(): boolean {
@@ -145,7 +145,7 @@ export class Dispatcher {
     if (!fetched.isFull) this.prefetch.reset();
     const time = now();
     for (const delivered of fetched.deliveries) {
-      const delivery = new Delivery(this.channel, delivered, time, this.leases);
+      const delivery = new Delivery(this.requests, delivered, time, this.leases);
       this.leases.add(delivery, fetched.requestedAt);
       this.buffer.push(delivery);
       if (delivery.mustRunAlone) this.alone = delivery;

@@ -4,7 +4,7 @@ import { errorSummary, errorTrace } from "../error-text";
 import { asSimpulError, Reject, Retry, SimpulError } from "../errors";
 import { newRequestId } from "../names";
 import { wholeMs } from "../options";
-import type { Channel } from "./channel";
+import type { WorkerRequests } from "./worker-requests";
 import type { Message } from "./message";
 
 /** The delay after the first failure, unless the topic has a backoff. It doubles up to about an hour. */
@@ -23,7 +23,7 @@ export class UnknownTask extends Error {
 
 /** Returns the state of the message afterwards, or undefined if it is ready again. */
 export async function reportFailure(
-  channel: Channel,
+  requests: WorkerRequests,
   { receipt, attempt }: Message,
   error: unknown,
   timeoutMs: number,
@@ -32,10 +32,10 @@ export async function reportFailure(
   const send = async (traceback?: string) => {
     const common = { receipt, traceback, request_id: newRequestId() };
     if (isFinal) {
-      await channel.post("/queue/bury", { ...common, reason: validReason(error.message) }, { timeoutMs });
+      await requests.post("/queue/bury", { ...common, reason: validReason(error.message) }, { timeoutMs });
       return "dead";
     }
-    return (await channel.post("/queue/nack", { ...common, ...retryFields(error, attempt) }, { timeoutMs })).state;
+    return (await requests.post("/queue/nack", { ...common, ...retryFields(error, attempt) }, { timeoutMs })).state;
   };
   try {
     // A node would keep the end, but in JavaScript the innermost frames come first.

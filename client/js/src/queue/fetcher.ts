@@ -5,7 +5,7 @@ import { after, leaseNow, sleep } from "../clock";
 import { asSimpulError } from "../errors";
 import { newRequestId } from "../names";
 import { CLEANUP_TIMEOUT_MS, type SendOptions } from "../transport/transport";
-import type { Channel } from "./channel";
+import type { WorkerRequests } from "./worker-requests";
 
 const WAIT_MS = 20_000;
 const BATCH_MAX = 1_000;
@@ -29,7 +29,7 @@ export class Fetcher {
   private lastErrorCode = "";
 
   constructor(
-    private readonly channel: Channel,
+    private readonly requests: WorkerRequests,
     private readonly consumer: { consumer: string; visibility_ms: number },
     private readonly stopping: AbortSignal,
   ) {
@@ -49,7 +49,7 @@ export class Fetcher {
       if (retry === "no" || (retry === "later" && !isRepeat)) this.pending = undefined;
       // That no node responds is logged once for all requests.
       if (code !== this.lastErrorCode && code !== "no_answer") {
-        this.channel.log.warn(`Cannot fetch messages of ${this.channel.source.topic}: ${message}`);
+        this.requests.log.warn(`Cannot fetch messages of ${this.requests.source.topic}: ${message}`);
       }
       this.lastErrorCode = code;
       await sleep(RETRY_DELAY_MS, this.stopping);
@@ -67,13 +67,13 @@ export class Fetcher {
 
   /** A repeat is useful for as long as the messages of the request are hidden. */
   private get idReusedForMs(): number {
-    return Math.max(this.consumer.visibility_ms - WAIT_MS - this.channel.transport.timeoutMs, 0);
+    return Math.max(this.consumer.visibility_ms - WAIT_MS - this.requests.transport.timeoutMs, 0);
   }
 
   private async send(wait_ms: number, options: SendOptions): Promise<Fetched> {
     const { max, request_id, requestedAt } = this.pending!;
     const request = { ...this.consumer, max, request_id, wait_ms };
-    const response = await this.channel.post("/queue/consume", request, {
+    const response = await this.requests.post("/queue/consume", request, {
       ...options,
       idReusedForMs: this.idReusedForMs,
     });

@@ -5,7 +5,7 @@ import { sleep } from "../clock";
 import { asSimpulError } from "../errors";
 import { HOST } from "../names";
 import { CLEANUP_TIMEOUT_MS } from "../transport/transport";
-import type { Channel } from "./channel";
+import type { WorkerRequests } from "./worker-requests";
 
 const WAIT_MS = 20_000;
 /** The wait while a cancel is pending. Each response repeats it, so it also reaches a message that was in flight. */
@@ -16,7 +16,7 @@ const REFUSED_DELAY_MS = 10_000;
 
 /** Sends heartbeats until the signal is aborted, and then removes the worker from the list. */
 export async function sendHeartbeats(
-  { transport, source: { topic, subscription }, signal: gaveUp }: Channel,
+  { transport, source: { topic, subscription }, signal: gaveUp }: WorkerRequests,
   worker: { consumer: string; concurrency: number },
   cancel: (id: string) => void,
   signal: AbortSignal,

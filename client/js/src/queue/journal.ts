@@ -6,7 +6,7 @@ import { errorSummary } from "../error-text";
 import { asSimpulError, explainOldNodes, Reject, SimpulError } from "../errors";
 import { resultToJson } from "../jsonified";
 import { newRequestId } from "../names";
-import type { Channel } from "./channel";
+import type { WorkerRequests } from "./worker-requests";
 import type { RunOwner } from "./run";
 import type { StepOrder } from "./step-order";
 
@@ -59,7 +59,7 @@ export class Journal {
 
   /** `retryMs`: for how long a write is retried during an outage. */
   constructor(
-    private readonly channel: Channel,
+    private readonly requests: WorkerRequests,
     private readonly owner: RunOwner,
     private readonly order: StepOrder,
     private readonly retryMs: number,
@@ -113,7 +113,7 @@ export class Journal {
       const source = `a step of ${task ?? topic}`;
       members += resultToJson(
         result ?? null,
-        this.channel.log,
+        this.requests.log,
         source,
         `The result of step "${name}" of ${task ?? topic}`,
       );
@@ -129,7 +129,7 @@ export class Journal {
   async suspend(pause: Pause): Promise<Step | undefined> {
     const request = { ...pause, receipt: this.owner.message.receipt, request_id: newRequestId() };
     const send = () => {
-      const response = this.channel.post("/queue/suspend", request);
+      const response = this.requests.post("/queue/suspend", request);
       return pause.signals ? response.catch(explainOldNodes("waitForAny")) : response;
     };
     const { suspended, step, data } = await this.write(send).catch((error: unknown) => {
@@ -172,14 +172,14 @@ export class Journal {
     if (this.failure) throw this.failure;
     let members = `"receipt":${JSON.stringify(this.owner.message.receipt)},${first!.members}`;
     if (others.length > 0) members += `,"following":[${others.map((other) => `{${other.members}}`).join()}]`;
-    const { following = [], ...step } = await this.write(() => this.channel.postMembers("/queue/step", members));
+    const { following = [], ...step } = await this.write(() => this.requests.postMembers("/queue/step", members));
     return [step, ...following];
   }
 
   private async read(): Promise<number | undefined> {
     try {
       const { receipt } = this.owner.message;
-      const { steps, signals, postpone_ms } = await this.channel.post("/queue/steps", { receipt });
+      const { steps, signals, postpone_ms } = await this.requests.post("/queue/steps", { receipt });
       steps.forEach((step, position) => this.steps.set(step.name, Object.assign(step, { position })));
       for (const { name } of steps) this.allNames.add(name);
       for (const { name, data } of signals) this.signals.set(name, data);
@@ -191,7 +191,7 @@ export class Journal {
   }
 
   private async write<Response>(send: () => Promise<Response>): Promise<Response> {
-    for (const deadline = now() + this.retryMs; ; await sleep(RETRY_DELAY_MS, this.channel.signal)) {
+    for (const deadline = now() + this.retryMs; ; await sleep(RETRY_DELAY_MS, this.requests.signal)) {
       try {
         return await send();
       } catch (thrown) {

@@ -2,7 +2,7 @@
 
 import { leaseNow } from "../clock";
 import { asSimpulError } from "../errors";
-import type { Channel } from "./channel";
+import type { WorkerRequests } from "./worker-requests";
 import type { Delivery } from "./delivery";
 
 /** Fractions of the visibility timeout. A node that hangs must leave time to try another one. */
@@ -24,11 +24,11 @@ export class Leases {
   readonly timeoutMs: number;
 
   constructor(
-    private readonly channel: Channel,
+    private readonly requests: WorkerRequests,
     private readonly visibilityMs: number,
     private readonly onChange: () => void,
   ) {
-    this.timeoutMs = Math.min(visibilityMs * EXTENSION_TIMEOUT, channel.transport.timeoutMs);
+    this.timeoutMs = Math.min(visibilityMs * EXTENSION_TIMEOUT, requests.transport.timeoutMs);
   }
 
   get size(): number {
@@ -66,7 +66,7 @@ export class Leases {
 
   /** For a stalled event loop. The leases stay due, so `extendDue` learns afterwards whether they are still valid. */
   extendWhileBlocked(): void {
-    const { transport, source } = this.channel;
+    const { transport, source } = this.requests;
     const requests = [...this.leases.keys()].map(({ message: { receipt } }) => {
       return { ...source, receipt, visibility_ms: this.visibilityMs };
     });
@@ -101,7 +101,7 @@ export class Leases {
     try {
       const progress: unknown = json && JSON.parse(json);
       const request = { receipt: delivery.message.receipt, visibility_ms: this.visibilityMs, progress };
-      const { response, sentAt } = await this.channel.postTimed("/queue/extend", request, {
+      const { response, sentAt } = await this.requests.postTimed("/queue/extend", request, {
         timeoutMs: this.timeoutMs,
       });
       lease.extendAt = sentAt + this.visibilityMs * EXTEND_AFTER;

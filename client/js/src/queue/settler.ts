@@ -7,7 +7,7 @@ import { errorSummary, traceLines } from "../error-text";
 import { asSimpulError, Reject, Retry, SimpulError } from "../errors";
 import { resultToJson } from "../jsonified";
 import { newRequestId } from "../names";
-import type { Channel } from "./channel";
+import type { WorkerRequests } from "./worker-requests";
 import type { Delivery } from "./delivery";
 import { reportFailure } from "./failure";
 import type { Leases } from "./leases";
@@ -48,7 +48,7 @@ export class Settler {
   private readonly becameUrgent = new Condition();
 
   constructor(
-    private readonly channel: Channel,
+    private readonly requests: WorkerRequests,
     private readonly leases: Leases,
     private readonly emit: Emit,
   ) {}
@@ -57,7 +57,7 @@ export class Settler {
   complete(delivery: Delivery, result: unknown, mayWait: boolean): void {
     if (result === undefined) return this.enqueue({ delivery, result, json: "null", bytes: 0 }, mayWait);
     try {
-      const json = resultToJson(result, this.channel.log, `${delivery.message.task}`);
+      const json = resultToJson(result, this.requests.log, `${delivery.message.task}`);
       const bytes = Buffer.byteLength(json);
       if (bytes > RESULT_BYTES_MAX) throw new RangeError(`${bytes} bytes exceed the limit of ${RESULT_BYTES_MAX}`);
       this.enqueue({ delivery, result, json, bytes }, mayWait);
@@ -67,12 +67,12 @@ export class Settler {
   }
 
   async fail(delivery: Delivery, error: unknown): Promise<void> {
-    const { log } = this.channel;
+    const { log } = this.requests;
     const { label, message } = delivery;
     const failed = `${label} failed on attempt ${message.attempt}`;
     const isExpected = delivery.isCancelled || error instanceof Retry;
     try {
-      const state = await reportFailure(this.channel, message, error, TIMEOUT_MS);
+      const state = await reportFailure(this.requests, message, error, TIMEOUT_MS);
       const dead = state === "dead";
       if (dead) log.error(`${failed} and is now a dead letter. Redrive it to retry it.`, traceLines(error));
       else if (!isExpected) log.warn(`${failed}:`, traceLines(error));
@@ -88,7 +88,7 @@ export class Settler {
   /** The job is delivered again after the delay, and this delivery does not count as an attempt. */
   async postpone(delivery: Delivery, delay_ms: number): Promise<void> {
     const request = { receipt: delivery.message.receipt, delay_ms, count_attempt: false, request_id: newRequestId() };
-    await this.channel
+    await this.requests
       .post("/queue/nack", request, { timeoutMs: TIMEOUT_MS })
       .catch((error) => this.warnOfRedelivery([delivery], error));
     this.leases.delete(delivery);
@@ -99,7 +99,7 @@ export class Settler {
     for (let start = 0; start < deliveries.length; start += BATCH_MAX) {
       const batch = deliveries.slice(start, start + BATCH_MAX);
       const receipts = batch.map(({ message }) => message.receipt);
-      await this.channel
+      await this.requests
         .post("/queue/undeliver", { receipts }, { timeoutMs: TIMEOUT_MS })
         .catch((error) => this.warnOfRedelivery(batch, error));
       batch.forEach((delivery) => this.leases.delete(delivery));
@@ -144,14 +144,14 @@ export class Settler {
     let members = `"receipts":${JSON.stringify(batch.map(({ delivery }) => delivery.message.receipt))}`;
     if (hasResults) members += `,"results":[${batch.map(({ json }) => json).join()}]`;
     try {
-      const response = await this.channel.postMembers("/queue/ack", members, { timeoutMs: TIMEOUT_MS });
+      const response = await this.requests.postMembers("/queue/ack", members, { timeoutMs: TIMEOUT_MS });
       // already_acked: by an earlier attempt of this request, or by the function itself.
       const refusals = (response as Schemas["BatchAcked"]).refused.filter(({ code }) => code !== "already_acked");
       const refused = new Map(refusals.map(({ receipt, detail }) => [receipt, detail]));
       for (const { delivery, result } of batch) {
         const detail = refused.get(delivery.message.receipt);
         if (detail === undefined) this.emit("completed", delivery.message, result);
-        else this.channel.log.warn(`${delivery.label} has completed, but may be delivered again: ${detail}`);
+        else this.requests.log.warn(`${delivery.label} has completed, but may be delivered again: ${detail}`);
       }
     } catch (error) {
       const isRefused = error instanceof SimpulError && error.retry === "no";
@@ -174,15 +174,15 @@ export class Settler {
     const { id, task } = delivery.message;
     const problem = `result of ${task} cannot be kept: ${errorSummary(error)}`;
     // A delivery does not say whether it is kept. But a node refuses to wait for the end of one that is not.
-    const refusal = await this.channel.post("/queue/find", { id, wait_ms: 1 }).then(() => undefined, asSimpulError);
+    const refusal = await this.requests.post("/queue/find", { id, wait_ms: 1 }).then(() => undefined, asSimpulError);
     if (!refusal) return this.fail(delivery, new Reject(problem));
-    if (refusal.code !== "message_not_kept") this.channel.log.warnOnce(`A job completes without a result: ${problem}`);
+    if (refusal.code !== "message_not_kept") this.requests.log.warnOnce(`A job completes without a result: ${problem}`);
     this.enqueue({ delivery, result, json: "null", bytes: 0 }, false);
   }
 
   private warnOfRedelivery(deliveries: Delivery[], error: unknown): void {
     const which =
-      deliveries.length === 1 ? deliveries[0]!.label : `${deliveries.length} messages of ${this.channel.source.topic}`;
-    this.channel.log.warn(`${which} may be delivered again after the visibility timeout: ${errorSummary(error)}`);
+      deliveries.length === 1 ? deliveries[0]!.label : `${deliveries.length} messages of ${this.requests.source.topic}`;
+    this.requests.log.warn(`${which} may be delivered again after the visibility timeout: ${errorSummary(error)}`);
   }
 }

@@ -6,7 +6,7 @@ import { Reject, SimpulError } from "../errors";
 import type { Logger } from "../log";
 import { checkOptions } from "../options";
 import type { Scope } from "../scope";
-import type { Channel } from "./channel";
+import type { WorkerRequests } from "./worker-requests";
 import { Journal, type Pause, type Step, type StepKind, type StoredStep } from "./journal";
 import type { ReceivedSignal } from "./message";
 import type { Run } from "./run";
@@ -25,11 +25,11 @@ export class Steps {
   private readonly receivedBy = new Map<string, string>();
 
   constructor(
-    channel: Channel,
+    requests: WorkerRequests,
     private readonly run: Run,
   ) {
-    this.journal = new Journal(channel, run.owner, run.order, run.stepWaitMs);
-    this.log = channel.log;
+    this.journal = new Journal(requests, run.owner, run.order, run.stepWaitMs);
+    this.log = requests.log;
   }
 
   async step<Result>(name: string, work: () => Result): Promise<Awaited<Result>> {

@@ -9,7 +9,7 @@ import { hide } from "../hide";
 import type { Logger } from "../log";
 import { newName } from "../names";
 import { checkOptions, checkPositiveInteger } from "../options";
-import { Channel } from "./channel";
+import { WorkerRequests } from "./worker-requests";
 import { Dispatcher } from "./dispatcher";
 import type { Handler } from "./message";
 import type { Emit, WorkerEvents } from "./settler";
@@ -48,7 +48,7 @@ export class Worker extends EventEmitter<WorkerEvents> {
       throw new TypeError(`visibilityMs: ${visibilityMs} is not a finite time above 0`);
     }
     this.log = log;
-    this.dispatcher = new Dispatcher(new Channel(transport, source), {
+    this.dispatcher = new Dispatcher(new WorkerRequests(transport, source), {
       name: this.name,
       concurrency: checkPositiveInteger("concurrency", options.concurrency ?? 1),
       visibilityMs,

@@ -15,7 +15,7 @@ const BLOCKED_MS = 500;
 
 type Fields<P extends Path> = Omit<Request<P>, keyof Source>;
 
-export class Channel {
+export class WorkerRequests {
   readonly log: Logger;
   private readonly aborted = new AbortController();
   readonly signal: AbortSignal = this.aborted.signal;
