@@ -7,6 +7,7 @@ length, whatever happens to the node.
 """
 
 import asyncio
+from collections import Counter
 
 from simpul_server.decisions.recovery.announcement import LeaseAnnouncement
 from simpul_server.decisions.recovery.leases import DRIFT_FACTOR, Leases
@@ -40,6 +41,8 @@ class Delegation:
         """Time when the last report was sent that a leader acknowledged."""
         self._was_extended = False
         self._lowering: asyncio.Task[None] | None = None
+        self._wanted: Counter[int] = Counter()
+        """How many requests wait for the announcement of each length. No shorter one is proposed meanwhile."""
         self.ends_at = 0.0
         """The time, by simpul_server.runtime.clock, after which nothing is granted."""
         self._refusal: SimpulError | None = None
@@ -91,9 +94,14 @@ class Delegation:
         NoDelegation.
         """
         self.check()
-        for _ in range(_ANNOUNCED_AT_MOST):
-            if ttl_ms > self._announcement.lease_ms:
-                await self._announcement.replace(next(step_ms for step_ms in self._steps_ms if step_ms >= ttl_ms))
+        step_ms = next((step_ms for step_ms in self._steps_ms if step_ms >= ttl_ms), LEASE_MS_MAX)
+        self._wanted[step_ms] += 1
+        try:
+            for _ in range(_ANNOUNCED_AT_MOST):
+                if ttl_ms > self._announcement.lease_ms:
+                    await self._announcement.replace(max(+self._wanted))
+        finally:
+            self._wanted[step_ms] -= 1
         if ttl_ms > self._announcement.lease_ms:
             reason = "no leader decided it in time"
             raise LeaseNotCovered(ttl_ms=ttl_ms, cap_ms=self._announcement.lease_ms, reason=reason)
@@ -107,7 +115,7 @@ class Delegation:
         the length that was announced at that time.
         """
         is_high = self._announcement.is_possible and self._announcement.decided.lease_ms > self._usual_ms
-        is_in_flight = self._lowering is not None and not self._lowering.done()
+        is_in_flight = any(self._wanted.values()) or (self._lowering is not None and not self._lowering.done())
         if is_high and not is_in_flight and self.left_s() > 0 and self._leases.left_ms() <= self._covered_ms():
             self._lowering = background.finite(self._announcement.replace(self._usual_ms), "announcing shorter leases")
 

@@ -161,3 +161,26 @@ async def test_pending_shorter_announcement_counts_despite_a_later_longer_propos
     await asyncio.sleep(0)
     with pytest.raises(LeaseNotCovered):
         await made.obtain(600_000)
+
+
+async def test_report_during_an_announcement_does_not_lower_it() -> None:
+    class Reporting(LogBehind):
+        async def confirm_read(self, *_: Any) -> None:
+            await super().confirm_read()
+            made.lower_if_due()
+            await asyncio.sleep(0)
+
+    made, decisions = delegation(Reporting)
+    await made.obtain(600_000)
+    assert (made.covers(600_000), decisions.proposed) == (True, 1)
+
+
+async def test_concurrent_leases_of_different_lengths_are_all_announced() -> None:
+    class Remote(LogBehind):
+        async def propose(self, command: Command, **_: Any) -> None:
+            await super().propose(command)
+            await asyncio.sleep(0)
+
+    made, _ = delegation(Remote)
+    await asyncio.gather(*map(made.obtain, (600_000, 3_600_000, 7_200_000)))
+    assert made.covers(7_200_000)
