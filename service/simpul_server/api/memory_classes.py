@@ -25,7 +25,7 @@ class Level(IntEnum):
     FULL = 4
     """At `maxmemory`, where Redis itself refuses a script whose first write needs memory."""
     OVERDRAWN = 5
-    """No measurement reports this. The writes of steps reach it when `MemoryLimit.overdraw` has no credit left."""
+    """No measurement reports this. The writes of steps reach it when the `Overdraft` has no credit left."""
 
 
 POINTS_ABOVE_LIMIT = {Level.LIMIT: 0, Level.SHORT: 5, Level.CRITICAL: 10}

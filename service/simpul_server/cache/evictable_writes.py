@@ -34,16 +34,16 @@ async def write_or_skip(
     """
     if not caches.scripts.accepts(script, "evictable"):
         return await call(script)  # the scripts of 0.4.0 are active, and store ordinary values
-    script, memory = _never_refused(script), caches.scripts.memory_limit(partition)
+    script, budget = _never_refused(script), caches.scripts.memory_limit(partition).eviction
     size_bytes += _OUTCOME_BYTES
-    if memory.has_room_for_evictable(size_bytes):
-        memory.begin_evictable(size_bytes)
+    if budget.has_room(size_bytes):
+        budget.begin_write(size_bytes)
         try:
             return await call(script, evictable=1)
         except StoreOutOfMemory:
             pass  # Redis filled up since the last poll, and stored nothing
         finally:
-            memory.end_evictable(size_bytes)
+            budget.end_write(size_bytes)
     return await call(script, skip=1)
 
 

@@ -6,7 +6,8 @@ memory use:
 
 * It records which evictable values it has served, from Redis or from its near cache. So reads stay read-only.
 * Above the eviction threshold, it estimates the size of the cache. If that must shrink (see
-  store/connection/memory_limit.py), it merges the oldest members of all partitions, and evicts as many as are needed.
+  store/connection/eviction_budget.py), it merges the oldest members of all partitions, and evicts as many as are
+  needed.
 * It removes members whose keys have expired: in proportion to its writes, and periodically until an index is empty.
 
 Eviction needs no partition owner. Nodes that evict at the same time choose the same keys, and the script skips those
@@ -123,10 +124,10 @@ class Evictor:
             return
         partitions = self._primaries.partitions_of(link)
         reads = [self._near.evictable_reads[partition.number] for partition in partitions]
-        if not link.memory.is_eviction_near:
+        if not link.memory.eviction.is_near_threshold:
             for keys in reads:
                 keys.clear()
-        if link.memory.is_above_eviction_threshold or any(reads) or any(map(self._sweep_size, partitions)):
+        if link.memory.eviction.is_above_threshold or any(reads) or any(map(self._sweep_size, partitions)):
             self._tasks[link] = background.finite(self._maintain_in_background(link), "cache eviction")
 
     async def _maintain_in_background(self, link: Link) -> None:
@@ -146,9 +147,9 @@ class Evictor:
             partitions = self._primaries.partitions_of(link)
             await all_at_once(self._record_reads(partition) for partition in partitions if self._has_reads(partition))
             has_work = False
-            if link.memory.is_above_eviction_threshold:
+            if link.memory.eviction.is_above_threshold:
                 page_size = max(page_size, await self._weigh(link, partitions))
-            if link.memory.excess_bytes:
+            if link.memory.eviction.excess_bytes:
                 has_work = await self._evict_oldest(link, partitions, page_size)
                 # A full page holds back the members of all others that were used later, as those of an mput are.
                 page_size = min(4 * page_size, PAGE_MAX)
@@ -181,8 +182,8 @@ class Evictor:
         if not self._scripts.has(WEIGH_EVICTABLE):
             return PAGE_MIN
         replies = await all_at_once(self._call(WEIGH_EVICTABLE, partition) for partition in partitions)
-        link.memory.update_cache_size(size_bytes := sum(reply.size_bytes for reply in replies))
-        share = link.memory.excess_bytes / size_bytes if size_bytes else 0
+        link.memory.eviction.update_cache_size(size_bytes := sum(reply.size_bytes for reply in replies))
+        share = link.memory.eviction.excess_bytes / size_bytes if size_bytes else 0
         return min(math.ceil(2 * share * max((reply.members for reply in replies), default=0)), PAGE_MAX)
 
     async def _evict_oldest(self, link: Link, partitions: Sequence[Partition], page_size: int) -> bool:
@@ -192,13 +193,15 @@ class Evictor:
         await _refresh_memory(link)
         # A full page may be followed by members that are older than those of other pages.
         complete_until_ms = min((page[-1].used_ms for page in pages if len(page) == page_size), default=math.inf)
-        chosen = _oldest(dict(zip(partitions, pages, strict=True)), link.memory.excess_bytes, complete_until_ms)
+        chosen = _oldest(
+            dict(zip(partitions, pages, strict=True)), link.memory.eviction.excess_bytes, complete_until_ms
+        )
         unlisted = await all_at_once(
             self._evict(partition, members, members[-1].used_ms) for partition, members in chosen.items()
         )
         if any(unlisted):
             await _refresh_memory(link)
-        elif link.memory.excess_bytes and sum(map(len, chosen.values())) == sum(map(len, pages)):
+        elif link.memory.eviction.excess_bytes and sum(map(len, chosen.values())) == sum(map(len, pages)):
             _give_up(link)
         return any(unlisted)
 
@@ -244,8 +247,8 @@ class Evictor:
 
 def _give_up(link: Link) -> None:
     """Nothing can be evicted at this primary."""
-    if link.memory.is_above_eviction_threshold:
-        link.memory.update_cache_size(0)
+    if link.memory.eviction.is_above_threshold:
+        link.memory.eviction.update_cache_size(0)
     link.memory.give_up_eviction()
 
 

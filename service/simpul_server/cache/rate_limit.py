@@ -79,5 +79,5 @@ async def rate_limit(caches: CacheContext, request: RateLimitRequest) -> RateVer
     if memory_refusal and not reply.is_ok:
         raise memory_refusal
     if reply.is_allowed and memory.points_above is not None:
-        memory.count(_ADMISSION_BYTES)
+        memory.meter.count(_ADMISSION_BYTES)
     return RateVerdict(bool(reply.is_allowed), reply.remaining, reply.retry_after_ms)

@@ -137,7 +137,7 @@ def _warning(kind: WarningKind, detail: str, topic: str | None = None, subscript
 def _memory_warnings(primaries: Primaries) -> Iterator[EarlyWarning]:
     for link in dict.fromkeys(primaries.table):
         memory = link.memory
-        if link.is_up and memory.points_above is not None and (memory.is_eviction_exhausted or memory.refusal):
+        if link.is_up and memory.points_above is not None and (memory.eviction.is_exhausted or memory.refusal):
             yield _warning(
                 "memory",
                 f"Redis at {link.address} uses {memory.percent_max + memory.points_above:.0f} % of maxmemory, nearly "

@@ -1,7 +1,7 @@
 """Keeps the draining of a backlog within the memory of Redis, without refusing a consume, ack or nack.
 
-What the end of a message must store is reserved when it is published (lua/queue/lib/memory_reserve.lua). All else is optional
-data, which shrinks as the level rises (api/memory_classes.py).
+What the end of a message must store is reserved when it is published (lua/queue/lib/memory_reserve.lua). All else is
+optional data, which shrinks as the level rises (api/memory_classes.py).
 """
 
 import logging
@@ -59,7 +59,7 @@ class QueueMemory:
         if limit.points_above is None or not self._scripts.accepts(_PUBLISH, "reserves"):
             return b""
         if not self._scripts.is_nearly_full(partition):
-            limit.count(messages * _RESERVE_BYTES)
+            limit.meter.count(messages * _RESERVE_BYTES)
         return b"1"
 
     def drain_identity(self, partition: Partition, identity: RequestIdentity, deliveries: int = 0) -> RequestIdentity:
@@ -67,10 +67,11 @@ class QueueMemory:
         limit = self._scripts.memory_limit(partition)
         if not identity.fingerprint or limit.points_above is None:
             return identity
-        limit.count(size := _OUTCOME_BYTES + deliveries * _DELIVERY_BYTES)
+        limit.meter.count(size := _OUTCOME_BYTES + deliveries * _DELIVERY_BYTES)
         if limit.level < Level.SHORT:
             return identity
-        keep_ms = math.ceil(1000 * _OUTCOME_SHARE * limit.free_bytes / self._outcome_rates[limit].add(size))
+        free_bytes = max(limit.meter.maxmemory - limit.meter.used, limit.meter.bytes_of(1))
+        keep_ms = math.ceil(1000 * _OUTCOME_SHARE * free_bytes / self._outcome_rates[limit].add(size))
         keep_ms = min(keep_ms, identity.keep_ms or self._scripts.outcome_keep_ms)
         return RequestIdentity(identity.key_suffix, identity.fingerprint, keep_ms)
 
@@ -84,7 +85,7 @@ class QueueMemory:
             bytes_max = OPTIONAL_BYTES_MAX[limit.level]
             self.count_dropped(sum(len(part) > bytes_max for part in parts))
             parts = [part if len(part) <= bytes_max else dropped for part in parts]
-        limit.count(sum(map(len, parts)))
+        limit.meter.count(sum(map(len, parts)))
         return parts
 
     def count_dropped(self, parts: int) -> None:
@@ -105,5 +106,5 @@ class QueueMemory:
             return error
         if len(error) > (bytes_max := ERROR_BYTES_MAX.get(limit.level, len(error))):
             error = error[: bytes_max - len(_ELLIPSIS)].decode(errors="ignore").encode() + _ELLIPSIS
-        limit.count(len(error))
+        limit.meter.count(len(error))
         return error

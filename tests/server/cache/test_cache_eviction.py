@@ -230,7 +230,7 @@ async def test_tiny_cache_is_evicted_only_when_new_work_would_be_refused(node: E
     node.fill_to(84)
     await node.caches.evictor.maintain(node.link)
     await node.put("second code")
-    assert (node.stored(), node.link.memory.is_eviction_exhausted) == ({"first code", "second code"}, True)
+    assert (node.stored(), node.link.memory.eviction.is_exhausted) == ({"first code", "second code"}, True)
     node.fill_to(85)
     assert node.link.memory.refusal is None
     await node.caches.evictor.maintain(node.link)

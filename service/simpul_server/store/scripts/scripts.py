@@ -282,7 +282,7 @@ class Scripts:
 
     def _overdraws(self, call: _Call, link: Link) -> bool:
         is_of_step = call.script.needs_memory and REFUSED_FROM.get() is Level.OVERDRAWN
-        return is_of_step and not call.ignores_maxmemory and link.memory.overdraw(len(self._packed(call)))
+        return is_of_step and not call.ignores_maxmemory and link.memory.overdraft.draw(len(self._packed(call)))
 
     async def _load(self, script: LuaScript, link: Link) -> None:
         sha = await link.execute("SCRIPT", "LOAD", script.source)

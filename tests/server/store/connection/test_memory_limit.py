@@ -71,15 +71,15 @@ def with_evictor(used: int, percent_max: int = 85) -> MemoryLimit:
 )
 def test_evictable_values_give_way_before_new_work(used: int, cache: int, excess_bytes: int, has_room: bool) -> None:
     limit = with_evictor(used)
-    limit.update_cache_size(cache)
-    assert (limit.excess_bytes, limit.has_room_for_evictable(10), limit.refusal) == (excess_bytes, has_room, None)
-    assert limit.is_eviction_exhausted == (used - cache > 750)
+    limit.eviction.update_cache_size(cache)
+    assert (limit.eviction.excess_bytes, limit.eviction.has_room(10), limit.refusal) == (excess_bytes, has_room, None)
+    assert limit.eviction.is_exhausted == (used - cache > 750)
     limit.update(info(used, maxmemory=0))
-    assert (limit.excess_bytes, limit.has_room_for_evictable(10), limit.points_above) == (0, True, None)
+    assert (limit.eviction.excess_bytes, limit.eviction.has_room(10), limit.points_above) == (0, True, None)
 
 
 def test_eviction_begins_at_half_of_a_very_low_limit() -> None:
-    assert [with_evictor(used, percent_max=10).excess_bytes for used in (49, 51)] == [0, 21]
+    assert [with_evictor(used, percent_max=10).eviction.excess_bytes for used in (49, 51)] == [0, 21]
 
 
 @pytest.mark.parametrize("has_made_room", [True, False])
@@ -118,23 +118,23 @@ def test_evictable_writes_in_flight_count_although_a_poll_does_not_show_them() -
     polls: list[None] = []
     limit, info = MemoryLimit(85, lambda: polls.append(None)), b"used_memory:730\r\nmaxmemory:1000\r\n"
     limit.update(info)
-    limit.begin_evictable(40)
+    limit.eviction.begin_write(40)
     limit.update(info)
-    assert not limit.has_room_for_evictable(1), "the rest of the room is for the other nodes"
-    limit.end_evictable(40)
-    assert (limit.has_room_for_evictable(1), limit.refusal, len(polls)) == (False, None, 1)
+    assert not limit.eviction.has_room(1), "the rest of the room is for the other nodes"
+    limit.eviction.end_write(40)
+    assert (limit.eviction.has_room(1), limit.refusal, len(polls)) == (False, None, 1)
     limit.update(info)
-    assert limit.has_room_for_evictable(70)
+    assert limit.eviction.has_room(70)
 
 
 def test_writes_of_steps_may_add_one_point_above_maxmemory_and_then_what_is_freed() -> None:
     limit = MemoryLimit(85, lambda: None)
     limit.update(info(1_100))
-    assert [limit.overdraw(3), limit.overdraw(3)] == [True, False]
+    assert [limit.overdraft.draw(3), limit.overdraft.draw(3)] == [True, False]
     limit.update(info(1_105))
     limit.update(info(1_300))
-    assert limit.overdraw(3), "what others have added does not count"
+    assert limit.overdraft.draw(3), "what others have added does not count"
     limit.update(info(1_312))
-    assert not limit.overdraw(3)
+    assert not limit.overdraft.draw(3)
     limit.update(info(1_300))
-    assert limit.overdraw(3)
+    assert limit.overdraft.draw(3)

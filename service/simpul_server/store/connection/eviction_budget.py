@@ -1,0 +1,83 @@
+"""How much memory evictable values may take on a Redis server, and how much cache/eviction.py should free."""
+
+import math
+
+from simpul_server.store.connection.memory_meter import MemoryMeter
+
+EVICTS_POINTS_BELOW = 10
+"""Eviction begins this many percentage points below the limit, but not before half of the limit is reached."""
+CACHE_POINTS = 5
+"""Evictable values may take this much up to the limit, because evicting less would free next to nothing. They may also
+exceed the point where eviction begins by as much, while it catches up."""
+EVICTED_POINTS = 2
+"""How many percentage points eviction frees beyond what it must, so that it works in batches."""
+_WRITING_NODES = 3
+"""So many nodes can write evictable values at full speed between two polls without reaching the limit."""
+
+
+class EvictionBudget:
+    def __init__(self, meter: MemoryMeter, limit_percent: int) -> None:
+        self._meter = meter
+        self._threshold_percent = max(limit_percent - EVICTS_POINTS_BELOW, limit_percent / 2)
+        self._pinned_bytes = 0.0
+        """About how much of the used memory cannot be evicted. It is measured only above the threshold."""
+        self._written_since_poll = self._in_flight = 0
+        self._limit_bytes = self._room = self._own_share = math.inf
+        """At the last poll: the limit for new work, the room for evictable values, and how much of that this node may
+        begin to fill before the next."""
+        self.excess_bytes = 0.0
+        """How many bytes eviction should free; 0 if it need not run."""
+
+    @property
+    def is_near_threshold(self) -> bool:
+        """Whether half of the memory is in use at which eviction begins."""
+        return self._meter.used >= self._threshold_bytes / 2 > 0
+
+    @property
+    def is_above_threshold(self) -> bool:
+        return self._meter.used > self._threshold_bytes > 0
+
+    @property
+    def is_exhausted(self) -> bool:
+        """Whether the data that cannot be evicted is above the threshold by itself."""
+        return self._pinned_bytes > self._threshold_bytes > 0
+
+    @property
+    def _threshold_bytes(self) -> float:
+        return self._meter.bytes_of(self._threshold_percent)
+
+    def has_room(self, size: int) -> bool:
+        unseen = self._in_flight + self._written_since_poll
+        if unseen < self._own_share and unseen + size <= self._room:
+            return True
+        if self._written_since_poll:
+            self._meter.poll()
+        return False
+
+    def begin_write(self, size: int) -> None:
+        """Count an evictable write during its call. A poll that completes before `end_write` may not show it."""
+        self._in_flight += size
+
+    def end_write(self, size: int) -> None:
+        self._in_flight -= size
+        self._written_since_poll += size
+        self._meter.count(size)
+
+    def on_poll(self) -> None:
+        self._written_since_poll = 0
+        if not self.is_above_threshold:
+            self._pinned_bytes = 0.0
+
+    def update_cache_size(self, size_bytes: float) -> None:
+        self._pinned_bytes = self._meter.used - size_bytes
+        self.update_limit(self._limit_bytes)
+
+    def update_limit(self, limit_bytes: float) -> None:
+        """Divide the memory below the limit for new work, which is infinite without `maxmemory`."""
+        meter, self._limit_bytes = self._meter, limit_bytes
+        cache_bytes = meter.bytes_of(CACHE_POINTS) or math.inf
+        evicts_from = min(max(self._threshold_bytes, self._pinned_bytes + cache_bytes), limit_bytes)
+        excess = meter.used - evicts_from
+        self.excess_bytes = excess + meter.bytes_of(EVICTED_POINTS) if excess >= 0 else 0.0
+        self._room = min(evicts_from + cache_bytes, limit_bytes) - meter.used
+        self._own_share = (limit_bytes - meter.used) / _WRITING_NODES

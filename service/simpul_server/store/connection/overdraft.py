@@ -1,0 +1,38 @@
+"""The credit with which the writes of steps pass above `maxmemory`.
+
+Freed memory renews it, so jobs that finish make room for the next, while a step that writes without end is stopped.
+"""
+
+from simpul_server.store.connection.memory_meter import MemoryMeter
+
+OVERDRAFT_POINTS = 1
+"""By how many percentage points the writes of steps through one node may raise the memory use above `maxmemory`."""
+_STORED_PER_SENT = 4
+"""Redis may need this many times the size of a call, with records, reserves and the outcome."""
+
+
+class Overdraft:
+    def __init__(self, meter: MemoryMeter) -> None:
+        self._meter = meter
+        self._drawn = self._drawn_since_poll = 0
+        """By how many bytes the writes of steps had raised the memory use at the last poll, less what was freed
+        afterwards, and how much they may have added since."""
+
+    def has_credit(self) -> bool:
+        if self._drawn + self._drawn_since_poll <= self._meter.bytes_of(OVERDRAFT_POINTS):
+            return True
+        if self._drawn_since_poll:
+            self._meter.poll()
+        return False
+
+    def draw(self, size: int) -> bool:
+        """Count a call of this size, if there is credit. Returns whether there was."""
+        if not self.has_credit():
+            return False
+        self._drawn_since_poll += size * _STORED_PER_SENT
+        return True
+
+    def on_poll(self, growth_bytes: int) -> None:
+        drawn = self._drawn + min(growth_bytes, self._drawn_since_poll)
+        self._drawn = max(drawn, 0) if self._meter.used > self._meter.maxmemory > 0 else 0
+        self._drawn_since_poll = 0
