@@ -249,10 +249,8 @@ _RUN: Mapping[str, _Runner] = {
     "yaml": _yaml,
     "lua": _lua,
     "text": _shown_only,
-    "mermaid": _shown_only,
     "ts": _typescript,
     "java": _shown_only,
-    "go": _shown_only,
 }
 
 

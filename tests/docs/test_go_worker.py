@@ -11,8 +11,7 @@ import pytest
 from simpul import Simpul
 from simpul.testing.server import server
 
-from tests.docs.pages import page
-from tests.harness.support import DEADLINE_S, free_port, wait_until
+from tests.harness.support import DEADLINE_S, ROOT, free_port, wait_until
 
 pytestmark = [
     pytest.mark.slow,
@@ -24,10 +23,8 @@ pytestmark = [
 @pytest.fixture(scope="module")
 def program(tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = tmp_path_factory.mktemp("go")
-    (source,) = (block for block in page("docs/guide/http.md").blocks if block.language == "go")
-    (folder / source.file).write_text(source.text)
     env = {**os.environ, "CGO_ENABLED": "0"}
-    subprocess.run(["go", "build", "-o", "worker", source.file], cwd=folder, env=env, check=True)
+    subprocess.run(["go", "build", "-o", "worker", ROOT / "docs/guide/worker.go"], cwd=folder, env=env, check=True)
     return folder / "worker"
 
 

@@ -52,5 +52,5 @@ def test_every_page_that_the_sources_name_exists() -> None:
 def test_the_index_lists_every_page() -> None:
     index = read_page("docs/index.md")
     listed = {(index.path.parent / link.partition("#")[0]).resolve() for link in index.links}
-    missing = [page.name for page in PAGES if page.path not in listed and page.name not in ("README.md", index.name)]
-    assert not missing
+    missing = {page.name for page in PAGES if page.path not in listed}
+    assert missing == {"README.md", index.name, "docs/operate/change.md"}  # the last one only forwards old links

@@ -10,10 +10,10 @@ from tests.harness.support import ROOT
 from tests.install.with_pip import require_commit
 
 LAST_RELEASE = "536836cf"
-"""0.5.0."""
+"""0.6.0."""
 
 
-@pytest.mark.parametrize("release", ["9a45cce3", LAST_RELEASE], ids=["0.2.0", "0.5.0"])
+@pytest.mark.parametrize("release", ["9a45cce3", LAST_RELEASE], ids=["0.2.0", "0.6.0"])
 def test_every_page_of_a_release_exists_or_has_moved(release: str) -> None:
     require_commit(release)
     assert _pages_of(release) - set(documents()) - set(moved()) == set()
@@ -35,6 +35,14 @@ def test_every_heading_of_the_last_release_exists_or_has_moved() -> None:
             removed = before.anchors - page(f"docs/{name}").anchors
             lost += [f"{name}#{heading}" for heading in removed if f"{name}#{heading}" not in moved()]
     assert not lost
+
+
+def test_the_split_page_forwards_each_old_heading_on_github_and_in_the_viewer() -> None:
+    require_commit("536836cf")
+    now = page("docs/operate/change.md")
+    for heading in Page(now.path, _git("show", f"536836cf:{now.name}")).anchors - {"change-a-running-cluster"}:
+        assert heading in now.anchors
+        assert moved()[f"operate/change.md#{heading}"].removeprefix("operate/") in now.links
 
 
 def _pages_of(commit: str) -> set[str]:

@@ -22,11 +22,11 @@ from tests.upgrade.releases import Release
 pytestmark = pytest.mark.timeout(3600)
 
 RELEASE_0_5_0 = "3c2a413c"
-BUILD, UPGRADE, ACTIVATE = blocks("change.md", "Upgrade three hosts")
+BUILD, UPGRADE, ACTIVATE = blocks("upgrade.md", "Upgrade three hosts")
 RENEW, INSTALL_CERTIFICATES = blocks("secure.md", "Renew certificates")
-STOP, START = blocks("change.md", "Take a host down")
-(BACK_UP,) = blocks("change.md", "Back up three hosts")
-COPY_SNAPSHOT, REPLACE_DATA, START_REDIS = blocks("change.md", "Restore Redis")
+STOP, START = blocks("nodes.md", "Take a host down")
+(BACK_UP,) = blocks("backup.md", "Back up three hosts")
+COPY_SNAPSHOT, REPLACE_DATA, START_REDIS = blocks("backup.md", "Restore Redis")
 
 
 @pytest.fixture(scope="module")

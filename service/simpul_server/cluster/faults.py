@@ -87,7 +87,7 @@ def _leader_faults(authority: Authority, nodes: dict[str, ClusterNode]) -> list[
             ["locks"],
             f"{why} New locks are granted here for {left_s} s at the most.",
             "Start the nodes that are missing: a majority of the voters must run and reach each other. If half of the "
-            "voters are permanently lost, see docs/operate/change.md#a-lost-majority.",
+            "voters are permanently lost, see docs/operate/nodes.md#a-lost-majority.",
             page_about(NoDelegation.code),
         )
     ]
@@ -113,4 +113,4 @@ def _peer_faults(authority: Authority, here: NodeHealth, nodes: dict[str, Cluste
 def _lost(name: str, url: str) -> ClusterFault:
     detail = f"The voter {name} is unreachable from the leader, and another node waits at its address."
     action = f"Give that node its vote: simpul members promote {url} --in-place-of {url}"
-    return ClusterFault(["locks"], detail, action, "docs/operate/change.md#replace-a-host-that-is-gone")
+    return ClusterFault(["locks"], detail, action, "docs/operate/nodes.md#replace-a-host-that-is-gone")

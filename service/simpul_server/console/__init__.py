@@ -23,6 +23,8 @@ _TYPES = {
     "css": "text/css",
     "svg": "image/svg+xml",
     "png": "image/png",
+    "go": "text/plain",
+    "yaml": "text/plain",
     "txt": "text/plain",
     "md": "text/markdown",
     "json": "application/json",
@@ -85,7 +87,8 @@ async def _send_document(request: Request) -> Response:
     name = request.path_params.get("name")
     if not name:
         return RedirectResponse("/docs/index.md", 302, _HEADERS)
-    if "text/html" in request.headers.get("accept", ""):
+    is_page = name.endswith(".md") or name not in documents()
+    if is_page and "text/html" in request.headers.get("accept", ""):
         return _response(request, "docs.html", load_files()["docs.html"])
     if name in moved():
         return RedirectResponse(f"/docs/{moved()[name]}", 301, _HEADERS)

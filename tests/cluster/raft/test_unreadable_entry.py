@@ -38,7 +38,7 @@ def test_an_unreadable_log_entry_is_reported_with_the_recovery_page(tmp_path: Pa
         assert f"entry {index} of the log" in log
         heading = "An entry that no release can read"
         assert heading in log
-        assert page("docs/operate/change.md").section(heading)
+        assert page("docs/operate/nodes.md").section(heading)
 
         Path(node.env["SIMPUL_DATA"]).rename(tmp_path / "moved away")
         node.start(ready=False)

@@ -96,7 +96,7 @@ class DecisionMachine:
             raise UnknownCommand(
                 f"entry {index} of the log holds no command that this release knows ({error}). Install the latest "
                 "release that any node had. If that one ends here too, see 'An entry that no release can read' in "
-                "docs/operate/change.md"
+                "docs/operate/nodes.md"
             ) from error
         known = self.state.outcomes.get(request.request_id)
         if known is not None:

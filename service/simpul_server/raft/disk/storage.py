@@ -145,7 +145,7 @@ class Storage:
         return StorageRefused(
             f"{self.path} is damaged: {what}. What it holds was acknowledged to the other nodes, so this node does "
             f"not start. Restore the file only from a copy made since the node last ran; otherwise keep it for "
-            f"examination and replace the disk as docs/operate/change.md#a-lost-disk says"
+            f"examination and replace the disk as docs/operate/nodes.md#a-lost-disk says"
         )
 
     # Reading

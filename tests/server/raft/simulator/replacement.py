@@ -1,4 +1,4 @@
-"""An operator who replaces a lost disk, step by step as docs/operate/change.md says: the cluster decides
+"""An operator who replaces a lost disk, step by step as docs/operate/nodes.md says: the cluster decides
 without the member, every other member learns of it, and only then the member comes back with an empty disk."""
 
 from __future__ import annotations
