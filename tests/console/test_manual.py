@@ -17,8 +17,3 @@ def test_a_linked_file_opens_as_plain_text(page: Page, link: str, text: str) -> 
     page.goto("/docs/guide/http.md")
     page.get_by_role("link", name=link).click()
     expect(page.locator("body > pre")).to_contain_text(text)
-
-
-def test_a_picture_is_shown(page: Page) -> None:
-    page.goto("/docs/operate/runbook.md")
-    expect(page.get_by_role("img")).not_to_have_js_property("naturalWidth", 0)

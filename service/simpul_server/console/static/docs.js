@@ -15,7 +15,6 @@ const response = await fetch(`/docs/${page}`, { headers: { accept: "text/markdow
 main.innerHTML = response.ok ? marked.parse(await response.text()) : "<h1>There is no such page</h1>";
 document.title = `${main.querySelector("h1")?.textContent} · Simpul`;
 for (const heading of main.querySelectorAll("h1, h2, h3, h4")) heading.id = nameOf(heading);
-for (const picture of main.querySelectorAll("img")) picture.style.maxWidth = "100%";
 // A heading that has kept its name needs no entry of its own in the table.
 const heading = document.getElementById(asked) ?? document.getElementById(section ?? "");
 if (page !== name) history.replaceState(null, "", `/docs/${page}${heading ? `#${heading.id}` : ""}`);
