@@ -4170,6 +4170,137 @@ paths:
       parameters:
       - *id001
       tags: *id003
+  /queue/search:
+    post:
+      operationId: searchMessages
+      summary: Find the messages that contain a text, in all states, page by page.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
+
+
+        Needs the scope `queue:read` for `topic`.'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/SearchRequest'
+            examples:
+              '1':
+                value:
+                  topic: t
+                  text: '4711'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SearchPage'
+              examples:
+                '1':
+                  value:
+                    messages:
+                    - id: order-17
+                      message:
+                        ts: 1763890000.123
+                        data:
+                          task: fulfil
+                          args:
+                          - 4711
+                      call: fulfil(4711)
+                      state: ready
+                    cursor: null
+                    scanned: 1
+                    total: 1
+                    now_ms: 1763890400000
+        '400':
+          description: 'Refused: `request_malformed`, `body_not_json`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '401':
+          description: 'Refused: `key_missing`, `key_unknown`, `key_expired`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '403':
+          description: 'Refused: `origin_foreign`, `scope_missing`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '404':
+          description: 'Refused: `subscription_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '408':
+          description: 'Refused: `request_timeout`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '413':
+          description: 'Refused: `body_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '415':
+          description: 'Refused: `encoding_unsupported`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '421':
+          description: 'Refused: `host_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '422':
+          description: 'Refused: `field_invalid`, `field_missing`, `field_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '429':
+          description: 'Refused: `quota_exceeded`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '431':
+          description: 'Refused: `head_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '500':
+          description: 'Refused: `internal_error`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '503':
+          description: 'Refused: `connections_full`, `buffers_full`, `keys_unconfirmed`, `store_unavailable`, `store_busy`,
+            `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`, `store_disk_failed`, `store_unsettled`,
+            `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`, `script_absent`,
+            `fence_missing`, `fence_stale`, `generation_delayed`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '504':
+          description: 'Refused: `outcome_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      tags: *id003
   /queue/settings:
     post:
       operationId: changeTopicSettings
@@ -12777,6 +12908,23 @@ components:
           maximum: 100
           format: int64
           description: 'Largest number of messages in a page. Default: `20`.'
+        ids:
+          type: array
+          items:
+            pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+            type: string
+            maxLength: 512
+            minLength: 1
+          maxItems: 100
+          minItems: 1
+          description: Shows these messages, whatever their state. Unknown ids are left out.
+        newest_first:
+          type: boolean
+          description: 'Begins with the message that finished last. Only for the state `finished`. Messages are sorted in
+            groups of 10,000, and those that are kept longest are in the first group. Default: `false`.'
+        describe:
+          type: boolean
+          description: 'Adds `call` and `waits` to each message. Default: `false`.'
       additionalProperties: false
     PublishRequest:
       type: object
@@ -13096,6 +13244,40 @@ components:
       required:
       - name
       - data
+      additionalProperties: false
+    SearchRequest:
+      type: object
+      description: Which text to search for, and where to continue.
+      properties:
+        text:
+          type: string
+          maxLength: 2000
+          minLength: 1
+          description: Text in the id, the ordering key, the task, the arguments, the last error or the reason; for a message
+            that is no job, anywhere in its data. Case and the escapes of JSON do not matter, and no character has a special
+            meaning.
+        topic:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'Name of the topic. Default: `"default"`.'
+        subscription:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'Subscription of the topic. Without it: the topic''s own queue.'
+        state:
+          $ref: '#/components/schemas/MessageState'
+          description: Finds only messages in this state.
+        cursor:
+          type: string
+          maxLength: 2048
+          pattern: ^[A-Za-z0-9_=-]*$
+          description: 'Value of `cursor` in the previous page. Default: `""`.'
+      required:
+      - text
       additionalProperties: false
     SettingsRequest:
       type: object
@@ -16017,6 +16199,18 @@ components:
           - 'null'
           format: int64
           description: The message's own `keep_finished_ms`, if it was published with one.
+        call:
+          type:
+          - string
+          - 'null'
+          description: The call of a job, such as `fulfil(4711, express=True)`, cut at 500 characters. Its form may change.
+        waits:
+          type:
+          - array
+          - 'null'
+          items:
+            $ref: '#/components/schemas/Step'
+          description: The steps in which a delayed job waits or sleeps.
         state:
           type:
           - string
@@ -16161,6 +16355,131 @@ components:
       - name
       - next_ms
       - scheduled
+    SearchPage:
+      type: object
+      description: The result of one part of the scan.
+      properties:
+        messages:
+          type: array
+          items:
+            $ref: '#/components/schemas/SearchMatch'
+          description: Matches in no order, except that a message whose id is the text comes first. Any page may be empty.
+        cursor:
+          type:
+          - string
+          - 'null'
+          description: Value of `cursor` for the next page; null on the last page.
+        scanned:
+          type: integer
+          format: int64
+          description: Number of messages that were examined for this page.
+        total:
+          type: integer
+          format: int64
+          description: Number of messages in all states.
+        now_ms:
+          type: integer
+          format: int64
+          description: Time of the response, in milliseconds since 1970 by the clock of Redis.
+      required:
+      - messages
+      - cursor
+      - scanned
+      - total
+      - now_ms
+    SearchMatch:
+      type: object
+      description: A message that contains the text.
+      properties:
+        id:
+          type: string
+          description: Id of the message.
+        message:
+          $ref: '#/components/schemas/Message'
+          description: The published message.
+        attempts:
+          type: integer
+          format: int64
+          description: Number of deliveries so far.
+        consumer:
+          type: string
+          description: Name of the last consumer that had it.
+        until_ms:
+          type:
+          - integer
+          - 'null'
+          format: int64
+          description: End of the delay or of the visibility timeout, the time when it became a dead letter, or until which
+            it is kept, in milliseconds since 1970.
+        reason:
+          type: string
+          description: Reason why it is a dead letter.
+        error:
+          type: string
+          description: Last error that a consumer reported with a nack.
+        delivered_ms:
+          type:
+          - integer
+          - 'null'
+          format: int64
+          description: Time of the last delivery, in milliseconds since 1970 by the clock of Redis.
+        traceback:
+          type: string
+          description: End of the traceback with which it became a dead letter.
+        cancelling:
+          type: boolean
+          description: Whether it is in flight although its cancellation was requested.
+        finished_ms:
+          type:
+          - integer
+          - 'null'
+          format: int64
+          description: Time of its end, if it is kept, in milliseconds since 1970 by the clock of Redis.
+        batch:
+          type:
+          - string
+          - 'null'
+          description: Id of the batch of which it is a member.
+        expires_ms:
+          type:
+          - integer
+          - 'null'
+          format: int64
+          description: End of its `ttl_ms`, in milliseconds since 1970. It no longer applies to a message that has ended.
+        keep_finished_ms:
+          type:
+          - integer
+          - 'null'
+          format: int64
+          description: The message's own `keep_finished_ms`, if it was published with one.
+        call:
+          type:
+          - string
+          - 'null'
+          description: The call of a job, such as `fulfil(4711, express=True)`, cut at 500 characters. Its form may change.
+        waits:
+          type:
+          - array
+          - 'null'
+          items:
+            $ref: '#/components/schemas/Step'
+          description: The steps in which a delayed job waits or sleeps.
+        state:
+          type: string
+          enum:
+          - cancelled
+          - dead
+          - delayed
+          - done
+          - expired
+          - inflight
+          - ready
+          - waiting
+          description: State of the message, as in /queue/find.
+      required:
+      - id
+      - message
+      - state
     Signalled:
       type: object
       description: Outcome of the signal.

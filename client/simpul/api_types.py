@@ -725,6 +725,9 @@ class PeekRequest(Request):
     state: str | None = None
     offset: int | None = None
     max: int | None = None
+    ids: list[str] | None = None
+    newest_first: bool | None = None
+    describe: bool | None = None
 
 
 class Peeked(Struct, kw_only=True):
@@ -742,6 +745,8 @@ class Peeked(Struct, kw_only=True):
     batch: str | None = None
     expires_ms: int | None = None
     keep_finished_ms: int | None = None
+    call: str | None = None
+    waits: list[Step] | None = None
     state: str | None = None
 
 
@@ -856,6 +861,43 @@ class Scheduled(Struct, kw_only=True):
     name: str
     next_ms: list[int]
     scheduled: bool | None = None
+
+
+class SearchRequest(Request):
+    path = "/queue/search"
+    text: str
+    topic: str | None = None
+    subscription: str | None = None
+    state: str | None = None
+    cursor: str | None = None
+
+
+class SearchMatch(Struct, kw_only=True):
+    id: str
+    message: Message
+    attempts: int | None = None
+    consumer: str | None = None
+    until_ms: int | None = None
+    reason: str | None = None
+    error: str | None = None
+    delivered_ms: int | None = None
+    traceback: str | None = None
+    cancelling: bool | None = None
+    finished_ms: int | None = None
+    batch: str | None = None
+    expires_ms: int | None = None
+    keep_finished_ms: int | None = None
+    call: str | None = None
+    waits: list[Step] | None = None
+    state: str
+
+
+class SearchPage(Struct, kw_only=True):
+    messages: list[SearchMatch]
+    cursor: str | None
+    scanned: int
+    total: int
+    now_ms: int
 
 
 class SettingsRequest(Request):

@@ -23,6 +23,7 @@ from simpul.queue.message import Delivered, cancelled, fetching
 from simpul.queue.publish_options import PublishOptions, checked, outgoing, takes_publish_options
 from simpul.queue.publishing import Published, publish_all
 from simpul.queue.schedules import Missed, Schedule
+from simpul.queue.search import searching
 from simpul.queue.settling import send, settle
 from simpul.queue.topic_admin import DeadGroups, Found, Peeked, RestingState, State
 from simpul.queue.topic_settings import TopicSettings, read_topic
@@ -267,6 +268,20 @@ class AsyncTopic(Generic[Data]):
         """
         response = await self._client._run(jobs.finding(self, id, wait))
         return topic_admin.found(response, self._kind)
+
+    async def search(
+        self,
+        text: str,
+        *,
+        state: State | None = None,
+        max: int = 100,
+        progress: Callable[[int, int], object] | None = None,
+    ) -> list[Found]:
+        """Find up to `max` messages with `text` in their id, ordering key, task, arguments or error, ignoring case.
+
+        This scans the whole topic, in no order. `progress` gets the number of messages scanned so far, and of all.
+        """
+        return await self._client._run(searching(self, text, self._kind, state=state, limit=max, progress=progress))
 
     async def cancel(self, id: str) -> bool:
         """Cancel a message in any state, so that it is never delivered again. Returns False if it had ended before.

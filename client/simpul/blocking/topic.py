@@ -24,6 +24,7 @@ from simpul.queue.message import Delivered, cancelled, fetching
 from simpul.queue.publish_options import PublishOptions, checked, outgoing, takes_publish_options
 from simpul.queue.publishing import Published, publish_all
 from simpul.queue.schedules import Missed, Schedule
+from simpul.queue.search import searching
 from simpul.queue.settling import send, settle
 from simpul.queue.topic_admin import DeadGroups, Found, Peeked, RestingState, State
 from simpul.queue.topic_settings import TopicSettings, read_topic
@@ -52,9 +53,7 @@ class Message(Delivered[Data]):
         again.
         """
         try:
-            self._client._run(
-                settle([self], send(settling.ack(self, None if result is None else encode(result))))
-            )
+            self._client._run(settle([self], send(settling.ack(self, None if result is None else encode(result)))))
         except AlreadyAcked as error:
             if not error.is_repeat:
                 raise
@@ -74,9 +73,7 @@ class Message(Delivered[Data]):
         letter. A dead letter keeps the end of the `traceback`, too. With `count_attempt=False`, this delivery does not
         count towards the topic's `max_deliveries`.
         """
-        self._fail(
-            Failure(error or "", traceback, delay=delay, count_attempt=count_attempt, exception=sys.exception())
-        )
+        self._fail(Failure(error or "", traceback, delay=delay, count_attempt=count_attempt, exception=sys.exception()))
 
     def extend(self, visibility: float, *, progress: Any = None) -> None:
         """Keep the message hidden from other consumers for at least `visibility` seconds from now. Use `nack` to
@@ -209,9 +206,7 @@ class Topic(Generic[Data]):
     def _message(self, delivery: Delivery) -> Message[Data]:
         return Message(self._client, self.name, self.subscription, delivery, self._kind)
 
-    def consume(
-        self, max: int = 1, *, wait: float | None = 0, visibility: float | None = None
-    ) -> list[Message[Data]]:
+    def consume(self, max: int = 1, *, wait: float | None = 0, visibility: float | None = None) -> list[Message[Data]]:
         """Take up to `max` messages. If there is none, wait up to `wait` seconds for the first, or without a limit if
         `wait` is None.
 
@@ -268,6 +263,20 @@ class Topic(Generic[Data]):
         """
         response = self._client._run(jobs.finding(self, id, wait))
         return topic_admin.found(response, self._kind)
+
+    def search(
+        self,
+        text: str,
+        *,
+        state: State | None = None,
+        max: int = 100,
+        progress: Callable[[int, int], object] | None = None,
+    ) -> list[Found]:
+        """Find up to `max` messages with `text` in their id, ordering key, task, arguments or error, ignoring case.
+
+        This scans the whole topic, in no order. `progress` gets the number of messages scanned so far, and of all.
+        """
+        return self._client._run(searching(self, text, self._kind, state=state, limit=max, progress=progress))
 
     def cancel(self, id: str) -> bool:
         """Cancel a message in any state, so that it is never delivered again. Returns False if it had ended before.

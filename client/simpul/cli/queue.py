@@ -15,11 +15,11 @@ from simpul.cli import queue_dead_letters, queue_jobs, queue_settings, queue_tra
 from simpul.cli.main import Commands
 from simpul.cli.options import Seconds, client, input_lines, json_option, parsed, url_option
 from simpul.cli.output import as_line, compact, echo, echo_data, one_line
-from simpul.cli.queue_options import check_topic_name, in_utc, moment_of, subscription_option, topic_of
+from simpul.cli.queue_options import check_topic_name, counted, in_utc, moment_of, subscription_option, topic_of
 
 if TYPE_CHECKING:
     from simpul.blocking.topic import Message
-    from simpul.queue.topic_admin import ListedTopic, Peeked, State, TopicOrder
+    from simpul.queue.topic_admin import Found, ListedTopic, Peeked, State, TopicOrder
 
 _STATES = ("ready", "delayed", "waiting", "inflight", "dead", "finished")
 state_option = click.option(
@@ -224,16 +224,57 @@ def peek(
         if as_json:
             echo(compact(message._asdict()))
         else:
-            echo(f"{', '.join(_history(message))}: {as_line(message.data)}")
+            echo(f"{', '.join(_history(message, message.ended))}: {as_line(message.data)}")
             if with_traceback and message.traceback:
                 echo(indent(message.traceback.rstrip(), "    "))
 
 
-def _history(message: Peeked) -> Iterator[str]:
+@queue.command()
+@click.argument("topic")
+@click.argument("text")
+@click.option("--state", type=click.Choice(_STATES, case_sensitive=False), help="Only messages in this state.")
+@click.option(
+    "--max", "most", type=click.IntRange(1), default=100, show_default=True, help="Maximum number of messages."
+)
+@subscription_option
+@url_option
+@json_option
+def search(
+    topic: str, text: str, state: State | None, most: int, subscription: str | None, url: str | None, as_json: bool
+) -> None:
+    """Find the messages with TEXT in their id, ordering key, task, arguments or error, ignoring case.
+
+    This scans the whole topic, and prints matches as it finds them. The exit code is 1 if there is none.
+
+    \b
+    Examples:
+      simpul queue search orders 4711
+      simpul queue search orders TimeoutError --state dead
+    """
+    from simpul.queue.search import searching  # noqa: PLC0415
+
+    def show(found: Found) -> None:
+        message = found.message
+        if as_json:
+            echo(compact({"state": found.state, **message._asdict()}))
+        else:
+            echo(f"{', '.join(_history(message, found.state))}: {as_line(message.call or message.data)}")
+
+    source = topic_of(topic, subscription, url)
+    matches = source._client._run(searching(source, text, source._kind, state=state, limit=most, on_match=show))
+    if not matches:
+        check_topic_name(source)
+        echo(f"simpul: no {f'{state} ' if state else ''}message of {topic} contains {text!r}", err=True)
+        sys.exit(1)
+    if len(matches) == most:
+        echo(f"simpul: stopped after {counted(most, 'message')}. Raise --max to search further", err=True)
+
+
+def _history(message: Peeked, state: str | None) -> Iterator[str]:
     """The history of a message in one line."""
     yield message.id
-    if message.ended:
-        yield message.ended
+    if state:
+        yield state
     if message.attempts:
         yield f"attempts {message.attempts}"
     if message.consumer and message.died_at is None:

@@ -29,6 +29,7 @@ from simpul.queue.message import Source
 from simpul.transport.call import Call, Flow, call, read
 from simpul.transport.request_id import new_request_id
 
+_Entry = api_types.Peeked | api_types.Found | api_types.SearchMatch
 _PAGE = 100
 _REDRIVEN_MAX = 1000
 State = Literal["ready", "delayed", "waiting", "inflight", "dead", "finished"]
@@ -78,6 +79,8 @@ class Peeked(ExtendedTuple, _PeekedFields):
     """Whether it is cancelled, and its worker has not stopped yet."""
     batch: str | None = None
     """The batch of which it is a member."""
+    call: str | None = None
+    """The call of a job for people, such as `fulfil(4711, express=True)`. Only `search` returns it."""
 
 
 class Found(NamedTuple):
@@ -218,17 +221,17 @@ def _listed(topic: api_types.ListedTopic) -> ListedTopic:
 
 
 def peek(source: Source, state: State, most: int, offset: int = 0) -> Call:
-    _check_state(state)
+    check_state(state)
     return call(
         PeekRequest(topic=source.name, subscription=source.subscription, state=state, max=most, offset=offset or None)
     )
 
 
 def peeked(body: bytes, kind: type[Any] | None) -> list[Peeked]:
-    return [_peeked(entry, kind) for entry in msgspec.json.decode(body, type=PeekedPage).messages]
+    return [peeked_of(entry, kind) for entry in msgspec.json.decode(body, type=PeekedPage).messages]
 
 
-def _peeked(entry: api_types.Peeked | api_types.Found, kind: type[Any] | None) -> Peeked:
+def peeked_of(entry: _Entry, kind: type[Any] | None) -> Peeked:
     headers = _headers_of(entry)
     return Peeked(
         id=entry.id,
@@ -255,11 +258,11 @@ def _peeked(entry: api_types.Peeked | api_types.Found, kind: type[Any] | None) -
 def found(body: bytes, kind: type[Any] | None) -> Found:
     entry = msgspec.json.decode(body, type=api_types.Found)
     result, progress = (None if raw is msgspec.UNSET else decode(raw) for raw in (entry.result, entry.progress))
-    message = _peeked(entry, kind)._replace(result=result, progress=progress)
+    message = peeked_of(entry, kind)._replace(result=result, progress=progress)
     return Found(cast("FoundState", entry.state), entry.ahead, message)
 
 
-def _check_state(state: str, states: Any = State) -> None:
+def check_state(state: str, states: Any = State) -> None:
     if state not in get_args(states):
         raise ValueError(f"state: {state!r} is none of {', '.join(get_args(states))}")
 
@@ -344,12 +347,12 @@ def _ids_with(source: Source, reason: str, most: int) -> Flow[list[str]]:
     return found[:most]
 
 
-def _reason_of(message: api_types.Peeked | api_types.Found) -> str | None:
+def _reason_of(message: _Entry) -> str | None:
     """Why it is a dead letter, or was one before it came to this `dead_letter_topic`."""
     return message.reason or _headers_of(message).get("dead-reason")
 
 
-def _headers_of(message: api_types.Peeked | api_types.Found) -> dict[str, str]:
+def _headers_of(message: _Entry) -> dict[str, str]:
     return decode(message.message.headers) if message.message.headers else {}
 
 
@@ -357,7 +360,7 @@ def purging(
     source: Source, state: RestingState, ids: Sequence[str] | None, group: str | None
 ) -> Flow[tuple[int, list[str]]]:
     """Returns how many messages were removed, and those of the `ids` that stay because they are in flight."""
-    _check_state(state, RestingState)
+    check_state(state, RestingState)
     if ids is not None and group is not None:
         raise TypeError("purge: give ids or a group")
     named, removed = None if ids is None else require_list("ids", ids), 0

@@ -1,19 +1,21 @@
---- queue.peek: show a page of the messages in one state, without delivering them.
+--- queue.peek: show a page of the messages in one state, or of those with some ids, without delivering them.
 -- Promises: changes nothing. Messages that change state between pages may be missed or shown twice.
 -- KEYS: fence messages ready delayed inflight urgent expiring ordering_queue dead removed shared?
 -- ARGV:
 --   state: ready, delayed, inflight, waiting, dead or finished
 --   offset: number of messages to skip
 --   limit: maximum number of messages to show, at most 100
+--   ids?: the ids, with a <nul> between them; `state` is then ignored
+--   with_journals=0: 1 = also read the journals of delayed messages
 -- Replies:
---   OK next messages[id:text at_ms:digits delivered:bytes record:bytes reason:text traceback?:text job?:bytes] now_ms: next is
---     the offset of the following page, -1 at the end; at_ms is the end of the delay or of the visibility timeout, the time at
---     which it became a dead letter, or until which it is kept; delivered and job are described in queue/lib/record; each may
---     be empty; now_ms is Redis time
+--   OK next messages[id:text at_ms:digits delivered:bytes record:bytes reason:text traceback?:text job?:bytes state?:text
+--     journal?:bytes] now_ms: next is the offset of the following page, -1 at the end; at_ms is the end of the delay or of the
+--     visibility timeout, the time at which it became a dead letter, or until which it is kept; delivered and job are described
+--     in queue/lib/record; each may be empty; now_ms is Redis time
 -- Complexity: O(log m + n) with m messages in the state and n = limit; O(offset) in a list. Beyond the first 10 000 of a list,
 --   a message that was removed and published again may be shown twice
 -- Retry: read-only
---- @use lib/clock, limits, queue/lib/job, queue/lib/message, queue/lib/record
+--- @use lib/clock, limits, queue/lib/job, queue/lib/journal, queue/lib/message, queue/lib/record
 local state, offset, limit = ARGV.state, tonumber(ARGV.offset), math.min(ARGV.limit, peek_max)
 local scan_max = 10000
 local sets = { delayed = KEYS.delayed, inflight = KEYS.inflight, waiting = KEYS.ordering_queue, dead = KEYS.dead }
@@ -37,8 +39,30 @@ local function list_page(past, count)
   return ids
 end
 
+-- The state of a message, and its score in the set of that state.
+local function locate(id)
+  if is_finished(KEYS.messages, id) then
+    return "finished", redis.call("ZSCORE", KEYS.expiring, id) or finished_band
+  end
+  for _, name in ipairs({ "delayed", "inflight", "dead" }) do
+    local score = redis.call("ZSCORE", sets[name], id)
+    if score then
+      return name, score
+    end
+  end
+  return redis.call("HEXISTS", KEYS.messages, place_field .. id) == 1 and "waiting" or "ready", ""
+end
+
 -- Pairs of id and time.
 local function page()
+  local pairs_of = {}
+  if ARGV.ids ~= "" then
+    for id in string.gmatch(ARGV.ids, "%Z+") do
+      pairs_of[#pairs_of + 1] = id
+      pairs_of[#pairs_of + 1] = ""
+    end
+    return { unpack(pairs_of, 2 * offset + 1, math.min(2 * (offset + limit), #pairs_of)) }
+  end
   if state == "finished" then
     local first = redis.call("ZCOUNT", KEYS.expiring, "-inf", finished_band - 1)
     local count = math.min(limit, redis.call("ZCOUNT", KEYS.expiring, finished_band, cancelling_band - 1) - offset)
@@ -47,7 +71,6 @@ local function page()
   if sets[state] then
     return redis.call("ZRANGE", sets[state], offset, offset + limit - 1, "WITHSCORES")
   end
-  local pairs_of = {}
   local first = redis.call("ZRANGE", KEYS.urgent, offset, offset + limit - 1)
   local past = math.max(offset - redis.call("ZCARD", KEYS.urgent), 0)
   local rest = limit > #first and list_page(past, limit - #first) or {}
@@ -66,9 +89,12 @@ if #found == 2 * limit then
 end
 for at = 1, #found, 2 do
   local id, time = found[at], found[at + 1]
-  if state == "waiting" then
+  if ARGV.ids ~= "" then
+    state, time = locate(id)
+  elseif state == "waiting" then
     id, time = ordering_member_id(id), ""
-  elseif state == "finished" then
+  end
+  if state == "finished" then
     time = time - finished_band
   end
   local record, delivered, reason, traceback, job = unpack(
@@ -82,7 +108,9 @@ for at = 1, #found, 2 do
       next_offset = offset + (at - 1) / 2
       break
     end
-    bytes = bytes + #record
+    local journal = state == "delayed" and ARGV.with_journals == "1" and read_journal(KEYS.messages, id) or ""
+    -- A journal is read in small pages, which takes longer.
+    bytes = bytes + #record + 4 * #journal
     out[#out + 1] = id
     out[#out + 1] = time == "" and "" or string.format("%.0f", math.ceil(tonumber(time)))
     out[#out + 1] = delivered or ""
@@ -90,6 +118,8 @@ for at = 1, #found, 2 do
     out[#out + 1] = without_claim(reason)
     out[#out + 1] = traceback or ""
     out[#out + 1] = job or ""
+    out[#out + 1] = state
+    out[#out + 1] = journal
   end
 end
 return { OK, next_offset, out, redis_now_ms() }

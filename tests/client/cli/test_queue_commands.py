@@ -172,3 +172,15 @@ def test_list_and_status_count_finished_jobs(queue, sp: Simpul, name: Name) -> N
     topic.consume()[0].ack()
     assert queue("list", topic.name, "--sort", "finished").stdout.startswith(f"{topic.name}: 1 finished")
     assert "finished    1\n" in queue("status", topic.name).stdout
+
+
+def test_search_prints_the_state_and_call_of_each_match(queue, sp: Simpul, name: Name) -> None:
+    topic, progress = sp.topic(name()), []
+    topic.publish_many([{"task": "resize"}] * 450)
+    sp.enqueue(topic.name, "fulfil", ["Zoë"], {"express": True}, id="order", delay=3600)
+    assert queue("search", topic.name, "zoë").stdout == 'order, delayed: fulfil("Zoë", express=True)\n'
+    assert "no dead message" in queue("search", topic.name, "zoë", "--state", "dead", code=1).stderr
+    cut = queue("search", topic.name, "resize", "--max", "1", "--json")
+    assert (json.loads(cut.stdout)["call"], "--max" in cut.stderr) == ("resize()", True)
+    assert len(topic.search("resize", max=1000, progress=lambda *counts: progress.append(counts))) == 450
+    assert progress[0] < progress[-1] == (451, 451)

@@ -3,6 +3,7 @@
 import type { Schemas } from "../api";
 import type { Context } from "../context";
 import { hide } from "../hide";
+import { checkOptions } from "../options";
 import type { Message } from "./message";
 import { encodeMessage, type Published, type PublishOptions } from "./outgoing";
 import type { ScheduleOptions } from "./schedules";
@@ -12,6 +13,14 @@ import { Worker, type WorkerOptions } from "./worker";
 
 /** How many messages a topic has in each state. `waiting` ones wait for an earlier message with the same key. */
 export type TopicCounts = Pick<Schemas["TopicState"], "ready" | "delayed" | "inflight" | "waiting" | "dead">;
+
+export interface SearchOptions {
+  /** Finds only messages in this state. */
+  state?: NonNullable<Schemas["SearchRequest"]["state"]>;
+  /** Gets the number of messages scanned so far, and of all. */
+  onProgress?: (scanned: number, total: number) => void;
+  signal?: AbortSignal;
+}
 
 export class Topic<Data = unknown> {
   readonly name: string;
@@ -62,6 +71,29 @@ export class Topic<Data = unknown> {
   async counts(): Promise<TopicCounts> {
     const { ready, delayed, inflight, waiting, dead } = await readTopic(this.context.transport, this.source);
     return { ready, delayed, inflight, waiting, dead };
+  }
+
+  /**
+   * Yields the messages with `text` in their id, ordering key, task, arguments or error, ignoring case. It scans the
+   * whole topic, in no order, until you leave the loop.
+   */
+  async *search(text: string, options: SearchOptions = {}): AsyncGenerator<Schemas["SearchMatch"], void> {
+    checkOptions(options, ["state", "onProgress", "signal"]);
+    const { state, onProgress, signal } = options;
+    const seen = new Set<string>();
+    let scanned = 0;
+    let cursor: string | null = "";
+    while (cursor !== null) {
+      const request: Schemas["SearchRequest"] = { ...this.source, text, state, cursor };
+      const page = await this.context.transport.post("/queue/search", request, { signal });
+      scanned += page.scanned;
+      onProgress?.(scanned, Math.max(scanned, page.total));
+      for (const match of page.messages) {
+        if (!seen.has(match.id)) yield match;
+        seen.add(match.id);
+      }
+      cursor = page.cursor;
+    }
   }
 
   /**

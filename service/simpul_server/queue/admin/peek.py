@@ -3,25 +3,31 @@
 from typing import Annotated, Any, Literal
 
 import msgspec
-from msgspec import Meta
+from msgspec import UNSET, Meta, UnsetType
 
 from simpul_server.api.memory_classes import STORES_NOTHING
-from simpul_server.api.names import Name
+from simpul_server.api.names import Name, encode_names
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import SHOWN
 from simpul_server.api.scope import Need
-from simpul_server.error_registry import SubscriptionUnknown
+from simpul_server.error_registry import FieldInvalid, SubscriptionUnknown
 from simpul_server.limits import PEEK_MAX, TOPIC_LENGTH_MAX
 from simpul_server.queue.admin.inspect import check_known
+from simpul_server.queue.calls import call_of
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT
 from simpul_server.queue.publishing.message import Message
 from simpul_server.queue.records import FinishedState, expiry_of, job_of, last_delivery, message_of
+from simpul_server.queue.steps.journal import Step, decode_journal
+from simpul_server.queue.topics import Topic
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Record, Reply
 
 PEEK = Script("queue.peek", rank=Rank.BEGINNING)
+FINISH_TIMES = Script("queue.finish_times", rank=Rank.BEGINNING)
+_SORTED_MAX = 10_000
+_TIMES_PER_CALL = 1_000
 
 MessageState = Literal["ready", "delayed", "inflight", "waiting", "dead", "finished"]
 """State of a message. `waiting`: another message of its ordering key, or its batch, comes first. `finished`: it has
@@ -39,6 +45,13 @@ class PeekRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Number of messages to skip: 0, or `next` of the previous page."""
     max: Annotated[int, Meta(ge=1, le=PEEK_MAX)] = 20
     """Largest number of messages in a page."""
+    ids: Annotated[list[Name], Meta(min_length=1, max_length=PEEK_MAX)] | UnsetType = UNSET
+    """Shows these messages, whatever their state. Unknown ids are left out."""
+    newest_first: bool = False
+    """Begins with the message that finished last. Only for the state `finished`. Messages are sorted in groups of
+    10,000, and those that are kept longest are in the first group."""
+    describe: bool = False
+    """Adds `call` and `waits` to each message."""
 
 
 class StoredMessage(msgspec.Struct, omit_defaults=True):
@@ -74,7 +87,16 @@ class StoredMessage(msgspec.Struct, omit_defaults=True):
     """The message's own `keep_finished_ms`, if it was published with one."""
 
 
-class Peeked(StoredMessage):
+class DescribedMessage(StoredMessage):
+    """A message with what a list for people shows of it."""
+
+    call: str | None = None
+    """The call of a job, such as `fulfil(4711, express=True)`, cut at 500 characters. Its form may change."""
+    waits: list[Step] | None = None
+    """The steps in which a delayed job waits or sleeps."""
+
+
+class Peeked(DescribedMessage):
     """A message and its last delivery."""
 
     state: FinishedState | None = None
@@ -117,15 +139,62 @@ async def peek(queues: QueueContext, request: PeekRequest) -> PeekedPage:
     topic = queues.topics.get(request.topic, request.subscription)
     if request.state == "finished":
         queues.require_job_support("finished")
-    reply = await queues.scripts.call(PEEK, topic, state=request.state, offset=request.offset, limit=request.max)
+    if request.newest_first:
+        if request.state != "finished" or request.ids:
+            raise FieldInvalid(field="newest_first", reason="is possible only with the state finished, and without ids")
+        reply, next_offset = await _newest_finished(queues, topic, request.offset, request.max)
+    else:
+        reply = await queues.scripts.call(
+            PEEK,
+            topic,
+            state=request.state,
+            offset=request.offset,
+            limit=request.max,
+            ids=b"\0".join(encode_names("ids", request.ids or ())),
+            with_journals=int(request.describe),
+        )
+        next_offset = reply.next
     if not reply.messages:
         await check_known(queues, topic)
-    messages = [Peeked(**stored_fields(stored.id, stored)) for stored in reply.messages]
-    return PeekedPage(messages, reply.next if reply.next >= 0 else None, reply.now_ms)
+    fields_of = described_fields if request.describe else stored_fields
+    messages = [Peeked(**fields_of(stored.id, stored)) for stored in reply.messages]
+    return PeekedPage(messages, next_offset if next_offset >= 0 else None, reply.now_ms)
+
+
+async def peek_ids(queues: QueueContext, topic: Topic, ids: list[str]) -> Reply:
+    """The first page of the messages with these ids."""
+    names = "\0".join(ids).encode() + b"\0"  # an empty argument would select by state
+    reply: Reply = await queues.scripts.call(
+        PEEK, topic, state="ready", offset=0, limit=PEEK_MAX, ids=names, with_journals=1
+    )
+    return reply
+
+
+async def _newest_finished(queues: QueueContext, topic: Topic, offset: int, limit: int) -> tuple[Reply, int]:
+    """A page and the next offset. Redis orders finished messages by the end of their retention, which may differ."""
+    first, finished_ms = offset - offset % _SORTED_MAX, dict[str, int]()
+    for skipped in range(first, first + _SORTED_MAX, _TIMES_PER_CALL):
+        times = await queues.scripts.call(FINISH_TIMES, topic, offset=skipped, limit=_TIMES_PER_CALL)
+        finished_ms.update(zip(times.ids, (job_of(job).finished_ms or 0 for job in times.jobs), strict=True))
+        if skipped + _TIMES_PER_CALL >= times.total:
+            break
+    rest = sorted(finished_ms, key=finished_ms.__getitem__, reverse=True)[offset - first :]
+    reply = await peek_ids(queues, topic, rest[:limit])
+    shown = reply.next if reply.next >= 0 else limit
+    next_offset = offset + shown if shown < len(rest) else first + _SORTED_MAX
+    return reply, next_offset if next_offset < times.total else -1
+
+
+def described_fields(message_id: str, found: Record) -> dict[str, Any]:
+    """The fields of Peeked."""
+    fields = stored_fields(message_id, found)
+    call = call_of(fields["message"].data)
+    waits = [step for step in decode_journal(found.journal).steps if step.state in ("sleeping", "waiting")]
+    return fields | {"call": call and call.text, "waits": waits or None}
 
 
 def stored_fields(message_id: str, found: Record | Reply) -> dict[str, Any]:
-    """The fields of Peeked."""
+    """The fields of StoredMessage, and `state` as in Peeked."""
     last, job = last_delivery(found.delivered), job_of(found.job)
     return {
         "id": message_id,

@@ -1,0 +1,47 @@
+"""Searches a topic for a text, page by page."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any, cast
+
+import msgspec
+
+from simpul.api_types import SearchPage, SearchRequest
+from simpul.queue.message import Source
+from simpul.queue.topic_admin import Found, FoundState, State, check_state, peeked_of
+from simpul.transport.call import Flow, call
+
+
+def searching(
+    source: Source,
+    text: str,
+    kind: type[Any] | None,
+    *,
+    state: State | None,
+    limit: int,
+    progress: Callable[[int, int], object] | None = None,
+    on_match: Callable[[Found], object] | None = None,
+) -> Flow[list[Found]]:
+    """The first `limit` matches, each once."""
+    if state is not None:
+        check_state(state)
+    if limit < 1:
+        raise ValueError(f"max: {limit!r} is less than 1")
+    matches, scanned, cursor = dict[str, Found](), 0, None
+    while True:
+        request = SearchRequest(
+            text=text, topic=source.name, subscription=source.subscription, state=state, cursor=cursor
+        )
+        page = msgspec.json.decode((yield call(request)).body, type=SearchPage)
+        for entry in page.messages:
+            if entry.id not in matches and len(matches) < limit:
+                message = peeked_of(entry, kind)._replace(call=entry.call)
+                matches[entry.id] = Found(cast("FoundState", entry.state), None, message)
+                if on_match:
+                    on_match(matches[entry.id])
+        scanned, cursor = scanned + page.scanned, page.cursor
+        if progress:
+            progress(scanned, max(scanned, page.total))
+        if cursor is None or len(matches) == limit:
+            return list(matches.values())

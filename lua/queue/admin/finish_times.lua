@@ -1,0 +1,26 @@
+--- queue.finish_times: read when some finished messages ended, beginning with those that are kept longest.
+-- Promises: changes nothing.
+-- KEYS: fence messages expiring
+-- ARGV:
+--   offset: number of messages to skip
+--   limit: maximum number of messages, at most 1000
+-- Replies:
+--   OK ids:text[] jobs:bytes[] total: the job_field of each id (see queue/lib/record), and the number of finished messages
+-- Complexity: O(log m + n) with m finished messages and n = limit
+-- Retry: read-only
+--- @use queue/lib/count, queue/lib/job, queue/lib/record
+local total = count_finished(KEYS.expiring)
+local count = math.min(ARGV.limit, 1000, total - ARGV.offset)
+if count <= 0 then
+  return { OK, {}, {}, total }
+end
+local first = redis.call("ZCOUNT", KEYS.expiring, cancelling_band, "+inf") + ARGV.offset
+local ids, fields = redis.call("ZREVRANGE", KEYS.expiring, first, first + count - 1), {}
+for at, id in ipairs(ids) do
+  fields[at] = job_field .. id
+end
+local jobs = redis.call("HMGET", KEYS.messages, unpack(fields))
+for at = 1, count do
+  jobs[at] = jobs[at] or ""
+end
+return { OK, ids, jobs, total }

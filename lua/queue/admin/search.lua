@@ -1,0 +1,57 @@
+--- queue.search: read the searchable fields of some messages, in any state. The node compares them with the text.
+-- Promises: changes nothing. A message that exists from the first page to the last is on at least one, whatever happens to its
+--   state, if the same Redis process serves all pages.
+-- KEYS: fence messages ready delayed inflight urgent expiring ordering_queue dead removed shared?
+-- ARGV:
+--   cursor: of HSCAN, 0 = from the beginning
+--   after?: in the first step of HSCAN, only the ids that sort after this one are read
+-- Replies:
+--   OK cursor:text after:text total messages[id:text record:bytes error:text reason:text]: the arguments for the next page, 0 and
+--     empty at the end; total is the number of messages in the queue; record is described in queue/lib/record
+-- Complexity: O(1): about 800 fields, 200 messages or 512 KiB, and then the rest of one step of HSCAN
+-- Retry: read-only
+--- @use queue/lib/count, queue/lib/record
+local steps_max, messages_max, bytes_max = 200, 200, 524288
+-- HSCAN returns the values too, and each may have 1 MiB.
+local fields_per_step = "4"
+
+local total = redis.call("LLEN", KEYS.ready) - (redis.call("HGET", KEYS.removed, "") or 0) + count_finished(KEYS.expiring)
+for _, set in ipairs({ KEYS.delayed, KEYS.inflight, KEYS.urgent, KEYS.ordering_queue, KEYS.dead }) do
+  total = total + redis.call("ZCARD", set)
+end
+
+local reply, count, bytes = { OK, ARGV.cursor, ARGV.after, total }, 0, 0
+for _ = 1, steps_max do
+  local cursor, fields = unpack(redis.call("HSCAN", KEYS.messages, reply[2], "COUNT", fields_per_step))
+  local ids, records = {}, {}
+  for at = 1, #fields, 2 do
+    local field = fields[at]
+    bytes = bytes + #fields[at + 1]
+    -- All fields but records begin with a control character.
+    if string.byte(field) >= 32 and field > reply[3] then
+      ids[#ids + 1], records[field] = field, fields[at + 1]
+    end
+  end
+  -- One step returns all of a small hash, whose shared payloads may be large. Only such a step is split, because any other could
+  -- cover more fields when it is repeated.
+  local can_split = KEYS.shared and reply[2] == "0" and cursor == "0"
+  if can_split then
+    table.sort(ids)
+  end
+  for _, id in ipairs(ids) do
+    local delivered, reason = unpack(redis.call("HMGET", KEYS.messages, delivery_field .. id, reason_field .. id))
+    local payload = KEYS.shared and (redis.call("HGET", KEYS.shared, id) or "null") or ""
+    count, bytes = count + 1, bytes + #payload + #(delivered or "")
+    reply[4 * count + 1], reply[4 * count + 2] = id, records[id] .. payload
+    reply[4 * count + 3], reply[4 * count + 4] = error_of(delivered or ""), without_claim(reason)
+    if can_split and bytes > bytes_max then
+      reply[3] = id
+      return reply
+    end
+  end
+  reply[2], reply[3] = cursor, ""
+  if cursor == "0" or count >= messages_max or bytes > bytes_max then
+    break
+  end
+end
+return reply

@@ -1,0 +1,162 @@
+"""Find the messages of a topic that contain a text, with a paged scan.
+
+The scan reads the hash of all records and not the sets of the states, so a change of state hides no message.
+"""
+
+import unicodedata
+from base64 import urlsafe_b64decode, urlsafe_b64encode
+from collections.abc import Iterator
+from typing import Annotated, Literal
+
+import msgspec
+from msgspec import Meta
+
+from simpul_server.api.memory_classes import STORES_NOTHING
+from simpul_server.api.names import Name
+from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import SHOWN
+from simpul_server.api.scope import Need
+from simpul_server.error_registry import FieldInvalid, SubscriptionUnknown
+from simpul_server.limits import NACK_ERROR_LENGTH_MAX, NAME_BYTES_MAX, PEEK_MAX, SCRIPT_READ_BYTES_MAX
+from simpul_server.queue.admin.inspect import check_known
+from simpul_server.queue.admin.peek import DescribedMessage, MessageState, described_fields, peek_ids
+from simpul_server.queue.calls import call_of, spaced, unescaped
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.fields import TOPIC_DEFAULT
+from simpul_server.queue.publishing.message import Message
+from simpul_server.queue.records import message_of
+from simpul_server.queue.topics import Topic
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Record
+
+SEARCH = Script("queue.search", rank=Rank.BEGINNING)
+_CALLS_MAX = 20
+_SEPARATOR = "A"
+"""No text has this letter after case folding, so none matches across two fields."""
+_DEAD_LETTER_HEADERS = ("dead-id", "dead-error", "dead-reason")
+
+
+class SearchRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """Which text to search for, and where to continue."""
+
+    text: Annotated[str, Meta(min_length=1, max_length=NACK_ERROR_LENGTH_MAX)]
+    """Text in the id, the ordering key, the task, the arguments, the last error or the reason; for a message that is
+    no job, anywhere in its data. Case and the escapes of JSON do not matter, and no character has a special meaning."""
+    topic: Name = TOPIC_DEFAULT
+    subscription: Name | None = None
+    state: MessageState | None = None
+    """Finds only messages in this state."""
+    cursor: Annotated[str, Meta(max_length=4 * NAME_BYTES_MAX, pattern="^[A-Za-z0-9_=-]*$")] = ""
+    """Value of `cursor` in the previous page."""
+
+
+class SearchMatch(DescribedMessage, kw_only=True):
+    """A message that contains the text."""
+
+    state: Literal["ready", "delayed", "inflight", "waiting", "dead", "done", "cancelled", "expired"]
+    """State of the message, as in /queue/find."""
+
+
+class SearchPage(msgspec.Struct):
+    """The result of one part of the scan."""
+
+    messages: list[SearchMatch]
+    """Matches in no order, except that a message whose id is the text comes first. Any page may be empty."""
+    cursor: str | None
+    """Value of `cursor` for the next page; null on the last page."""
+    scanned: int
+    """Number of messages that were examined for this page."""
+    total: int
+    """Number of messages in all states."""
+    now_ms: int
+    """Time of the response, in milliseconds since 1970 by the clock of Redis."""
+
+
+class _Cursor(msgspec.Struct, array_like=True):
+    position: Annotated[int, Meta(ge=0)] = 0
+    after: str = ""
+
+
+_MATCH = SearchMatch(
+    "order-17",
+    Message(1763890000.123, msgspec.Raw(b'{"task":"fulfil","args":[4711]}')),
+    call="fulfil(4711)",
+    state="ready",
+)
+
+
+@operation(
+    SHOWN,
+    name="searchMessages",
+    memory=STORES_NOTHING,
+    needs=(Need("queue:read", "topic"),),
+    errors=(SubscriptionUnknown,),
+    examples=(Example({"topic": "t", "text": "4711"}, SearchPage([_MATCH], None, 1, 1, 1_763_890_400_000)),),
+)
+async def search(queues: QueueContext, request: SearchRequest) -> SearchPage:
+    """Find the messages that contain a text, in all states, page by page.
+
+    A message that exists during the whole scan is found even if its state changes, unless Redis restarts or fails over.
+    It may come twice.
+    """
+    topic, cursor = queues.topics.get(request.topic, request.subscription), _decode_cursor(request.cursor)
+    spellings = _spellings(request.text)
+    # Other fields of the hash begin with a control character, and <nul> separates ids.
+    ids = [request.text] if not request.cursor and min(request.text) >= " " else []
+    scanned = bytes_read = 0
+    for _ in range(_CALLS_MAX):
+        page = await queues.scripts.call(SEARCH, topic, cursor=str(cursor.position), after=cursor.after)
+        cursor = _Cursor(int(page.cursor), page.after)
+        for stored in page.messages:
+            scanned, bytes_read = scanned + 1, bytes_read + len(stored.record)
+            content = _SEPARATOR.join(map(str.casefold, _searched_texts(stored)))
+            if stored.id != request.text and any(spelling in content for spelling in spellings):
+                ids.append(stored.id)
+        if cursor == _Cursor() or len(ids) >= PEEK_MAX or bytes_read > SCRIPT_READ_BYTES_MAX:
+            break
+    if not page.total:
+        await check_known(queues, topic)
+    matches, now_ms = await _read_matches(queues, topic, ids, request.state)
+    next_cursor = None if cursor == _Cursor() else urlsafe_b64encode(msgspec.msgpack.encode(cursor)).decode()
+    return SearchPage(matches, next_cursor, scanned, page.total, now_ms)
+
+
+def _decode_cursor(text: str) -> _Cursor:
+    try:
+        return msgspec.msgpack.decode(urlsafe_b64decode(text), type=_Cursor) if text else _Cursor()
+    except (ValueError, RecursionError):
+        raise FieldInvalid(field="cursor", reason="is not the `cursor` of a previous page") from None
+
+
+def _spellings(text: str) -> set[str]:
+    """With composed and with combining accents. Normalizing the payloads instead could take quadratic time."""
+    return {form.casefold() for form in (text, unicodedata.normalize("NFC", text), unicodedata.normalize("NFD", text))}
+
+
+def _searched_texts(stored: Record) -> Iterator[str]:
+    message = message_of(stored.record)
+    yield from (stored.id, message.key or "", stored.error, stored.reason)
+    if call := call_of(message.data):
+        yield from (call.text, *call.parts)
+    else:
+        yield from (bytes(message.data).decode(errors="replace"), unescaped(spaced(message.data)))
+    if message.headers is not None:
+        headers = msgspec.json.decode(message.headers)
+        yield from (headers[name] for name in _DEAD_LETTER_HEADERS if name in headers)
+
+
+async def _read_matches(
+    queues: QueueContext, topic: Topic, ids: list[str], state: MessageState | None
+) -> tuple[list[SearchMatch], int]:
+    """The messages that still exist, and the time of Redis."""
+    matches = []
+    while True:
+        page = await peek_ids(queues, topic, ids)
+        for stored in page.messages:
+            if state in (None, stored.state):
+                fields = described_fields(stored.id, stored)
+                matches.append(SearchMatch(**fields | {"state": fields["state"] or stored.state}))
+        if page.next < 0:
+            return matches, page.now_ms
+        ids = ids[page.next :]

@@ -1,0 +1,153 @@
+"""/queue/search and the descriptions of /queue/peek, through the operations and the real scripts."""
+
+import json
+from base64 import b64encode
+from typing import Any
+
+import pytest
+from msgspec import Raw
+
+from simpul_server.queue.admin import peek, search
+from simpul_server.queue.calls import call_of
+from tests.harness.direct_node import DirectNode
+from tests.server.queue.jobs.test_steps import HOUR_MS, deliver, start
+
+
+def job(*args: Any, **kwargs: Any) -> dict[str, Any]:
+    return {"task": "fulfil", "args": args, "kwargs": kwargs}
+
+
+def celery(body: Any, **headers: str) -> dict[str, Any]:
+    encoded = b64encode(body if isinstance(body, bytes) else json.dumps(body).encode()).decode()
+    return {"body": encoded, "headers": headers, "properties": {"delivery_tag": "tag"}}
+
+
+async def found(node: DirectNode, text: str, **more: Any) -> dict[str, str]:
+    """The state of each match."""
+    page = await node.ask("/queue/search", topic="t", text=text, **more)
+    rest = await found(node, text, **more | {"cursor": page["cursor"]}) if page["cursor"] else {}
+    return {match["id"]: match["state"] for match in page["messages"]} | rest
+
+
+@pytest.mark.parametrize(
+    ("data", "text"),
+    [
+        (job(4711, express=True), "fulfil(4711, express=True)"),
+        ({"task": "ping"}, "ping()"),
+        (job("Zoë😀", 'it\'s "true": [', {"a": None}), 'fulfil("Zoë😀", "it\'s \\"true\\": [", {"a": None})'),
+        (job(10**25, "\\u00eb\n", to={"a": [1]}, b=2), f'fulfil({10**25}, "\\\\u00eb\\n", to={{"a": [1]}}, b=2)'),
+        (job("ë" * 5000), 'fulfil("' + "ë" * 491 + "…"),
+        (celery(b"\x80", task="t", argsrepr="(4711,)", kwargsrepr="{'to': {'a': 1}}"), "t(4711, to={'a': 1})"),
+        (celery([["secret"], {}, {}], task="t", argsrepr="<hidden>"), "t(<hidden>)"),
+        (celery(job(1, a=2) | {"id": "x", "eta": None}), "fulfil(1, a=2)"),
+        (celery(b"[" * 100_000, task="t"), None),
+        (celery(b"not JSON"), None),
+        ({"task": "paint", "room": 7}, None),
+        ([1], None),
+    ],
+    ids=range(12),
+)
+def test_call_is_formatted_from_the_payload(data: Any, text: str | None) -> None:
+    call = call_of(Raw(json.dumps(data)))
+    assert (call and call.text) == text
+
+
+async def test_search_finds_messages_in_every_state(node: DirectNode) -> None:
+    async def publish(name: str, **options: Any) -> None:
+        await node.ask("/queue/publish", topic="t", id=name, data=job(4711), keep_finished_ms=HOUR_MS, **options)
+
+    await publish("done")
+    await node.ask("/queue/ack", **await deliver(node))
+    await publish("dead")
+    await node.ask("/queue/bury", **await deliver(node), error="No Paper", reason="rejected")
+    await publish("inflight", key="customer-7")
+    await deliver(node, visibility_ms=HOUR_MS)
+    await publish("waiting", key="customer-7")
+    await publish("delayed", delay_ms=HOUR_MS)
+    await publish("ready")
+    await publish("cancelled")
+    await node.ask("/queue/cancel", topic="t", id="cancelled")
+    page = await node.ask("/queue/search", topic="t", text="4711")
+    assert (len(page["messages"]), page["scanned"], page["total"]) == (7, 7, 7)
+    assert all((match["state"], match["call"]) == (match["id"], "fulfil(4711)") for match in page["messages"])
+    assert set(await found(node, "FULFIL", state="finished")) == {"done", "cancelled"}
+    assert set(await found(node, "customer-7")) == {"inflight", "waiting"}
+    for text in ("no paper", "reject", "dea", "dead"):
+        assert set(await found(node, text)) == {"dead"}
+    for text in ("args", ".*", "%d", "47?1", "\1dead", "dead\0done", "\0"):
+        assert await found(node, text) == {}
+
+
+async def test_search_ignores_how_the_payload_spells_a_text(node: DirectNode) -> None:
+    name = 'Zoë😀 "a/b\\c"'
+    payloads = [
+        json.dumps(job(name)),
+        json.dumps(job(name), ensure_ascii=False),
+        json.dumps(job(name)).replace("00eb", "00EB").replace("Z", "\\u005a").replace("/", "\\/"),
+        json.dumps(job("x" * 2000, to=[name.replace("ë", "e\u0308")])),
+        json.dumps({name: 1}, indent=2),
+        json.dumps(celery([[name], {}, {}], task="t", argsrepr="(...)")),
+    ]
+    await node.ask("/queue/publish", topic="t", messages=[{"data": Raw(payload)} for payload in payloads])
+    for text in (name, "ZOË", "Zoe\u0308"):
+        assert len(await found(node, text)) == len(payloads)
+
+
+async def test_search_finds_jobs_that_change_state_during_the_scan(
+    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(search, "_CALLS_MAX", 1)
+    jobs = [{"id": f"j{number}", "data": job(), "keep_finished_ms": HOUR_MS} for number in range(600)]
+    await node.ask("/queue/publish", topic="t", messages=jobs)
+    assert (await node.ask("/queue/search", topic="t", text="j5"))["messages"][0]["id"] == "j5"
+    first = await node.ask("/queue/search", topic="t", text="fulfil")
+    assert first["scanned"] < 300
+    taken = (await node.ask("/queue/consume", topic="t", max=500))["messages"]
+    await node.ask("/queue/ack", topic="t", receipts=[message["receipt"] for message in taken[::2]])
+    rest = await found(node, "fulfil", cursor=first["cursor"])
+    assert len({*rest, *(match["id"] for match in first["messages"])}) == 600
+    assert (await node.refusal("/queue/search", topic="t", text="a", cursor="abc")).code == "field_invalid"
+
+
+async def test_search_of_a_subscription_is_paged_by_the_bytes_of_shared_payloads(
+    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(search, "_CALLS_MAX", 1)
+    assert (await node.refusal("/queue/search", topic="t", subscription="s", text="x")).code == "subscription_unknown"
+    await node.ask("/queue/subscribe", topic="t", subscription="s")
+    await node.ask("/queue/publish", topic="t", messages=[{"id": name, "data": "x" * 300_000} for name in "cab"])
+    assert (await node.ask("/queue/search", topic="t", subscription="s", text="x"))["scanned"] == 2
+    assert set(await found(node, "x", subscription="s")) == set("abc")
+
+
+@pytest.mark.parametrize(("sorted_max", "expected"), [(10, "edcba"), (4, "dcbae")])
+async def test_newest_finished_jobs_come_first_whatever_their_retention(
+    node: DirectNode, monkeypatch: pytest.MonkeyPatch, sorted_max: int, expected: str
+) -> None:
+    monkeypatch.setattr(peek, "_SORTED_MAX", sorted_max)
+    monkeypatch.setattr(peek, "_TIMES_PER_CALL", 2)
+    request: dict[str, Any] = {"topic": "t", "state": "finished", "newest_first": True, "max": 3}
+    await node.ask("/queue/publish", topic="t", data="ready")
+    empty = await node.ask("/queue/peek", **request)
+    assert (empty["messages"], empty["next"]) == ([], None)
+    done = {"state": "finished", "ended": "done", "published_ms": 1, "data": 0}
+    jobs = [
+        done | {"id": name, "finished_ms": 1 + at, "until_ms": empty["now_ms"] + (9 - at) * HOUR_MS}
+        for at, name in enumerate("abcde")
+    ]
+    await node.ask("/queue/import", topic="t", messages=jobs)
+    names, offset = "", 0
+    while offset is not None:
+        page = await node.ask("/queue/peek", **request, offset=offset)
+        names, offset = names + "".join(message["id"] for message in page["messages"]), page["next"]
+    assert names == expected
+    assert (await node.refusal("/queue/peek", topic="t", newest_first=True)).code == "field_invalid"
+
+
+async def test_peek_describes_what_a_job_waits_for_only_if_asked(node: DirectNode) -> None:
+    delivery = await start(node)
+    await node.ask("/queue/step", **delivery, name="charge", result=1)
+    await node.ask("/queue/suspend", **delivery, name="approved", kind="wait")
+    (described,) = (await node.ask("/queue/peek", topic="t", ids=["unknown", "j"], describe=True))["messages"]
+    assert [step["name"] for step in described.pop("waits")] == ["approved"]
+    assert (await node.ask("/queue/peek", topic="t", state="delayed"))["messages"] == [described]
