@@ -2,7 +2,7 @@
 
 import { html } from "./vendor/htm-preact.js";
 import { post } from "./api.js";
-import { Failure, purge, redrive } from "./messages.js";
+import { Failure, Redrive, purge } from "./messages.js";
 import { Action, Link, Problem, Table, count, moment, pathOfJob, plural, useLive } from "./parts.js";
 
 // Grouping reads every dead letter.
@@ -13,7 +13,7 @@ function ForGroup({ about, group, onDone }) {
   const them = `${plural(group.count, "dead letter")} with errors like “${(group.error || group.reason).slice(0, 200)}”`;
   return html`<div class="actions">
     <${Link} class="button" to=${pathOfJob(about, group.ids[0])}>See one<//>
-    <${Action} label="Redrive group" question=${`Deliver ${them} again?`} run=${() => redrive(which, group.count)} onDone=${onDone} />
+    <${Redrive} label="Redrive group" question=${`Deliver ${them} again?`} which=${which} most=${group.count} onDone=${onDone} />
     <${Action} label="Remove group" danger question=${`Remove ${them} permanently? Any that joined the group since are removed too.`} run=${() => purge(which, group.count)} onDone=${onDone} />
   </div>`;
 }

@@ -3,6 +3,7 @@
 import { html, useState } from "./vendor/htm-preact.js";
 import { post, stringify } from "./api.js";
 import { Action, Excerpt, JobLink, Json, Name, Problem, Table, duration, moment, plural, titleOf, useCursor, useLive } from "./parts.js";
+import { waitsOf } from "./waits.js";
 
 export const STATE_TITLES = { ready: "Ready", delayed: "Delayed", inflight: "In flight", waiting: "Behind an ordering key", dead: "Dead letters", finished: "Finished" };
 const NO_MESSAGES = {
@@ -13,53 +14,53 @@ const NO_MESSAGES = {
   dead: "No dead letters.",
   finished: "No finished message is kept. A topic keeps them if it has the setting keep_finished_ms.",
 };
-const TIME_TITLES = { dead: "Died", inflight: "Running for", delayed: "Due", finished: "Ended" };
+const TIME_TITLES = { dead: "Died", inflight: "Running for", delayed: "Status", finished: "Ended" };
 const PER_REQUEST = 1000;
 const PAYLOAD_SHOWN = 500;
-// A search reads up to 10 pages of 100 messages, so it is repeated rarely.
-const SEARCH = { pageSize: 100, pages: 10, enough: 20, everyMs: 30_000 };
+const SKIPPED_SHOWN = 5;
+// The node sorts finished messages for each request.
+const FINISHED_EVERY_MS = 5000;
 
-/** The name of a job's task. Celery has it in the headers of its envelope. */
-function taskOf({ message: { data } }) {
-  const task = data?.task ?? data?.headers?.task;
-  return typeof task === "string" ? task : undefined;
-}
+/** The list that has a message whose state is one of /queue/find. */
+export const listOf = ({ state, finished_ms }) => (finished_ms ? "finished" : state);
 
-/** Like /queue/peek, but only the jobs whose task contains `text`. The page may be empty and still have a `next`. */
-async function searchByTask(request, text) {
-  const messages = [];
-  let page = { next: request.offset };
-  for (let read = 0; read < SEARCH.pages && page.next != null && messages.length < SEARCH.enough; read++) {
-    page = await post("/queue/peek", { ...request, offset: page.next, max: SEARCH.pageSize });
-    messages.push(...page.messages.filter((row) => taskOf(row)?.toLowerCase().includes(text.toLowerCase())));
+/** A page of /queue/peek with the call of each job. During an upgrade, the active scripts may only have the plain page. */
+export async function describe(about, { newest_first, ...which }) {
+  try {
+    return await post("/queue/peek", { ...about, ...which, newest_first, describe: true });
+  } catch (error) {
+    if (!["script_absent", "field_unknown"].includes(error.code)) throw error;
+    return which.ids ? { messages: [] } : post("/queue/peek", { ...about, ...which });
   }
-  return { ...page, messages };
 }
 
-/** A message's data in one line, or wrapped over several. It opens to the whole message. */
-function Payload({ message, isWrapped }) {
-  const text = stringify(message.data, 1).replace(/\n */g, " ");
-  return html`<details><summary class=${isWrapped ? "payload wrapped" : "payload"}>${text.slice(0, PAYLOAD_SHOWN)}${text.length > PAYLOAD_SHOWN && html`… <u>Show all</u>`}</summary>
+/** A job's call or a message's data, in one line or wrapped over several. It opens to the whole message. */
+function Payload({ row: { call, message }, isWrapped }) {
+  const text = call ?? stringify(message.data, 1).replace(/\n */g, " ");
+  const isCut = call ? call.endsWith("…") : text.length > PAYLOAD_SHOWN;
+  return html`<details><summary class=${`payload${call ? " call" : ""}${isWrapped ? " wrapped" : ""}`}>${isCut ? html`${text.slice(0, PAYLOAD_SHOWN - 1)}… <u>Show all</u>` : text}</summary>
     <${Json} value=${message} /></details>`;
-}
-
-function TaskFilter({ onChange }) {
-  const submit = (event) => {
-    event.preventDefault();
-    onChange(new FormData(event.target).get("task").trim());
-  };
-  return html`<form class="key" onSubmit=${submit}><label>Task <input name="task" placeholder="all" /></label><button>Filter</button></form>`;
 }
 
 /** Redrives up to `most` dead letters. It stops there, because they may die again meanwhile. */
 export async function redrive(which, most) {
   let done = 0;
   for (;;) {
-    const { redriven, left } = await post("/queue/redrive", which.ids ? which : { ...which, max: Math.min(most - done, PER_REQUEST) });
+    const { redriven, left, skipped = 0, skipped_jobs } = await post("/queue/redrive", which.ids ? which : { ...which, max: Math.min(most - done, PER_REQUEST) });
     done += redriven;
-    if (which.ids || !redriven || done >= most) return `${plural(done, "message")} will be delivered again. ${plural(left, "dead letter")} left.`;
+    if (which.ids || !redriven || done + skipped >= most) {
+      return html`${plural(done, "message")} will be delivered again. ${plural(left, "dead letter")} left.
+        ${skipped > 0 && html`<div class="problem"><strong>${plural(skipped, "job")} skipped.</strong>
+          ${skipped_jobs.slice(0, SKIPPED_SHOWN).map(({ id, detail }) => html`<p><${JobLink} topic=${which} id=${id} />: ${detail}</p>`)}
+          ${skipped > SKIPPED_SHOWN && html`<p>And ${plural(skipped - SKIPPED_SHOWN, "other")}.</p>`}</div>`}`;
+    }
   }
 }
+
+export const RESTART_EFFECT = "Stored steps and signals are forgotten, so every step runs again, with new children.";
+
+export const Redrive = ({ which, most, ...action }) => html`<${Action} run=${({ restart }) => redrive(restart ? { ...which, restart: true } : which, most)} ...${action}>
+  <label class="choice"><input type="checkbox" name="restart" /> Restart durable jobs<small>${RESTART_EFFECT}</small></label><//>`;
 
 /** Removes messages until about `most` are gone. It stops there, because others may come meanwhile. */
 export async function purge(which, most = Infinity) {
@@ -89,7 +90,7 @@ export function ForSome({ about, state, ids, suffix = "", onDone }) {
   const them = ids.length === 1 ? ids[0] : plural(ids.length, "message");
   const shared = { onDone, disabled: !ids.length };
   return html`
-    ${state === "dead" && html`<${Action} label=${`Redrive${suffix}`} question=${`Deliver ${them} again?`} run=${() => redrive(which)} ...${shared} />`}
+    ${state === "dead" && html`<${Redrive} label=${`Redrive${suffix}`} question=${`Deliver ${them} again?`} which=${which} ...${shared} />`}
     ${state === "delayed" && html`<${Action} label=${`Deliver${suffix} now`} question=${`Make ${them} ready now?`} run=${() => kick(which)} ...${shared} />`}
     ${state !== "inflight" && html`<${Action} label=${`Remove${suffix}`} danger question=${`Remove ${them} permanently?`} run=${() => purge(which)} ...${shared} />`}`;
 }
@@ -106,7 +107,7 @@ export function Cancel({ about, id, onDone }) {
 function ForAll({ about, state, total, onDone }) {
   const all = total == null ? "all finished messages" : `${plural(total, state === "dead" ? "dead letter" : `${state} message`)}`;
   return html`
-    ${state === "dead" && html`<${Action} label="Redrive all" question=${`Deliver ${all} of ${titleOf(about)} again?`} run=${() => redrive(about, total)} onDone=${onDone} disabled=${!total} />`}
+    ${state === "dead" && html`<${Redrive} label="Redrive all" question=${`Deliver ${all} of ${titleOf(about)} again?`} which=${about} most=${total} onDone=${onDone} disabled=${!total} />`}
     ${state === "delayed" && html`<${Action} label="Deliver all now" question=${`Deliver the delayed messages of ${titleOf(about)} now, up to ${PER_REQUEST} at a time?`} run=${() => kick(about)} onDone=${onDone} />`}
     <${Action} label="Purge" danger question=${`Remove ${all} of ${titleOf(about)} permanently? This cannot be undone.`} run=${() => purge({ ...about, state }, total)} onDone=${onDone} disabled=${total === 0} />`;
 }
@@ -115,18 +116,27 @@ function timeOf(state, row, nowMs) {
   if (state === "dead") return moment(row.until_ms);
   if (state === "finished") return html`${moment(row.finished_ms)}<small>${row.state}</small>`;
   if (state === "inflight") return html`${duration(nowMs - row.delivered_ms)}<small>on <${Name}>${row.consumer}<//></small>`;
-  return state === "delayed" ? `in\u00a0${duration(row.until_ms - nowMs)}` : moment(row.message.ts * 1000);
+  if (state !== "delayed") return moment(row.message.ts * 1000);
+  const waits = waitsOf(row.waits, nowMs);
+  return waits ? html`<div class="wait">${waits}</div>` : `Due\u00a0in\u00a0${duration(row.until_ms - nowMs)}`;
 }
 
-export function Messages({ about, state, total, changes, onChange }) {
-  const [task, setTask] = useState("");
-  const [offset, pager] = useCursor([task]);
+function stateOf(row, nowMs) {
+  const title = { inflight: "In flight", dead: "Dead letter" }[row.state] ?? row.state[0].toUpperCase() + row.state.slice(1);
+  return html`<strong>${title}</strong><div>${row.finished_ms ? moment(row.finished_ms) : timeOf(row.state, row, nowMs)}</div>`;
+}
+
+/** The last run, and the time since the publication. Only a job that is done has certainly run until its end. */
+function durationOf({ state, delivered_ms, finished_ms, message }) {
+  const since = (ms) => (finished_ms - ms < 1000 ? `${Math.round(finished_ms - ms)}\u00a0ms` : duration(finished_ms - ms));
+  return finished_ms && html`<span title="From its last delivery to its end">${state === "done" && delivered_ms ? since(delivered_ms) : "–"}</span>
+    <small title="From its publication to its end">${since(message.ts * 1000)}\u00a0in\u00a0total</small>`;
+}
+
+/** Messages with their buttons; `children` are further buttons. Without `state`, each row has its own. */
+export function MessageTable({ about, state, label, rows, nowMs, none, onChange, children }) {
   const [chosen, setChosen] = useState([]);
-  const request = { ...about, state, offset: Number(offset) };
-  const load = () => (task ? searchByTask(request, task) : post("/queue/peek", request));
-  const { value, error } = useLive(load, [offset, task], task ? SEARCH.everyMs : undefined, changes);
-  const noMatch = `No job of such a task${value?.next ? " so far. Next searches further" : offset ? " in the rest" : ""}.`;
-  const shown = value?.messages.map((row) => row.id) ?? [];
+  const shown = rows?.map((row) => row.id) ?? [];
   // Only what the user can see is acted on.
   const selected = shown.filter((id) => chosen.includes(id));
   const box = (label, ids) => html`<input type="checkbox" aria-label=${label} checked=${ids.every((id) => selected.includes(id))}
@@ -136,25 +146,34 @@ export function Messages({ about, state, total, changes, onChange }) {
     onChange();
   };
   const isResting = state !== "inflight";
-  const hasAny = (field) => value?.messages.some(field);
+  const hasAny = (field) => rows?.some(field);
+  const states = new Set(rows?.filter((row) => !selected.length || selected.includes(row.id)).map(listOf));
+  const commonState = state ?? (states.size === 1 ? [...states][0] : undefined);
   const columns = [
     isResting && [box("Select all of this page", shown), (row) => box(`Select ${row.id}`, [row.id])],
     ["Message", (row) => html`<${JobLink} topic=${about} id=${row.id} />
-      <${Payload} message=${row.message} isWrapped=${state === "dead"} />`],
-    hasAny(taskOf) && ["Task", (row) => html`<${Name}>${taskOf(row)}<//>`],
+      <${Payload} row=${row} isWrapped=${state === "dead" || !state} />`],
     state !== "dead" && hasAny((row) => row.message.key) && ["Ordering key", (row) => html`<${Name}>${row.message.key}<//>`],
-    [TIME_TITLES[state] ?? "Published", (row) => timeOf(state, row, value.now_ms)],
+    state ? [TIME_TITLES[state] ?? "Published", (row) => timeOf(state, row, nowMs)] : ["State", (row) => stateOf(row, nowMs)],
+    hasAny((row) => row.finished_ms) && ["Duration", durationOf, true],
     hasAny((row) => row.attempts) && ["Attempts", (row) => row.attempts ?? 0, true],
     hasAny((row) => failureOf(row).error || failureOf(row).reason) && ["Error", (row) => html`<${Failure} ...${failureOf(row)} />`],
     !isResting && ["", (row) => html`<div class="actions"><${Cancel} about=${about} id=${row.id} onDone=${onDone} /></div>`],
   ];
-  return html`<div><h2>${STATE_TITLES[state]}</h2>
-    <${TaskFilter} onChange=${setTask} />
-    ${isResting && shown.length > 0 && html`<div class="actions">
-      <${ForSome} about=${about} state=${state} ids=${selected} suffix=" selected" onDone=${onDone} />
-      ${!task && html`<${ForAll} about=${about} state=${state} total=${total} onDone=${onDone} />`}
+  return html`${isResting && shown.length > 0 && html`<div class="actions">
+      <${ForSome} about=${about} state=${commonState} ids=${selected} suffix=" selected" onDone=${onDone} />${children}
     </div>`}
+    <${Table} label=${label} rows=${rows} none=${none} columns=${columns.filter(Boolean)} />`;
+}
+
+export function Messages({ about, state, total, changes, onChange }) {
+  const [offset, pager] = useCursor([]);
+  const isFinished = state === "finished";
+  const load = () => describe(about, { state, offset: Number(offset), newest_first: isFinished });
+  const { value, error } = useLive(load, [offset], isFinished ? FINISHED_EVERY_MS : undefined, changes);
+  return html`<div><h2>${STATE_TITLES[state]}</h2>
     <${Problem} error=${error} />
-    ${!error && html`<${Table} label=${STATE_TITLES[state]} rows=${value?.messages} none=${task ? noMatch : NO_MESSAGES[state]} columns=${columns.filter(Boolean)} />`}
+    ${!error && html`<${MessageTable} about=${about} state=${state} label=${STATE_TITLES[state]} rows=${value?.messages} nowMs=${value?.now_ms} none=${NO_MESSAGES[state]} onChange=${onChange}>
+      <${ForAll} about=${about} state=${state} total=${total} onDone=${onChange} /><//>`}
     ${pager(value?.next)}</div>`;
 }

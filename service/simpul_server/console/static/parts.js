@@ -100,6 +100,9 @@ export const JobLink = ({ topic, id }) => html`<${Link} to=${pathOfJob(topic, id
 /** The first lines of an error. They break between words only. */
 export const Excerpt = ({ children: text }) => (text ? html`<div class="excerpt" title=${text}><${Whole}>${text.slice(0, EXCERPT_MAX)}<//></div>` : "–");
 
+/** The `call` of a job, in up to three lines. */
+export const Call = ({ children: text }) => html`<code><${Excerpt}>${text}<//></code>`;
+
 export const needsKey = (error) => ["key_missing", "key_unknown", "key_expired"].includes(error?.code);
 
 /** An error, with the text that the node sent. */
@@ -159,7 +162,7 @@ export function Action({ label, question, fields = [], children, danger = false,
         ${!state.done && children}
         <footer>
           <${Problem} error=${state.error} />
-          ${state.done && html`<p role="status">${state.done}</p>`}
+          ${state.done && html`<div role="status">${state.done}</div>`}
           <menu>
             ${!state.done && html`<button class=${danger ? "danger" : "first"} disabled=${state.isBusy}>${label}</button>`}
             <button type="button" onClick=${() => dialog.current.close()}>${state.done || state.isBusy ? "Close" : "Back"}</button>

@@ -1,0 +1,62 @@
+// The search for a text in all messages of a topic.
+
+import { html, useEffect, useState } from "./vendor/htm-preact.js";
+import { post } from "./api.js";
+import { MessageTable, STATE_TITLES } from "./messages.js";
+import { JobLink, Link, Name, Problem, count, hashOf, pathOf, plural, titleOf } from "./parts.js";
+
+const MATCHES_AT_ONCE = 100;
+const START = { rows: [], cursor: "", scanned: 0, wanted: MATCHES_AT_ONCE };
+
+/** `onRepeat` is called if the search is that of the present page. */
+export function SearchField({ about, text = "", state = "", onRepeat }) {
+  const submit = (event) => {
+    event.preventDefault();
+    const form = Object.fromEntries(new FormData(event.target));
+    if (form.text.trim() === text && form.state === state) onRepeat();
+    else location.hash = hashOf(pathOf(about, "search", form.text.trim(), ...(form.state ? [form.state] : [])));
+  };
+  const [chosen, setChosen] = useState(state);
+  return html`<form class="key" role="search" onSubmit=${submit}>
+    <input type="search" name="text" aria-label="Search jobs" placeholder="Id, key, task, argument or error" required pattern=".*\\S.*" defaultValue=${text} />
+    <select name="state" aria-label="Search in" value=${chosen} onChange=${(event) => setChosen(event.target.value)}>
+      <option value="">All states</option>${Object.entries(STATE_TITLES).map(([name, title]) => html`<option value=${name}>${title}</option>`)}</select>
+    <button>Search</button></form>`;
+}
+
+function withPage(scan, { messages, cursor, scanned, total, now_ms }) {
+  const byId = new Map([...scan.rows, ...messages].map((row) => [row.id, row]));
+  return { ...scan, rows: [...byId.values()], cursor, scanned: scan.scanned + scanned, total, nowMs: now_ms };
+}
+
+export function Search({ about, text, state }) {
+  const [scan, setScan] = useState(START);
+  const { rows, cursor, scanned, total, error } = scan;
+  const isDone = cursor === null;
+  const isRunning = !isDone && !error && rows.length < scan.wanted;
+  useEffect(() => {
+    if (!isRunning) return;
+    // The user may have stopped or restarted the scan meanwhile.
+    const advance = (next) => setScan((present) => (present === scan ? next : present));
+    post("/queue/search", { ...about, text, state, cursor }).then(
+      (page) => advance(withPage(scan, page)),
+      (refusal) => advance({ ...scan, error: refusal }),
+    );
+  }, [scan]);
+  const restart = () => setScan({ ...START });
+  // Random ids contain short texts by chance.
+  const rank = ({ id }) => (id === text ? 0 : id.includes(text) ? 2 : 1);
+  const sorted = rows.toSorted((row, other) => rank(row) - rank(other) || other.message.ts - row.message.ts);
+  const extent = isDone || total == null ? plural(scanned, "message") : `${count(scanned)} of ${plural(Math.max(scanned, total), "message")}`;
+  return html`<div><p><${Link} to=${pathOf(about)}>Back to <${Name}>${titleOf(about)}<//><//></p>
+    <${SearchField} about=${about} text=${text} state=${state} onRepeat=${restart} />
+    <div class="actions">
+      ${!isDone && html`<button onClick=${() => setScan({ ...scan, error: undefined, wanted: isRunning ? 0 : rows.length + MATCHES_AT_ONCE })}>${isRunning ? "Stop" : "Continue"}</button>
+        <progress aria-label="Messages searched" max=${total || 1} value=${scanned} />`}
+      <span role="status">${isDone ? "Searched" : isRunning ? "Searching:" : "Stopped after"} ${extent}, found ${count(rows.length)}.</span>
+    </div>
+    <${Problem} error=${error} />
+    ${error && html`<p>If the text is an id, open <${JobLink} topic=${about} id=${text} />.</p>`}
+    <${MessageTable} about=${about} label="Matches" rows=${sorted} nowMs=${scan.nowMs} onChange=${restart}
+      none=${isDone ? "No message contains this text. Finished jobs are found only while they are kept." : "No match so far."} /></div>`;
+}

@@ -1,0 +1,29 @@
+// What a durable job waits for, in words.
+
+import { count, duration } from "./parts.js";
+
+export const isOpen = ({ state }) => state === "sleeping" || state === "waiting";
+
+/** The signals that would end a step. */
+export const signalsOf = (step) => (step.state === "waiting" && !step.children ? (step.signals ?? [step.name]) : []);
+
+export const anyOf = (names) => new Intl.ListFormat("en", { type: "disjunction" }).format(names.map((name) => `“${name}”`));
+
+export const childCount = (number) => `${count(number)} ${number === 1 ? "child" : "children"}`;
+
+function waitOf(step, nowMs) {
+  const left = duration(step.until_ms - nowMs);
+  if (step.children) return `waits for the ${childCount(step.children.count)} of the step “${step.name}”`;
+  if (step.failure) return `retries the step “${step.name}” in ${left}, after attempt ${step.failed_attempts} failed`;
+  if (step.state === "sleeping") return `sleeps in the step “${step.name}”, and continues in ${left}`;
+  const signals = signalsOf(step);
+  return `waits for ${signals.length > 1 ? "one of the signals" : "the signal"} ${anyOf(signals)}${step.until_ms ? `, for at most ${left}` : ""}`;
+}
+
+/** A sentence for each of the last steps that a delayed job waits in; empty if it is delayed for another reason. */
+export const waitsOf = (steps = [], nowMs) =>
+  steps
+    .filter((step) => isOpen(step) && (step.children || !step.until_ms || step.until_ms > nowMs))
+    .slice(-3)
+    .map((step) => `It ${waitOf(step, nowMs)}.`)
+    .join(" ");
