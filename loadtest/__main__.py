@@ -27,6 +27,7 @@ NAMES = (
     "client",
     "replicas",
     "growth",
+    "search",
     "sizes",
     "latency",
     "stalls",

@@ -5,7 +5,6 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from functools import partial
 from itertools import cycle
-from time import perf_counter
 from typing import NamedTuple
 
 from loadtest.caller import DATA, Busy, Caller, fill
@@ -102,29 +101,6 @@ def rows_of(stage: Stage, kind: Kind) -> Iterator[list[str]]:
         bytes_each = ["", ""]
 
 
-def dead_letters(stage: Stage) -> list[str]:
-    """The grouped view of letters with three causes, and the longest that one of its scripts blocks Redis."""
-    count, redis = stage.size(100_000, 100), stage.redis("--slowlog-max-len", "100000")
-    crowd, client = Crowd(stage, stage.node(redis), redis), redis.kept_client()
-    crowd.node.ok("/queue/settings", topic=NAME, max_deliveries=1)
-    fill(crowd.node.port, NAME, count)
-    errors = cycle(("KeyError: 'customer'", "TimeoutError: no answer", "ValueError: not a date"))
-    while batch := crowd.ask("/queue/consume", [{"topic": NAME, "max": WAVE}])[0]["messages"]:
-        crowd.ask("/queue/nack", [{"topic": NAME, "receipt": one["receipt"], "error": next(errors)} for one in batch])
-    client.config_set("slowlog-log-slower-than", 0)
-
-    def view() -> tuple[float, float]:
-        client.slowlog_reset()
-        began = perf_counter()
-        groups = crowd.node.ok("/queue/dead-groups", topic=NAME)["groups"]
-        took_ms = (perf_counter() - began) * 1000
-        if sum(group["count"] for group in groups) != count:
-            raise BenchError(f"the groups of {count} dead letters are {groups}")
-        return took_ms, max(entry["duration"] for entry in client.slowlog_get(100_000)) / 1000
-
-    return [f"{count:,} dead letters, grouped", *map(figure, zip(*stage.turns({"": view})[""], strict=True))]
-
-
 def measure(stage: Stage) -> Iterator[str]:
     _, most_files = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (most_files, most_files))  # each waiter is a connection
@@ -133,4 +109,3 @@ def measure(stage: Stage) -> Iterator[str]:
         with Stage(stage.options) as own:
             rows += rows_of(own, kind)
     yield table(["", "CPU µs", "ratio to a tenth the size", "bytes for each, nodes", "Redis"], rows)
-    yield table(["ms", "response", "longest script"], [dead_letters(stage)])
