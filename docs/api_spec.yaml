@@ -1734,6 +1734,145 @@ paths:
       parameters:
       - *id001
       tags: *id003
+  /queue/children:
+    post:
+      operationId: runChildren
+      summary: Publish each child of a job once, and store their outcomes as one step when all have ended.
+      description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
+
+
+        Needs the scope `queue:consume` for `topic`, `queue:publish` for `children_topic`.'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ChildrenRequest'
+            examples:
+              '1':
+                value:
+                  topic: t
+                  receipt: 1.1.1763890000123.order-17
+                  name: scan
+                  children_topic: scans
+                  count: 1
+                  messages:
+                  - data: 7
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ChildrenProgress'
+              examples:
+                '1':
+                  value:
+                    step:
+                      name: scan
+                      state: waiting
+                      at_ms: 1763890000456
+                      children:
+                        topic: scans
+                        stem: child-6f1c0e52a9d34b7788e0
+                        count: 1
+                        published: 1
+                        digest: ''
+                    check_in_ms: 3600000
+        '400':
+          description: 'Refused: `request_malformed`, `body_not_json`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '401':
+          description: 'Refused: `key_missing`, `key_unknown`, `key_expired`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '403':
+          description: 'Refused: `origin_foreign`, `scope_missing`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '404':
+          description: 'Refused: `subscription_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '408':
+          description: 'Refused: `request_timeout`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '409':
+          description: 'Refused: `receipt_expired`, `receipt_superseded`, `already_acked`, `journal_full`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '413':
+          description: 'Refused: `payload_too_large`, `body_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '415':
+          description: 'Refused: `encoding_unsupported`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '421':
+          description: 'Refused: `host_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '422':
+          description: 'Refused: `field_invalid`, `field_missing`, `field_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '429':
+          description: 'Refused: `quota_exceeded`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '431':
+          description: 'Refused: `head_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '500':
+          description: 'Refused: `internal_error`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '503':
+          description: 'Refused: `connections_full`, `buffers_full`, `keys_unconfirmed`, `store_unavailable`, `store_busy`,
+            `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`, `store_disk_failed`, `store_unsettled`,
+            `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`, `script_absent`,
+            `fence_missing`, `fence_stale`, `generation_delayed`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '504':
+          description: 'Refused: `outcome_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      tags: *id003
   /queue/consume:
     post:
       operationId: consumeMessages
@@ -2370,6 +2509,141 @@ paths:
                 $ref: '#/components/schemas/Problem'
       parameters:
       - *id001
+      tags: *id003
+  /queue/fail-step:
+    post:
+      operationId: failStep
+      summary: Store a failed attempt of a step, with the time of the next one or as final.
+      description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
+
+
+        Needs the scope `queue:consume` for `topic`.'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/FailStepRequest'
+            examples:
+              '1':
+                value:
+                  topic: t
+                  receipt: 1.1.1763890000123.order-17
+                  name: ship
+                  attempt: 5
+                  type: OSError
+                  error: refused
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Step'
+              examples:
+                '1':
+                  value:
+                    name: ship
+                    state: timed_out
+                    at_ms: 1763890000456
+                    failed_attempts: 5
+                    failure:
+                      type: OSError
+                      error: refused
+                      final: true
+        '400':
+          description: 'Refused: `request_malformed`, `body_not_json`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '401':
+          description: 'Refused: `key_missing`, `key_unknown`, `key_expired`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '403':
+          description: 'Refused: `origin_foreign`, `scope_missing`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '404':
+          description: 'Refused: `subscription_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '408':
+          description: 'Refused: `request_timeout`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '409':
+          description: 'Refused: `receipt_expired`, `receipt_superseded`, `already_acked`, `journal_full`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '413':
+          description: 'Refused: `body_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '415':
+          description: 'Refused: `encoding_unsupported`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '421':
+          description: 'Refused: `host_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '422':
+          description: 'Refused: `field_invalid`, `field_missing`, `field_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '429':
+          description: 'Refused: `quota_exceeded`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '431':
+          description: 'Refused: `head_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '500':
+          description: 'Refused: `internal_error`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '503':
+          description: 'Refused: `connections_full`, `buffers_full`, `keys_unconfirmed`, `store_unavailable`, `store_busy`,
+            `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`, `store_disk_failed`, `store_unsettled`,
+            `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`, `script_absent`,
+            `fence_missing`, `fence_stale`, `generation_delayed`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '504':
+          description: 'Refused: `outcome_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
       tags: *id003
   /queue/find:
     post:
@@ -4964,7 +5238,7 @@ paths:
   /queue/suspend:
     post:
       operationId: suspendJob
-      summary: End a delivery until a sleep is over or a signal has come, or get the outcome of that step.
+      summary: End a delivery until a sleep, a wait, a backoff or children have ended, or get the outcome of that step.
       description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
 
 
@@ -12123,6 +12397,81 @@ components:
       required:
       - id
       additionalProperties: false
+    ChildrenRequest:
+      type: object
+      description: The children of one step, or some of them.
+      properties:
+        receipt:
+          type: string
+          maxLength: 600
+          minLength: 1
+          description: Identifies one delivery. Each delivery has a receipt of its own.
+        name:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Name of the step, unique in its job.
+        children_topic:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Topic of the children. It must be the same in all requests of the step.
+        count:
+          type: integer
+          minimum: 0
+          maximum: 10000
+          format: int64
+          description: Number of all children. The first request decides it.
+        digest:
+          type: string
+          maxLength: 64
+          description: 'Any text that identifies the children. That of the first request is stored, for later runs to compare.
+            Default: `""`.'
+        offset:
+          type: integer
+          minimum: 0
+          maximum: 10000
+          format: int64
+          description: 'Number of children before the first of `messages`. Default: `0`.'
+        messages:
+          type: array
+          items:
+            $ref: '#/components/schemas/OutgoingMessage'
+          maxItems: 1000
+          description: 'Children, without `id` and `coalesce`. They get the headers `parent-topic` and `parent-id`. Their
+            `keep_finished_ms` applies once the step has their outcomes. Default: `[]`.'
+        return_failures:
+          type: boolean
+          description: 'Whether the job takes failures as a result. A redrive then leaves the step as it is. Default: `false`.'
+        beside:
+          type: array
+          items:
+            pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+            type: string
+            maxLength: 512
+            minLength: 1
+          maxItems: 32
+          description: 'As in /queue/fail-step. Default: `[]`.'
+        topic:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'Name of the topic. Default: `"default"`.'
+        subscription:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'Subscription of the topic. Without it: the topic''s own queue.'
+      required:
+      - receipt
+      - name
+      - children_topic
+      - count
+      additionalProperties: false
     ConsumeRequest:
       type: object
       description: How many messages to take, and for how long.
@@ -12264,6 +12613,70 @@ components:
       required:
       - receipt
       - visibility_ms
+      additionalProperties: false
+    FailStepRequest:
+      type: object
+      description: Which attempt has failed, and whether another follows.
+      properties:
+        receipt:
+          type: string
+          maxLength: 600
+          minLength: 1
+          description: Identifies one delivery. Each delivery has a receipt of its own.
+        name:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Name of the step, unique in its job.
+        attempt:
+          type: integer
+          minimum: 1
+          maximum: 1000000000
+          format: int64
+          description: Number of the step's attempt, from 1.
+        type:
+          type: string
+          maxLength: 200
+          description: Type of the error, such as the name of its class.
+        error:
+          type: string
+          maxLength: 2000
+          description: Text of the error.
+        retry_in_ms:
+          type: integer
+          minimum: 0
+          maximum: 31622400000
+          format: int64
+          description: Milliseconds until the next attempt. Without it, the failure is final.
+        beside:
+          type: array
+          items:
+            pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+            type: string
+            maxLength: 512
+            minLength: 1
+          maxItems: 32
+          description: 'Names of the other steps that are running. For a redrive they do not count as having followed the
+            failure. Default: `[]`.'
+        topic:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'Name of the topic. Default: `"default"`.'
+        subscription:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'Subscription of the topic. Without it: the topic''s own queue.'
+      required:
+      - receipt
+      - name
+      - attempt
+      - type
+      - error
       additionalProperties: false
     FindRequest:
       type: object
@@ -12621,6 +13034,12 @@ components:
             $ref: '#/components/schemas/ImportedAttempt'
           maxItems: 20
           description: Its last failed attempts.
+        cleanups:
+          type: array
+          items:
+            $ref: '#/components/schemas/ImportedCleanup'
+          maxItems: 100
+          description: Its cleanups.
       required:
       - steps
       - signals
@@ -12645,7 +13064,8 @@ components:
           - slept
           - timed_out
           - waiting
-          description: '`done` for a result; `sleeping`, then `slept`; `waiting`, then `received` or `timed_out`.'
+          description: '`done` for a result; `sleeping`, then `slept`; `waiting`, then `received` or `timed_out`. With `failure`:
+            `sleeping` until the next attempt, or `timed_out` after the last. With `children`: `waiting`, then `done`.'
         at_ms:
           type: integer
           minimum: 1
@@ -12676,11 +13096,124 @@ components:
           maxLength: 512
           minLength: 1
           description: 'The one of `signals` that the wait has received: the first that was sent to the job.'
+        failed_attempts:
+          type: integer
+          minimum: 1
+          maximum: 1000000000
+          format: int64
+          description: How many attempts of the step have failed.
+        failure:
+          $ref: '#/components/schemas/StepFailure'
+          description: The last of them, unless the step has succeeded since.
+        children:
+          $ref: '#/components/schemas/Children'
+          description: The jobs that the step has started.
+        beside:
+          type: string
+          maxLength: 288
+          pattern: ^[0-9a-f ]*$
+          description: Identifies the steps that were running when this one failed.
       required:
       - name
       - state
       - at_ms
       additionalProperties: false
+    StepFailure:
+      type: object
+      description: The last failed attempt of a step.
+      properties:
+        type:
+          type: string
+          maxLength: 200
+          description: Type of the error, such as the name of its class.
+        error:
+          type: string
+          maxLength: 2000
+          description: Text of the error.
+        final:
+          type: boolean
+          description: Whether no attempt follows.
+      required:
+      - type
+      - error
+      - final
+    Children:
+      type: object
+      description: The jobs that a step has started.
+      properties:
+        topic:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Their topic.
+        stem:
+          type: string
+          maxLength: 26
+          pattern: ^child-[0-9a-f]{20}$
+          description: The id of a child is this text, a hyphen, and its position from 0.
+        count:
+          type: integer
+          minimum: 0
+          maximum: 10000
+          format: int64
+          description: Number of children.
+        published:
+          type: integer
+          minimum: 0
+          maximum: 10000
+          format: int64
+          description: How many of them have been published.
+        digest:
+          type: string
+          maxLength: 64
+          description: The `digest` of the first request.
+        failures:
+          type: array
+          items:
+            $ref: '#/components/schemas/ChildFailure'
+          maxItems: 10000
+          description: The children that have failed, in order.
+        return_failures:
+          type: boolean
+          description: True if the job took the failures as a result.
+      required:
+      - topic
+      - stem
+      - count
+      - published
+      - digest
+    ChildFailure:
+      type: object
+      description: A child that has ended without a result.
+      properties:
+        index:
+          type: integer
+          minimum: 0
+          maximum: 10000
+          format: int64
+          description: Its position among the children, from 0.
+        state:
+          type: string
+          enum:
+          - cancelled
+          - dead
+          - expired
+          - result_dropped
+          - vanished
+          description: 'How it ended. `vanished`: its topic no longer has it. `result_dropped`: Redis had no room for its
+            result.'
+        reason:
+          type: string
+          maxLength: 300
+          description: Beginning of the dead letter's reason. Only the first 100 failures have one.
+        error:
+          type: string
+          maxLength: 300
+          description: Beginning of its last error. Only the first 100 failures have one.
+      required:
+      - index
+      - state
     ImportedSignal:
       type: object
       description: A signal as /queue/export has shown it.
@@ -12728,6 +13261,74 @@ components:
       - attempt
       - at_ms
       - error
+      additionalProperties: false
+    ImportedCleanup:
+      type: object
+      description: A cleanup as /queue/export has shown it.
+      properties:
+        name:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Name of the cleanup, unique among those of its job.
+        id:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Id that its message has after the release.
+        at_ms:
+          type: integer
+          minimum: 1
+          maximum: 100000000000000
+          format: int64
+          description: When it was stored, in milliseconds since 1970.
+        released:
+          type: boolean
+          description: Whether the job has failed, so that the message was published.
+        message:
+          $ref: '#/components/schemas/ImportedHeldMessage'
+          description: The message, until it is released.
+      required:
+      - name
+      - id
+      - at_ms
+      - released
+      additionalProperties: false
+    ImportedHeldMessage:
+      type: object
+      description: The message of a cleanup as /queue/export has shown it.
+      properties:
+        data:
+          description: The payload, byte for byte. At most 1048576 bytes.
+        headers:
+          type: object
+          additionalProperties:
+            type: string
+          description: 'Headers: strings by name, next to the payload.'
+        priority:
+          type: integer
+          minimum: 0
+          maximum: 9
+          format: int64
+          description: 'From 0 to 9. 9 is delivered first, and within a priority the oldest message. Default: `0`.'
+        key:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Ordering key.
+        keep_finished_ms:
+          type: integer
+          minimum: 0
+          maximum: 31536000000
+          format: int64
+          description: Milliseconds for which the message is kept after its end, with its result; 0 = not at all. Without
+            it, the topic's setting applies.
+      required:
+      - data
+      - headers
       additionalProperties: false
     KickRequest:
       type: object
@@ -13630,14 +14231,14 @@ components:
           description: Name of the step, unique in its job. A wait without `signals` ends with the signal of this name.
         kind:
           $ref: '#/components/schemas/SuspensionKind'
-          description: Whether the job sleeps, or waits for a signal.
+          description: '`sleep`; `wait` for a signal; `retry` after /queue/fail-step; `children` after /queue/children.'
         duration_ms:
           type: integer
           minimum: 0
           maximum: 31622400000
           format: int64
-          description: Milliseconds of the sleep, or until the wait times out, from the first request with this name. Without
-            it, a wait has no timeout.
+          description: 'Milliseconds of the sleep, or until the wait times out, from the first request with this name. Without
+            it, a wait has no timeout. For children: the `check_in_ms` of /queue/children.'
         topic:
           pattern: ^[^\x00-\x1f\x7f-\x9f]+$
           type: string
@@ -14858,9 +15459,11 @@ components:
     SuspensionKind:
       type: string
       enum:
+      - children
+      - retry
       - sleep
       - wait
-      description: Whether a job sleeps, or waits for a signal.
+      description: What a job waits for.
     Consistency:
       type: string
       enum:
@@ -15324,6 +15927,102 @@ components:
       required:
       - cancelled
       - state
+    ChildrenProgress:
+      type: object
+      description: The outcomes of the children, or what the job must do next.
+      properties:
+        step:
+          $ref: '#/components/schemas/Step'
+          description: The step as it is stored. Once it is `done`, `result` lists the results, with null for each of `children.failures`.
+            If the name was used for another kind of step, this is that step.
+        next_offset:
+          type: integer
+          format: int64
+          description: Send the request again with this `offset`, and the messages from there on.
+        check_in_ms:
+          type: integer
+          format: int64
+          description: Send /queue/suspend with the kind `children` and this `duration_ms`, and this request again in the
+            next run.
+        refused:
+          type: string
+          description: Code of the error for which the remaining children are published later, such as `topic_full`.
+      required:
+      - step
+    Step:
+      type: object
+      description: A stored result or failure, a sleep, or a wait for a signal or for children.
+      properties:
+        name:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Name of the step, unique in its job. A wait without `signals` has the name of its signal.
+        state:
+          type: string
+          enum:
+          - done
+          - received
+          - sleeping
+          - slept
+          - timed_out
+          - waiting
+          description: '`done` for a result; `sleeping`, then `slept`; `waiting`, then `received` or `timed_out`. With `failure`:
+            `sleeping` until the next attempt, or `timed_out` after the last. With `children`: `waiting`, then `done`.'
+        at_ms:
+          type: integer
+          minimum: 1
+          maximum: 100000000000000
+          format: int64
+          description: When it was stored, in milliseconds since 1970.
+        until_ms:
+          type:
+          - integer
+          - 'null'
+          minimum: 1
+          maximum: 100000000000000
+          format: int64
+          description: When the sleep ends or the wait times out, in milliseconds since 1970.
+        result:
+          description: Result of a `done` step, byte for byte.
+        signals:
+          type: array
+          items:
+            pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+            type: string
+            maxLength: 512
+            minLength: 1
+          maxItems: 100
+          minItems: 1
+          description: 'For a wait for one of several signals: their names.'
+        signal:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'The one of `signals` that the wait has received: the first that was sent to the job.'
+        failed_attempts:
+          type: integer
+          minimum: 1
+          maximum: 1000000000
+          format: int64
+          description: How many attempts of the step have failed.
+        failure:
+          $ref: '#/components/schemas/StepFailure'
+          description: The last of them, unless the step has succeeded since.
+        children:
+          $ref: '#/components/schemas/Children'
+          description: The jobs that the step has started.
+        beside:
+          type: string
+          maxLength: 288
+          pattern: ^[0-9a-f ]*$
+          description: Identifies the steps that were running when this one failed.
+      required:
+      - name
+      - state
+      - at_ms
     NoMessage:
       type: object
       description: The queue has no message for you at the moment.
@@ -15594,66 +16293,15 @@ components:
           items:
             $ref: '#/components/schemas/FailedAttempt'
           description: Its last failed attempts.
+        cleanups:
+          type: array
+          items:
+            $ref: '#/components/schemas/Cleanup'
+          description: What it has stored with /queue/on-failure. Given only if there is any.
       required:
       - steps
       - signals
       - errors
-    Step:
-      type: object
-      description: A stored result, a sleep, or a wait for a signal.
-      properties:
-        name:
-          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
-          type: string
-          maxLength: 512
-          minLength: 1
-          description: Name of the step, unique in its job. A wait without `signals` has the name of its signal.
-        state:
-          type: string
-          enum:
-          - done
-          - received
-          - sleeping
-          - slept
-          - timed_out
-          - waiting
-          description: '`done` for a result; `sleeping`, then `slept`; `waiting`, then `received` or `timed_out`.'
-        at_ms:
-          type: integer
-          minimum: 1
-          maximum: 100000000000000
-          format: int64
-          description: When it was stored, in milliseconds since 1970.
-        until_ms:
-          type:
-          - integer
-          - 'null'
-          minimum: 1
-          maximum: 100000000000000
-          format: int64
-          description: When the sleep ends or the wait times out, in milliseconds since 1970.
-        result:
-          description: Result of a `done` step, byte for byte.
-        signals:
-          type: array
-          items:
-            pattern: ^[^\x00-\x1f\x7f-\x9f]+$
-            type: string
-            maxLength: 512
-            minLength: 1
-          maxItems: 100
-          minItems: 1
-          description: 'For a wait for one of several signals: their names.'
-        signal:
-          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
-          type: string
-          maxLength: 512
-          minLength: 1
-          description: 'The one of `signals` that the wait has received: the first that was sent to the job.'
-      required:
-      - name
-      - state
-      - at_ms
     Signal:
       type: object
       description: A signal that was sent to the job.
@@ -15700,6 +16348,76 @@ components:
       - attempt
       - at_ms
       - error
+    Cleanup:
+      type: object
+      description: A message that is published if its job fails.
+      properties:
+        name:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Name of the cleanup, unique among those of its job.
+        id:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Id that its message has after the release.
+        at_ms:
+          type: integer
+          minimum: 1
+          maximum: 100000000000000
+          format: int64
+          description: When it was stored, in milliseconds since 1970.
+        released:
+          type: boolean
+          description: Whether the job has failed, so that the message was published.
+        message:
+          $ref: '#/components/schemas/HeldMessage'
+          description: The message, until it is released.
+      required:
+      - name
+      - id
+      - at_ms
+      - released
+    HeldMessage:
+      type: object
+      description: The message of a cleanup.
+      properties:
+        data:
+          description: The payload, byte for byte.
+        headers:
+          type: object
+          additionalProperties:
+            type: string
+          description: 'Headers: strings by name, next to the payload.'
+        priority:
+          type: integer
+          minimum: 0
+          maximum: 9
+          format: int64
+          description: From 0 to 9. 9 is delivered first, and within a priority the oldest message.
+        key:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type:
+          - string
+          - 'null'
+          maxLength: 512
+          minLength: 1
+          description: Ordering key.
+        keep_finished_ms:
+          type:
+          - integer
+          - 'null'
+          minimum: 0
+          maximum: 31536000000
+          format: int64
+          description: Milliseconds for which the message is kept after its end, with its result; 0 = not at all. Without
+            it, the topic's setting applies.
+      required:
+      - data
+      - headers
     Extended:
       type: object
       description: The message stays hidden.
@@ -16509,7 +17227,8 @@ components:
           - slept
           - timed_out
           - waiting
-          description: '`done` for a result; `sleeping`, then `slept`; `waiting`, then `received` or `timed_out`.'
+          description: '`done` for a result; `sleeping`, then `slept`; `waiting`, then `received` or `timed_out`. With `failure`:
+            `sleeping` until the next attempt, or `timed_out` after the last. With `children`: `waiting`, then `done`.'
         at_ms:
           type: integer
           minimum: 1
@@ -16542,6 +17261,23 @@ components:
           maxLength: 512
           minLength: 1
           description: 'The one of `signals` that the wait has received: the first that was sent to the job.'
+        failed_attempts:
+          type: integer
+          minimum: 1
+          maximum: 1000000000
+          format: int64
+          description: How many attempts of the step have failed.
+        failure:
+          $ref: '#/components/schemas/StepFailure'
+          description: The last of them, unless the step has succeeded since.
+        children:
+          $ref: '#/components/schemas/Children'
+          description: The jobs that the step has started.
+        beside:
+          type: string
+          maxLength: 288
+          pattern: ^[0-9a-f ]*$
+          description: Identifies the steps that were running when this one failed.
         following:
           type: array
           items:
@@ -16570,11 +17306,20 @@ components:
           items:
             $ref: '#/components/schemas/FailedAttempt'
           description: Its last failed attempts.
+        cleanups:
+          type: array
+          items:
+            $ref: '#/components/schemas/Cleanup'
+          description: What it has stored with /queue/on-failure. Given only if there is any.
         postpone_ms:
           type: integer
           format: int64
           description: 'Given if Redis is nearly full and the job has no step yet; the lists are then empty. Run no step,
             and nack the delivery with this `delay_ms` and `count_attempt: false`.'
+        now_ms:
+          type: integer
+          format: int64
+          description: 'Given if a step waits for its next attempt: the time, in milliseconds since 1970 by the clock of Redis.'
       required:
       - steps
       - signals

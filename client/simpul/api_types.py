@@ -345,6 +345,65 @@ class Cancelled(Struct, kw_only=True):
     state: str
 
 
+class ChildrenRequest(Request):
+    path = "/queue/children"
+    receipt: str
+    name: str
+    children_topic: str
+    count: int
+    digest: str | None = None
+    offset: int | None = None
+    messages: list[OutgoingMessage] | None = None
+    return_failures: bool | None = None
+    beside: list[str] | None = None
+    topic: str | None = None
+    subscription: str | None = None
+
+
+class StepFailure(Struct, kw_only=True):
+    type: str
+    error: str
+    final: bool
+
+
+class ChildFailure(Struct, kw_only=True):
+    index: int
+    state: str
+    reason: str | None = None
+    error: str | None = None
+
+
+class Children(Struct, kw_only=True):
+    topic: str
+    stem: str
+    count: int
+    published: int
+    digest: str
+    failures: list[ChildFailure] | None = None
+    return_failures: bool | None = None
+
+
+class Step(Struct, kw_only=True):
+    name: str
+    state: str
+    at_ms: int
+    until_ms: int | None = None
+    result: Raw | UnsetType = UNSET
+    signals: list[str] | None = None
+    signal: str | None = None
+    failed_attempts: int | None = None
+    failure: StepFailure | None = None
+    children: Children | None = None
+    beside: str | None = None
+
+
+class ChildrenProgress(Struct, kw_only=True):
+    step: Step
+    next_offset: int | None = None
+    check_in_ms: int | None = None
+    refused: str | None = None
+
+
 class ConsumeRequest(Request):
     path = "/queue/consume"
     topic: str | None = None
@@ -401,16 +460,6 @@ class ExportRequest(Request):
     cursor: str | None = None
 
 
-class Step(Struct, kw_only=True):
-    name: str
-    state: str
-    at_ms: int
-    until_ms: int | None = None
-    result: Raw | UnsetType = UNSET
-    signals: list[str] | None = None
-    signal: str | None = None
-
-
 class Signal(Struct, kw_only=True):
     name: str
     at_ms: int
@@ -423,10 +472,27 @@ class FailedAttempt(Struct, kw_only=True):
     error: str
 
 
+class HeldMessage(Struct, kw_only=True):
+    data: Raw
+    headers: dict[str, str]
+    priority: int | None = None
+    key: str | None = None
+    keep_finished_ms: int | None = None
+
+
+class Cleanup(Struct, kw_only=True):
+    name: str
+    id: str
+    at_ms: int
+    released: bool
+    message: HeldMessage | None = None
+
+
 class Journal(Struct, kw_only=True):
     steps: list[Step]
     signals: list[Signal]
     errors: list[FailedAttempt]
+    cleanups: list[Cleanup] | None = None
 
 
 class ExportedMessage(Struct, kw_only=True, omit_defaults=True):
@@ -478,6 +544,19 @@ class Extended(Struct, kw_only=True):
     visibility_ms: int
     cancelling: bool | None = None
     progress_dropped: bool | None = None
+
+
+class FailStepRequest(Request):
+    path = "/queue/fail-step"
+    receipt: str
+    name: str
+    attempt: int
+    type: str
+    error: str
+    retry_in_ms: int | None = None
+    beside: list[str] | None = None
+    topic: str | None = None
+    subscription: str | None = None
 
 
 class FindRequest(Request):
@@ -572,6 +651,10 @@ class ImportedStep(Struct, kw_only=True, omit_defaults=True):
     result: Raw | UnsetType = UNSET
     signals: list[str] | None = None
     signal: str | None = None
+    failed_attempts: int | None = None
+    failure: StepFailure | None = None
+    children: Children | None = None
+    beside: str | None = None
 
 
 class ImportedSignal(Struct, kw_only=True, omit_defaults=True):
@@ -586,10 +669,27 @@ class ImportedAttempt(Struct, kw_only=True, omit_defaults=True):
     error: str
 
 
+class ImportedHeldMessage(Struct, kw_only=True, omit_defaults=True):
+    data: Raw
+    headers: dict[str, str]
+    priority: int | None = None
+    key: str | None = None
+    keep_finished_ms: int | None = None
+
+
+class ImportedCleanup(Struct, kw_only=True, omit_defaults=True):
+    name: str
+    id: str
+    at_ms: int
+    released: bool
+    message: ImportedHeldMessage | None = None
+
+
 class ImportedJournal(Struct, kw_only=True, omit_defaults=True):
     steps: list[ImportedStep]
     signals: list[ImportedSignal]
     errors: list[ImportedAttempt]
+    cleanups: list[ImportedCleanup] | None = None
 
 
 class ImportedMessage(Struct, kw_only=True, omit_defaults=True):
@@ -963,6 +1063,10 @@ class StoredStep(Struct, kw_only=True):
     result: Raw | UnsetType = UNSET
     signals: list[str] | None = None
     signal: str | None = None
+    failed_attempts: int | None = None
+    failure: StepFailure | None = None
+    children: Children | None = None
+    beside: str | None = None
     following: list[Step] | None = None
 
 
@@ -977,7 +1081,9 @@ class RunJournal(Struct, kw_only=True):
     steps: list[Step]
     signals: list[Signal]
     errors: list[FailedAttempt]
+    cleanups: list[Cleanup] | None = None
     postpone_ms: int | None = None
+    now_ms: int | None = None
 
 
 class SubscribeRequest(Request):

@@ -1815,7 +1815,7 @@ class NotCommitted(SimpulError):
         'The command was not added to the Raft log: {reason}.'
     )
     action = (
-        'Retry after Retry-After. If this persists, check GET /raft/state: a majority of the voters must be running and able to reach each other. If half of the voters are permanently gone, recreate the cluster with its data: docs/operate/change.md#a-lost-majority.'
+        'Retry after Retry-After. If this persists, check GET /raft/state: a majority of the voters must be running and able to reach each other. If half of the voters are permanently gone, recreate the cluster with its data: docs/operate/nodes.md#a-lost-majority.'
     )
     retry = "later"
 
@@ -2193,7 +2193,7 @@ class RaftDiskReplaced(SimpulError):
         '{sender} has disk {disk}, but is registered with disk {known}: it may have lost Raft votes and log entries.'
     )
     action = (
-        'Restore its own SIMPUL_DATA folder. If that is permanently lost, follow docs/operate/change.md#a-lost-disk.'
+        'Restore its own SIMPUL_DATA folder. If that is permanently lost, follow docs/operate/nodes.md#a-lost-disk.'
     )
     retry = "no"
 

@@ -140,6 +140,8 @@ STEPS_MAX = 1_000
 """Steps of one job, including its sleeps and waits."""
 SIGNALS_MAX = 100
 """Signals of one job."""
+CLEANUPS_MAX = 100
+"""Cleanups of one job."""
 STEP_BYTES_MAX = 256 * 1024
 """The `result` of one step, or the `data` of one signal."""
 JOURNAL_BYTES_MAX = 1024 * 1024
@@ -148,6 +150,15 @@ JOURNAL_ERRORS_MAX = 20
 """How many errors of its last attempts a job with steps keeps."""
 JOURNAL_ERROR_BYTES_MAX = 300
 """How much of each of these errors is kept."""
+STEPS_BESIDE_MAX = 32
+"""Steps that a failure names as running beside it."""
+CHILDREN_MAX = 10_000
+"""Children of one step."""
+CHILD_ERRORS_MAX = 100
+"""How many failed children of one step are stored with their errors."""
+CHILDREN_CHECK_MS_MIN = 60_000
+CHILDREN_CHECK_MS_MAX = 60 * 60 * 1000
+"""A parent and its children check on each other after a quarter of the time that it has waited, within these limits."""
 TRACEBACK_CHARS_MAX = 8_000
 """The end of a `traceback` that a dead letter keeps."""
 BATCH_OPEN_MS_DEFAULT = 60 * 60 * 1000

@@ -29,7 +29,7 @@ local function ahead_in_ordering_queue()
     return read_packed(KEYS.messages, key).pending or -1
   end
   local before = redis.call("ZLEXCOUNT", KEYS.ordering_queue, "[" .. key .. "\0", "(" .. place)
-  return before + (redis.call("HGET", KEYS.keys_in_flight, key) or 0)
+  return before + (redis.call("HGET", KEYS.keys_in_flight, key) or redis.call("HEXISTS", KEYS.messages, key)) -- or an active cleanup
 end
 
 local function ahead_of_ready()

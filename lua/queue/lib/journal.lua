@@ -8,8 +8,15 @@
 --   s        of the step  done                           0                          its result
 --                         sleeping, slept                the end of the sleep
 --                         waiting, received, timed_out   the timeout, 0 for none    its signals, between "\2"; see `awaits`
+--                         retrying, gave_up, recovered   the next attempt, or 0     four parts
+--                         children, then collected       when the job was woken     four parts
+--                         or child_failed                for them, or 0
 --   g        of a signal  sent                           0                          its data
 --   e        the attempt  failed                         0                          the error
+--
+-- The four parts, with "\2" between them: the number of failed attempts, or the stem and topic of the children; hashes of the
+-- steps that ran beside a failure; details as JSON, which only nodes read; the result. The states retrying and children are open:
+-- such a step moves to the end when it concludes, because a replay returns steps in the order of the journal.
 --- @use limits, queue/lib/read_budget, queue/lib/record
 
 local step_section, signal_section, error_section = "\0s", "\0g", "\0e"
@@ -22,6 +29,26 @@ end
 local function parse_entry(entry)
   local name, state, until_ms, value_at = string.match(entry, "^..([^\1]+)\1(%S+) %d+ (%d+) ()")
   return name, state, tonumber(until_ms), value_at
+end
+
+local function state_of(entry)
+  return string.match(entry, "\1(%S+)")
+end
+
+-- The first of the four parts of an entry's value.
+local function head_of(entry)
+  return string.match(entry, "\1%S+ %d+ %d+ ([^\2]*)")
+end
+
+local function with_until(entry, until_ms)
+  local before, after_at = string.match(entry, "^([^\1]+\1%S+ %d+ )%d+()")
+  return before .. string.format("%.0f", until_ms) .. string.sub(entry, after_at)
+end
+
+-- A text in which a step has another state; nothing if the step is not in the text.
+local function with_step_state(text, name, state)
+  local _, to = string.find(text, step_section .. name .. "\1", 1, true)
+  return to and string.sub(text, 1, to) .. state .. string.sub(text, (string.find(text, " ", to, true)))
 end
 
 -- Returns the first entry from position `from` on that begins with `beginning`, and where it ends; nothing if there is none.

@@ -1,7 +1,7 @@
 -- Writes the journal of a job, so that a write costs its own size and not that of the journal.
 --
 -- New entries are appended to the last page. When that is longer than `page_bytes`, its entries move to full pages, which are
--- written again only when a sleep or a wait in them ends. The last page may have any length: a journal of layout 5, and one that
+-- written again only when a step in them changes its state. The last page may have any length: a journal of layout 5, and one that
 -- was moved or imported, is all in it until the next write. queue/lib/record has the fields.
 --
 -- A small index has a hash of each step's name in the full pages, so that a new step is stored without reading them.
@@ -15,7 +15,7 @@ local page_bytes = 512
 local function open_journal(queue, id)
   local last, packed = unpack(redis.call("HMGET", queue.messages, journal_field .. id, pages_field .. id))
   local full = packed and cmsgpack.unpack(packed) or { pages = 0, steps = 0, signals = 0, bytes = 0 }
-  return { queue = queue, id = id, last = last or "", full = full, index = {} }
+  return { queue = queue, id = id, last = last or "", full = full, index = {}, changed = {} }
 end
 
 -- The whole text, as it is stored.
@@ -63,24 +63,38 @@ local function add_entries(journal, section, entries)
   journal.last = last
 end
 
--- A text in which a step has another state; nothing if the step is not in the text.
-local function with_step_state(text, name, state)
-  local _, to = string.find(text, step_section .. name .. "\1", 1, true)
-  return to and string.sub(text, 1, to) .. state .. string.sub(text, (string.find(text, " ", to, true)))
-end
-
--- Ends a sleep or a wait that was added, or found in text_of. Call save_journal afterwards.
-local function set_step_state(journal, name, state)
-  local last = with_step_state(journal.last, name, state)
+-- Replaces the entry of a step that was added or found; an empty text removes the step. save_journal writes the change.
+local function replace_step(journal, stored, entry)
+  local beginning, full = string.match(stored, "^[^\1]+\1"), journal.full
+  local function replaced_in(page)
+    local at = string.find(page, beginning, 1, true)
+    return at and string.sub(page, 1, at - 1) .. entry .. string.sub(page, at + #stored)
+  end
+  local last = replaced_in(journal.last)
   journal.last = last or journal.last
   for number, page in ipairs(last and {} or journal.pages) do
-    page = with_step_state(page, name, state)
+    page = replaced_in(page)
     if page then
-      journal.pages[number] = page
-      redis.call("HSET", journal.queue.messages, page_field(journal.id, number), page)
+      journal.pages[number], journal.changed[number] = page, page
+      full.bytes, full.steps = full.bytes + #entry - #stored, full.steps - (entry == "" and 1 or 0)
       return
     end
   end
+end
+
+-- Adds a step, or replaces its open entry `stored`. Returns a refusal if it does not fit.
+local function put_step(journal, stored, entry, concludes)
+  if stored then
+    replace_step(journal, stored, concludes and "" or entry)
+  end
+  return add_entries(journal, step_section, (concludes or not stored) and { entry } or {})
+end
+
+-- Ends a sleep or a wait, and returns its new entry.
+local function set_step_state(journal, stored, state)
+  local entry = with_step_state(stored, (parse_entry(stored)), state)
+  replace_step(journal, stored, entry)
+  return entry
 end
 
 -- Moves the entries of the last page to full pages. A large entry gets a page of its own.
@@ -122,6 +136,10 @@ end
 
 local function save_journal(journal)
   mark_jobs(journal.queue)
+  for number, page in pairs(journal.changed) do
+    local id = journal.id
+    redis.call("HSET", journal.queue.messages, page_field(id, number), page, pages_field .. id, cmsgpack.pack(journal.full))
+  end
   if #journal.last > page_bytes then -- rare
     fill_pages(journal)
   end

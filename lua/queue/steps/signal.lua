@@ -33,10 +33,10 @@ end
 -- After the timeout of a wait with a list of signals, a later wait may still ask for this one.
 local open_waits, is_late = {}, false
 for _, step in ipairs(entries_in(text_of(journal), step_section)) do
-  local step_name, state, until_ms, value_at = parse_entry(step)
+  local _, state, until_ms, value_at = parse_entry(step)
   if (state == "waiting" or state == "timed_out") and awaits(step, name) then
     if state == "waiting" and (until_ms == 0 or until_ms > now_ms) then
-      open_waits[#open_waits + 1] = step_name
+      open_waits[#open_waits + 1] = step
     else
       is_late = is_late or value_at > #step
     end
@@ -50,8 +50,8 @@ if refusal then
   return refusal
 end
 ignore_maxmemory(queue.messages)
-for _, step_name in ipairs(open_waits) do
-  set_step_state(journal, step_name, "received")
+for _, wait in ipairs(open_waits) do
+  set_step_state(journal, wait, "received")
 end
 save_journal(journal)
 -- A delayed message with a reason is held back by a rate, and returns by itself.

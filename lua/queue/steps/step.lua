@@ -1,6 +1,6 @@
 --- queue.step: store the results of steps of a delivered job.
 -- Promises: a stale receipt stores nothing. The first result of a name stays for as long as the job exists. The steps are
---   stored in their order, all or none.
+--   stored in their order, all or none. A result concludes a step that waits for its next attempt.
 -- KEYS: fence queue
 -- ARGV:
 --   id: of the message
@@ -32,6 +32,10 @@ for at = -1, #steps, 2 do
     local entry = find_step(journal, name)
     if not entry then
       entry = journal_entry(step_section, name, "done", queue.now_ms, 0, steps[at + 1])
+      new_entries[#new_entries + 1] = entry
+    elseif state_of(entry) == "retrying" then
+      replace_step(journal, entry, "")
+      entry = journal_entry(step_section, name, "recovered", queue.now_ms, 0, head_of(entry) .. "\2\2\2" .. steps[at + 1])
       new_entries[#new_entries + 1] = entry
     end
     entries[#entries + 1], is_listed[name] = entry, true

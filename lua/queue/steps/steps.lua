@@ -6,7 +6,7 @@
 --   delivery: attempt and time of its delivery
 --   generation: generation of its delivery
 -- Replies:
---   OK journal:bytes: see queue/lib/journal
+--   OK journal:bytes now_ms?: see queue/lib/journal; Redis time
 -- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
 -- Retry: always safe
 --- @use lib/memory, queue/lib/journal, queue/lib/queue, queue/lib/receipt, queue/lib/record
@@ -24,4 +24,4 @@ if not journal then
   mark_jobs(queue)
   redis.call("HSET", queue.messages, journal_field .. ARGV.id, "")
 end
-return { OK, journal or "" }
+return { OK, journal or "", queue.now_ms }

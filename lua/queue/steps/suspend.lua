@@ -1,23 +1,24 @@
---- queue.suspend: let a delivered job sleep or wait for a signal, or find that this step is over.
+--- queue.suspend: let a delivered job sleep or wait for a signal, a retry or children, or find that this step is over.
 -- Promises: the first call with a name sets the end of the sleep, or the timeout and the signals. If the step is not over, the
 --   delivery ends in the same call, so no signal is missed. It does not count as an attempt, and the job is delayed and keeps its
 --   slot of the ordering key. A job that has expired, or whose cancellation was requested, ends instead. A step that is over keeps
---   its outcome.
+--   its outcome. The job also wakes for the next attempt of any step, and to check the children of any step.
 -- KEYS: fence outcome queue
 -- ARGV:
 --   id: of the message
 --   delivery: attempt and time of its delivery
 --   generation: generation of its delivery
 --   name: of the step
---   state: sleeping or waiting
---   duration_ms?: of the sleep or until the timeout, ms; empty = no timeout
+--   state: sleeping or waiting; retrying or children for a step that is stored
+--   duration_ms?: of the sleep, until the timeout, or until children are checked, ms; empty = no timeout
 --   signals?: the signals of which the oldest ends the wait, as in queue/lib/journal; empty = the one with the name of the step
 -- Replies:
 --   OK is_suspended entry:bytes signal:bytes: is_suspended = 1 if the delivery has ended; the step and the signal that it has
---     received, if any (see queue/lib/journal). The step may be an earlier one of this name and of another kind
+--     received, if any (see queue/lib/journal). The step may be an earlier one of this name and of another kind, and is
+--     empty if it had to be stored
 -- Complexity: O(b + log m) with b bytes in the journal, about 1 MiB at most, and m delayed messages
---- @use lib/idempotency, lib/memory, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/journal
---- @use queue/lib/journal_pages, queue/lib/queue, queue/lib/receipt, queue/lib/record, queue/lib/subscription
+--- @use lib/idempotency, lib/memory, limits, queue/lib/child_checks, queue/lib/due, queue/lib/ending, queue/lib/job
+--- @use queue/lib/journal, queue/lib/journal_pages, queue/lib/queue, queue/lib/receipt, queue/lib/record, queue/lib/subscription
 --- @use queue/lib/waiting_consumers
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
@@ -34,7 +35,9 @@ end
 local journal = open_journal(queue, id)
 local entry, signal = find_entry(text_of(journal), step_section, name), nil
 local is_new = not entry
-if is_new then
+if is_new and (ARGV.state == "retrying" or ARGV.state == "children") then
+  return { OK, 0, "", "" }
+elseif is_new then
   local ends_at = ARGV.duration_ms ~= "" and now_ms + ARGV.duration_ms or 0
   entry = journal_entry(step_section, name, ARGV.state, now_ms, ends_at, ARGV.signals)
   local refusal = add_entries(journal, step_section, { entry })
@@ -47,18 +50,39 @@ local _, state, until_ms = parse_entry(entry)
 if state == "received" or is_new and state == "waiting" then
   signal = signal_of(text_of(journal), entry)
 end
-if state ~= ARGV.state then
+if state ~= ARGV.state or state == "retrying" and until_ms <= now_ms then
   return { OK, 0, entry, signal or "" }
 end
 
 ignore_maxmemory(queue.messages)
-if signal or until_ms > 0 and until_ms <= now_ms then
+if state == "children" then
+  until_ms = now_ms + ARGV.duration_ms
+elseif signal or until_ms > 0 and until_ms <= now_ms then
   state = signal and "received" or state == "waiting" and "timed_out" or "slept"
-  set_step_state(journal, name, state)
+  entry = set_step_state(journal, entry, state)
   save_journal(journal)
-  return { OK, 0, with_step_state(entry, name, state), signal or "" }
+  return { OK, 0, entry, signal or "" }
 elseif is_new then
   save_journal(journal)
+end
+
+-- When the open steps in this state next need a run. A time before this run began does not count: the job no longer calls that
+-- step, and would never rest.
+local function earliest_due(open_state)
+  local text, earliest, at = text_of(journal), math.huge, 1
+  for _ = 1, steps_max do
+    at = select(2, string.find(text, "\1" .. open_state .. " ", at, true))
+    if not at then
+      break
+    end
+    local stored_ms, due_ms = string.match(text, "^ (%d+) (%d+)", at)
+    if due_ms and due_ms - delivered_ms(delivered) >= 0 then
+      earliest = math.min(earliest, due_ms)
+    elseif due_ms and open_state == "children" then
+      earliest = math.min(earliest, periodic_check_at(now_ms, stored_ms))
+    end
+  end
+  return earliest
 end
 
 local _, expires_at, key = attributes_of_delivery(delivered)
@@ -71,6 +95,7 @@ elseif expires_at > 0 and expires_at <= now_ms then
 else
   -- Without a timeout, the job runs after the longest delay and is suspended again.
   local due_at = until_ms > 0 and until_ms or now_ms + delay_ms_max
+  due_at = math.min(due_at, earliest_due("retrying"), earliest_due("children"))
   redis.call("ZADD", queue.delayed, due_at, id)
   wake_owner_by(queue, due_at)
 end

@@ -30,6 +30,8 @@ class AdvanceRequest(msgspec.Struct, forbid_unknown_fields=True):
 
     ms: Annotated[int, msgspec.Meta(ge=-MOVED_MS_MAX, le=MOVED_MS_MAX)]
     """Milliseconds forward, or back if negative."""
+    catch_up: bool = False
+    """Do the work that is due even if the time does not move."""
 
 
 class Advanced(msgspec.Struct):
@@ -51,9 +53,10 @@ async def advance(
             raise typed_error(str(now_ms), link.address)
         if now_ms is None:
             raise FieldInvalid(field="ms", reason="would move the time more than 100 years from the real time")
-    if not request.ms:
+    if request.ms:
+        subscriber.resubscribe()
+    elif not request.catch_up:
         return Advanced(now_ms, is_done=True)
-    subscriber.resubscribe()
     return Advanced(now_ms, is_done=await duties.catch_up(DUTIES_S_MAX))
 
 

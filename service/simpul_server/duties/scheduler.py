@@ -96,12 +96,18 @@ class DutyScheduler(background.Daemon, work="duties"):
         """Run the duties of every owned partition until none is due. Returns False if some are due after `within_s`."""
         loop = asyncio.get_running_loop()
         ends_at = loop.time() + within_s
+        worked: set[Duty] = set()
         async with self._working:
-            due = self._own()
+            due = {partition: set(self._duties) for partition in self._own()}
             while due and loop.time() < ends_at:
-                partition = due.pop(0)
-                if 0 in await asyncio.gather(*(self._run_duty(duty, partition) for duty in self._duties)):
-                    due.append(partition)
+                selected = due.pop(partition := next(iter(due)))
+                duties = [duty for duty in self._duties if duty in selected]
+                delays = await asyncio.gather(*(self._run_duty(duty, partition) for duty in duties))
+                if busy := {duty for duty, delay_s in zip(duties, delays, strict=True) if delay_s == 0}:
+                    due[partition] = set(self._duties)
+                    worked |= busy
+                if not due and worked:  # a duty may have made work for itself in another partition
+                    due, worked = dict.fromkeys(self._own(), worked), set()
         return not due
 
     def _own(self) -> list[Partition]:

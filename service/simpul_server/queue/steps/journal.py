@@ -9,24 +9,37 @@ from msgspec import UNSET, Meta, UnsetType
 from simpul_server.api.names import Name, encode_name, encode_names
 from simpul_server.api.payload import check_payload
 from simpul_server.error_registry import FieldInvalid, PayloadTooLarge
-from simpul_server.limits import JOURNAL_BYTES_MAX, JOURNAL_ERROR_BYTES_MAX, JOURNAL_ERRORS_MAX, SIGNALS_MAX, STEPS_MAX
+from simpul_server.limits import (
+    CLEANUPS_MAX,
+    JOURNAL_BYTES_MAX,
+    JOURNAL_ERROR_BYTES_MAX,
+    JOURNAL_ERRORS_MAX,
+    SIGNALS_MAX,
+    STEPS_MAX,
+)
+from simpul_server.queue.jobs.cleanups import CLEANUP_SECTION, Cleanup, ImportedCleanup, decode_cleanup, encode_cleanups
+from simpul_server.queue.steps.outcomes import AttemptNumber, Children, StepFailure, StepHashes
 
 StepState = Literal["done", "sleeping", "slept", "waiting", "received", "timed_out"]
 _TimeMs = Annotated[int, Meta(ge=1, le=10**14)]
 SignalNames = Annotated[list[Name], Meta(min_length=1, max_length=SIGNALS_MAX)]
 _STEP, _SIGNAL, _ERROR = b"s", b"g", b"e"
-_BETWEEN_SIGNALS = b"\2"
+_BETWEEN_SIGNALS = _BETWEEN_PARTS = b"\2"
+_ATTEMPT_STATES: dict[str, StepState] = {"retrying": "sleeping", "gave_up": "timed_out", "recovered": "done"}
+_CHILDREN_STATES: dict[str, StepState] = {"children": "waiting", "collected": "done", "child_failed": "done"}
+"""How the API shows these stored states. Released clients refuse a response with any other StepState."""
 _IMPORTED_BYTES_MAX = JOURNAL_BYTES_MAX + 2 * STEPS_MAX
 """The state of a step may get longer after the step was admitted."""
 
 
 class Step(msgspec.Struct, omit_defaults=True):
-    """A stored result, a sleep, or a wait for a signal."""
+    """A stored result or failure, a sleep, or a wait for a signal or for children."""
 
     name: Name
     """Name of the step, unique in its job. A wait without `signals` has the name of its signal."""
     state: StepState
-    """`done` for a result; `sleeping`, then `slept`; `waiting`, then `received` or `timed_out`."""
+    """`done` for a result; `sleeping`, then `slept`; `waiting`, then `received` or `timed_out`. With `failure`:
+    `sleeping` until the next attempt, or `timed_out` after the last. With `children`: `waiting`, then `done`."""
     at_ms: _TimeMs
     """When it was stored, in milliseconds since 1970."""
     until_ms: _TimeMs | None = None
@@ -37,6 +50,14 @@ class Step(msgspec.Struct, omit_defaults=True):
     """For a wait for one of several signals: their names."""
     signal: Name | UnsetType = UNSET
     """The one of `signals` that the wait has received: the first that was sent to the job."""
+    failed_attempts: AttemptNumber | UnsetType = UNSET
+    """How many attempts of the step have failed."""
+    failure: StepFailure | UnsetType = UNSET
+    """The last of them, unless the step has succeeded since."""
+    children: Children | UnsetType = UNSET
+    """The jobs that the step has started."""
+    beside: StepHashes | UnsetType = UNSET
+    """Identifies the steps that were running when this one failed."""
 
 
 class Signal(msgspec.Struct):
@@ -70,6 +91,8 @@ class Journal(msgspec.Struct):
     """The signals that were sent to it."""
     errors: list[FailedAttempt]
     """Its last failed attempts."""
+    cleanups: list[Cleanup] | UnsetType = UNSET
+    """What it has stored with /queue/on-failure. Given only if there is any."""
 
 
 class ImportedStep(Step, forbid_unknown_fields=True):
@@ -93,6 +116,8 @@ class ImportedJournal(msgspec.Struct, forbid_unknown_fields=True):
     """The signals that were sent to it."""
     errors: Annotated[list[ImportedAttempt], Meta(max_length=JOURNAL_ERRORS_MAX)]
     """Its last failed attempts."""
+    cleanups: Annotated[list[ImportedCleanup], Meta(max_length=CLEANUPS_MAX)] | UnsetType = UNSET
+    """Its cleanups."""
 
 
 def decode_journal(stored: bytes) -> Journal:
@@ -105,17 +130,45 @@ def decode_journal(stored: bytes) -> Journal:
             step = Step(name.decode(), cast(StepState, state.decode()), int(at_ms), int(until_ms) or None)
             if step.state == "done":
                 step.result = msgspec.Raw(value)
+            elif step.state in _ATTEMPT_STATES or step.state in _CHILDREN_STATES:
+                _decode_parts(step, value)
             elif value:
                 step.signals = [awaited.decode() for awaited in value.split(_BETWEEN_SIGNALS)[1:-1]]
             journal.steps.append(step)
         elif entry.startswith(_SIGNAL):
             journal.signals.append(Signal(name.decode(), int(at_ms), msgspec.Raw(value)))
+        elif entry.startswith(CLEANUP_SECTION):
+            journal.cleanups = [*(journal.cleanups or ()), decode_cleanup(entry)]
         else:  # the script may have cut the last character in two
             journal.errors.append(FailedAttempt(int(name), int(at_ms), value.decode(errors="ignore")))
     for step in journal.steps:
         if step.signals and step.state == "received" and (winner := _first_awaited(step, journal.signals)):
             step.signal = winner.name
     return journal
+
+
+def _decode_parts(step: Step, value: bytes) -> None:
+    head, beside, details, result = value.split(_BETWEEN_PARTS)
+    step.beside, step.result = beside.decode() or UNSET, msgspec.Raw(result) if result else UNSET
+    if step.state in _CHILDREN_STATES:
+        step.state, step.until_ms = _CHILDREN_STATES[step.state], None
+        step.children = msgspec.json.decode(details, type=Children)
+    else:
+        step.state, step.failed_attempts = _ATTEMPT_STATES[step.state], int(head)
+        step.failure = msgspec.json.decode(details, type=StepFailure) if details else UNSET
+
+
+def encode_attempts(failed: int, failure: StepFailure | UnsetType, beside: str, result: bytes = b"") -> bytes:
+    """The value of the entry of a step with failed attempts."""
+    details = b"" if failure is UNSET else msgspec.json.encode(failure)
+    return _BETWEEN_PARTS.join((b"%d" % failed, beside.encode(), details, result))
+
+
+def encode_children(children: Children, results: bytes, beside: str, *, is_open: bool) -> tuple[str, bytes]:
+    """The state and value of the entry of a step with children."""
+    concluded = "child_failed" if children.failures and not children.return_failures else "collected"
+    parts = (children.stem + children.topic).encode(), beside.encode(), msgspec.json.encode(children), results
+    return "children" if is_open else concluded, _BETWEEN_PARTS.join(parts)
 
 
 def encode_signal_names(field: str, names: list[str] | UnsetType) -> bytes:
@@ -136,7 +189,7 @@ def encode_journal(field: str, journal: ImportedJournal) -> bytes:
     for part, names in (("steps", [s.name for s in journal.steps]), ("signals", [s.name for s in journal.signals])):
         if len(set(names)) < len(names):
             raise FieldInvalid(field=f"{field}.{part}", reason="has a name twice")
-    entries = []
+    entries = encode_cleanups(f"{field}.cleanups", journal.cleanups or ())
     for position, step in enumerate(journal.steps):
         entries.append(_encode_step(f"{field}.steps[{position}]", step, journal.signals))
     for position, signal in enumerate(journal.signals):
@@ -152,10 +205,14 @@ def encode_journal(field: str, journal: ImportedJournal) -> bytes:
 
 
 def _encode_step(path: str, step: Step, signals: Sequence[Signal]) -> bytes:
+    if step.children is not UNSET:
+        return _encode_children_step(path, step, step.children)
     if (step.state == "done") != isinstance(step.result, msgspec.Raw):
         raise FieldInvalid(field=f"{path}.result", reason="must be given exactly if the state is done")
     if step.state == "sleeping" and step.until_ms is None:
         raise FieldInvalid(field=f"{path}.until_ms", reason="is needed for a sleep")
+    if step.failed_attempts or step.failure:
+        return _encode_retried_step(path, step)
     if step.signals and step.state in ("done", "sleeping", "slept"):
         raise FieldInvalid(field=f"{path}.signals", reason="is possible only for a wait")
     winner = _first_awaited(step, signals) if step.state in ("waiting", "received") else None
@@ -171,6 +228,34 @@ def _encode_step(path: str, step: Step, signals: Sequence[Signal]) -> bytes:
         value = encode_signal_names(f"{path}.signals", step.signals)
     name = encode_name(f"{path}.name", step.name)
     return _entry(_STEP, name, step.state, step.at_ms, value, until_ms=step.until_ms or 0)
+
+
+def _encode_retried_step(path: str, step: Step) -> bytes:
+    state = "recovered" if step.failure is UNSET else "gave_up" if step.failure.final else "retrying"
+    if step.failed_attempts is UNSET or step.state != _ATTEMPT_STATES[state] or step.signals:
+        raise FieldInvalid(field=f"{path}.failure", reason="does not fit the state and failed_attempts of the step")
+    result = b"" if step.result is UNSET else check_payload(f"{path}.result", step.result)
+    value = encode_attempts(step.failed_attempts, step.failure, step.beside or "", result)
+    return _entry(_STEP, encode_name(f"{path}.name", step.name), state, step.at_ms, value, until_ms=step.until_ms or 0)
+
+
+def _encode_children_step(path: str, step: Step, children: Children) -> bytes:
+    encode_name(f"{path}.children.topic", children.topic)
+    if step.state not in ("waiting", "done") or step.signals or step.failure or step.failed_attempts:
+        raise FieldInvalid(
+            field=f"{path}.children", reason="needs a step that is waiting or done, and of no other kind"
+        )
+    if children.published > children.count or any(child.index >= children.count for child in children.failures or ()):
+        raise FieldInvalid(field=f"{path}.children.count", reason="is less than the published or failed children need")
+    results = b"" if step.result is UNSET else bytes(step.result)
+    if results or step.state == "done":
+        listed = msgspec.json.decode(results, type=list[msgspec.Raw]) if results.startswith(b"[") else None
+        if listed is None or len(listed) != children.count:
+            raise FieldInvalid(field=f"{path}.result", reason="must list one result for each child")
+        for result in listed:  # the list may be one level deeper than a payload
+            check_payload(f"{path}.result", result)
+    state, value = encode_children(children, results, step.beside or "", is_open=step.state == "waiting")
+    return _entry(_STEP, encode_name(f"{path}.name", step.name), state, step.at_ms, value)
 
 
 def _entry(section: bytes, name: bytes, state: str, at_ms: int, value: bytes, *, until_ms: int = 0) -> bytes:

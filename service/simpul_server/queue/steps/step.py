@@ -74,7 +74,8 @@ class StoredStep(Step):
 async def step(queues: QueueContext, request: StepRequest) -> StoredStep:
     """Store the result of a step, so that later attempts of the job skip it.
 
-    If the job already has a step of this name, that one stays and is returned. So a retry needs no request id.
+    If the job already has a step of this name, that one stays and is returned, unless it waits for its next attempt.
+    So a retry needs no request id.
     """
     name, result = _checked("", request)
     following = _pack_following(request.name, request.following) if request.following else b""

@@ -34,6 +34,8 @@ class RunJournal(Journal):
     postpone_ms: int | UnsetType = UNSET
     """Given if Redis is nearly full and the job has no step yet; the lists are then empty. Run no step, and nack the
     delivery with this `delay_ms` and `count_attempt: false`."""
+    now_ms: int | UnsetType = UNSET
+    """Given if a step waits for its next attempt: the time, in milliseconds since 1970 by the clock of Redis."""
 
 
 @operation(
@@ -51,5 +53,7 @@ async def steps(queues: QueueContext, request: StepsRequest) -> RunJournal:
     """
     if delay_ms := await postpone_ms(queues, request):
         return RunJournal([], [], [], delay_ms)
-    stored = decode_journal((await queues.call_on_delivery(STEPS, request)).journal)
-    return RunJournal(stored.steps, stored.signals, stored.errors)
+    reply = await queues.call_on_delivery(STEPS, request)
+    stored = decode_journal(reply.journal)
+    is_retrying = any(step.failure and not step.failure.final for step in stored.steps)
+    return RunJournal(**msgspec.structs.asdict(stored), now_ms=reply.now_ms if is_retrying else UNSET)

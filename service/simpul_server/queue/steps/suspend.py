@@ -1,4 +1,4 @@
-"""Let a delivered job sleep, or wait for a signal."""
+"""Let a delivered job sleep, or wait for a signal, for the next attempt of a step, or for children."""
 
 from typing import Literal
 
@@ -14,14 +14,16 @@ from simpul_server.error_registry import FieldInvalid, FieldMissing, JournalFull
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, DelayMs, Receipt
 from simpul_server.queue.refusals import DELIVERY_ERRORS
+from simpul_server.queue.steps.fail_step import FAIL_STEP
 from simpul_server.queue.steps.journal import SignalNames, Step, decode_journal, encode_signal_names
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
 
 SUSPEND = Script("queue.suspend", rank=Rank.ENDING)
 
-SuspensionKind = Literal["sleep", "wait"]
-"""Whether a job sleeps, or waits for a signal."""
+SuspensionKind = Literal["sleep", "wait", "retry", "children"]
+"""What a job waits for."""
+_STATES = {"sleep": "sleeping", "wait": "waiting", "retry": "retrying", "children": "children"}
 
 
 class SuspendRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -31,10 +33,10 @@ class SuspendRequest(msgspec.Struct, forbid_unknown_fields=True):
     name: Name
     """Name of the step, unique in its job. A wait without `signals` ends with the signal of this name."""
     kind: SuspensionKind
-    """Whether the job sleeps, or waits for a signal."""
+    """`sleep`; `wait` for a signal; `retry` after /queue/fail-step; `children` after /queue/children."""
     duration_ms: DelayMs | None = None
     """Milliseconds of the sleep, or until the wait times out, from the first request with this name. Without it, a wait
-    has no timeout."""
+    has no timeout. For children: the `check_in_ms` of /queue/children."""
     topic: Name = TOPIC_DEFAULT
     subscription: Name | None = None
     request_id: RequestId | None = None
@@ -68,21 +70,28 @@ class Suspension(msgspec.Struct):
     ),
 )
 async def suspend(queues: QueueContext, request: SuspendRequest) -> Suspension:
-    """End a delivery until a sleep is over or a signal has come, or get the outcome of that step.
+    """End a delivery until a sleep, a wait, a backoff or children have ended, or get the outcome of that step.
 
-    The job is `delayed` meanwhile. It keeps its ordering key, and the delivery does not count as an attempt.
+    The job is `delayed` meanwhile. It keeps its ordering key, and the delivery does not count as an attempt. It
+    also wakes for the retries and children of its other steps.
     """
-    if request.kind == "sleep" and request.duration_ms is None:
+    if request.kind in ("sleep", "children") and request.duration_ms is None:
         raise FieldMissing(field="duration_ms")
-    if request.kind == "sleep" and request.signals:
+    if request.kind != "wait" and request.signals:
         raise FieldInvalid(field="signals", reason="is possible only for a wait")
+    if request.kind in ("retry", "children"):
+        queues.scripts.require(FAIL_STEP, "kind")
     reply = await queues.call_on_delivery(
         SUSPEND,
         request,
         name=encode_name("name", request.name),
-        state="sleeping" if request.kind == "sleep" else "waiting",
+        state=_STATES[request.kind],
         duration_ms=b"" if request.duration_ms is None else request.duration_ms,
         signals=encode_signal_names("signals", request.signals),
     )
+    if not reply.entry:
+        raise FieldInvalid(
+            field="name", reason="is no step of this job; send /queue/fail-step or /queue/children first"
+        )
     stored = decode_journal(reply.entry + reply.signal)
     return Suspension(bool(reply.is_suspended), stored.steps[0], stored.signals[0].data if stored.signals else UNSET)

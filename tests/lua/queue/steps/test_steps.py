@@ -24,4 +24,4 @@ def test_nack_above_maxmemory_passes_without_growing_the_journal(run: Runner) ->
     run.call("queue.steps", "topic", **delivery_named(delivery.receipt))
     with out_of_memory(run):
         assert run.hand_back(delivery.receipt, error="boom").code == "ok"
-    assert run.call("queue.steps", "topic", **deliver(run)).fields == [b""]
+    assert run.call("queue.steps", "topic", **deliver(run)).fields[0] == b""

@@ -1,0 +1,38 @@
+--- queue.check_parent: find whether a job still waits for the children of a step, and wake it if they have ended.
+-- Promises: if the job is running when it is woken, and does not check these children again, its next suspension ends at once.
+-- KEYS: fence queue
+-- ARGV:
+--   id: of the parent
+--   name: of the step
+--   check: of the children (see queue/lib/child_checks)
+--   wakes?: 1 = wake the job
+-- Replies:
+--   OK state:text: waiting, also for a dead letter; collected; or gone if the job has ended or was restarted
+-- Complexity: O(b + log m) with b bytes in the journal, about 1 MiB at most, and m delayed messages
+-- Retry: always safe
+--- @use lib/memory, queue/lib/due, queue/lib/job, queue/lib/journal, queue/lib/journal_pages, queue/lib/queue, queue/lib/record
+local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+if refusal then
+  return refusal
+end
+local id, now_ms = ARGV.id, queue.now_ms
+local journal = open_journal(queue, id)
+local entry = find_step(journal, ARGV.name)
+if not entry or "\0" .. head_of(entry) ~= ARGV.check then
+  return { OK, "gone" }
+elseif state_of(entry) ~= "children" then
+  return { OK, "collected" }
+elseif is_finished(queue.messages, id) then
+  return { OK, "gone" }
+end
+if ARGV.wakes == "1" then
+  ignore_maxmemory(queue.messages)
+  replace_step(journal, entry, with_until(entry, now_ms))
+  save_journal(journal)
+  -- A delayed message with a reason is held back by a rate, and returns by itself.
+  local is_held_back = redis.call("HEXISTS", queue.messages, reason_field .. id) == 1
+  if not is_held_back and redis.call("ZADD", queue.delayed, "XX", "CH", now_ms, id) == 1 then
+    wake_owner_by(queue, now_ms)
+  end
+end
+return { OK, "waiting" }

@@ -1,0 +1,53 @@
+--- queue.children: begin, update or conclude the step in which a delivered job waits for its children.
+-- Promises: a stale receipt stores nothing. The first call with a name decides the stem of the children's ids, and a call with
+--   another stem only reads the step. The first outcomes stay. With them, the release of the children is scheduled.
+-- KEYS: fence queue
+-- ARGV:
+--   id: of the message
+--   delivery: attempt and time of its delivery
+--   generation: generation of its delivery
+--   name: of the step
+--   state: children, collected or child_failed
+--   value: of its entry (see queue/lib/journal)
+-- Replies:
+--   OK entry:bytes key:text is_cancelled: the step as it is stored, which may be of another kind; the job's
+--     ordering key; 1 if its cancellation was requested
+-- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
+-- Retry: always safe
+--- @use lib/memory, queue/lib/child_checks, queue/lib/journal, queue/lib/journal_pages, queue/lib/queue, queue/lib/receipt
+--- @use queue/lib/record
+local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+if refusal then
+  return refusal
+end
+local id, now_ms = ARGV.id, queue.now_ms
+local code, delivered = look_up_receipt(queue, id, ARGV.delivery, ARGV.generation, generation_of(ARGV.fence))
+if code ~= OK then
+  return { code }
+end
+local journal, job = open_journal(queue, id), read_packed(queue.messages, job_field .. id)
+local stored = find_step(journal, ARGV.name)
+if stored and state_of(stored) ~= "children" then
+  return { OK, stored, "", 0 }
+end
+local entry = journal_entry(step_section, ARGV.name, ARGV.state, now_ms, 0, ARGV.value)
+if stored and head_of(stored) ~= head_of(entry) then
+  entry = with_until(stored, 0) -- the caller checks the children next, so an earlier wake-up is used up
+elseif stored and ARGV.state == "children" then
+  entry = with_until(entry, (select(3, parse_entry(stored))))
+end
+local check, is_open = "\0" .. head_of(entry), state_of(entry) == "children"
+refusal = put_step(journal, stored, entry, not is_open)
+if refusal then
+  return refusal
+end
+ignore_maxmemory(queue.messages)
+save_journal(journal)
+job.children = job.children or {}
+job.children[check] = is_open or nil
+redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
+if not is_open then
+  schedule_check(queue, check, now_ms)
+end
+local _, _, key = attributes_of_delivery(delivered or "")
+return { OK, entry, key, job.is_cancelled and 1 or 0 }

@@ -1,0 +1,52 @@
+--- queue.collect_children: read a page of the outcomes of a step's children.
+-- Promises: the first page is empty while a child is pending or unpublished. An unfinished child that its batch does not count,
+--   because it was imported or redriven, becomes pending.
+-- KEYS: fence queue
+-- ARGV:
+--   stem: of the children's ids
+--   topic: name of this topic
+--   parent: see queue/lib/children
+--   published: how many children the parent knows to be published
+--   count: of all children
+--   offset: the number of children before this page
+-- Replies:
+--   OK published outcomes[state:text result:bytes reason:bytes error:bytes]: how many children have been published; state:
+--     unfinished, vanished, or how the child has ended
+-- Complexity: O(n) with n children, at most 200, within the read budget
+-- Retry: always safe
+--- @use lib/memory, limits, queue/lib/children, queue/lib/queue, queue/lib/read_budget, queue/lib/record
+local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+if refusal then
+  return refusal
+end
+local stem, offset, count, messages = ARGV.stem, tonumber(ARGV.offset), tonumber(ARGV.count), queue.messages
+local batch = read_children(queue, stem, ARGV.published)
+ignore_maxmemory(messages)
+
+local function outcome_of(id)
+  if redis.call("HEXISTS", messages, id) == 0 then
+    return { "vanished", "", "", "" }
+  end
+  local job = read_packed(messages, job_field .. id)
+  local state = job.state or redis.call("ZSCORE", queue.dead, id) and "dead"
+  if state == "done" then
+    return { state, count_read(queue, redis.call("HGET", messages, result_field .. id)), "", "" }
+  elseif state then
+    local reason, delivered = unpack(redis.call("HMGET", messages, reason_field .. id, delivery_field .. id))
+    return { state, "", without_claim(reason), error_of(delivered or "") }
+  elseif job.stem ~= batch.stem or job.is_counted then
+    adopt_child(queue, batch, stem, id, job)
+  end
+  return { "unfinished", "", "", "" }
+end
+
+local reply = { OK, batch.positions }
+if offset > 0 or batch.pending == 0 and batch.positions >= count then
+  for index = offset, math.min(offset + jobs_at_once_max, count) - 1 do
+    for _, value in ipairs(has_read_budget(queue) and outcome_of(child_id(stem, index)) or {}) do
+      reply[#reply + 1] = value
+    end
+  end
+end
+save_children(queue, batch, stem, ARGV.topic, ARGV.parent)
+return reply

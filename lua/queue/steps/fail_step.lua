@@ -1,0 +1,38 @@
+--- queue.fail_step: store a failed attempt of a step of a delivered job.
+-- Promises: a stale receipt stores nothing. All attempts of a step share one entry, and each counts once. A result or a final
+--   failure stays.
+-- KEYS: fence queue
+-- ARGV:
+--   id: of the message
+--   delivery: attempt and time of its delivery
+--   generation: generation of its delivery
+--   name: of the step
+--   value: of its entry, with the number of the attempt (see queue/lib/journal)
+--   retry_in_ms?: time until the next attempt, empty = the failure is final
+-- Replies:
+--   OK entry:bytes: the step as it is stored, which may be an earlier one
+-- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
+-- Retry: always safe
+--- @use lib/memory, queue/lib/journal, queue/lib/journal_pages, queue/lib/queue, queue/lib/receipt
+local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+if refusal then
+  return refusal
+end
+local code = look_up_receipt(queue, ARGV.id, ARGV.delivery, ARGV.generation, generation_of(ARGV.fence))
+if code ~= OK then
+  return { code }
+end
+local journal, is_final = open_journal(queue, ARGV.id), ARGV.retry_in_ms == ""
+local due_at = is_final and 0 or queue.now_ms + ARGV.retry_in_ms
+local entry = journal_entry(step_section, ARGV.name, is_final and "gave_up" or "retrying", queue.now_ms, due_at, ARGV.value)
+local stored = find_step(journal, ARGV.name)
+if stored and (state_of(stored) ~= "retrying" or head_of(entry) - head_of(stored) < (is_final and 0 or 1)) then
+  return { OK, stored }
+end
+refusal = put_step(journal, stored, entry, is_final)
+if refusal then
+  return refusal
+end
+ignore_maxmemory(queue.messages)
+save_journal(journal)
+return { OK, entry }

@@ -1,0 +1,61 @@
+--- queue.publish_children: publish the next children of a step, as many as the topic has room for.
+-- Promises: each position is published once, in order. No child is dropped to make room for its siblings.
+-- KEYS: fence queue
+-- ARGV:
+--   stem: of the children's ids
+--   topic: name of this topic
+--   parent: see queue/lib/children
+--   published: how many children the parent knows to be published
+--   count: of all children
+--   offset: the number of children before the first message
+--   pending_max: how many children may be unfinished afterwards
+--   batch: an unused text, delay_ms and data of each message, packed
+--   options?: as in queue.publish
+--   reserves?: as in queue.publish
+-- Replies:
+--   OK published pending stored: how many children have been published, are unfinished, and were stored by this call
+--   FIELD_INVALID field:text: children_topic: it has subscriptions
+-- Complexity: O(n log m) with n messages, at most 1000, and m messages of the topic
+-- Retry: always safe
+--- @use limits, queue/lib/children, queue/lib/options, queue/lib/queue, queue/lib/store, queue/lib/waiting_consumers
+local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+if early_reply then
+  return early_reply
+elseif queue.config.subscriptions then
+  return { FIELD_INVALID, "children_topic" }
+end
+local stem, messages = ARGV.stem, cmsgpack.unpack(ARGV.batch)
+local batch = read_children(queue, stem, ARGV.published)
+local repeated = batch.positions - ARGV.offset
+local count = math.min(#messages / 3 - repeated, ARGV.count - batch.positions, ARGV.pending_max - batch.pending)
+if queue.config.max_length then
+  -- A lone child meets the topic's `overflow` like any message, so that a topic which is always full does not starve the parent.
+  count = math.min(count, math.max(queue.config.max_length - queue_length(queue), 1 - batch.pending))
+end
+if repeated < 0 or count <= 0 then
+  return { OK, batch.positions, batch.pending, 0 }
+end
+local function id_of(number)
+  return child_id(stem, batch.positions + number - 1)
+end
+local refusal, excess = admit(queue, count, id_of, {})
+if refusal then
+  return refusal
+end
+
+queue.reserves = ARGV.reserves == "1"
+save_children(queue, batch, stem, ARGV.topic, ARGV.parent)
+drop_oldest(queue, excess)
+local options, pending_before = unpack_options(ARGV.options), batch.pending
+for number = repeated + 1, repeated + count do
+  local id, own = id_of(number - repeated), named_options(options[number])
+  local job = { own_keep_ms = own.keep_ms }
+  own.keep_ms = keep_finished_ms_max
+  if store(queue, id, messages[3 * number - 1], messages[3 * number], own, number) == 1 then
+    adopt_child(queue, batch, stem, id, job)
+  end
+end
+batch.positions = batch.positions + count
+save_children(queue, batch, stem, ARGV.topic, ARGV.parent)
+wake_consumers(queue)
+return { OK, batch.positions, batch.pending, batch.pending - pending_before }

@@ -1,0 +1,38 @@
+--- queue.release_children: stop keeping a page of a step's children for their parent.
+-- Promises: each child is then kept as long as any other job. A dead one stays kept at least as long as dead letters are, so that
+--   its parent finds the result if both are redriven.
+-- KEYS: fence queue
+-- ARGV:
+--   stem: of the children's ids
+--   first: index of the first child of the page
+--   last: index of the last one
+--   is_orphaned?: 1 = the parent is gone
+-- Replies:
+--   OK orphans:text[]: ids of the unfinished children of a parent that is gone, which the caller must cancel
+-- Complexity: O(n log m) with n children, at most 200, and m messages of the topic
+-- Retry: always safe
+--- @use lib/memory, limits, queue/lib/children, queue/lib/due, queue/lib/job, queue/lib/queue, queue/lib/record
+local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+if refusal then
+  return refusal
+end
+local reply, config = { OK }, queue.config
+ignore_maxmemory(queue.messages)
+for index = tonumber(ARGV.first), math.min(ARGV.last, ARGV.first + jobs_at_once_max - 1) do
+  local id = child_id(ARGV.stem, index)
+  if redis.call("HEXISTS", queue.messages, id) == 1 then
+    local job = read_packed(queue.messages, job_field .. id)
+    job.keep_ms = job.own_keep_ms or config.keep_finished_ms or 0
+    if not job.state and ARGV.is_orphaned == "1" and not redis.call("ZSCORE", queue.dead, id) then
+      reply[#reply + 1] = id
+    elseif not job.state or job.state == "dead" then
+      job.keep_ms = math.max(job.keep_ms, config.dead_retention_ms or dead_retention_ms_default)
+    end
+    redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
+    if job.state then
+      redis.call("ZADD", queue.expiring, finished_band + (job.finished_ms or queue.now_ms) + job.keep_ms, id)
+    end
+  end
+end
+wake_owner_by(queue, queue.now_ms)
+return reply

@@ -1,0 +1,44 @@
+--- queue.schedule_check: end a claimed check of a step's children and schedule the next, or ask for a check now.
+-- Promises: a check that was asked for since the claim stays due. Children are checked until all are released. Their batch stays a
+--   little longer, so that a delayed request does not publish them again.
+-- KEYS: fence queue
+-- ARGV:
+--   check: see queue/lib/child_checks
+--   claimed_until?: its time from claim_checks, empty = ask for a check
+--   released?: how many children are released now, empty = the parent still waits
+-- Replies:
+--   OK: done
+-- Complexity: O(log m) with m messages of the topic
+-- Retry: always safe
+--- @use lib/memory, limits, queue/lib/child_checks, queue/lib/due, queue/lib/queue, queue/lib/record
+local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+if refusal then
+  return refusal
+end
+local check, field, now_ms = ARGV.check, batch_field_of(ARGV.check), queue.now_ms
+local batch = read_packed(queue.messages, field)
+ignore_maxmemory(queue.messages)
+if ARGV.claimed_until == "" then
+  if batch.check == check then
+    schedule_check(queue, check, now_ms)
+  end
+  return { OK }
+elseif tonumber(redis.call("ZSCORE", queue.expiring, check)) ~= check_band + ARGV.claimed_until then
+  return { OK }
+end
+redis.call("ZREM", queue.expiring, check)
+if batch.check ~= check then
+  return { OK }
+end
+batch.has_ended, batch.released = nil, tonumber(ARGV.released) or 0
+if ARGV.released == "" then
+  schedule_check(queue, check, periodic_check_at(now_ms, batch.stem))
+elseif batch.released < batch.positions then
+  schedule_check(queue, check, now_ms)
+else
+  batch.check = nil
+  redis.call("ZADD", queue.expiring, now_ms + children_check_ms_min, field)
+  wake_owner_by(queue, now_ms + children_check_ms_min)
+end
+redis.call("HSET", queue.messages, field, cmsgpack.pack(batch))
+return { OK }

@@ -1,0 +1,81 @@
+"""Connects children with their parent, which may be in another partition (lua/queue/lib/child_checks.lua).
+
+A check wakes the parent if its children have ended, releases them if it has their outcomes, and cancels them if it is
+gone. Every call can be repeated, and a check that fails is due again.
+"""
+
+import asyncio
+import logging
+from collections.abc import Sequence
+
+import msgspec
+
+from simpul_server.errors import SimpulError
+from simpul_server.limits import JOBS_AT_ONCE_MAX
+from simpul_server.queue.jobs.cancel import CANCEL
+from simpul_server.queue.steps.outcomes import STEM_LENGTH
+from simpul_server.queue.topics import Topic, Topics
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.scripts import Scripts
+
+log = logging.getLogger("simpul.duties")
+
+CHECK_PARENT = Script("queue.check_parent")
+RELEASE_CHILDREN = Script("queue.release_children")
+SCHEDULE_CHECK = Script("queue.schedule_check")
+_CANCELS_AT_ONCE_MAX = 25
+
+
+class _Batch(msgspec.Struct):
+    """See lua/queue/lib/children.lua."""
+
+    check: str = ""
+    parent: str = ""
+    positions: int = 0
+    released: int = 0
+    has_ended: bool = False
+
+
+class ChildSupervisor:
+    def __init__(self, scripts: Scripts, topics: Topics) -> None:
+        self._scripts = scripts
+        self._topics = topics
+
+    async def check(self, topic: Topic, claims: Sequence[tuple[bytes, int, bytes]]) -> None:
+        """Do the checks that queue.process_due has claimed in this topic."""
+        await asyncio.gather(*(self._check(topic, check.decode(), until, batch) for check, until, batch in claims))
+
+    async def _check(self, topic: Topic, check: str, claimed_until: int, packed: bytes) -> None:
+        batch = msgspec.msgpack.decode(packed, type=_Batch) if packed else _Batch()
+        stem, children_topic = check[1 : 1 + STEM_LENGTH], check[1 + STEM_LENGTH :]
+        released: int | bytes = b""
+        try:
+            if batch.check != check:  # this is the parent's queue
+                await self._scripts.call(SCHEDULE_CHECK, self._topics.get(children_topic), check=check)
+            elif (state := await self._check_parent(batch)) != "waiting":
+                released = await self._release(topic, stem, batch, is_orphaned=state == "gone")
+            await self._scripts.call(SCHEDULE_CHECK, topic, check=check, claimed_until=claimed_until, released=released)
+        except SimpulError as error:
+            log.debug("children %s of %s were not checked: %s", stem, children_topic, error.detail)
+
+    async def _check_parent(self, batch: _Batch) -> str:
+        queue, job_id, step = batch.parent.rsplit("\0", 2)
+        wakes = 1 if batch.has_ended else b""
+        reply = await self._scripts.call(
+            CHECK_PARENT, self._topics.stored_as(queue), id=job_id, name=step, check=batch.check, wakes=wakes
+        )
+        return "gone" if reply.code == "subscription_unknown" else str(reply.state)
+
+    async def _release(self, topic: Topic, stem: str, batch: _Batch, *, is_orphaned: bool) -> int:
+        """Release one page, and return how many children are then released. The last ones go first, because cancelling
+        an earlier child of an ordering key would start the next."""
+        end = batch.positions - batch.released
+        first = max(end - JOBS_AT_ONCE_MAX, 0)
+        reply = await self._scripts.call(
+            RELEASE_CHILDREN, topic, stem=stem, first=first, last=end - 1, is_orphaned=1 if is_orphaned else b""
+        )
+        orphans = reply.orphans[::-1]
+        for start in range(0, len(orphans), _CANCELS_AT_ONCE_MAX):
+            ids = orphans[start : start + _CANCELS_AT_ONCE_MAX]
+            await asyncio.gather(*(self._scripts.call(CANCEL, topic, id=child_id) for child_id in ids))
+        return batch.positions - first

@@ -1,0 +1,111 @@
+"""The children of one step in their own topic (lua/queue/lib/children.lua)."""
+
+from typing import Any
+
+import msgspec
+from msgspec import UNSET, UnsetType
+
+from simpul_server.api.memory_classes import REFUSED_FROM, Level
+from simpul_server.error_registry import FieldInvalid, JournalFull, StoreNearlyFull, StoreOutOfMemory, TopicFull
+from simpul_server.limits import CHILD_ERRORS_MAX, CHILDREN_MAX, JOURNAL_BYTES_MAX, JOURNAL_ERROR_BYTES_MAX
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.records import RESULT_DROPPED
+from simpul_server.queue.steps.outcomes import ChildFailure, Children
+from simpul_server.queue.topics import Topic
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Record, Reply
+
+PUBLISH_CHILDREN = Script("queue.publish_children", needs_memory=True, rank=Rank.ENDING)
+COLLECT_CHILDREN = Script("queue.collect_children", rank=Rank.ENDING)
+NEARLY_FULL_PENDING_MAX = 10
+"""Unfinished children of one step while Redis is nearly full. A parent frees its memory only after all have run."""
+
+
+class ChildBatch:
+    """Serves one request of the parent."""
+
+    def __init__(self, queues: QueueContext, parent_topic: Topic, parent_id: str, step: str, stored: Children) -> None:
+        self._queues = queues
+        self._parent_topic, self._parent_id = parent_topic, parent_id
+        self._parent = b"\0".join((parent_topic.name_in_keys, parent_id.encode(), step.encode()))
+        self._stored = stored
+        self._topic = queues.topics.get(stored.topic)
+        self._has_pending = False
+        self.published = stored.published
+
+    async def publish(self, offset: int, count: int, messages: dict[str, Any]) -> str | UnsetType:
+        """Publish `count` packed messages. Returns the code of the error for which some must wait."""
+        if self.published >= (end := min(offset + count, self._stored.count)):
+            return UNSET
+        is_nearly_full = self._queues.scripts.is_nearly_full(self._topic.partition)
+        level = REFUSED_FROM.set(Level.OVERDRAWN)  # as for any write from a step
+        try:
+            reply = await self._call(
+                PUBLISH_CHILDREN,
+                offset=offset,
+                pending_max=NEARLY_FULL_PENDING_MAX if is_nearly_full else CHILDREN_MAX,
+                reserves=self._queues.memory.reserves(self._topic.partition, count),
+                **messages,
+            )
+        except (StoreNearlyFull, StoreOutOfMemory) as error:
+            return error.code
+        finally:
+            REFUSED_FROM.reset(level)
+        if reply.code == "field_invalid":
+            reason = "has subscriptions, in each of which a child would end; use a topic without any"
+            raise FieldInvalid(field=reply.field, reason=reason)
+        if not reply.is_ok:
+            return reply.code
+        self._queues.rates.published(self._topic, reply.stored)
+        self._has_pending = reply.pending > 0
+        if offset <= self.published < end:
+            return StoreNearlyFull.code if is_nearly_full else TopicFull.code
+        return UNSET
+
+    async def collect(self, earlier: msgspec.Raw | UnsetType) -> tuple[bytes, list[ChildFailure]] | None:
+        """The results as JSON and the failures, if all children have ended. Raises JournalFull.
+
+        A redriven step has `earlier` results. They stay, because those children have been released.
+        """
+        if self._has_pending:
+            return None
+        known = {} if earlier is UNSET else dict(enumerate(msgspec.json.decode(earlier, type=list[msgspec.Raw])))
+        for failure in self._stored.failures or ():
+            known.pop(failure.index, None)
+        results: list[bytes] = []
+        failures: list[ChildFailure] = []
+        while len(results) < self._stored.count:
+            if not (page := (await self._call(COLLECT_CHILDREN, offset=len(results))).outcomes):
+                return None
+            for index, child in enumerate(page, len(results)):
+                results.append(b"null")
+                if index in known:
+                    results[-1] = bytes(known[index])
+                elif child.state == "unfinished":
+                    self._has_pending = True  # the later pages are still read, so that the batch counts all such
+                elif child.state != "done" or child.result == RESULT_DROPPED:
+                    failures.append(_failure(index, child, has_texts=len(failures) < CHILD_ERRORS_MAX))
+                elif child.result:
+                    results[-1] = child.result
+            if sum(map(len, results)) > JOURNAL_BYTES_MAX:
+                raise JournalFull(
+                    topic=self._parent_topic.name, id=self._parent_id, limit=JOURNAL_BYTES_MAX, unit="bytes"
+                )
+        return None if self._has_pending else (b"[%b]" % b",".join(results), failures)
+
+    async def _call(self, script: Script, **arguments: Any) -> Reply:
+        stored = self._stored
+        arguments |= {"stem": stored.stem, "topic": stored.topic, "count": stored.count, "parent": self._parent}
+        reply = await self._queues.topics.call(script, self._topic, published=self.published, **arguments)
+        if reply.is_ok:
+            self.published = reply.published
+        return reply
+
+
+def _failure(index: int, child: Record, *, has_texts: bool) -> ChildFailure:
+    failure = ChildFailure(index, "result_dropped" if child.state == "done" else child.state)
+    if has_texts:
+        failure.reason = child.reason[:JOURNAL_ERROR_BYTES_MAX].decode(errors="ignore") or UNSET
+        failure.error = child.error[:JOURNAL_ERROR_BYTES_MAX].decode(errors="ignore") or UNSET
+    return failure

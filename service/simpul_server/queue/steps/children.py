@@ -1,0 +1,173 @@
+"""Publish the children of a delivered job, and store their outcomes as one step.
+
+The step is stored first, with the stem of the children's ids. So a request may stop between any two scripts, and the
+next one continues. duties/children.py does what needs no request.
+"""
+
+from typing import Annotated, Any
+
+import msgspec
+from msgspec import UNSET, Meta, UnsetType
+from msgspec.structs import replace
+
+from simpul_server.api.memory_classes import BEGUN
+from simpul_server.api.names import Name, encode_name
+from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import CHANGED
+from simpul_server.api.scope import Need
+from simpul_server.error_registry import FieldInvalid, JournalFull, PayloadTooLarge
+from simpul_server.limits import CHILDREN_CHECK_MS_MAX, PUBLISH_BATCH_MAX
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.delivery import receipt_format
+from simpul_server.queue.fields import TOPIC_DEFAULT, Receipt
+from simpul_server.queue.publishing import outgoing
+from simpul_server.queue.publishing.message import OutgoingMessage
+from simpul_server.queue.refusals import DELIVERY_ERRORS
+from simpul_server.queue.steps.child_batch import ChildBatch
+from simpul_server.queue.steps.journal import Step, decode_journal, encode_children
+from simpul_server.queue.steps.outcomes import ChildCount, Children, Digest, StepsBeside, hashes_of, new_stem
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
+
+CHILDREN = Script("queue.children", needs_memory=True, rank=Rank.ENDING)
+REFUSED_CHECK_MS = 10_000
+
+
+class ChildrenRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """The children of one step, or some of them."""
+
+    receipt: Receipt
+    name: Name
+    """Name of the step, unique in its job."""
+    children_topic: Name
+    """Topic of the children. It must be the same in all requests of the step."""
+    count: ChildCount
+    """Number of all children. The first request decides it."""
+    digest: Digest = ""
+    """Any text that identifies the children. That of the first request is stored, for later runs to compare."""
+    offset: ChildCount = 0
+    """Number of children before the first of `messages`."""
+    messages: Annotated[list[OutgoingMessage], Meta(max_length=PUBLISH_BATCH_MAX)] = []
+    """Children, without `id` and `coalesce`. They get the headers `parent-topic` and `parent-id`. Their
+    `keep_finished_ms` applies once the step has their outcomes."""
+    return_failures: bool = False
+    """Whether the job takes failures as a result. A redrive then leaves the step as it is."""
+    beside: StepsBeside = []
+    """As in /queue/fail-step."""
+    topic: Name = TOPIC_DEFAULT
+    subscription: Name | None = None
+
+
+class ChildrenProgress(msgspec.Struct):
+    """The outcomes of the children, or what the job must do next."""
+
+    step: Step
+    """The step as it is stored. Once it is `done`, `result` lists the results, with null for each of
+    `children.failures`. If the name was used for another kind of step, this is that step."""
+    next_offset: int | UnsetType = UNSET
+    """Send the request again with this `offset`, and the messages from there on."""
+    check_in_ms: int | UnsetType = UNSET
+    """Send /queue/suspend with the kind `children` and this `duration_ms`, and this request again in the next run."""
+    refused: str | UnsetType = UNSET
+    """Code of the error for which the remaining children are published later, such as `topic_full`."""
+
+
+_EXAMPLE = Children("scans", "child-6f1c0e52a9d34b7788e0", 1, 1, "")
+
+
+@operation(
+    CHANGED,
+    name="runChildren",
+    memory=BEGUN,
+    needs=(Need("queue:consume", "topic"), Need("queue:publish", "children_topic")),
+    errors=(*DELIVERY_ERRORS, JournalFull, PayloadTooLarge),
+    payload_field="messages",
+    examples=(
+        Example(
+            {
+                "topic": "t",
+                "receipt": "1.1.1763890000123.order-17",
+                "name": "scan",
+                "children_topic": "scans",
+                "count": 1,
+                "messages": [{"data": 7}],
+            },
+            ChildrenProgress(Step("scan", "waiting", 1_763_890_000_456, children=_EXAMPLE), check_in_ms=3_600_000),
+        ),
+    ),
+)
+async def children(queues: QueueContext, request: ChildrenRequest) -> ChildrenProgress:
+    """Publish each child of a job once, and store their outcomes as one step when all have ended.
+
+    A retry needs no request id. Children that are unfinished when the job is cancelled or gone are cancelled.
+    """
+    job_id, beside = receipt_format.parse("receipt", request.receipt).id, hashes_of(request.beside)
+    messages = await _packed_messages(request, job_id)
+    proposed = Children(request.children_topic, new_stem(), request.count, 0, request.digest)
+    step, job = await _store(queues, request, proposed, b"" if request.count else b"[]", is_open=request.count > 0)
+    if step.children is UNSET or step.state == "done":
+        return ChildrenProgress(step)
+    if job.is_cancelled:
+        return ChildrenProgress(step, check_in_ms=0)
+    _check_fit(request, stored := step.children, job.key)
+
+    batch = ChildBatch(queues, queues.topics.get(request.topic, request.subscription), job_id, step.name, stored)
+    refused = await batch.publish(request.offset, len(request.messages), messages) if request.messages else UNSET
+    if batch.published >= request.count:  # a run with fewer children cannot send the others, which count as vanished
+        batch.published = stored.count
+    if not refused and (outcomes := await batch.collect(step.result)):
+        results, failures = outcomes
+        tolerates = request.return_failures or UNSET
+        ended = replace(stored, published=stored.count, failures=failures or UNSET, return_failures=tolerates)
+        step, _ = await _store(queues, request, ended, results, beside if failures else "", is_open=False)
+        return ChildrenProgress(step)
+    if batch.published != stored.published:
+        step, _ = await _store(queues, request, replace(stored, published=batch.published))
+    if refused:
+        return ChildrenProgress(step, check_in_ms=REFUSED_CHECK_MS, refused=refused)
+    if batch.published < stored.count:
+        return ChildrenProgress(step, next_offset=batch.published)
+    return ChildrenProgress(step, check_in_ms=CHILDREN_CHECK_MS_MAX)  # queue.suspend chooses an earlier time
+
+
+async def _packed_messages(request: ChildrenRequest, job_id: str) -> dict[str, Any]:
+    """Raises FieldInvalid and PayloadTooLarge."""
+    encode_name("children_topic", request.children_topic)
+    if request.messages and request.offset + len(request.messages) > request.count:
+        raise FieldInvalid(field="messages", reason="must not reach beyond count")
+    parent = {"parent-topic": request.topic, "parent-id": job_id}
+    if request.subscription:
+        parent["parent-subscription"] = request.subscription
+
+    def options_of(prefix: str, child: OutgoingMessage) -> outgoing.PublishOptions | None:
+        if child.id or child.coalesce:
+            field = prefix + ("id" if child.id else "coalesce")
+            raise FieldInvalid(field=field, reason="is not possible for a child, which belongs to one parent")
+        return outgoing.options_of(prefix, replace(child, headers={**(child.headers or {}), **parent}))
+
+    return await outgoing.batch_arguments(request.messages, [""] * len(request.messages), options_of)
+
+
+def _check_fit(request: ChildrenRequest, stored: Children, parent_key: str) -> None:
+    if request.children_topic != stored.topic:  # the caller's scope was checked for the topic of the request
+        raise FieldInvalid(field="children_topic", reason=f"must be {stored.topic}, as in the step's first request")
+    for position, child in enumerate(request.messages if stored.topic == request.topic else ()):
+        if child.key == parent_key:
+            reason = "is the ordering key of the parent, so each would wait for the other; use another key or topic"
+            raise FieldInvalid(field=f"messages[{position}].key", reason=reason)
+
+
+async def _store(
+    queues: QueueContext,
+    request: ChildrenRequest,
+    group: Children,
+    results: bytes = b"",
+    beside: str = "",
+    *,
+    is_open: bool = True,
+) -> tuple[Step, Reply]:
+    state, value = encode_children(group, results, beside, is_open=is_open)
+    name = encode_name("name", request.name)
+    reply = await queues.call_on_delivery(CHILDREN, request, name=name, state=state, value=value)
+    return decode_journal(reply.entry).steps[0], reply
