@@ -88,10 +88,9 @@ end
 local _, expires_at, key = attributes_of_delivery(delivered)
 redis.call("ZREM", queue.inflight, id)
 redis.call("HSET", queue.messages, delivery_field .. id, with_attempt(delivered, attempt_of(delivered) - 1))
-if is_cancelled(queue, id) then
-  end_message(queue, id, "cancelled", key)
-elseif expires_at > 0 and expires_at <= now_ms then
-  end_message(queue, id, "expired", key)
+local how = is_cancelled(queue, id) and "cancelled" or expires_at > 0 and expires_at <= now_ms and "expired"
+if how then
+  end_message(queue, id, how, key)
 else
   -- Without a timeout, the job runs after the longest delay and is suspended again.
   local due_at = until_ms > 0 and until_ms or now_ms + delay_ms_max
