@@ -2,17 +2,20 @@
 
 import json
 import os
+import ssl
 import uuid
 from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 from functools import wraps
+from http import HTTPStatus
 from pathlib import Path
 from typing import Any
-from urllib.parse import urlsplit
+from urllib.parse import urljoin, urlsplit, urlunsplit
 
 import click
 from simpul.common.saved_text import trimmed
-from simpul.transport.api_key import find_key
+from simpul.transport.api_key import find_key, headers_with
 from simpul.transport.nodes import addresses
 
 from simpul_server.access.credential import Credential
@@ -24,6 +27,8 @@ TIMEOUT_S = 10.0
 LIVES_S = 2.0
 """Timeout in seconds for the liveness probe, used while there are other nodes to try."""
 _CONCURRENCY_MAX = 8
+_REDIRECTS_MAX = 10
+"""Only reads follow redirects, such as that of a proxy from http to https."""
 _NAME_MISMATCH = (62, 64)
 """OpenSSL's verification codes for a certificate that lacks the host name or the IP address."""
 
@@ -92,41 +97,40 @@ class Node:
         return self._send(path, body, timeout_s, "")
 
     def _send(self, path: str, body: dict[str, Any] | None, timeout_s: float, key: str, tls_name: str = "") -> Any:
-        # This is imported only when it is needed, because the import takes longer than most commands.
-        import urllib.error  # noqa: PLC0415
-        import urllib.request  # noqa: PLC0415
+        # These are imported only when they are needed, because the import takes longer than most commands.
         from http.client import HTTPException  # noqa: PLC0415
 
-        data = None if body is None else json.dumps(body).encode()
-        headers = {"Authorization": f"Bearer {key}"} if key else {}
-        request = urllib.request.Request(self.url + path, data, headers)  # noqa: S310 - config.load takes http and https only
-        # Nodes are asked directly: a proxy from the environment is for addresses outside the network.
-        opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), *_tls(self.url, tls_name))
+        from simpul.blocking.wire import Connection  # noqa: PLC0415
+        from simpul.transport.call import Call  # noqa: PLC0415
+        from simpul.transport.response_errors import why_failed  # noqa: PLC0415
+
+        url, target, data = self.url, path, b"" if body is None else json.dumps(body).encode()
+        headers = {"Content-Type": "application/json", **headers_with(key or None)}
         try:
-            with opener.open(request, timeout=timeout_s) as reply:
-                return json.loads(reply.read())
-        except urllib.error.HTTPError as refused:
-            with refused:
-                raise _refusal(self.url, refused.code, refused.read()) from None
+            for _ in range(_REDIRECTS_MAX + 1):
+                with closing(Connection(url, headers, _tls(url, tls_name), timeout_s)) as connection:
+                    connection.write(Call(target, data), {}, timeout_s)
+                    response = connection.read()
+                if data or response.redirects_to is None:
+                    break
+                moved = urlsplit(urljoin(url + target, response.redirects_to))
+                url, target = f"{moved.scheme}://{moved.netloc}", urlunsplit(("", "", moved.path, moved.query, ""))
+            if response.status != HTTPStatus.OK:
+                raise _refusal(self.url, response.status, response.content)
+            return json.loads(response.content)
         except (OSError, HTTPException, ValueError) as error:
-            from simpul.transport.response_errors import why_failed  # noqa: PLC0415
-
-            reason = error.reason if isinstance(error, urllib.error.URLError) else error
-            if tls_name != self._tls_alias and getattr(reason, "verify_code", None) in _NAME_MISMATCH:
+            if tls_name != self._tls_alias and getattr(error, "verify_code", None) in _NAME_MISMATCH:
                 return self._send(path, body, timeout_s, key, self._tls_alias)
-            raise NodeAway(self.url, why_failed(reason, self.url)) from None
+            raise NodeAway(self.url, why_failed(error, self.url)) from None
 
 
-def _tls(url: str, name: str) -> list[Any]:
+def _tls(url: str, name: str) -> ssl.SSLContext | None:
     """A TLS context that also trusts the authority in SIMPUL_TLS_NODES_CA, which `simpul certs` creates.
 
     It verifies the certificate for `name`, if given, instead of the host in the URL.
     """
     if not url.startswith("https:"):
-        return []
-    import ssl  # noqa: PLC0415
-    import urllib.request  # noqa: PLC0415
-
+        return None
     context = ssl.create_default_context()
     if own := config.path_of(trimmed(os.environ.get("SIMPUL_TLS_NODES_CA", ""))):
         try:
@@ -137,9 +141,9 @@ def _tls(url: str, name: str) -> list[Any]:
                 "the folder of `simpul init`, correct this path in its operator.env"
             ) from None
     if name:
-        wrap = context.wrap_socket  # urllib has no option for the name
+        wrap = context.wrap_socket  # a connection has no option for the name
         context.wrap_socket = lambda sock, *_, **__: wrap(sock, server_hostname=name)  # type: ignore[method-assign]
-    return [urllib.request.HTTPSHandler(context=context)]
+    return context
 
 
 def _root_key(url: str) -> str:

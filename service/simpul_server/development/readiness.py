@@ -7,7 +7,10 @@ every node has responded to. So it only counts time in which the nodes were runn
 import asyncio
 import json
 import logging
+from contextlib import closing
+from time import monotonic
 from typing import Any
+from weakref import WeakSet
 
 from simpul_server.decisions.leader.layout_2 import MIGRATION_NOTICE
 from simpul_server.error_registry import ClusterForeign, NoDelegation, StoreLoading
@@ -68,7 +71,7 @@ class _Start:
 
     async def probe(self, url: str) -> bool:
         """Updates the reason of a node. Returns whether the node is in a phase that may take any length of time."""
-        status, body = await _request(url, "GET /readyz")
+        status, body = await _request(url, "/readyz")
         if status == _OK:
             # A node without a leader calls itself ready after a while, because it can serve queues and caches.
             body = body["locks"]
@@ -94,7 +97,7 @@ async def _adopt(url: str, cluster_id: str) -> bool:
     """Takes over the data of a former cluster without a quarantine. Redis ended regularly and started with all its
     data, so it has forgotten no lock.
     """
-    status, body = await _request(url, "POST /cluster/adopt", {"cluster_id": cluster_id, "quarantine_ms": 0})
+    status, body = await _request(url, "/cluster/adopt", {"cluster_id": cluster_id, "quarantine_ms": 0})
     if status != _OK:
         log.info("the data of cluster %s is not adopted yet: %s", cluster_id, body.get("detail", status))
         return False
@@ -106,24 +109,19 @@ async def _adopt(url: str, cluster_id: str) -> bool:
     return True
 
 
-async def _request(url: str, what: str, fields: dict[str, Any] | None = None) -> tuple[int, dict[str, Any]]:
-    """Status and fields of the response. Without a response, the status is 0 and `detail` has the reason. This sends a
-    plain request, because importing an HTTP client takes longer than all requests together."""
-    host, _, port = url.removeprefix("http://").rpartition(":")
-    body = b"" if fields is None else json.dumps(fields).encode()
-    head = f"{what} HTTP/1.1\r\nhost: {host}:{port}\r\nconnection: close\r\ncontent-length: {len(body)}\r\n\r\n"
+async def _request(url: str, path: str, fields: dict[str, Any] | None = None) -> tuple[int, dict[str, Any]]:
+    """Status and fields of the response. Without a response, the status is 0 and `detail` has the reason."""
+    # Imported while the nodes start, so that neither they nor other commands wait for it.
+    from simpul.aio.wire import Connector  # noqa: PLC0415
+    from simpul.transport.call import Call  # noqa: PLC0415
+    from simpul.transport.response_errors import why_failed  # noqa: PLC0415
+    from simpul.transport.wire import Endpoint  # noqa: PLC0415
+
+    endpoint, call = Endpoint(url, {}), Call(path, b"" if fields is None else json.dumps(fields).encode())
     try:
-        reader, writer = await asyncio.open_connection(host.strip("[]"), int(port))
-        try:
-            writer.write(head.encode() + body)
-            response = await reader.read()
-        finally:
-            writer.close()
-    except OSError as error:
-        return 0, {"detail": f"it does not respond ({error.strerror})"}
-    status_line, _, rest = response.partition(b"\r\n")
-    try:
-        found = json.loads(rest.partition(b"\r\n\r\n")[2])
-        return int(status_line.split()[1]), found if isinstance(found, dict) else {}
-    except (ValueError, IndexError):
-        return 0, {"detail": status_line.decode("latin-1") or "it closed the connection"}
+        with closing(await Connector(endpoint, None, WeakSet()).connect(PATIENCE_S)) as connection:
+            response = await connection.request(endpoint.encode(call, {}), monotonic() + PATIENCE_S)
+        found = json.loads(response.content)
+    except (OSError, ValueError) as error:
+        return 0, {"detail": f"it does not respond ({why_failed(error, url)})"}
+    return response.status, found if isinstance(found, dict) else {}

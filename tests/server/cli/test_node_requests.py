@@ -1,7 +1,9 @@
-"""Commands that query each node reach learners whose addresses are in no certificate, as on Kubernetes."""
+"""How commands reach nodes: through redirects, and at addresses that are in no certificate, as on Kubernetes."""
 
 import socket
+from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
+from threading import Thread
 
 import pytest
 
@@ -9,6 +11,24 @@ from simpul_server.cli.node_requests import Node, from_each
 from tests.harness.certificates import make_certificates, settings_of, trusting
 from tests.harness.support import DEADLINE_S
 from tests.server.http.loop_node import shared_loop_node
+
+
+class RedirectingProxy(BaseHTTPRequestHandler):
+    def do_GET(self) -> None:
+        self.send_response(200 if self.path.startswith("/new/") else 301)
+        self.send_header("Location", f"/new{self.path}")
+        self.end_headers()
+        self.wfile.write(f'"{self.path}"'.encode())
+
+
+def test_read_follows_a_redirect() -> None:
+    with HTTPServer(("127.0.0.1", 0), RedirectingProxy) as proxy:
+        Thread(target=proxy.serve_forever, args=(0.01,)).start()
+        try:
+            node = Node(f"http://127.0.0.1:{proxy.server_port}")
+            assert node.get("/locks?prefix=a%2Fb", DEADLINE_S) == "/new/locks?prefix=a%2Fb"
+        finally:
+            proxy.shutdown()
 
 
 @pytest.mark.slow
