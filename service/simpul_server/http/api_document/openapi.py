@@ -51,12 +51,16 @@ _ABOUT = f"""Locks, queues and caches. Any node handles any request.
 * A null in a request means the same as a missing field. Only `changeTopicSettings` uses it, to reset a setting.
 * An empty list means none.
 * A refusal is a `Problem`. Its `retry` says whether to send the request again.
+* The optional header `Simpul-Request-Id-Ttl-Ms` says for how many milliseconds a request id of a queue or cache
+  operation is remembered. Send the time for which you retry, plus a minute. A node uses at least 1000, and at most
+  `SIMPUL_OUTCOME_KEEP_MS`, which is also the default. Locks and atomic groups ignore it, so it can always be sent.
 * Later releases may add fields to responses.
 * A request body is plain JSON of at most {BODY_BYTES_MAX} bytes, not compressed.
 * Long responses are compressed if the client accepts that.
 * Requests from pages of other sites are refused, and no CORS headers are sent. Call the API from a program, or from a
   page that the same host serves.
 """
+"""New headers are described here. As parameters, they would change the signatures of generated Java methods."""
 
 
 class Section(NamedTuple):
