@@ -29,7 +29,7 @@
 -- Complexity: O(n log m) with n operations, at most 16, on sets of m; wakes at most 1000 consumers of each topic
 --- @use cache/lib/add_to_integer, cache/lib/entry, cache/lib/key_index, lib/clock, lib/counter_loss, lib/fence
 --- @use lib/idempotency, lib/tokens, lock/lib/hold, queue/lib/ending, queue/lib/queue, queue/lib/receipt, queue/lib/record
---- @use queue/lib/store, queue/lib/waiting_consumers
+--- @use lib/memory, queue/lib/store, queue/lib/waiting_consumers
 local found = redis.call("MGET", KEYS.fence, KEYS.versions)
 local early_reply = refuse_fence(found[1], ARGV.fence) or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
@@ -184,6 +184,9 @@ for number, operation in ipairs(operations) do
 end
 if counts_versions and is_counter_lost(counted, ARGV.fence) then
   return { FENCE_MISSING }
+end
+if #in_order == 0 and not counts_versions then
+  ignore_maxmemory(KEYS.fence) -- a group of lock checks stores only its outcome
 end
 
 for number, group in ipairs(in_order) do

@@ -10,7 +10,7 @@
 --   VERSION_MISMATCH version:digits: the key has this version, 0 = it does not exist
 --   FILL_SUPERSEDED: the lease expired, a later one was granted, or the key was written or removed
 -- Complexity: O(n) with n keys, at most 1000; a value whose lease ends is written again
---- @use cache/lib/entry, lib/counter_loss, lib/fence, lib/idempotency
+--- @use cache/lib/entry, lib/counter_loss, lib/fence, lib/idempotency, lib/memory
 local found = redis.call("MGET", KEYS.fence, KEYS.versions)
 local early_reply = refuse_fence(found[1], ARGV.fence)
   or find_outcome(KEYS.outcome, ARGV.fingerprint)
@@ -26,6 +26,7 @@ if ARGV.if_version ~= "" then
 end
 local removed = 0
 if ARGV.fill_token ~= "" then
+  ignore_maxmemory(KEYS.fence)
   if not end_lease(KEYS[FIRST.entry], ARGV.fill_token, KEYS.versions, ARGV.channel) then
     return { FILL_SUPERSEDED }
   end

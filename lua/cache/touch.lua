@@ -8,7 +8,7 @@
 --   OK version left_ms: left_ms: remaining lifetime, -1 = it does not expire
 --   KEY_ABSENT: there is no value, or it has expired
 -- Complexity: O(t log n) with t tags, at most 16, of n keys each; a value with a stale period is written again
---- @use cache/lib/entry, lib/clock, lib/idempotency
+--- @use cache/lib/entry, lib/clock, lib/idempotency, lib/memory
 local early_reply = find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
   return early_reply
@@ -26,11 +26,13 @@ end
 local fresh_ms = fresh_until > 0 and fresh_until - now_ms or left_ms
 local longer_ms = fresh_ms < 0 and 0 or math.max(ARGV.ttl_ms - fresh_ms, 0)
 if longer_ms > 0 then
+  redis.call("PEXPIRE", entry, left_ms + longer_ms) -- first, because it passes above maxmemory
   if fresh_until > 0 then
     local stored = string.gsub(redis.call("GET", entry), "~%d+", string.format("~%.0f", fresh_until + longer_ms), 1)
     redis.call("SET", entry, stored, "KEEPTTL")
   end
-  redis.call("PEXPIRE", entry, left_ms + longer_ms)
+else
+  ignore_maxmemory(KEYS.fence)
 end
 for at = FIRST.tag, #KEYS do
   give_tag(KEYS[at], ARGV.name, numeral, left_ms < 0 and 0 or left_ms + longer_ms)
