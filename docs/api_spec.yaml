@@ -6375,6 +6375,224 @@ paths:
           format: int64
           default: 100
       tags: *id003
+  /tasks:
+    get:
+      operationId: listTasks
+      summary: The tasks of a topic with their outcomes and run times, as all its workers have reported them.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
+
+
+        Needs the scope `queue:read` for `topic`.'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/TaskList'
+              examples:
+                '1':
+                  value:
+                    tasks:
+                    - task: send_mail
+                      done: 25
+                      failed: 50
+                      dead: 2
+                      median_ms: 212.4
+                      p95_ms: 1840.0
+                    since_ms: 1763886600000
+        '400':
+          description: 'Refused: `request_malformed`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '401':
+          description: 'Refused: `key_missing`, `key_unknown`, `key_expired`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '403':
+          description: 'Refused: `origin_foreign`, `scope_missing`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '404':
+          description: 'Refused: `subscription_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '408':
+          description: 'Refused: `request_timeout`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '421':
+          description: 'Refused: `host_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '422':
+          description: 'Refused: `field_invalid`, `field_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '429':
+          description: 'Refused: `quota_exceeded`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '431':
+          description: 'Refused: `head_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '500':
+          description: 'Refused: `internal_error`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '503':
+          description: 'Refused: `connections_full`, `buffers_full`, `keys_unconfirmed`, `store_unavailable`, `store_busy`,
+            `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`, `store_disk_failed`, `store_unsettled`,
+            `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`, `script_absent`,
+            `fence_missing`, `fence_stale`, `generation_delayed`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '504':
+          description: 'Refused: `outcome_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      parameters:
+      - name: topic
+        in: query
+        required: false
+        description: Name of the topic.
+        schema:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+      - name: subscription
+        in: query
+        required: false
+        description: Subscription to show instead of the topic's own queue.
+        schema:
+          type: string
+          maxLength: 512
+      - name: minutes
+        in: query
+        required: false
+        description: How far to go back at least. Counts are kept in slots of five minutes for an hour, and then by the hour.
+        schema:
+          type: integer
+          minimum: 1
+          maximum: 1440
+          format: int64
+          default: 60
+      tags: *id003
+  /tasks/failing:
+    get:
+      operationId: listFailingTasks
+      summary: The tasks of all topics of which most attempts, and at least five, have failed in the last 15 to 20 minutes.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
+
+
+        Needs the scope `queue:read`, and shows the names that it covers.'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/FailingTasks'
+              examples:
+                '1':
+                  value:
+                    tasks:
+                    - topic: t
+                      subscription: null
+                      task: send_mail
+                      done: 25
+                      failed: 50
+                    more: false
+        '400':
+          description: 'Refused: `request_malformed`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '401':
+          description: 'Refused: `key_missing`, `key_unknown`, `key_expired`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '403':
+          description: 'Refused: `origin_foreign`, `scope_missing`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '408':
+          description: 'Refused: `request_timeout`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '421':
+          description: 'Refused: `host_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '429':
+          description: 'Refused: `quota_exceeded`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '431':
+          description: 'Refused: `head_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '500':
+          description: 'Refused: `internal_error`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '503':
+          description: 'Refused: `connections_full`, `buffers_full`, `keys_unconfirmed`, `store_unavailable`, `store_busy`,
+            `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`, `store_disk_failed`, `store_unsettled`,
+            `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`, `script_absent`,
+            `fence_missing`, `fence_stale`, `generation_delayed`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '504':
+          description: 'Refused: `outcome_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      tags: *id003
   /workers:
     get:
       operationId: listWorkers
@@ -12804,6 +13022,13 @@ components:
             $ref: '#/components/schemas/DeclaredSetting'
           maxItems: 1024
           description: Settings that the worker declares, but that its key may not apply. /workers and the console show them.
+        task_reports:
+          type: array
+          items:
+            $ref: '#/components/schemas/TaskReport'
+          maxItems: 64
+          description: What the worker has run, for /tasks. Repeat a report unchanged until a node responds. A full Redis
+            drops it.
       required:
       - consumer
       - topics
@@ -12858,6 +13083,90 @@ components:
       required:
       - topic
       - setting
+      additionalProperties: false
+    TaskReport:
+      type: object
+      description: What a worker has run in one topic since its previous report.
+      properties:
+        topic:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: One of the heartbeat's `topics`.
+        reporter:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: A random id that the worker chooses at its start.
+        sequence:
+          type: integer
+          minimum: 1
+          maximum: 4294967296
+          format: int64
+          description: Number of the report. It counts only if this is above the reporter's earlier numbers for the topic.
+        tasks:
+          type: array
+          items:
+            $ref: '#/components/schemas/TaskRuns'
+          maxItems: 101
+          minItems: 1
+          description: Its runs, by task.
+      required:
+      - topic
+      - reporter
+      - sequence
+      - tasks
+      additionalProperties: false
+    TaskRuns:
+      type: object
+      description: The runs of one task since the previous report.
+      properties:
+        task:
+          type: string
+          maxLength: 200
+          description: Name of the task; empty for messages that name none.
+        done:
+          type: integer
+          minimum: 0
+          maximum: 4294967296
+          format: int64
+          description: 'Runs that completed their job. Default: `0`.'
+        failed:
+          type: integer
+          minimum: 0
+          maximum: 4294967296
+          format: int64
+          description: 'Failed attempts. A run that was suspended, postponed or cancelled is neither done nor failed. Default:
+            `0`.'
+        run_times:
+          type: array
+          items:
+            $ref: '#/components/schemas/RunTimes'
+          maxItems: 128
+          description: 'Durations of all runs, in groups. Default: `[]`.'
+      required:
+      - task
+      additionalProperties: false
+    RunTimes:
+      type: object
+      description: Runs that took about equally long.
+      properties:
+        mean_ms:
+          type: number
+          minimum: 0
+          maximum: 4294967296
+          description: Their mean duration in milliseconds.
+        count:
+          type: integer
+          minimum: 1
+          maximum: 4294967296
+          format: int64
+          description: Number of runs.
+      required:
+      - mean_ms
+      - count
       additionalProperties: false
     ImportRequest:
       type: object
@@ -18711,6 +19020,102 @@ components:
       required:
       - topic
       - schedule
+    TaskList:
+      type: object
+      description: The tasks of a topic.
+      properties:
+        tasks:
+          type: array
+          items:
+            $ref: '#/components/schemas/ListedTask'
+          description: Up to 100 tasks, those with the most failures first, and then `(other)`.
+        since_ms:
+          type: integer
+          format: int64
+          description: Time at which the counts begin, in milliseconds since 1970 by the clock of Redis.
+      required:
+      - tasks
+      - since_ms
+    ListedTask:
+      type: object
+      description: The statistics of a task.
+      properties:
+        task:
+          type: string
+          description: Its name. Empty for messages that name none; `(other)` for all that exceeds a limit.
+        done:
+          type: integer
+          format: int64
+          description: Completed jobs.
+        failed:
+          type: integer
+          format: int64
+          description: Failed attempts that workers have reported.
+        dead:
+          type: integer
+          format: int64
+          description: Dead letters that the topic has now, of any age. The newest 1000 are examined, up to 4 MiB.
+        median_ms:
+          type:
+          - number
+          - 'null'
+          description: Median run time in milliseconds, to within 26 %; null without runs.
+        p95_ms:
+          type:
+          - number
+          - 'null'
+          description: 95th percentile of the run time, likewise.
+      required:
+      - task
+      - done
+      - failed
+      - dead
+      - median_ms
+      - p95_ms
+    FailingTasks:
+      type: object
+      description: The tasks that mostly fail.
+      properties:
+        tasks:
+          type: array
+          items:
+            $ref: '#/components/schemas/FailingTask'
+          description: Up to 100 tasks, those with the most failed attempts first.
+        more:
+          type: boolean
+          description: Whether there may be more. Only the 100 topics with the latest failures are examined.
+      required:
+      - tasks
+      - more
+    FailingTask:
+      type: object
+      description: A task with more failed attempts than completed jobs.
+      properties:
+        topic:
+          type: string
+          description: Name of the topic.
+        subscription:
+          type:
+          - string
+          - 'null'
+          description: Name of the subscription; null for the topic itself.
+        task:
+          type: string
+          description: Its name; empty for messages that name none.
+        done:
+          type: integer
+          format: int64
+          description: Completed jobs.
+        failed:
+          type: integer
+          format: int64
+          description: Failed attempts.
+      required:
+      - topic
+      - subscription
+      - task
+      - done
+      - failed
     WorkerList:
       type: object
       description: One page of the workers.

@@ -618,6 +618,25 @@ class DeclaredSetting(Struct, kw_only=True, omit_defaults=True):
     value: int | str | None = None
 
 
+class RunTimes(Struct, kw_only=True, omit_defaults=True):
+    mean_ms: float
+    count: int
+
+
+class TaskRuns(Struct, kw_only=True, omit_defaults=True):
+    task: str
+    done: int | None = None
+    failed: int | None = None
+    run_times: list[RunTimes] | None = None
+
+
+class TaskReport(Struct, kw_only=True, omit_defaults=True):
+    topic: str
+    reporter: str
+    sequence: int
+    tasks: list[TaskRuns]
+
+
 class HeartbeatRequest(Request):
     path = "/queue/heartbeat"
     consumer: str
@@ -631,6 +650,7 @@ class HeartbeatRequest(Request):
     leaving: bool | None = None
     request_id: str | None = None
     unapplied_settings: list[DeclaredSetting] | None = None
+    task_reports: list[TaskReport] | None = None
 
 
 class MessageName(Struct, kw_only=True):

@@ -14,6 +14,7 @@ from tests.lua.queue.jobs.test_heartbeat import heartbeat
 from tests.lua.queue.publishing import test_fan_out as fan
 from tests.lua.queue.publishing.test_coalesce import coalesce
 from tests.lua.queue.schedules.test_run_schedule import run_schedule
+from tests.lua.queue.task_stats.test_add_task_counts import report
 from tests.lua.runner import (
     COUNTER_BITS,
     GENERATION,
@@ -105,6 +106,8 @@ READS: dict[str, Callable[[Runner], Reply]] = {
     "queue.find_batch": lambda run: run.call("queue.find_batch", "topic", name="b"),
     "queue.cancelling": lambda run: run.call("queue.cancelling", "topic", consumer="c1"),
     "queue.workers": lambda run: run.call("queue.workers", ""),
+    "queue.task_counts": lambda run: run.call("queue.task_counts", "topic", minutes=60),
+    "queue.failing_queues": lambda run: run.call("queue.failing_queues", "", within_ms=1_000),
     "queue.running": lambda run: run.call("queue.running", "topic"),
     "queue.left": lambda run: run.call("queue.left", "topic", **bare("m1")),
     "cache.get": lambda run: run.read("k", "none"),
@@ -163,6 +166,8 @@ LINES: dict[str, Callable[[Runner], Reply]] = {
     "queue.end_claim": lambda run: run.call(
         "queue.end_claim", "topic", claimed_until=1, has_moved="", items=[{"id": "m1"}]
     ),
+    "queue.add_task_counts": report,
+    "queue.drop_task_counts": lambda run: run.call("queue.drop_task_counts", "topic", name="topic"),
     "queue.save_report": lambda run: run.call("queue.save_report", "n1", report="x", keep_ms=1_000),
     "queue.move_in": lambda run: run.move_in(("m~1", Message("m"))),
     "lock.end_deadlocked_wait": lambda run: run.call(

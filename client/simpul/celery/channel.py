@@ -34,6 +34,7 @@ from simpul.celery.outages import as_lost_connection
 from simpul.celery.publish_batch import Destination, PublishBatch
 from simpul.celery.receiver import Received, Receiver
 from simpul.celery.revocations import RECORDED_HEADER, Revocations, is_control_exchange, revoke_in_this_worker
+from simpul.celery.task_stats import observe_tasks
 from simpul.errors import SubscriptionUnknown
 
 _IDLE_S = 60.0
@@ -251,7 +252,8 @@ class Channel(virtual.Channel):  # type: ignore[misc]
 
     def basic_consume(self, queue: str, no_ack: bool, callback: Any, consumer_tag: str, **options: Any) -> None:
         self.basic_cancel(consumer_tag)
-        super().basic_consume(queue, no_ack, partial(self._on_message, callback), consumer_tag, **options)
+        observe_tasks()
+        super().basic_consume(queue, no_ack, partial(self._on_message, queue, callback), consumer_tag, **options)
         if no_ack:
             self._no_ack.add(queue)
         else:
@@ -290,7 +292,8 @@ class Channel(virtual.Channel):  # type: ignore[misc]
         if is_bound:
             self.connection._deliver(received.message, fetcher.queue)
 
-    def _on_message(self, callback: Callable[[Any], object], message: Any) -> None:
+    def _on_message(self, queue: str, callback: Callable[[Any], object], message: Any) -> None:
+        message.simpul_source = self.connection.address, queue
         callback(message)  # first, because the consumer sets the content types that may be decoded
         if is_control_exchange(message.delivery_info.get("exchange")) and RECORDED_HEADER not in message.headers:
             self._revocations.record(message)

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable
 from contextlib import suppress
 from contextvars import Context
 from datetime import UTC, datetime
-from typing import Any, Generic, Protocol, TypeVar
+from typing import Any, Generic, Literal, Protocol, TypeVar
 from weakref import ref
 
 import msgspec
@@ -23,6 +23,8 @@ from simpul.transport.request_id import new_request_id
 from simpul.transport.tracing import contexts_of
 
 Logged = TypeVar("Logged")
+Ending = Literal["done", "failed", "unfinished"]
+"""How a run counts in the statistics of its task. An unfinished one was suspended, postponed or cancelled."""
 
 RETRY_S = 1.0
 """How long a message waits after a worker's first failure. The delay doubles with each further failure, up to about an
@@ -171,10 +173,13 @@ class _TaskName(msgspec.Struct):
     task: str
 
 
+_decode_task_name = msgspec.json.Decoder(_TaskName).decode
+
+
 def task_name_of(message: Delivered) -> str | None:
     """The task that a message calls. None if the message is not a job."""
     try:
-        return msgspec.json.decode(message._delivery.message.data, type=_TaskName).task
+        return _decode_task_name(message._delivery.message.data).task
     except (ValueError, RecursionError):
         return None
 
@@ -219,6 +224,9 @@ class Attempt:
     time_limit_s: float | None = None
     is_finished = False
     """Whether the cluster has confirmed that no retry follows."""
+    ending: Ending = "done"
+    task: str | None = None
+    """The name of its task, once this process has decoded the call."""
 
     def __init__(self, message: Delivered, worker_name: str) -> None:
         self.message = message

@@ -23,7 +23,7 @@ from simpul.api_types import (
     Request,
 )
 from simpul.common.seconds import to_ms
-from simpul.error import SimpulError
+from simpul.error import JobCancelled, SimpulError
 from simpul.errors import FieldUnknown
 from simpul.queue.failure import Failure, encodable
 from simpul.queue.message import Attempt, Delivered, Source, back_off_s, in_job_context, label_of, requeue_request
@@ -101,6 +101,9 @@ def is_cancelling(body: bytes) -> bool:
 
 def nack(message: Delivered, failure: Failure, default_delay: float | None = None) -> Call:
     """Requeues a message, or buries it if it is rejected. `default_delay` applies if the topic has no back-off."""
+    if attempt := message._attempt():
+        is_failure = failure.count_attempt and not isinstance(attempt.interruption, JobCancelled)
+        attempt.ending = "failed" if is_failure else "unfinished"
     fields: dict[str, Any] = delivery_of(message) | {
         "traceback": _tail(failure.traceback),
         "request_id": new_request_id(),

@@ -54,7 +54,10 @@ async def _workers_of(
 ) -> list[Worker]:
     """The workers that share a heartbeat. It runs until `stack` ends."""
     name = stack.enter_context(heartbeat.named())
-    workers = {worker.topic.name: Worker(crew.client, worker, crew.pool, name, health) for worker in heartbeat.workers}
+    workers = {
+        worker.topic.name: Worker(crew.client, worker, crew.pool, name, health, reports=heartbeat.reports)
+        for worker in heartbeat.workers
+    }
     concurrency = crew.processes or sum(worker.options.concurrency for worker in heartbeat.workers)
     running = heartbeat.beating(name, concurrency, lambda topic, ids: workers[topic].leases.check_cancelled(ids), stop)
     await stack.enter_async_context(running)

@@ -9,9 +9,11 @@ from http import HTTPStatus
 from typing import Any, Literal
 
 from simpul.error import NoAnswer, SimpulError
-from simpul.queue.message import Attempt
+from simpul.queue.message import Attempt, task_name_of
+from simpul.tasks.functions import TaskTable
 from simpul.worker.registration import RegisteredWorker
 from simpul.worker.sender import Sender
+from simpul.worker.task_reports import TaskReports
 
 State = Literal["fetched", "dispatched", "settling", "ended"]
 RETRY_PAUSE_S = 1.0
@@ -29,6 +31,8 @@ class Delivery(Attempt):
     """Until when, by `steady_s`, other consumers do not get the message."""
     began_at = 0.0
     """When its function was called, by `steady_s`."""
+    run_s: float | None = None
+    """How long its function took; None until that has ended."""
     result: bytes | None = None
 
     @property
@@ -37,7 +41,8 @@ class Delivery(Attempt):
 
 
 class Deliveries:
-    def __init__(self, client: Sender, worker: RegisteredWorker) -> None:
+    def __init__(self, client: Sender, worker: RegisteredWorker, reports: TaskReports) -> None:
+        self._reports = reports
         self.client = client
         self.worker = worker
         self.held: set[Delivery] = set()
@@ -65,8 +70,16 @@ class Deliveries:
         self.held.difference_update(deliveries)
         for delivery in deliveries:
             delivery.result = None
+        self._count_runs(deliveries)
         if finished := [delivery.message.id for delivery in deliveries if delivery.is_finished]:
             self.worker.on_ended(finished)
+
+    def _count_runs(self, deliveries: Sequence[Delivery]) -> None:
+        topic, has_tasks, add = self.worker.topic.name, isinstance(self.worker.handler, TaskTable), self._reports.add
+        for delivery in deliveries:
+            if delivery.run_s is not None:
+                task = (delivery.task or task_name_of(delivery.message)) if has_tasks else None
+                add(topic, task or "", delivery.ending, delivery.run_s)
 
     async def until(self, condition: Callable[[], object]) -> None:
         while not condition():

@@ -93,7 +93,8 @@ class Dispatcher:
 
     def handled(self, delivery: Delivery, outcome: Outcome, ended_at: float) -> None:
         self._last_activity_at = ended_at
-        self._pace.add(ended_at - delivery.began_at)
+        delivery.run_s = run_s = ended_at - delivery.began_at
+        self._pace.add(run_s)
         self._settler.settle(delivery, outcome)
 
     def cancel(self, delivery: Delivery) -> None:

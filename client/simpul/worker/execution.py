@@ -135,6 +135,7 @@ def _on_early_end(attempt: Attempt, reason: BaseException) -> None:
     if isinstance(reason, AlreadyDone):
         in_job_context(attempt.message, lambda: _log.info("%s needs no work: %s", attempt, reason.detail))
     else:
+        attempt.ending = "unfinished"
         _log.debug("%s is suspended", attempt)
     free_locals(reason)
 

@@ -1,4 +1,4 @@
-"""The heartbeat of workers: it keeps them in the cluster's list of workers, and receives cancellations."""
+"""The heartbeat of workers: it keeps them in the cluster's list, reports their runs, and receives cancellations."""
 
 from __future__ import annotations
 
@@ -20,11 +20,11 @@ from simpul.api_types import HEARTBEAT_TOPICS_MAX, DeclaredSetting, HeartbeatReq
 from simpul.common.owner import process_owner
 from simpul.common.seconds import to_ms
 from simpul.error import NoAnswer, SimpulError
-from simpul.errors import FieldInvalid, FieldUnknown
-from simpul.transport.call import RELEASE_TIMEOUT_S, Call, call
+from simpul.transport.call import RELEASE_TIMEOUT_S, Call, Reply, call
 from simpul.worker.health import Health
 from simpul.worker.registration import RegisteredWorker
 from simpul.worker.sender import Sender
+from simpul.worker.task_reports import REPORT_EVERY_S, TaskReports, is_content_refused
 
 _WAIT_S = 20.0
 _SHORT_WAIT_S = 0.5
@@ -52,6 +52,8 @@ class Heartbeat:
         self._health = health
         self.workers = workers
         self._client = client
+        self.reports = TaskReports()
+        self._is_first = True
 
     @contextmanager
     def named(self) -> Iterator[str]:
@@ -81,7 +83,8 @@ class Heartbeat:
             await asyncio.wait([beats])
             # Without this, the entry expires.
             with suppress(SimpulError):
-                await self._client._call(self._request(name, 0, leaving=True), timeout_s=RELEASE_TIMEOUT_S)
+                leave = partial(self._request, name, 0, leaving=True)
+                await self._call(leave, {"task_reports": self.reports.to_send(is_last=True)}, RELEASE_TIMEOUT_S)
         if not beats.cancelled():
             beats.result()
 
@@ -95,23 +98,38 @@ class Heartbeat:
         )
         return call(request, wait_s, is_optional=True)
 
+    async def _call(
+        self, request: Callable[..., Call], optional: dict[str, list[Any]], timeout_s: float | None = None
+    ) -> Reply:
+        """Drops the `optional` fields from the last on while the request is refused. Older nodes do not know them, and
+        a declared value may be invalid."""
+        fields = {name: value for name, value in optional.items() if value}
+        while True:
+            try:
+                return await self._client._call(request(**fields), timeout_s=timeout_s)
+            except SimpulError as error:
+                if not fields or not is_content_refused(error):
+                    raise
+                is_setting_refused = "unapplied_settings" in fields and "unapplied_settings" in error.fields.get(
+                    "field", ""
+                )
+                del fields["unapplied_settings" if is_setting_refused else next(reversed(fields))]
+
     async def _send(self, name: str, known: list[dict[str, str]], details: dict[str, Any]) -> _HeartbeatResponse:
         declared = self._client._declared
         queues = [(worker.topic.name, worker.topic.subscription) for worker in self.workers]
         is_steady = not known and self._health.is_ok(self) and declared.unsent.keys().isdisjoint(queues)
-        request = partial(self._request, name, _WAIT_S if is_steady else _SHORT_WAIT_S, known=known or None, **details)
+        reports = self.reports.to_send()
+        wait_s = REPORT_EVERY_S if reports or self._is_first else _WAIT_S
+        self._is_first &= not is_steady
+        request = partial(self._request, name, wait_s if is_steady else _SHORT_WAIT_S, known=known or None, **details)
         unapplied = [
             DeclaredSetting(topic=queue[0], setting=setting, value=value)
             for queue in queues
             for setting, value in declared.unapplied.get(queue, {}).items()
         ]
-        try:
-            reply = await self._client._call(request(unapplied_settings=unapplied or None))
-        except (FieldUnknown, FieldInvalid):
-            if not unapplied:
-                raise
-            # A node of release 0.4.0 does not know the field, and a declared value may be invalid.
-            reply = await self._client._call(request())
+        reply = await self._call(request, {"unapplied_settings": unapplied, "task_reports": reports})
+        self.reports.forget_sent()
         return msgspec.json.decode(reply.body, type=_HeartbeatResponse)
 
     async def _beat(self, name: str, concurrency: int, on_cancel: OnCancel) -> None:

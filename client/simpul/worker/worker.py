@@ -15,6 +15,7 @@ from simpul.worker.leases import Leases
 from simpul.worker.registration import RegisteredWorker
 from simpul.worker.sender import Sender
 from simpul.worker.settler import LAST_ACK_S, Settler
+from simpul.worker.task_reports import TaskReports
 
 _LAST_RESPONSE_S = 0.5
 """How many seconds a stopping program waits for the response to its last fetch, which may still bring messages."""
@@ -26,10 +27,19 @@ _log = logging.getLogger("simpul")
 
 
 class Worker:
-    def __init__(self, client: Sender, registered: RegisteredWorker, pool: MakePool, name: str, health: Health) -> None:
+    def __init__(
+        self,
+        client: Sender,
+        registered: RegisteredWorker,
+        pool: MakePool,
+        name: str,
+        health: Health,
+        *,
+        reports: TaskReports,
+    ) -> None:
         self.name = name
         """Its name as a consumer."""
-        self.deliveries = Deliveries(client, registered)
+        self.deliveries = Deliveries(client, registered, reports)
         self._fetcher = Fetcher(self.deliveries, name, health)
         self._settler = Settler(self.deliveries)
         self._dispatcher = Dispatcher(self.deliveries, self._settler, pool)

@@ -12,7 +12,7 @@ import msgspec
 
 from simpul.api_types import Delivery
 from simpul.queue.failure import Failure
-from simpul.queue.message import Attempt
+from simpul.queue.message import Attempt, Ending
 from simpul.worker.execution import Outcome
 from simpul.worker_program.exception_copy import ExceptionCopy
 from simpul.worker_program.loading import Program
@@ -73,10 +73,11 @@ class Ended(Frame):
     exception: ExceptionCopy | None = None
     is_settled: bool = False
     is_finished: bool = False
+    ending: Ending = "done"
 
     @classmethod
     def of(cls, attempt: Attempt, outcome: Outcome) -> Ended:
-        ended = cls(is_settled=attempt.message.is_settled, is_finished=attempt.is_finished)
+        ended = cls(is_settled=attempt.message.is_settled, is_finished=attempt.is_finished, ending=attempt.ending)
         if isinstance(outcome, Failure):
             ended.failure = msgspec.structs.replace(outcome, exception=None)
             if not ended.is_settled and outcome.exception is not None:

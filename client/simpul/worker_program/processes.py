@@ -117,6 +117,7 @@ class _Child(asyncio.BufferedProtocol):
     def _ended(self, job: _Job, frame: Ended) -> None:
         self.job, self._jobs = None, self._jobs + 1
         job.attempt.message.is_settled, job.attempt.is_finished = frame.is_settled, frame.is_finished
+        job.attempt.ending = frame.ending
         if self._jobs < self._pool.max_jobs:
             self._pool.offer(self)
         else:

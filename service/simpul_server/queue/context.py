@@ -18,6 +18,8 @@ from simpul_server.queue.publishing.fan_out import FanOut
 from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.refusals import refusal
 from simpul_server.queue.request_batcher import RequestBatcher
+from simpul_server.queue.task_stats.counters import TaskCounters
+from simpul_server.queue.task_stats.dead_tasks import DeadTasks
 from simpul_server.queue.topics import Topics
 from simpul_server.runtime import system_calls
 from simpul_server.runtime.time_slices import StepScheduler
@@ -54,6 +56,8 @@ class QueueContext:
         self.moves = DeadLetterMoves(scripts, self.topics, self.fan_out)
         self.waiting_consumers = waiting_consumers
         self.rates = rates
+        self.task_counters = TaskCounters()
+        self.dead_tasks = DeadTasks(self.topics)
         self.owner_of = owner_of
         self.cron_throttle = StepScheduler(1)
         """Lets one request per event-loop iteration search for cron ticks, because the ticks of a rare expression are

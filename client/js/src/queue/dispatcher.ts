@@ -7,7 +7,7 @@ import { AsyncResource } from "node:async_hooks";
 
 import { after, clearInterval, nextIteration, now, setInterval, waitAtMost } from "../clock";
 import { Condition } from "../condition";
-import { SimpulError } from "../errors";
+import { Retry, SimpulError } from "../errors";
 import { CLEANUP_TIMEOUT_MS } from "../transport/transport";
 import type { WorkerRequests } from "./worker-requests";
 import { Delivery } from "./delivery";
@@ -20,6 +20,7 @@ import { workerSlots } from "./result-waits";
 import type { RunSettings } from "./run";
 import { type Emit, Settler } from "./settler";
 import { StallGuard } from "./stall-guard";
+import { TaskReports } from "./task-reports";
 
 /** How often leases and progress are checked, unless the visibility timeout needs it more often. */
 const TICK_MS = 200;
@@ -49,6 +50,7 @@ export class Dispatcher {
   private readonly settler: Settler;
   private readonly fetcher: Fetcher;
   private readonly stallGuard: StallGuard;
+  private readonly reports: TaskReports;
   /** The last delivery that was fetched with `mustRunAlone`. */
   private alone: Delivery | undefined;
   private lastFinishedAt = 0;
@@ -59,7 +61,13 @@ export class Dispatcher {
   ) {
     const { name, visibilityMs, emit } = settings;
     this.leases = new Leases(requests, visibilityMs, () => this.changed.notify());
-    this.settler = new Settler(requests, this.leases, emit);
+    this.reports = new TaskReports(requests.source.topic);
+    this.settler = new Settler(requests, this.leases, (event, ...args) => {
+      const [{ task }, error] = args;
+      if (event === "completed") this.reports.addOutcome(task, "done");
+      else if (!(error instanceof Retry) || error.countAttempt) this.reports.addOutcome(task, "failed");
+      emit(event, ...args);
+    });
     this.fetcher = new Fetcher(requests, { consumer: name, visibility_ms: visibilityMs }, this.stopping.signal);
     const stallMs = Math.max(visibilityMs * STALLED_AFTER, BLOCKED_MS);
     this.stallGuard = new StallGuard(stallMs, () => this.leases.extendWhileBlocked());
@@ -70,7 +78,8 @@ export class Dispatcher {
     const { name, concurrency, visibilityMs } = this.settings;
     const finished = new AbortController();
     const cancel = (id: string) => this.leases.cancel(id);
-    const heartbeats = sendHeartbeats(this.requests, { consumer: name, concurrency }, cancel, finished.signal);
+    const worker = { consumer: name, concurrency };
+    const heartbeats = sendHeartbeats(this.requests, worker, this.reports, cancel, finished.signal);
     const ticker = setInterval(() => this.tick(), Math.min(visibilityMs / 20, TICK_MS));
     const running = () => Array.from(this.running.keys(), ({ message }) => message);
     const slots = { topic: this.requests.source.topic, concurrency, running };
@@ -221,6 +230,7 @@ export class Dispatcher {
     if (startedAt === undefined) return false;
     this.running.delete(delivery);
     const time = now();
+    this.reports.addRun(delivery.message.task, time - startedAt);
     // Functions that wait overlap, but those that block the event loop run one after the other.
     const exclusiveMs = time - Math.max(startedAt, this.lastFinishedAt);
     this.prefetch.onFinished(Math.max((time - startedAt) / this.settings.concurrency, exclusiveMs));

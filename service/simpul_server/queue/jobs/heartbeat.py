@@ -1,4 +1,4 @@
-"""Register a worker, and report which of its messages are being cancelled."""
+"""Register a worker, count its runs, and report which of its messages are being cancelled."""
 
 from functools import partial
 from typing import Annotated
@@ -12,7 +12,13 @@ from simpul_server.api.names import Name, RequestId, encode_name, encode_names
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import SHOWN
 from simpul_server.api.scope import Need
-from simpul_server.error_registry import ConsumersFull, StoreOutOfMemory, SubscriptionUnknown
+from simpul_server.error_registry import (
+    ConsumersFull,
+    FieldInvalid,
+    ScriptAbsent,
+    StoreOutOfMemory,
+    SubscriptionUnknown,
+)
 from simpul_server.limits import (
     CONCURRENCY_MAX,
     CONSUME_BATCH_MAX,
@@ -24,12 +30,15 @@ from simpul_server.limits import (
 from simpul_server.queue.admin.configure import SettingsRequest
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.jobs.job_notices import cancelled
+from simpul_server.queue.task_stats.counts import packed
+from simpul_server.queue.task_stats.reports import TaskReport
 from simpul_server.queue.topics import Topic
 from simpul_server.store.scripts.multi_call_requests import all_at_once, few_at_a_time
 from simpul_server.store.scripts.script_call import Script
 
 LEAVE = Script("queue.heartbeat")
 HEARTBEAT = LEAVE._replace(needs_memory=True)
+ADD_TASK_COUNTS = Script("queue.add_task_counts", needs_memory=True)
 CANCELLING = Script("queue.cancelling")
 _SETTINGS = frozenset(SettingsRequest.__struct_fields__) - {"topic", "subscription", "request_id"}
 _DECLARED_SETTINGS_MAX = 32 * HEARTBEAT_TOPICS_MAX
@@ -84,6 +93,8 @@ class HeartbeatRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Not needed: a retry has the same effect."""
     unapplied_settings: Annotated[list[DeclaredSetting], Meta(max_length=_DECLARED_SETTINGS_MAX)] | UnsetType = UNSET
     """Settings that the worker declares, but that its key may not apply. /workers and the console show them."""
+    task_reports: Annotated[list[TaskReport], Meta(max_length=2 * HEARTBEAT_TOPICS_MAX)] | UnsetType = UNSET
+    """What the worker has run, for /tasks. Repeat a report unchanged until a node responds. A full Redis drops it."""
 
 
 class Heard(msgspec.Struct):
@@ -119,6 +130,10 @@ async def heartbeat(queues: QueueContext, request: HeartbeatRequest, caller: Cal
     for field, name in (("host", request.host), ("request_id", request.request_id)):
         if name is not None:
             encode_name(field, name)
+    for report in request.task_reports or ():
+        encode_name("task_reports", report.reporter)
+        if report.topic not in request.topics:
+            raise FieldInvalid(field="task_reports", reason="has a topic that is not in `topics`")
     topics = [queues.topics.get(name, request.subscription) for name in dict.fromkeys(request.topics)]
     check, known = (
         partial(_cancelling, queues, topics, consumer),
@@ -129,6 +144,8 @@ async def heartbeat(queues: QueueContext, request: HeartbeatRequest, caller: Cal
         return any((message.topic, message.id) not in known for message in cancelling)
 
     found = await check()
+    for report in request.task_reports or ():
+        await _count(queues, queues.topics.get(report.topic, request.subscription), report)
     is_listed = all(await all_at_once(_register(queues, topic, consumer, request) for topic in topics))
     if request.wait_ms and not request.leaving and not has_new_cancellations(found):
         notices = [cancelled(topic, consumer) for topic in topics]
@@ -151,6 +168,19 @@ async def _register(queues: QueueContext, topic: Topic, consumer: bytes, request
     except StoreOutOfMemory:
         return False  # the worker must still learn of cancellations
     return bool(reply.is_listed)
+
+
+async def _count(queues: QueueContext, topic: Topic, report: TaskReport) -> None:
+    reporter = topic.partition.reporter + topic.name_in_keys + b"\0" + report.reporter.encode()
+    failing = topic.name_in_keys if any(runs.failed > runs.done for runs in report.tasks) else b""
+    try:
+        reply = await queues.scripts.call(
+            ADD_TASK_COUNTS, topic, keys=(reporter,), sequence=report.sequence, counts=packed(report), failing=failing
+        )
+    except (StoreOutOfMemory, ScriptAbsent):
+        return  # the worker must still learn of cancellations
+    if reply.is_new:
+        queues.task_counters.add(report, topic.subscription)
 
 
 async def _cancelling(queues: QueueContext, topics: list[Topic], consumer: bytes) -> list[MessageName]:

@@ -34,7 +34,7 @@ OF_A_MOVE = {"queue.move_in"}
 """Known by the ids that were made for the move."""
 OF_EVENTS = {"lock.record_events", "lock.note_end", "lock.force_release", "lock.raise_token_counter"}
 """Events that nodes cause and record: identified by the hold's token, and idempotent."""
-OF_A_LIST = {"queue.save_report", "queue.heartbeat"}
+OF_A_LIST = {"queue.add_task_counts", "queue.drop_task_counts", "queue.save_report", "queue.heartbeat"}
 """Reports of nodes about topics and workers, which are idempotent."""
 
 OF_IDLENESS = {"queue.expire_subscription"}

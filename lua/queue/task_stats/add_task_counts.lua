@@ -1,0 +1,57 @@
+--- queue.add_task_counts: add a worker's report to the counts of a queue's tasks.
+-- Promises: a report counts once, if it is repeated within an hour. Counts are kept in slots of five minutes for an hour, and in
+--   slots of an hour for a day. A slot names 100 tasks; further ones count as "(other)".
+-- KEYS: fence task_counts failing_queues reporter+
+-- ARGV:
+--   sequence: number of the report; each report of a reporter has a higher one
+--   counts: numbers to add, by task and counter, packed
+--   failing?: name of the queue, if most attempts of a task in the report have failed
+-- Replies:
+--   OK is_new: 0 if the report was counted before
+-- Complexity: O(t) with t tasks in the slot
+--- @use lib/clock
+local reporter, hour_ms, tasks_max, other = KEYS[FIRST.reporter], 3600000, 100, "(other)"
+if tonumber(redis.call("GET", reporter) or 0) >= tonumber(ARGV.sequence) then
+  return { OK, 0 }
+end
+local now_ms, added = redis_now_ms(), cmsgpack.unpack(ARGV.counts)
+redis.call("SET", reporter, ARGV.sequence, "PX", hour_ms)
+
+local function add_to_slot(minutes, slots_kept)
+  local slot = math.floor(now_ms / 60000 / minutes)
+  local packed = redis.call("HGET", KEYS.task_counts, minutes .. ":" .. slot)
+  if not packed then
+    local latest = tonumber(redis.call("HGET", KEYS.task_counts, minutes .. ":latest") or slot)
+    for outdated = latest - slots_kept, math.min(latest, slot - slots_kept - 1) do
+      redis.call("HDEL", KEYS.task_counts, minutes .. ":" .. outdated)
+    end
+    redis.call("HSET", KEYS.task_counts, minutes .. ":latest", math.max(slot, latest))
+  end
+  local tasks, named = packed and cmsgpack.unpack(packed) or {}, 0
+  for task in pairs(tasks) do
+    named = named + (task == other and 0 or 1)
+  end
+  for task, counts in pairs(added) do
+    local name = (tasks[task] or named < tasks_max) and task or other
+    if not tasks[name] then
+      tasks[name], named = {}, named + (name == other and 0 or 1)
+    end
+    for counter, value in pairs(counts) do
+      tasks[name][counter] = (tasks[name][counter] or 0) + value
+    end
+  end
+  redis.call("HSET", KEYS.task_counts, minutes .. ":" .. slot, cmsgpack.pack(tasks))
+end
+
+add_to_slot(5, 12)
+add_to_slot(60, 24)
+redis.call("PEXPIRE", KEYS.task_counts, 25 * hour_ms)
+if ARGV.failing ~= "" then
+  local outdated = redis.call("ZCOUNT", KEYS.failing_queues, "-inf", now_ms - hour_ms)
+  if outdated > 0 then
+    redis.call("ZREMRANGEBYRANK", KEYS.failing_queues, 0, math.min(outdated, 100) - 1)
+  end
+  redis.call("ZADD", KEYS.failing_queues, now_ms, ARGV.failing)
+  redis.call("PEXPIRE", KEYS.failing_queues, hour_ms)
+end
+return { OK, 1 }

@@ -1,0 +1,13 @@
+--- queue.drop_task_counts: remove the counts of a queue's tasks.
+-- Promises: a repeat of a report that was counted does not bring its counts back.
+-- KEYS: fence task_counts failing_queues
+-- ARGV:
+--   name: name of the queue
+-- Replies:
+--   OK
+-- Complexity: O(log q) with q failing queues
+--- @use lib/memory
+ignore_maxmemory(KEYS.fence)
+redis.call("DEL", KEYS.task_counts)
+redis.call("ZREM", KEYS.failing_queues, ARGV.name)
+return { OK }

@@ -1,0 +1,148 @@
+"""The table of a topic's tasks, and the tasks of all topics that mostly fail."""
+
+from collections import Counter
+from typing import Annotated
+
+import msgspec
+from msgspec import Meta
+
+from simpul_server.api.caller import Caller
+from simpul_server.api.names import Name
+from simpul_server.api.read import read
+from simpul_server.api.scope import Need, NeedOfList
+from simpul_server.error_registry import SubscriptionUnknown
+from simpul_server.limits import NAME_BYTES_MAX
+from simpul_server.queue.admin.inspect import state_of
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.fields import TOPIC_DEFAULT
+from simpul_server.queue.task_stats.counts import read_counts
+from simpul_server.queue.task_stats.reports import OTHER, TASKS_MAX
+from simpul_server.queue.topics import Topic
+from simpul_server.store.scripts.multi_call_requests import few_at_a_time
+from simpul_server.store.scripts.script_call import Script
+
+FAILING_QUEUES = Script("queue.failing_queues")
+FAILING_MINUTES = 15
+FAILURES_MIN = 5
+FAILING_MAX = 100
+"""How many queues are examined, and how many tasks are listed."""
+_SLOT_MINUTES = 5
+_CALLS_AT_ONCE = 8
+
+
+class ListTasksRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """Whose tasks to show."""
+
+    topic: Name = TOPIC_DEFAULT
+    subscription: Annotated[str, Meta(max_length=NAME_BYTES_MAX)] = ""
+    """Subscription to show instead of the topic's own queue."""
+    minutes: Annotated[int, Meta(ge=1, le=24 * 60)] = 60
+    """How far to go back at least. Counts are kept in slots of five minutes for an hour, and then by the hour."""
+
+
+class ListedTask(msgspec.Struct):
+    """The statistics of a task."""
+
+    task: str
+    """Its name. Empty for messages that name none; `(other)` for all that exceeds a limit."""
+    done: int
+    """Completed jobs."""
+    failed: int
+    """Failed attempts that workers have reported."""
+    dead: int
+    """Dead letters that the topic has now, of any age. The newest 1000 are examined, up to 4 MiB."""
+    median_ms: float | None
+    """Median run time in milliseconds, to within 26 %; null without runs."""
+    p95_ms: float | None
+    """95th percentile of the run time, likewise."""
+
+
+class TaskList(msgspec.Struct):
+    """The tasks of a topic."""
+
+    tasks: list[ListedTask]
+    """Up to 100 tasks, those with the most failures first, and then `(other)`."""
+    since_ms: int
+    """Time at which the counts begin, in milliseconds since 1970 by the clock of Redis."""
+
+
+class FailingTask(msgspec.Struct):
+    """A task with more failed attempts than completed jobs."""
+
+    topic: str
+    subscription: str | None
+    """Name of the subscription; null for the topic itself."""
+    task: str
+    """Its name; empty for messages that name none."""
+    done: int
+    """Completed jobs."""
+    failed: int
+    """Failed attempts."""
+
+
+class FailingTasks(msgspec.Struct):
+    """The tasks that mostly fail."""
+
+    tasks: list[FailingTask]
+    """Up to 100 tasks, those with the most failed attempts first."""
+    more: bool
+    """Whether there may be more. Only the 100 topics with the latest failures are examined."""
+
+
+@read(
+    "/tasks",
+    name="listTasks",
+    needs=(Need("queue:read", "topic"),),
+    errors=(SubscriptionUnknown,),
+    example=TaskList([ListedTask("send_mail", 25, 50, 2, 212.4, 1_840.0)], 1_763_886_600_000),
+)
+async def list_tasks(queues: QueueContext, request: ListTasksRequest) -> TaskList:
+    """The tasks of a topic with their outcomes and run times, as all its workers have reported them."""
+    topic = queues.topics.get(request.topic, request.subscription or None)
+    state = await state_of(queues, topic.name, topic.subscription)
+    since_ms, tasks = await read_counts(queues.topics, topic, request.minutes)
+    dead = Counter(await queues.dead_tasks.count(topic, state.dead))
+    names = sorted(
+        (tasks.keys() | dead.keys()) - {OTHER},
+        key=lambda name: (-tasks[name].failed - dead[name], -tasks[name].done, name),
+    )
+    for name in names[TASKS_MAX:]:
+        tasks[OTHER].add(tasks[name].counters)
+        dead[OTHER] += dead[name]
+    names[TASKS_MAX:] = [OTHER] if OTHER in tasks or OTHER in dead else []
+    rows = [
+        ListedTask(name, tasks[name].done, tasks[name].failed, dead[name], *map(tasks[name].percentile_ms, (50, 95)))
+        for name in names
+    ]
+    return TaskList(rows, since_ms)
+
+
+@read(
+    "/tasks/failing",
+    name="listFailingTasks",
+    needs=(NeedOfList("queue:read"),),
+    example=FailingTasks([FailingTask("t", None, "send_mail", 25, 50)], more=False),
+)
+async def list_failing_tasks(queues: QueueContext, caller: Caller) -> FailingTasks:
+    """The tasks of all topics of which most attempts, and at least five, have failed in the last 15 to 20 minutes."""
+    within_ms = (FAILING_MINUTES + _SLOT_MINUTES) * 60_000
+    calls = (queues.scripts.call(FAILING_QUEUES, partition, within_ms=within_ms) for partition in queues.partitions)
+    candidates = sorted(
+        (-queue.at_ms, queue.name)
+        for reply in await few_at_a_time(calls, _CALLS_AT_ONCE)
+        for queue in reply.queues
+        if caller.access.allows("queue:read", queue.name.partition("\1")[0])
+    )
+    reads = (_failing_in(queues, queues.topics.stored_as(name)) for _, name in candidates[:FAILING_MAX])
+    found = [task for tasks in await few_at_a_time(reads, _CALLS_AT_ONCE) for task in tasks]
+    found.sort(key=lambda task: (-task.failed, task.topic, task.task))
+    return FailingTasks(found[:FAILING_MAX], more=max(len(found), len(candidates)) > FAILING_MAX)
+
+
+async def _failing_in(queues: QueueContext, topic: Topic) -> list[FailingTask]:
+    _, tasks = await read_counts(queues.topics, topic, FAILING_MINUTES)
+    return [
+        FailingTask(topic.name, topic.subscription, name, counts.done, counts.failed)
+        for name, counts in tasks.items()
+        if counts.failed > counts.done and counts.failed >= FAILURES_MIN
+    ]

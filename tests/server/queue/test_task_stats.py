@@ -1,0 +1,117 @@
+"""Statistics by task: reports in heartbeats, the tables and the counters."""
+
+from typing import Any
+from uuid import uuid4
+
+import msgspec
+import pytest
+
+from simpul_server.queue.task_stats import counters, dead_tasks, list_tasks
+from simpul_server.queue.task_stats.reports import TaskReport
+from tests.harness.direct_node import DirectNode
+
+
+def heartbeat(*tasks: dict[str, Any], topic: str = "t") -> dict[str, Any]:
+    """The first heartbeat of a new worker."""
+    report = {"topic": topic, "reporter": uuid4().hex, "sequence": 1, "tasks": list(tasks)}
+    return {"consumer": "w", "topics": [topic], "task_reports": [report]}
+
+
+async def table(node: DirectNode, *columns: str, **query: Any) -> dict[str, list[Any]]:
+    rows = (await node.ask("/tasks", topic="t", **query))["tasks"]
+    return {row["task"]: [row[column] for column in columns] for row in rows}
+
+
+def attempts(found: counters.TaskCounters) -> dict[str, float]:
+    samples = next(found.collect()).samples
+    return {sample.labels["task"]: sample.value for sample in samples if sample.labels["outcome"] == "done"}
+
+
+async def bury(node: DirectNode, *payloads: Any) -> None:
+    for data in payloads:
+        await node.ask("/queue/publish", topic="t", data=data)
+        await node.ask("/queue/bury", topic="t", receipt=(await node.ask("/queue/consume", topic="t"))["receipt"])
+
+
+async def test_reports_of_workers_add_up_and_a_retry_counts_once(node: DirectNode) -> None:
+    node.queues.task_counters.series_max = 1
+    fast = heartbeat({"task": "ship", "done": 94, "run_times": [{"mean_ms": 20, "count": 94}]})
+    slow = heartbeat({"task": "ship", "done": 1, "failed": 5, "run_times": [{"mean_ms": 900.5, "count": 6}]})
+    for request in (fast, slow, fast, slow | {"leaving": True}, slow):
+        await node.ask("/queue/heartbeat", **request)
+    for minutes in (15, 1440):
+        assert await table(node, "done", "failed", "median_ms", "p95_ms", minutes=minutes) == {
+            "ship": [95, 5, 20, 900.5]
+        }
+    assert attempts(node.queues.task_counters) == {"ship": 95}
+
+
+async def test_task_names_are_any_text_and_their_number_is_bounded(node: DirectNode) -> None:
+    names = ["", "1", 'Zoë\0\n"<b>', *map("task-{}".format, range(197))]
+    for some in (names[:100], names[100:]):
+        await node.ask("/queue/heartbeat", **heartbeat(*({"task": name, "done": 1} for name in some)))
+    assert await table(node, "done") == {name: [1] for name in names[:100]} | {"(other)": [100]}
+    await bury(node, {"task": "only dead"})
+    found = await table(node, "done")
+    assert (len(found), found["(other)"]) == (101, [101])
+
+
+async def test_report_about_a_topic_outside_the_checked_scopes_is_refused(node: DirectNode) -> None:
+    request = heartbeat({"task": "ship"}) | {"topics": ["own"]}
+    assert (await node.refusal("/queue/heartbeat", **request)).code == "field_invalid"
+
+
+async def test_dead_letters_count_by_task_without_a_report(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
+    await bury(node, {"task": "ship"}, {"args": [], "task": "ship"}, {"headers": {"task": "celery"}}, 1, {"task": 2})
+    assert await table(node, "dead", "median_ms") == {"ship": [2, None], "celery": [1, None], "": [2, None]}
+    monkeypatch.setattr(dead_tasks, "EXAMINED_MAX", 1)
+    await bury(node, {"task": "newest"})
+    assert await table(node, "dead") == {"newest": [1], "(other)": [5]}
+    await node.ask("/queue/purge", topic="t", state="dead")
+    assert await table(node) == {}
+
+
+async def test_task_is_failing_while_most_attempts_fail(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
+    tasks = {"task": "ship", "done": 25, "failed": 50}, {"task": "rare", "failed": 4}, {"task": "mail", "done": 900}
+    await node.ask("/queue/heartbeat", **heartbeat(*tasks))
+    failing = {"topic": "t", "subscription": None, **tasks[0]}
+    assert await node.ask("/tasks/failing") == {"tasks": [failing], "more": False}
+    await node.ask("/queue/heartbeat", **heartbeat({"task": "ship", "done": 25}))
+    assert (await node.ask("/tasks/failing"))["tasks"] == []
+    monkeypatch.setattr(list_tasks, "FAILING_MAX", 1)
+    await node.ask("/queue/heartbeat", **heartbeat(*tasks, topic="second"))
+    assert (await node.ask("/tasks/failing"))["more"]
+
+
+def test_task_series_are_bounded_and_expire(monkeypatch: pytest.MonkeyPatch) -> None:
+    found, now = counters.TaskCounters(), 0.0
+    found.series_max = 1
+    monkeypatch.setattr(counters, "steady_s", lambda: now)
+
+    def add(task: str) -> dict[str, float]:
+        found.add(msgspec.convert(heartbeat({"task": task, "done": 1})["task_reports"][0], TaskReport), None)
+        return attempts(found)
+
+    add("first")
+    assert add("second") == {"first": 1, "(other)": 1}
+    now += counters.KEPT_WHEN_FULL_S + 1
+    assert add("second") == {"second": 1}
+    now += counters.KEPT_S + 1
+    assert attempts(found) == {}
+
+
+@pytest.mark.parametrize("obstacle", ["full Redis", "old scripts"])
+async def test_heartbeat_returns_cancellations_when_its_report_cannot_be_stored(
+    node: DirectNode, obstacle: str
+) -> None:
+    await node.ask("/queue/publish", topic="t", id="job", data=1)
+    await node.ask("/queue/consume", topic="t", consumer="w")
+    await node.ask("/queue/cancel", topic="t", id="job")
+    if obstacle == "old scripts":
+        node.scripts._active = {name: script for name, script in node.scripts._active.items() if "add_task" not in name}
+    await node.link.execute("CONFIG", "SET", "maxmemory", "1" if obstacle == "full Redis" else "0")
+    try:
+        response = await node.ask("/queue/heartbeat", **heartbeat({"task": "ship", "done": 1}))
+    finally:
+        await node.link.execute("CONFIG", "SET", "maxmemory", "0")
+    assert (response["cancelling"], await table(node)) == ([{"topic": "t", "id": "job"}], {})
