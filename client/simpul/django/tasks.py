@@ -47,6 +47,7 @@ from simpul.django.outbox.store import Outbox, outbox_of
 from simpul.django.task_api import TaskApi, api_of, calling_api
 from simpul.outbox.publishing import is_outage
 from simpul.outbox.rows import KEEP_S
+from simpul.tasks.origin import Origin
 
 _OPTIONS = {
     "prefix": "django",
@@ -245,6 +246,19 @@ class SimpulBackend:
             errors=[],
             worker_ids=[],
         )
+
+
+def task_call(task: Any, /, *args: Any, **kwargs: Any) -> TaskCall:
+    """A call of a Django task, for `child`, `children` and `on_failure`. Django's own `task.call` runs the function."""
+    backend = task.get_backend() if api_of(task) else None
+    if not isinstance(backend, SimpulBackend):
+        raise TypeError(f"{task!r} is not a task whose backend is SimpulBackend")
+    backend.serve(task.queue_name)  # for `drain()` in tests
+    result = backend._result(task, "", args, kwargs, timezone.now())
+    options = _options_of(result) | {"id": None, "keep": backend.options["keep"]}
+    call: TaskCall = TaskCall(task.module_path, result.args, result.kwargs)
+    vars(call)["origin"] = Origin(backend.client.topic(backend.topic_of(task.queue_name)), options, None)
+    return call
 
 
 @cache

@@ -256,5 +256,9 @@ class Attempt:
         """The function waits for a job that is ready in this topic, or no longer does."""
         self.awaits_slot = topic == self.message.topic
 
+    def step_backoff_s(self, seconds: float) -> float:
+        """How long a step waits for its next attempt. In a test, `drain` decides that."""
+        return seconds
+
     def __str__(self) -> str:
         return label_of(self.message)

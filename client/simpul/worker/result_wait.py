@@ -13,7 +13,7 @@ from simpul.transport.call import Flow
 
 NO_SLOT = (
     "waits for the result of a job that cannot start here, because all slots of the worker wait for such results. Call "
-    "the task directly, give it a topic with its own workers, or wait for a signal, which frees the slot."
+    "the task directly, give it a topic with its own workers, or use job.child(), which frees the slot."
 )
 _SAME_KEY = "waits for the result of job %s, which cannot start, because both have the ordering key %r. Use two keys."
 _UNSTARTED_S = 3.0
