@@ -99,6 +99,8 @@ READS: dict[str, Callable[[Runner], Reply]] = {
     "queue.reports": lambda run: run.call("queue.reports", "n1"),
     "queue.peek": lambda run: run.call("queue.peek", "topic", state="ready", offset=0, limit=10),
     "queue.export": lambda run: run.call("queue.export", "topic", part="ready", member="", place=0),
+    "queue.search": lambda run: run.call("queue.search", "topic", cursor=0),
+    "queue.finish_times": lambda run: run.call("queue.finish_times", "topic", offset=0, limit=10),
     "queue.dead_groups": lambda run: run.call("queue.dead_groups", "topic", offset=0),
     "queue.find": lambda run: run.call("queue.find", "topic", id="m1"),
     "queue.schedules": lambda run: run.call("queue.schedules", "topic", topic="topic", after="", limit=10),

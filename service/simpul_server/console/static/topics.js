@@ -5,8 +5,9 @@ import { get, nameIn, post } from "./api.js";
 import { DeadGroups } from "./dead.js";
 import { Job } from "./job.js";
 import { Messages, STATE_TITLES } from "./messages.js";
-import { Action, Chart, Excerpt, JobLink, Link, Name, Problem, Table, TopicLink, backlogOf, count, duration, hashOf, moment, pathOf, pathOfJob, plural, titleOf, useCursor, useLive } from "./parts.js";
+import { Action, Chart, Excerpt, JobLink, Link, Name, Problem, Table, TopicLink, backlogOf, count, duration, moment, pathOf, plural, titleOf, useCursor, useLive } from "./parts.js";
 import { ConflictsOfTopic } from "./workers.js";
+import { Search, SearchField } from "./search.js";
 import { Settings } from "./settings.js";
 
 const CHART_EVERY_MS = 10_000;
@@ -46,11 +47,12 @@ export function Topics() {
     ${pager(value?.cursor)}`;
 }
 
-/** `names`: the topic, perhaps "@subscription", and perhaps a state, or "job" and an id. */
+/** `names`: the topic, perhaps "@subscription", and perhaps a state, "job" and an id, or "search", a text and perhaps a state. */
 export function Topic({ names: [topic, ...rest] }) {
   const subscription = rest[0]?.startsWith("@") ? rest.shift().slice(1) : undefined;
   const about = { topic, subscription };
-  const [part, id] = rest;
+  const [part, id, state] = rest;
+  if (part === "search" && id) return html`<${Search} key=${`${subscription} ${state} ${id}`} about=${about} text=${id} state=${state} />`;
   if (part === "job" && id) return html`<${Job} key=${`${subscription} ${id}`} about=${about} id=${id} />`;
   return html`<${Queue} key=${subscription} about=${about} state=${Object.hasOwn(STATE_TITLES, part) ? part : "ready"} />`;
 }
@@ -68,7 +70,7 @@ function Queue({ about, state }) {
     <${Course} about=${about} />
     <div class="actions">
       ${found && html`<${Pause} about=${about} settings=${found.settings} onDone=${reload} /><${Settings} about=${about} settings=${found.settings} onDone=${reload} />`}
-      <${FindMessage} about=${about} />
+      <${SearchField} about=${about} />
     </div>
     <nav class="tabs" aria-label="States">${Object.entries(STATE_TITLES).map(([item, title]) => html`
       <${Link} to=${pathOf(about, item)} aria-current=${item === state ? "page" : undefined}>${title} ${found?.[item] != null && html`<b>${count(found[item])}</b>`}<//>`)}</nav>
@@ -122,12 +124,4 @@ function Pause({ about, settings, onDone }) {
   return html`<${Action} label="Pause" question=${`Pause ${titleOf(about)}? Messages in flight are not affected.`} run=${pause} onDone=${onDone}>
     ${PAUSES.map(([name, title, effect], at) => html`<label class="choice"><input type="radio" name="what" value=${name} defaultChecked=${at === 0} /> ${title}<small>${effect}</small></label>`)}
   <//>`;
-}
-
-function FindMessage({ about }) {
-  const find = (event) => {
-    event.preventDefault();
-    location.hash = hashOf(pathOfJob(about, new FormData(event.target).get("id")));
-  };
-  return html`<form class="key" onSubmit=${find}><label>Message id <input name="id" required /></label><button>Find</button></form>`;
 }
