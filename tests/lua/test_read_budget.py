@@ -263,8 +263,21 @@ def remove_journals_with_many_pages(run: Runner) -> None:
         assert "messages" not in run.kinds()
 
 
+def release_and_skip_large_journals(run: Runner) -> None:
+    run.configure(max_deliveries=1)
+    run.publish(*IDS)
+    for delivery in run.consume(len(IDS), 60_000):
+        job, message = delivery_named(delivery.receipt), '0\2\2{"cleanup-name":"c"}\2null'
+        run.call("queue.step", "topic", name="s", result=LARGEST[:-1000], **job)
+        run.call("queue.on_failure", "topic", name="c", cleanup_id=f"c-{delivery.id}", message=message, **job)
+    process_all_due(run, 60_002)
+    assert len(run.consume(1_000)) == len(IDS)
+    assert run.call("queue.kick", "topic", state="dead", max=1, items=[{"id": ""}]).fields[0] == 0
+    assert run.call("queue.claim", "topic", claim_ms=1_000, which="all", max=1, items=[{"id": ""}]).code == "ok"
+
+
 SCENARIOS = [
-    *(time_out_with_large_journals, remove_journals_with_many_pages),
+    *(time_out_with_large_journals, release_and_skip_large_journals, remove_journals_with_many_pages),
     *(redrive, kick_delayed_by_id, move_dead_letters_by_id, end_delays, expire, consume_behind_expired),
     *(consume_behind_held_back, consume_large_behind_small, ack_before_large, ack_last_members_of_batches),
     *(group_of_acks_before_large, last_deliveries_lapse_before_large, undeliver_cancelled_before_large),

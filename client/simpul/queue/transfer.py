@@ -7,8 +7,9 @@
     end             the number of messages; without this line the file is cut off
 
 Format 2 adds the `journal` of durable jobs and the `coalesce` of schedules. Format 3 adds waits for one of several
-signals. An export is a stream, so it may begin in format 1, and another line with `simpul_export` raises the format
-before the first job that needs it. A file without them stays readable for earlier releases.
+signals. Format 4 adds cleanups, failed steps and child jobs. An export is a stream, so it may begin in format 1, and
+another line with `simpul_export` raises the format before the first job that needs it. A file without them stays
+readable for earlier releases.
 
 A payload with line breaks has spaces in their place, and `exact` has the whole line as it would be with them.
 """
@@ -39,7 +40,8 @@ _log = logging.getLogger("simpul")
 
 FORMAT = 1
 _FORMAT_WITH_JOURNALS = 2
-LATEST_FORMAT = 3
+_FORMAT_WITH_SIGNAL_LISTS = 3
+LATEST_FORMAT = 4
 _JOURNAL_WEIGHT = 8
 """A request may have only so many names and texts, and a journal has many for its size."""
 _MESSAGES_MAX = 100
@@ -101,7 +103,8 @@ class Exported:
     """Whether publishing and all deliveries were paused. If not, messages that moved meanwhile may be missing."""
     format: int = FORMAT
     """2 with durable jobs or coalescing schedules, which releases before 0.5.0 cannot import. 3 if a job has a wait for
-    one of several signals, which needs 0.6.0. Otherwise 1."""
+    one of several signals, which needs 0.6.0. 4 with cleanups, failed steps or child jobs, which need 0.7.0.
+    Otherwise 1."""
 
 
 @dataclass
@@ -206,9 +209,14 @@ def _export_queue(
 
 
 def _format_of(message: api_types.ExportedMessage) -> int:
-    if message.journal is None:
+    journal = message.journal
+    if "cleanup-cause" in (message.headers or ()):  # earlier releases would run the cleanups of a job all at once
+        return LATEST_FORMAT
+    if journal is None:
         return FORMAT
-    return LATEST_FORMAT if any(step.signals for step in message.journal.steps) else _FORMAT_WITH_JOURNALS
+    if journal.cleanups or any(step.failed_attempts or step.children for step in journal.steps):
+        return LATEST_FORMAT
+    return _FORMAT_WITH_SIGNAL_LISTS if any(step.signals for step in journal.steps) else _FORMAT_WITH_JOURNALS
 
 
 def _chunks(file: IO[bytes]) -> Iterator[bytes]:

@@ -1,6 +1,7 @@
 --- queue.import: store exported messages in a queue, each with its state and delivery history.
 -- Promises: they are stored in the order given. A message is not stored if its id is in the queue, or if it has expired. A
---   pause, max_length and dedup_ms do not apply, and no other message is dropped.
+--   pause, max_length and dedup_ms do not apply, and no other message is dropped. An expired job that holds cleanups is stored, so
+--   that its expiry releases them. A dead letter that holds some releases them at once.
 -- KEYS: fence outcome reserving queue
 -- ARGV:
 --   messages: packed, each by name: id, data, state (ready, delayed, dead or finished), published_ms, priority, expires_at,
@@ -12,7 +13,7 @@
 --     At the read budget only the first ones have a value: call again for the others
 -- Complexity: O(n log m) with n messages, at most 100, and m messages of the queue
 --- @use lib/idempotency, limits, queue/lib/due, queue/lib/job, queue/lib/message, queue/lib/queue, queue/lib/read_budget
---- @use queue/lib/import_reserves, queue/lib/record, queue/lib/memory_reserve, queue/lib/waiting_consumers
+--- @use queue/lib/cleanup, queue/lib/import_reserves, queue/lib/record, queue/lib/memory_reserve, queue/lib/waiting_consumers
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
@@ -39,7 +40,8 @@ local function skip_code(message)
   if payload ~= "" and payload ~= message.data then
     return -1
   end
-  if end_of(message) > 0 and end_of(message) <= queue.now_ms then
+  local has_expired = end_of(message) > 0 and end_of(message) <= queue.now_ms
+  if has_expired and (message.state == "finished" or not has_cleanup(message.journal or "", "held")) then
     return -2
   end
 end
@@ -80,8 +82,12 @@ end
 
 local function set_state(message)
   local id, state, ends_at = message.id, message.state, end_of(message)
+  local cleanup_of = restore_cleanup_marks(queue, id, message.headers, message.journal or "")
   if state == "dead" then
     redis.call("ZADD", queue.dead, message.at_ms, id)
+    if has_cleanup(message.journal or "", "held") then
+      release_cleanups(queue, id, "dead")
+    end
     ends_at = queue.config.dead_letter_topic and queue.now_ms or ends_at
   elseif ends_at > 0 then
     redis.call("ZADD", queue.expiring, string.format("%.0f", (state == "finished" and finished_band or 0) + ends_at), id)
@@ -91,10 +97,10 @@ local function set_state(message)
   end
   local length
   -- A delayed message holds a slot of its ordering key only if it was nacked.
-  if state == "delayed" and (not message.delivered_ms or acquire_key_slot(queue, id, message.key)) then
+  if state == "delayed" and (not message.delivered_ms or acquire_slots(queue, id, message.key, cleanup_of)) then
     redis.call("ZADD", queue.delayed, message.at_ms, id)
     wake_owner_by(queue, math.ceil(message.at_ms))
-  elseif state == "ready" and acquire_key_slot(queue, id, message.key) then
+  elseif state == "ready" and acquire_slots(queue, id, message.key, cleanup_of) then
     length = make_ready(queue, id, message.priority)
   end
   if ARGV.reserves == "1" and (state == "ready" or state == "delayed") and not (length and length <= backlog_min) then

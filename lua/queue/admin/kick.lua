@@ -1,19 +1,23 @@
 --- queue.kick: make dead letters or delayed messages ready.
 -- Promises: a dead letter starts again with no deliveries and no expiry; a delayed message keeps its number of deliveries.
 --   Messages with an ordering key go to the end of the key's queue. A dead letter that is being moved to another topic stays.
+--   So does a job that cannot resume, unless it is restarted. A restarted job waits for its released cleanups.
 -- KEYS: fence outcome queue
 -- ARGV:
 --   state: dead or delayed
---   max: maximum number of messages, taken from the first in this state, at most 1000; used when no ids are given
+--   max: maximum number of messages, taken from the first in this state, at most 1000; used when no ids are given. Jobs that
+--     cannot resume do not count
 --   leaves_sent?: 1 = dead letters that another topic sent here stay, empty = they become ready here
 --   offset=0: with max, the number of messages to skip
+--   restart?: 1 = dead letters lose their journals, empty = they resume
 --   id?+: of a message, empty = use max
 -- Replies:
---   OK kicked left unexamined? skipped?: number of messages that became ready, and number left in the state. If the call stopped
---     at the read budget: how many of the chosen messages it did not reach, and how many of the others stayed in their state
+--   OK kicked left unexamined? skipped? unresumable?:array: number of messages that became ready, and number left in the state.
+--     If the call stopped at the read budget or a job cannot resume: how many of the chosen messages it did not reach, how many of
+--     the others stayed in their state, and the id and reason of each such job
 -- Complexity: O(n log m) with n messages, at most 1000, and m in the state
---- @use lib/idempotency, limits, queue/lib/message, queue/lib/queue, queue/lib/read_budget, queue/lib/record
---- @use queue/lib/waiting_consumers
+--- @use lib/idempotency, lib/memory, limits, queue/lib/message, queue/lib/queue, queue/lib/read_budget, queue/lib/record
+--- @use queue/lib/cleanup, queue/lib/journal, queue/lib/journal_failures, queue/lib/redrive, queue/lib/waiting_consumers
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
@@ -22,11 +26,23 @@ end
 local messages, are_dead = queue.messages, ARGV.state == "dead"
 local from = are_dead and queue.dead or queue.delayed
 
-local function chosen()
-  if (ARGV[FIRST.id] or "") ~= "" then
-    return { unpack(ARGV, FIRST.id, math.min(#ARGV, FIRST.id + queue_move_max - 1)) }
+local unresumable = {}
+
+-- Prepares the journal of a dead letter for its next run. Returns false if the job cannot resume.
+local function prepare_journal(id)
+  if ARGV.restart == "1" then
+    replace_journal(queue, id, false)
+    return true
   end
-  return redis.call("ZRANGE", from, ARGV.offset, ARGV.offset + math.min(tonumber(ARGV.max), queue_move_max) - 1)
+  local stored = count_read(queue, (read_journal(messages, id)))
+  local text, reason = journal_to_resume(stored)
+  if not text then
+    unresumable[#unresumable + 1] = id
+    unresumable[#unresumable + 1] = reason
+  elseif text ~= stored then
+    replace_journal(queue, id, text)
+  end
+  return text ~= nil
 end
 
 -- Returns whether the message has left its state.
@@ -41,6 +57,10 @@ local function kick(id)
   if are_dead and ARGV.leaves_sent == "1" and was_sent_here(record) then
     return false
   end
+  local job = are_dead and queue.config.has_jobs and read_packed(messages, job_field .. id)
+  if job and not prepare_journal(id) then
+    return false
+  end
   redis.call("ZREM", from, id)
   local priority, expires_at, key = attributes_of(record)
   if are_dead then
@@ -51,20 +71,36 @@ local function kick(id)
   elseif delivered then
     key = ""
   end
-  if acquire_key_slot(queue, id, key) then
+  if (job and acquire_slots or acquire_key_slot)(queue, id, key, job and job.cleanup_of) then
     make_ready_from_now(queue, id, priority)
   end
   return true
 end
 
-local ids, examined, kicked = chosen(), 0, 0
-while examined < #ids and has_read_budget(queue) do
+local has_ids = (ARGV[FIRST.id] or "") ~= ""
+local ids, wanted
+if has_ids then
+  ids = { unpack(ARGV, FIRST.id, math.min(#ARGV, FIRST.id + queue_move_max - 1)) }
+  wanted = #ids
+else
+  wanted = math.min(ARGV.max, queue_move_max)
+  ids = redis.call("ZRANGE", from, ARGV.offset, ARGV.offset + (are_dead and queue.config.has_jobs and queue_move_max or wanted) - 1)
+  wanted = math.min(wanted, #ids)
+end
+ignore_maxmemory(messages)
+local examined, kicked, unexamined = 0, 0, wanted
+while unexamined > 0 and examined < #ids and has_read_budget(queue) do
   examined = examined + 1
   kicked = kicked + (kick(ids[examined]) and 1 or 0)
+  unexamined = wanted - examined + (has_ids and 0 or #unresumable / 2)
+end
+-- Jobs that were made ready may die again, so the caller does not search beyond the last dead letter.
+if examined == #ids and #ids < queue_move_max then
+  unexamined = 0
 end
 wake_consumers(queue)
 local reply = { OK, kicked, redis.call("ZCARD", from) }
-if examined < #ids then
-  reply[4], reply[5] = #ids - examined, examined - kicked
+if unexamined > 0 or unresumable[1] then
+  reply[4], reply[5], reply[6] = unexamined, examined - kicked, unresumable
 end
 return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)

@@ -6,18 +6,21 @@
 -- ARGV:
 --   claim_ms: how long the claim runs, ms
 --   which: dead = dead letters of this topic; sent = those that another topic sent here; all = both
---   max: maximum number of messages, at most 100
+--   max: maximum number of messages, at most 100; jobs that cannot resume count only towards the 100
+--   offset=0: the number of dead letters to pass over when no ids are given
+--   restart?: 1 = the reply has no journals, empty = it has them
 --   id?+: of a message, empty = the first ones
 -- Replies:
 --   OK claimed_until:digits count more unexamined? letters[id:text delivered:bytes record:bytes reason:text traceback?:text
---     journal?:bytes]: end of the claim in ms since 1970; count = number of messages that this request has claimed, including
+--     journal?:bytes unresumable?:text]: end of the claim in ms since 1970; count = number of messages that this request has claimed, including
 --     its earlier calls; more = 1 when there are other dead letters, 2 when there may be more among the ready messages;
 --     unexamined = number of given ids that the call did not reach; delivered and journal are described in queue/lib/record;
---     reason = redrive for a message that was ready
+--     reason = redrive for a message that was ready. Unless `which` is dead, journal is the one with which the job resumes, and
+--     unresumable says why it cannot (see queue/lib/redrive)
 -- Complexity: O(n log m) with n = 1000 messages examined, or the ids, and m in the topic; see also queue/lib/read_budget
 -- Retry: safe with the same request id; a retry claims what is left of the same messages
 --- @use lib/idempotency, queue/lib/due, queue/lib/job, queue/lib/journal, queue/lib/message, queue/lib/queue
---- @use queue/lib/read_budget, queue/lib/record
+--- @use queue/lib/read_budget, queue/lib/record, queue/lib/redrive
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -49,9 +52,15 @@ local function examine(id, is_ready)
   if is_selected then
     record = record .. count_read(queue, queue.shared and (redis.call("HGET", queue.shared, id) or "null"))
     reason = is_ready and "redrive" or without_claim(reason)
-    local journal = count_read(queue, queue.config.has_jobs and read_journal(messages, id))
+    local journal = count_read(queue, queue.config.has_jobs and ARGV.restart == "" and read_journal(messages, id))
+    local unresumable
+    if which ~= "dead" and journal ~= "" then
+      journal, unresumable = journal_to_resume(journal)
+      limit = math.min(limit + (journal and 0 or 1), 100)
+    end
     found[#found + 1] = {
-      id = id, delivered = delivered or "", record = record, reason = reason, is_ready = is_ready, journal = journal,
+      id = id, delivered = delivered or "", record = record, reason = reason, is_ready = is_ready, journal = journal or "",
+      unresumable = journal and "" or unresumable,
     }
   end
 end
@@ -130,7 +139,7 @@ if first_outcome then
   examine_named({ unpack(first_outcome, 5) })
 elseif (ARGV[FIRST.id] or "") ~= "" then
   examine_named({ unpack(ARGV, FIRST.id, FIRST.id + 99) })
-elseif examine_all(redis.call("ZRANGE", queue.dead, 0, examined_max - 1), false) and is_unseen then
+elseif examine_all(redis.call("ZRANGE", queue.dead, ARGV.offset, ARGV.offset + examined_max - 1), false) and is_unseen then
   is_unseen = not examine_ready()
 end
 if is_unseen then
@@ -152,7 +161,7 @@ for place, letter in ipairs(found) do
   redis.call("HSET", messages, reason_field .. letter.id, with_claim(letter.reason, claimed_to))
   outcome[#outcome + 1] = letter.id
   local traceback = redis.call("HGET", messages, traceback_field .. letter.id) or ""
-  for _, value in ipairs({ letter.id, letter.delivered, letter.record, letter.reason, traceback, letter.journal }) do
+  for _, value in ipairs({ letter.id, letter.delivered, letter.record, letter.reason, traceback, letter.journal, letter.unresumable }) do
     reply[#reply + 1] = value
   end
 end

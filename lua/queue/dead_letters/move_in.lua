@@ -16,7 +16,7 @@
 --   OK stored: number of messages that were new
 --   CLAIM_EXPIRED now_ms: refused: the claim has ended; now_ms is the time of this server
 -- Complexity: O(n s log m) with n messages, at most 100, s subscriptions, at most 16, and m messages of one
---- @use lib/clock, queue/lib/due, queue/lib/ending, queue/lib/fan_out, queue/lib/options, queue/lib/queue
+--- @use lib/clock, queue/lib/cleanup, queue/lib/due, queue/lib/ending, queue/lib/fan_out, queue/lib/options, queue/lib/queue
 --- @use queue/lib/record
 local now_ms, subscription, remembered_ms = redis_now_ms(), ARGV.subscription, 3600000
 local queues, config, is_current = queues_from(
@@ -86,6 +86,9 @@ for _, at in ipairs(new) do
   local id, name, number = ARGV[at], ARGV[at + 1], (at - FIRST.id) / 3 + 1
   local own, journal = named_options(options[number]), journals[number] or ""
   own.keep_ms = name ~= "" and remove_moved_job(name) or nil
+  own.acquire = function(queue, stored_id, key)
+    return acquire_slots(queue, stored_id, key, restore_cleanup_marks(queue, stored_id, own.headers, journal))
+  end
   local known_as = name ~= "" and not is_taken(name) and name or id
   for _, queue in ipairs(queues) do
     -- The ids that a queue keeps for deduplication concern only publishes.

@@ -56,14 +56,15 @@ if is_uncounted or replaces_error then
 end
 if is_cancelled(queue, id) then
   state = "cancelled"
-  end_message(queue, id, "cancelled", key)
 elseif expires_at > 0 and expires_at <= now_ms and reason == "" then
   state = "expired"
-  end_message(queue, id, "expired", key)
 elseif reason ~= "" or attempt >= (config.max_deliveries or max_deliveries_default) then
   state, reason = "dead", reason ~= "" and reason or "max_deliveries"
-  bury(queue, id, reason, key)
-  if ARGV.traceback ~= "" then
+end
+if state ~= "ready" then
+  local finish = state == "dead" and bury or end_message -- in one statement, so that the script has one copy of end_job
+  finish(queue, id, state == "dead" and reason or state, key)
+  if state == "dead" and ARGV.traceback ~= "" then
     redis.call("HSET", queue.messages, traceback_field .. id, ARGV.traceback)
   end
 elseif delay_ms > 0 then

@@ -10,7 +10,7 @@
 --
 -- Nodes are notified of jobs on one channel: `e` or `c`, the queue's key `ready`, <nul>, and the id of a message that has ended or
 -- the consumer whose message is being cancelled (simpul_server/queue/jobs/job_notices.py).
---- @use limits, queue/lib/due, queue/lib/message, queue/lib/read_budget, queue/lib/record
+--- @use limits, queue/lib/cleanup, queue/lib/due, queue/lib/message, queue/lib/read_budget, queue/lib/record
 
 local finished_band, cancelling_band = 281474976710656, 562949953421312
 local jobs_channel = ":jobs"
@@ -56,16 +56,16 @@ local function save_batch(queue, name, batch)
   end
 end
 
--- What the end of a message means for jobs: its batch counts it, and its waiters are notified. `how` as in end_message, or
--- buried for a message that stays as a dead letter. Returns whether the message is kept as finished.
-local function end_job(queue, id, how, result)
-  local messages, now_ms = queue.messages, queue.now_ms
-  local job = read_packed(messages, job_field .. id)
-  local keep_ms = not job.state and (job.keep_ms or queue.config.keep_finished_ms) or 0
-  if job.group and read_packed(messages, coalesce_field .. job.group).id == id then
-    redis.call("HDEL", messages, coalesce_field .. job.group)
+-- Starts what waits for the end of a job. It is one function, so that a script has one copy of what its parts share.
+local function start_followers(queue, id, how, job)
+  local messages = queue.messages
+  if job.has_cleanups and how ~= "done" and how ~= "removed" then -- rare
+    release_cleanups(queue, id, how == "buried" and "dead" or how)
   end
-  if job.batch and not job.is_counted then -- rare
+  if job.cleanup_of then
+    advance_chain(queue, id, job.cleanup_of)
+  end
+  if job.batch and not job.is_counted then
     job.is_counted = true
     local batch = read_packed(messages, batch_field .. job.batch)
     if batch.pending and batch.stem == job.stem then
@@ -76,12 +76,26 @@ local function end_job(queue, id, how, result)
       redis.call("HSET", messages, job_field .. id, cmsgpack.pack(job))
     end
   end
+end
+
+-- What the end of a message means for jobs: its cleanups are released, its batch counts it, and its waiters are notified. `how` as
+-- in end_message, or buried for a message that stays as a dead letter. Returns whether the message is kept as finished.
+local function end_job(queue, id, how, result)
+  local messages, now_ms = queue.messages, queue.now_ms
+  local job = read_packed(messages, job_field .. id)
+  local keep_ms = not job.state and (job.keep_ms or queue.config.keep_finished_ms) or 0
+  if job.group and read_packed(messages, coalesce_field .. job.group).id == id then
+    redis.call("HDEL", messages, coalesce_field .. job.group)
+  end
+  if job.has_cleanups and how ~= "done" or job.cleanup_of or job.batch and not job.is_counted then -- rare
+    start_followers(queue, id, how, job)
+  end
   if keep_ms == 0 then
     return false
   end
   queue.notices = queue.notices or wake_channel_of(queue.due) .. jobs_channel
   redis.pcall("PUBLISH", queue.notices, "e" .. queue.ready .. "\0" .. id)
-  if how == "buried" or how == "removed" then
+  if how == "buried" or how == "removed" or how == "dropped" then
     return false
   end
   job.state, job.finished_ms, job.is_cancelled = how, now_ms, nil

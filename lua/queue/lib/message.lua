@@ -2,7 +2,7 @@
 --- @use limits, queue/lib/queue, queue/lib/read_budget, queue/lib/record
 
 -- Ready messages of priority 0 are in a list; most queues have only these. The others are in a sorted set, with one band of
--- scores for each priority, 9 first.
+-- scores for each priority, 9 first. Before these, with negative scores, are the cleanups that drop_oldest has passed over.
 local band_width = 281474976710656
 
 -- For priority 0, returns the length of the list.
@@ -38,8 +38,8 @@ end
 
 -- Whether a message may become ready now. Messages with the same ordering key share one slot (or key_concurrency slots), in
 -- order of arrival. The others wait in `ordering_queue`. A message holds a slot while it is ready, in flight, or delayed after a
--- nack.
-local function acquire_key_slot(queue, id, key)
+-- nack. With `is_first` it waits before the others.
+local function acquire_key_slot(queue, id, key, is_first)
   if key == "" then
     return true
   end
@@ -47,7 +47,7 @@ local function acquire_key_slot(queue, id, key)
     redis.call("HINCRBY", queue.keys_in_flight, key, 1)
     return true
   end
-  local place = ordering_member(key, redis.call("HINCRBY", queue.flow, "places", 1), id)
+  local place = ordering_member(key, is_first and 0 or redis.call("HINCRBY", queue.flow, "places", 1), id)
   redis.call("ZADD", queue.ordering_queue, 0, place)
   redis.call("HSET", queue.messages, place_field .. id, place)
   return false

@@ -1,6 +1,7 @@
 -- The options of a published message. Nodes send them as a list (PublishOptions in simpul_server/queue/publishing/outgoing.py).
 
--- Names the values of that list. `list` is nil for a message without options. queue.batch adds `batch` and `stem`.
+-- Names the values of that list. `list` is nil for a message without options. queue.batch adds `batch` and `stem`, and
+-- queue.move_in a function `acquire`, which stands in for acquire_key_slot.
 local function named_options(list)
   if not list then
     return { priority = 0, ttl_ms = 0, key = "", headers = "" }

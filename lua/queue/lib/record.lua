@@ -19,7 +19,8 @@
 --
 -- In a queue with `has_jobs` it can have more (see queue/lib/job):
 --   job_field .. id       packed, by name: keep_ms; batch, its stem, and is_counted once the batch knows of its end;
---                         is_cancelled; and for a finished message state and finished_ms
+--                         is_cancelled; for a finished message state and finished_ms; has_cleanups if its journal may hold
+--                         any; for a released cleanup cleanup_of, the id of its job
 --   result_field .. id    its result, empty if there is none. A message has this field exactly when it is finished
 --   progress_field .. id  what its consumer reported last
 --   journal_field .. id   the last page of its journal, which has its steps and signals (see queue/lib/journal_pages)
@@ -27,6 +28,7 @@
 --   page_field(id, n)     those pages, from 1; the journal's errors, as errors_page; its index, from -1 to -index_pages
 --   coalesce_field .. group  the newest message that was published with `coalesce` for a task and key, until it ends or is
 --                         buried; packed, by name: id, first_ms, priority. Its job_field has the `group`
+--   chain_field .. id     the active one of its released cleanups (see queue/lib/cleanup). It may outlive the job
 --   batch_field .. batch  a batch, packed, by name: total, pending, failed, and then_id once it is closed. If its id was chosen,
 --                         also stem, digest and positions (see queue.batch)
 --
@@ -36,6 +38,8 @@ local delivery_field, reason_field, place_field, reserve_field = "\1", "\2", "\3
 local job_field, result_field, progress_field, traceback_field, batch_field = "\4", "\5", "\6", "\7", "\8"
 local journal_field, pages_field = "\11", "\12"
 local coalesce_field = "\14"
+-- No ordering key has this byte, and it sorts last, so an export shows the active cleanup of a chain before the others.
+local chain_field = "\255"
 local errors_page, index_pages = 0, 16
 
 local function page_field(id, number)

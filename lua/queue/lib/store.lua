@@ -4,7 +4,7 @@
 --   TOPIC_FULL length: the topic or a subscription has this many messages and is full
 --   BATCH_TOO_LARGE limit: so many messages never fit: one request can publish at most `limit`
 --- @use queue/lib/due, queue/lib/ending, queue/lib/message, queue/lib/queue, queue/lib/read_budget, queue/lib/record
---- @use queue/lib/memory_reserve
+--- @use limits, queue/lib/memory_reserve
 
 -- A publish may drop at most this many messages in addition to one for each that it stores, and may skip at most this many
 -- removed ones. It also stops at the read budget. Later publishes drop the rest; until then the queue is longer than its
@@ -89,13 +89,17 @@ local function admit(queue, count, id_of, present, leaving)
   return nil, math.min(excess, new + extra_drops_max)
 end
 
--- Takes the message with the lowest priority that would be delivered next; returns false for an id that is to be skipped.
+-- Takes the message with the lowest priority that would be delivered next; returns false for an id that is to be skipped, and nil
+-- if there is none that may be dropped.
 local function pop_lowest(queue)
   local id = redis.call("LPOP", queue.ready)
   if id then
     return not consume_tombstone(queue, id) and id
   end
-  local last = redis.call("ZRANGE", queue.urgent, -1, -1, "WITHSCORES")[2]
+  local last = tonumber(redis.call("ZRANGE", queue.urgent, -1, -1, "WITHSCORES")[2] or -1)
+  if last < 0 then
+    return nil
+  end
   local from = math.floor(last / band_width) * band_width
   id = redis.call("ZRANGEBYSCORE", queue.urgent, string.format("%.0f", from), "+inf", "LIMIT", 0, 1)[1]
   redis.call("ZREM", queue.urgent, id)
@@ -108,11 +112,16 @@ local function drop_oldest(queue, excess)
   local has_keys = excess > 0 and redis.call("EXISTS", queue.keys_in_flight) == 1
   while dropped < excess and skipped < extra_drops_max and has_read_budget(queue) do
     local id = pop_lowest(queue)
-    if not id then
+    if id == nil then
+      break
+    elseif not id then
+      skipped = skipped + 1
+    elseif queue.config.has_jobs and read_packed(queue.messages, job_field .. id).cleanup_of then
+      make_ready(queue, id, priority_max + 1) -- where no later call has to skip it
       skipped = skipped + 1
     else
       local _, _, key = attributes_of(has_keys and read_record(queue, id) or "")
-      end_message(queue, id, "removed", key)
+      end_message(queue, id, "dropped", key)
       dropped = dropped + 1
     end
   end
@@ -177,7 +186,7 @@ local function store(queue, id, delay_ms, data, options, at, is_held)
     redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
   end
   local is_delayed = not is_held and delay_ms ~= "0" and delay(queue, id, delay_ms, at)
-  local length = not (is_held or is_delayed) and acquire_key_slot(queue, id, options.key)
+  local length = not (is_held or is_delayed) and (options.acquire or acquire_key_slot)(queue, id, options.key)
     and make_ready(queue, id, options.priority)
   if queue.reserves and not (length and length <= backlog_min) then -- rare
     reserve_memory(queue.messages, id, options.keep_ms or queue.config.keep_finished_ms)

@@ -203,7 +203,7 @@ local function take(queue, request, consumer_id, due_at, reply, outcome)
         -- An id without a record is left over from a partial loss of data.
         skipped = skipped + 1
       elseif is_lost or has_expired then -- rare
-        end_message(queue, id, is_lost and "removed" or "expired", key)
+        end_message(queue, id, is_lost and "dropped" or "expired", key)
         skipped, may_be_earlier = skipped + 1, true
       elseif is_held then
         skipped = skipped + 4

@@ -135,6 +135,8 @@ class Rounds:
             queue("steps", receipt=receipt)
             queue("extend", receipt=receipt, visibility_ms=SHORT_MS, progress=1)
             for _ in range(2):
+                if ending != "expiry":  # nobody would consume the cleanups, and they never expire
+                    queue("on-failure", receipt=receipt, name=self.name(), message={"data": 1})
                 queue("step", receipt=receipt, name=self.name(), result="a page " * 2000)
             queue("suspend", receipt=receipt, name="go", kind="wait")
             queue("find", id=job)
@@ -143,6 +145,8 @@ class Rounds:
                 queue("ack", receipt=consume())
             elif ending == "cancel":
                 queue("cancel", id=job)
+                for _ in range(2):
+                    queue("ack", receipt=consume())
         self._deliver(topic, id=(job := self.name()))
         queue("cancel", id=job)
         queue("find-batch", batch=queue("batch", messages=[{"data": 1}], then={"data": 2})["batch"])

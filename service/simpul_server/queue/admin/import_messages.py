@@ -24,6 +24,7 @@ from simpul_server.queue.admin.export import EXAMPLE, ExportedMessage
 from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT
+from simpul_server.queue.jobs.on_failure import ON_FAILURE
 from simpul_server.queue.publishing.outgoing import HEADERS_OF_DEAD_LETTERS
 from simpul_server.queue.records import RESULT_DROPPED
 from simpul_server.queue.steps.journal import ImportedJournal, encode_journal
@@ -105,6 +106,8 @@ async def import_messages(queues: QueueContext, request: ImportRequest, caller: 
             queues.scripts.require(STEPS, f"messages[{position}].journal")
             if any(step.signals for step in message.journal.steps):  # they would not wake the job
                 queues.scripts.require_argument(SUSPEND, "signals")
+            if message.journal.cleanups or any(step.failed_attempts or step.children for step in message.journal.steps):
+                queues.scripts.require(ON_FAILURE, f"messages[{position}].journal")  # all three came with layout 7
         # Whoever redrives such a letter publishes it there.
         if message.headers and "dead-topic" in message.headers:
             caller.access.require("queue:publish", message.headers["dead-topic"])

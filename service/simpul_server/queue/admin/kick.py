@@ -12,6 +12,7 @@ from simpul_server.limits import QUEUE_MOVE_MAX
 from simpul_server.queue.admin.inspect import state_of
 from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.context import QueueContext
+from simpul_server.queue.dead_letters.skipped_jobs import SKIPPED_MAX
 from simpul_server.queue.fields import TOPIC_DEFAULT, Ids, MoveMax, checked_ids
 from simpul_server.store.scripts.multi_call_requests import Changes
 from simpul_server.store.scripts.script_call import Script
@@ -53,7 +54,9 @@ async def kick(queues: QueueContext, request: KickRequest) -> Kicked:
     if request.ids == []:
         return Kicked(0, (await state_of(queues, request.topic, request.subscription)).delayed)
     identities = CallIdentities("queue.kick", request, request.request_id)
-    return await make_ready(queues, request, identities, checked_ids(request.ids), request.max, state="delayed")
+    return await make_ready(
+        queues, request, identities, checked_ids(request.ids), request.max, skipped={}, state="delayed"
+    )
 
 
 async def make_ready(
@@ -62,16 +65,26 @@ async def make_ready(
     identities: CallIdentities,
     ids: list[str],
     count: int,
+    *,
+    skipped: dict[str, str],
     **arguments: object,
 ) -> Kicked:
-    """Make the messages with these ids ready; without ids, the first `count`. Large messages take several calls."""
-    reply = await queues.call(KICK, request, items=ids, max=count, **arguments)
-    kicked, offset = reply.kicked, 0
+    """Make the messages with these ids ready; without ids, the first `count`. Large messages take several calls.
+
+    Jobs that cannot resume do not count. They are added to `skipped` with the reason.
+    """
+    identity = identities.next() if skipped else None  # only the first call has the id of the request itself
+    reply = await queues.call(KICK, request, identity, items=ids, max=count, **arguments)
+    kicked, offset = 0, 0
     with Changes(are_made=True):
-        while count := reply.unexamined:
-            ids, offset = ids[-count:], offset + reply.skipped
+        while True:
+            kicked, offset = kicked + reply.kicked, offset + reply.skipped
+            texts = [text.decode() for text in reply.unresumable]
+            skipped.update(zip(texts[::2], texts[1::2], strict=True))
+            count = reply.unexamined
+            if not count or len(skipped) >= SKIPPED_MAX:
+                return Kicked(kicked, reply.left)
+            ids = ids[-count:]
             reply = await queues.call(
                 KICK, request, identities.next(), items=ids, max=count, offset=offset, **arguments
             )
-            kicked += reply.kicked
-    return Kicked(kicked, reply.left)

@@ -1,6 +1,6 @@
 """Group dead letters by their error. No index is kept: the letters are read page by page on each request."""
 
-from collections.abc import AsyncGenerator
+from collections.abc import AsyncGenerator, Container
 from contextlib import aclosing
 from heapq import nlargest
 from typing import Annotated
@@ -100,7 +100,9 @@ async def dead_groups(queues: QueueContext, request: DeadGroupsRequest) -> DeadG
     return DeadGroups(largest, page.next - sum(group.count for group in largest), page.total, page.next)
 
 
-async def ids_in_group(queues: QueueContext, topic: Topic, group: str, limit: int) -> list[str]:
+async def ids_in_group(
+    queues: QueueContext, topic: Topic, group: str, limit: int, excluded: Container[str] = ()
+) -> list[str]:
     """Ids of the oldest dead letters of a group. Raises SubscriptionUnknown.
 
     For an empty group it returns an id that no message has. To a script no ids would mean all, and it must still be
@@ -109,7 +111,9 @@ async def ids_in_group(queues: QueueContext, topic: Topic, group: str, limit: in
     ids: list[str] = []
     async with aclosing(_pages(queues, topic)) as pages:
         async for page in pages:
-            ids += (message_id for part in page.groups if part.group == group for message_id in part.ids.split("\0"))
+            for part in page.groups:
+                if part.group == group:
+                    ids += (message_id for message_id in part.ids.split("\0") if message_id not in excluded)
             if len(ids) >= limit:
                 break
     return list(dict.fromkeys(ids))[:limit] or [_NO_SUCH_ID]

@@ -73,6 +73,8 @@ class _Letter(NamedTuple):
     is_ready: bool
     journal: str
     """Its steps and signals, as they are stored."""
+    unresumable: str
+    """Why a redrive skips it; empty if it does not."""
 
 
 class _Move(NamedTuple):
@@ -107,7 +109,7 @@ class _Refused(NamedTuple):
 class Moved(NamedTuple):
     redriven: int
     refused: int
-    """Number of dead letters among the ready messages that no topic accepted."""
+    """Number of dead letters among the ready messages that no topic accepted, or that were skipped."""
     may_be_ready: bool
     """Whether there may be more dead letters among the ready messages."""
 
@@ -140,17 +142,20 @@ class DeadLetterMoves:
         identities: CallIdentities,
         *,
         access: Access,
-        redriven: int = 0,
+        skipped: dict[str, str],
+        restart: bool,
+        redriven: int,
     ) -> Moved:
         """Move dead letters to another topic, or back to the topic where each came from.
 
         A letter stays if the destination refuses it or if `access` does not allow publishing there. `redriven` is the
-        number of letters that the request has already redriven in place; they count towards `limit`.
+        number of letters that the request has already redriven in place; they count towards `limit`. Jobs that cannot
+        resume stay, too, and are added to `skipped` with the reason.
 
         Raises the refusal when nothing was redriven, and OutcomeUnknown when it is unknown what was redriven.
         """
         which: Which = "sent" if to is None else "all"
-        until_s, refused, has_more = steady_s() + _SEARCH_S, 0, True
+        until_s, refused, offset, has_more = steady_s() + _SEARCH_S, 0, 0, True
         errors: dict[Topic, SimpulError] = {}
         # Refused letters stay claimed until the end, so that the next call claims the letters behind them. The last
         # claim is ended first, because returned letters go to the head.
@@ -159,7 +164,18 @@ class DeadLetterMoves:
                 while has_more:
                     batch_ids = ids[:COPIED_AT_ONCE_MAX]
                     batch_limit = min(limit - redriven, COPIED_AT_ONCE_MAX)
-                    claim = await self._claim(source, identities.next(), which, batch_limit, batch_ids)
+                    claim = await self._claim(
+                        source,
+                        identities.next(),
+                        which,
+                        batch_limit,
+                        batch_ids,
+                        offset=offset,
+                        restart=1 if restart else b"",
+                    )
+                    unresumable = [letter for letter in claim.letters if letter.unresumable]
+                    skipped.update((letter.id, letter.unresumable) for letter in unresumable)
+                    offset += sum(not letter.is_ready for letter in unresumable)
                     ids = ids[max(len(batch_ids) - claim.unexamined, 0) :]
                     staying = await self._move_each(source, claim, to, errors, access)
                     if staying:
@@ -169,7 +185,12 @@ class DeadLetterMoves:
                     redriven += claim.claimed - len(staying)
                     refused += sum(letter.is_ready for letter in staying)
                     has_more = bool(ids) if batch_ids else claim.has_more and claim.claimed > 0
-                    if redriven >= limit or (errors and (to is not None or _should_stop_searching(errors, until_s))):
+                    is_searching = bool(errors or refused or offset)
+                    if (
+                        redriven >= limit
+                        or (errors and to)
+                        or (is_searching and _should_stop_searching(errors, until_s))
+                    ):
                         break
         for error in sorted(errors.values(), key=promises_no_change):
             if not redriven or not promises_no_change(error):
@@ -181,8 +202,9 @@ class DeadLetterMoves:
     ) -> list[_Letter]:
         """Move each claimed letter to its destination and return those to release. Refusals are added to `errors`. A
         destination that is already in `errors` is not tried again."""
-        staying: set[str] = set()
-        for destination, moves in self._destinations(source, claim.letters, to).items():
+        staying = {letter.id for letter in claim.letters if letter.unresumable}
+        resumable = [letter for letter in claim.letters if not letter.unresumable]
+        for destination, moves in self._destinations(source, resumable, to).items():
             error, left = errors.get(destination), moves
             if error is None:
                 refused = _check_access(access, destination, moves) or await self._move(
@@ -219,10 +241,12 @@ class DeadLetterMoves:
         return self._topics.get(to), _Move(letter, "", headers)
 
     async def _claim(
-        self, source: Topic, identity: RequestIdentity, which: Which, limit: int, ids: list[str]
+        self, source: Topic, identity: RequestIdentity, which: Which, limit: int, ids: list[str], **arguments: object
     ) -> _Claim:
         requested_at_s = steady_s()
-        reply = await self._topics.call(CLAIM, source, identity, items=ids, claim_ms=CLAIM_MS, which=which, max=limit)
+        reply = await self._topics.call(
+            CLAIM, source, identity, items=ids, claim_ms=CLAIM_MS, which=which, max=limit, **arguments
+        )
         if not reply.is_ok:
             raise refusal(reply, source.name, request_id=identity.key_suffix.decode())
         letters = [_letter(claimed) for claimed in reply.letters]
@@ -317,7 +341,16 @@ def _letter(claimed: Record) -> _Letter:
     if claimed.traceback:
         cause_headers["dead-traceback"] = claimed.traceback
     journal = claimed.journal.decode(errors="ignore") if claimed.journal else ""  # an error may end in a cut character
-    return _Letter(claimed.id, message, headers, cause_headers, last.time, claimed.reason == "redrive", journal)
+    return _Letter(
+        claimed.id,
+        message,
+        headers,
+        cause_headers,
+        last.time,
+        claimed.reason == "redrive",
+        journal,
+        claimed.unresumable,
+    )
 
 
 def _dead_letter_headers(source: Topic, letter: _Letter) -> dict[str, str]:

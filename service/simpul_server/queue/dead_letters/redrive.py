@@ -22,10 +22,11 @@ from simpul_server.error_registry import (
 )
 from simpul_server.limits import QUEUE_MOVE_MAX
 from simpul_server.queue.admin.inspect import state_of
-from simpul_server.queue.admin.kick import make_ready
+from simpul_server.queue.admin.kick import KICK, make_ready
 from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.dead_letters.dead_groups import GroupName, ids_in_group
+from simpul_server.queue.dead_letters.skipped_jobs import SKIPPED_MAX, SkippedJob, first_skipped
 from simpul_server.queue.fields import TOPIC_DEFAULT, Ids, MoveMax, checked_ids
 from simpul_server.store.scripts.multi_call_requests import Changes
 
@@ -45,6 +46,8 @@ class RedriveRequest(msgspec.Struct, forbid_unknown_fields=True):
     to: Name | None = None
     """Topic to send them to, which may be this one. Without it, each goes back to the topic where it died."""
     request_id: RequestId | None = None
+    restart: bool | UnsetType = UNSET
+    """Whether durable jobs forget their journals and run from the beginning. Otherwise they resume."""
 
 
 class Redriven(msgspec.Struct):
@@ -54,6 +57,11 @@ class Redriven(msgspec.Struct):
     """Number of dead letters that were redriven."""
     left: int
     """Number of dead letters that are left. If not all ready messages could be checked, all of them are counted."""
+    skipped: int | UnsetType = UNSET
+    """Number of durable jobs that were skipped, because they can only be restarted. They count in `left`, and not
+    towards `max`. Given only if there are any."""
+    skipped_jobs: list[SkippedJob] | UnsetType = UNSET
+    """The first 100 of them, each with the reason."""
 
 
 @operation(
@@ -69,32 +77,83 @@ async def redrive(queues: QueueContext, request: RedriveRequest, caller: Caller)
 
     If nothing was redriven, raises what a publish to the destination raises.
     """
-    ids, made_ready = checked_ids(request.ids), 0
-    limit = request.max if request.ids is None else len(request.ids)
-    if isinstance(request.group, str):
-        if request.ids is not None:
-            raise FieldInvalid(field="ids", reason="cannot be combined with group")
-        ids = await ids_in_group(queues, queues.topics.get(request.topic, request.subscription), request.group, limit)
-    identities = CallIdentities("queue.redrive", request, request.request_id)
-    revive = partial(make_ready, queues, request, identities, ids, request.max, state="dead")
-    if request.to == request.topic and request.subscription is None:
-        if not limit:
-            return Redriven(0, (await state_of(queues, request.topic)).dead)
-        revived = await revive()
-        return Redriven(revived.kicked, revived.left)
-    if request.to is not None:
-        encode_name("to", request.to)
-    elif limit:
-        made_ready = (await revive(leaves_sent=1)).kicked
-    moved = await queues.moves.redrive(
-        queues.topics.get(request.topic, request.subscription),
-        request.to,
-        limit,
-        ids,
-        identities,
-        access=caller.access,
-        redriven=made_ready,
-    )
-    with Changes(are_made=moved.redriven > 0):
-        state = await state_of(queues, request.topic, request.subscription)
-    return Redriven(moved.redriven, state.dead + (state.ready if moved.may_be_ready else moved.refused))
+    ids, run = checked_ids(request.ids), _Redrive(queues, request, caller)
+    if request.restart:
+        queues.scripts.require_argument(KICK, "restart")
+    if request.group is UNSET:
+        response = await run.redrive(ids, request.max if request.ids is None else len(request.ids))
+    elif request.ids is None:
+        response = await run.redrive_group(request.group)
+    else:
+        raise FieldInvalid(field="ids", reason="cannot be combined with group")
+    if run.skipped:
+        response.skipped, response.skipped_jobs = len(run.skipped), first_skipped(run.skipped)
+    return response
+
+
+class _Redrive:
+    """The calls of one request."""
+
+    def __init__(self, queues: QueueContext, request: RedriveRequest, caller: Caller) -> None:
+        self.skipped: dict[str, str] = {}
+        """The reason for each job that cannot resume."""
+        self._queues = queues
+        self._request = request
+        self._caller = caller
+        self._topic = queues.topics.get(request.topic, request.subscription)
+        self._identities = CallIdentities("queue.redrive", request, request.request_id)
+        self._redriven = 0
+
+    async def redrive_group(self, group: str) -> Redriven:
+        """Each further round takes other letters of the group in place of those that were skipped."""
+        wanted, examined = self._request.max, set[str]()
+        for _ in range(SKIPPED_MAX // QUEUE_MOVE_MAX):
+            skipped_before = len(self.skipped)
+            with Changes(are_made=self._redriven > 0):
+                ids = await ids_in_group(self._queues, self._topic, group, wanted, examined)
+                response = await self.redrive(ids, wanted)
+            examined.update(ids)
+            wanted = len(self.skipped) - skipped_before
+            if not wanted:
+                break
+        return response
+
+    async def redrive(self, ids: list[str], count: int) -> Redriven:
+        """Redrive the letters with these ids; without ids, the first `count`. The response includes earlier calls."""
+        queues, request, limit = self._queues, self._request, self._redriven + count
+        revive = partial(
+            make_ready,
+            queues,
+            request,
+            self._identities,
+            ids,
+            request.max,
+            skipped=self.skipped,
+            state="dead",
+            restart=1 if request.restart else b"",
+        )
+        if request.to == request.topic and request.subscription is None:
+            if not count:
+                return Redriven(0, (await state_of(queues, request.topic)).dead)
+            revived = await revive()
+            self._redriven += revived.kicked
+            return Redriven(self._redriven, revived.left)
+        if request.to is not None:
+            encode_name("to", request.to)
+        elif count:
+            self._redriven += (await revive(leaves_sent=1)).kicked
+        moved = await queues.moves.redrive(
+            self._topic,
+            request.to,
+            limit,
+            ids,
+            self._identities,
+            access=self._caller.access,
+            skipped=self.skipped,
+            restart=bool(request.restart),
+            redriven=self._redriven,
+        )
+        self._redriven = moved.redriven
+        with Changes(are_made=moved.redriven > 0):
+            state = await state_of(queues, request.topic, request.subscription)
+        return Redriven(moved.redriven, state.dead + (state.ready if moved.may_be_ready else moved.refused))

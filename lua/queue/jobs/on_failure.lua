@@ -1,0 +1,47 @@
+--- queue.on_failure: store a cleanup of a delivered job.
+-- Promises: a stale receipt stores nothing. The first cleanup of a name stays. See queue/lib/cleanup for its release.
+-- KEYS: fence queue
+-- ARGV:
+--   id: of the job
+--   delivery: attempt and time of its delivery
+--   generation: generation of its delivery
+--   name: of the cleanup
+--   cleanup_id: the id that its message will have
+--   key?: its ordering key if the job has none, empty = none
+--   message: its priority, keep_ms, headers and payload, as in queue/lib/cleanup
+-- Replies:
+--   OK entry:bytes: the cleanup of this name as it is stored, which may be an earlier one
+-- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
+-- Retry: always safe
+--- @use lib/memory, limits, queue/lib/cleanup, queue/lib/journal, queue/lib/journal_pages, queue/lib/queue, queue/lib/receipt
+--- @use queue/lib/record
+local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+if refusal then
+  return refusal
+end
+local id = ARGV.id
+local code, delivered = look_up_receipt(queue, id, ARGV.delivery, ARGV.generation, generation_of(ARGV.fence))
+if code ~= OK then
+  return { code }
+end
+local journal = open_journal(queue, id)
+local entry = find_entry(text_of(journal), cleanup_section, ARGV.name)
+if entry then
+  return { OK, entry }
+elseif #entries_in(text_of(journal), cleanup_section) >= cleanups_max then
+  return { JOURNAL_FULL, "cleanups", cleanups_max }
+end
+local _, _, key = attributes_of_delivery(delivered or "")
+local value = table.concat({ ARGV.cleanup_id, key ~= "" and key or ARGV.key, ARGV.message }, "\2")
+entry = journal_entry(cleanup_section, ARGV.name, "held", queue.now_ms, 0, value)
+journal.last = journal.last .. entry
+refusal = add_entries(journal, cleanup_section, {}) -- checks the size; a cleanup is no step
+if refusal then
+  return refusal
+end
+local job = read_packed(queue.messages, job_field .. id)
+job.has_cleanups = true
+ignore_maxmemory(queue.messages)
+save_journal(journal)
+redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
+return { OK, entry }

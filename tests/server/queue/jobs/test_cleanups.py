@@ -1,0 +1,285 @@
+"""Cleanups of durable jobs, through the operations and the real scripts."""
+
+from collections.abc import Awaitable, Callable
+from typing import Any
+
+import pytest
+
+from simpul_server.limits import CLEANUPS_MAX, JOURNAL_BYTES_MAX, STEP_BYTES_MAX
+from tests.harness.direct_node import DirectNode
+from tests.server.queue.jobs.test_steps import HOUR_MS, deliver, find, start
+
+Delivery = dict[str, Any]
+
+
+async def hold(node: DirectNode, delivery: Delivery, names: str = "abc", **message: Any) -> list[str]:
+    """Stores a cleanup for each letter, with the letter as its payload. Returns their ids."""
+    return [
+        (await node.ask("/queue/on-failure", **delivery, name=name, message={"data": name, **message}))["id"]
+        for name in names
+    ]
+
+
+async def drain(node: DirectNode, topic: str = "t", **queue: Any) -> list[list[Any]]:
+    """Acknowledges all messages. Returns the payloads that could be in flight together, round by round."""
+    rounds = []
+    while messages := (await node.ask("/queue/consume", topic=topic, max=100, **queue))["messages"]:
+        rounds.append([message["message"]["data"] for message in messages])
+        for message in messages:
+            await node.ask("/queue/ack", topic=topic, receipt=message["receipt"], **queue)
+    return rounds
+
+
+async def send_dead(node: DirectNode) -> None:
+    await node.queues.moves.send_dead(node.queues.topics.get("t"), "grave")
+
+
+async def export(node: DirectNode) -> list[dict[str, Any]]:
+    """The messages in the order of an export file."""
+    messages, cursor = [], ""
+    while cursor is not None:
+        page = await node.ask("/queue/export", topic="t", cursor=cursor)
+        messages, cursor = messages + page["messages"], page["cursor"]
+    return sorted(messages, key=lambda message: message["state"] == "waiting")
+
+
+def make_due(node: DirectNode, kind: str) -> None:
+    """Lets the job's time in a sorted set pass. The next consume does the due work."""
+    topic = node.queues.topics.get("t")
+    assert node.link.ask("ZADD", getattr(topic.partition, kind) + b"t", "XX", "CH", 1, "j") == 1
+    node.link.ask("ZADD", topic.partition.due, 1, topic.ready)
+
+
+def assert_nothing_is_left(node: DirectNode) -> None:
+    keys = node.queues.topics.get("t").partition
+    assert node.link.ask("HKEYS", keys.messages + b"t") == []
+    assert (
+        node.link.ask("EXISTS", *(kind + b"t" for kind in (keys.ordering_queue, keys.keys_in_flight, keys.urgent))) == 0
+    )
+
+
+async def bury(node: DirectNode, delivery: Delivery) -> None:
+    await node.ask("/queue/bury", **delivery, reason="broken")
+
+
+async def nack(node: DirectNode, delivery: Delivery) -> None:
+    await node.ask("/queue/nack", **delivery)
+
+
+async def undeliver(node: DirectNode, delivery: Delivery) -> None:
+    await node.ask("/queue/undeliver", topic="t", receipts=[delivery["receipt"]])
+
+
+async def sleep(node: DirectNode, delivery: Delivery) -> None:
+    await node.ask("/queue/suspend", **delivery, name="nap", kind="sleep", duration_ms=HOUR_MS)
+
+
+async def ack(node: DirectNode, delivery: Delivery) -> None:
+    await node.ask("/queue/ack", **delivery)
+
+
+async def cancel(node: DirectNode, _: Delivery) -> None:
+    await node.ask("/queue/cancel", topic="t", id="j")
+
+
+async def time_out(node: DirectNode, _: Delivery) -> None:
+    make_due(node, "inflight")
+
+
+async def expire(node: DirectNode, _: Delivery) -> None:
+    make_due(node, "expiring")
+
+
+async def outlive_retention(node: DirectNode, _: Delivery) -> None:
+    make_due(node, "dead")
+
+
+async def move(node: DirectNode, _: Delivery) -> None:
+    await send_dead(node)
+
+
+async def purge(node: DirectNode, _: Delivery) -> None:
+    await node.ask("/queue/purge", topic="t", ids=["j"])
+
+
+async def delete(node: DirectNode, _: Delivery) -> None:
+    await node.ask("/queue/delete", topic="t", force=True)
+
+
+Events = tuple[Callable[[DirectNode, Delivery], Awaitable[None]], ...]
+
+
+def _named(value: Any) -> str | None:
+    return "-".join(event.__name__ for event in value) if isinstance(value, tuple) else None
+
+
+@pytest.mark.parametrize(
+    ("events", "cause"),
+    [
+        *((events, "dead") for events in ((nack,), (time_out,))),
+        *(((bury, then), "dead") for then in (move, cancel, purge, outlive_retention)),
+        *(((cancel, then), "cancelled") for then in (nack, bury, sleep, undeliver, time_out)),
+        *(((first, cancel), "cancelled") for first in (sleep, undeliver)),
+        *(((first, expire), "expired") for first in (sleep, undeliver)),
+    ],
+    ids=_named,
+)
+async def test_failure_releases_cleanups_once_in_reverse_order_before_the_next_job_of_the_key(
+    node: DirectNode, events: Events, cause: str
+) -> None:
+    await node.ask("/queue/settings", topic="t", max_deliveries=1, max_length=2, retention_ms=HOUR_MS)
+    delivery = await start(node, key="k")
+    await node.ask("/queue/publish", topic="t", data="next", key="k")
+    await node.ask("/queue/pause", topic="t", publish=True)
+    await hold(node, delivery, "ab", key="other")
+    await node.ask("/queue/step", **delivery, name="a", result="x" * 1000)  # fills a page
+    (last,) = await hold(node, delivery, "c", keep_finished_ms=HOUR_MS, headers={"cleanup-of": "copied", "h": "1"})
+    for event in events:
+        await event(node, delivery)
+    assert await drain(node) == [["c"], ["b"], ["a"], ["next"]]
+    (kept,) = (message for message in await export(node) if message["id"] == last)
+    assert kept["headers"] == {"h": "1", "cleanup-of": "j", "cleanup-name": "c", "cleanup-cause": cause}
+    assert "expires_ms" not in kept
+    await node.ask("/queue/purge", topic="t", ids=["j", last])
+    assert_nothing_is_left(node)
+
+
+@pytest.mark.parametrize("events", [(ack,), (cancel, ack), (sleep, purge), (delete,), (bury, delete)], ids=_named)
+async def test_success_purge_and_delete_leave_no_cleanup(node: DirectNode, events: Events) -> None:
+    delivery = await start(node, key="k")
+    await hold(node, delivery)
+    for event in events:
+        await event(node, delivery)
+    assert_nothing_is_left(node)
+
+
+async def test_held_cleanup_is_stored_once_and_shown_only_in_the_journal(node: DirectNode) -> None:
+    first = await start(node, keep_finished_ms=HOUR_MS)
+    stored = await node.ask("/queue/on-failure", **first, name="a", message={"data": "\2", "priority": 3, "key": "k"})
+    assert stored["message"] == {"data": "\2", "priority": 3, "key": "k", "headers": {"cleanup-name": "a"}}
+    await nack(node, first)
+    second = await deliver(node)
+    stale = await node.refusal("/queue/on-failure", **first, name="b", message={"data": 1})
+    assert stale.code == "receipt_superseded"
+    assert await hold(node, second, "a") == [stored["id"]]
+    assert (await node.ask("/queue/steps", **second))["cleanups"] == [stored]
+    assert [message["id"] for message in await export(node)] == ["j"]
+    await bury(node, second)
+    released = (await node.ask("/queue/find", topic="t", id=stored["id"]))["message"]
+    assert (released["priority"], released["key"], released["data"]) == (3, "k", stored.pop("message")["data"])
+    assert (await find(node))["journal"]["cleanups"] == [stored | {"released": True}]
+
+
+async def test_cleanups_are_limited_in_number_size_and_options(node: DirectNode) -> None:
+    delivery, large = await start(node), "x" * (STEP_BYTES_MAX - 2)
+
+    async def refusal(**message: Any) -> Any:
+        return (await node.refusal("/queue/on-failure", **delivery, name="more", message={"data": 1} | message)).fields
+
+    assert (await refusal(ttl_ms=HOUR_MS))["field"] == "message.ttl_ms"
+    assert (await refusal(key="\2"))["field"] == "message.key"
+    assert (await refusal(data=large + "x"))["field"] == "message.data"
+    await hold(node, delivery, data=large)
+    assert (await refusal(data=large))["limit"] == JOURNAL_BYTES_MAX
+    await ack(node, delivery)
+    delivery = await start(node)
+    await hold(node, delivery, "".join(chr(0x100 + number) for number in range(CLEANUPS_MAX)))
+    assert (await refusal())["unit"] == "cleanups"
+
+
+@pytest.mark.parametrize("key", [None, "k"])
+async def test_cleanups_run_one_at_a_time_whatever_ends_them(node: DirectNode, key: str | None) -> None:
+    await node.ask("/queue/settings", topic="t", key_concurrency=3)
+    delivery = await start(node, key=key)
+    _, _, waiting, _, active, _ = await hold(node, delivery, "abcdef")
+    await bury(node, delivery)
+    await purge(node, delivery)
+    assert (await node.ask("/queue/find", topic="t", id=active))["ahead"] == 1
+    await node.ask("/queue/cancel", topic="t", id=waiting)
+    await bury(node, await deliver(node))
+    await node.ask("/queue/purge", topic="t", ids=[active])
+    await node.ask("/queue/redrive", topic="t")
+    assert await drain(node) == [["d"], ["b"], ["a"], ["f"]]
+    assert_nothing_is_left(node)
+
+
+@pytest.mark.parametrize("priority", [0, 9])
+async def test_drop_oldest_releases_cleanups_and_never_drops_one(node: DirectNode, priority: int) -> None:
+    await node.ask("/queue/settings", topic="t", max_length=1, overflow="drop_oldest")
+    delivery = await start(node, keep_finished_ms=HOUR_MS)
+    await hold(node, delivery, "a", priority=priority)
+    await nack(node, delivery)
+    for number in range(4):
+        await node.ask("/queue/publish", topic="t", data=number, priority=priority)
+    await node.ask("/queue/import", topic="copy", messages=await export(node))
+    assert await drain(node) == await drain(node, "copy") == [["a", 3]]
+    assert_nothing_is_left(node)
+
+
+async def test_cleanups_go_only_to_the_subscription_of_their_job(node: DirectNode) -> None:
+    for subscription in "xy":
+        await node.ask("/queue/subscribe", topic="t", subscription=subscription)
+    await node.ask("/queue/publish", topic="t", id="j", data=0)
+    delivery = await deliver(node, subscription="x") | {"subscription": "x"}
+    await hold(node, delivery, "ab")
+    await bury(node, delivery)
+    await node.ask("/queue/redrive", topic="t", subscription="x", restart=True)
+    assert await drain(node, subscription="x") == [["b"], ["a"], [0]]
+    assert await drain(node, subscription="y") == [[0]]
+    assert node.link.ask("EXISTS", node.queues.topics.get("t").partition.shared + b"t") == 0
+
+
+async def test_dead_cleanup_returns_from_a_dead_letter_topic_as_a_cleanup(node: DirectNode) -> None:
+    await node.ask("/queue/publish", topic="t", id='a/"ä\\', data=0)
+    delivery = await deliver(node)
+    await hold(node, delivery)
+    await bury(node, delivery)
+    await bury(node, await deliver(node))
+    await send_dead(node)
+    assert (await node.ask("/queue/redrive", topic="grave"))["redriven"] == 1
+    assert await drain(node) == [["b"], ["a"], ["c"]]
+
+
+@pytest.mark.parametrize("key", [None, "k"])
+@pytest.mark.parametrize("events", [(sleep,), (cancel,), (bury,)], ids=_named)
+async def test_held_and_released_cleanups_survive_an_export(node: DirectNode, events: Events, key: str | None) -> None:
+    delivery = await start(node, key=key)
+    await hold(node, delivery)
+    for event in events:
+        await event(node, delivery)
+    if key:
+        await node.ask("/queue/publish", topic="t", data="next", key=key)
+    for _ in range(2):
+        await node.ask("/queue/import", topic="copy", messages=await export(node))
+    await node.ask("/queue/cancel", topic="copy", id="j")
+    assert await drain(node, "copy") == [["c"], ["b"], ["a"]] + [["next"]] * bool(key)
+
+
+async def test_job_that_expired_before_its_import_releases_its_cleanups(node: DirectNode) -> None:
+    await hold(node, await start(node), "ab")
+    (job,) = await export(node)
+    await node.ask("/queue/import", topic="copy", messages=[job | {"expires_ms": 1}])
+    assert await drain(node, "copy") == [["b"], ["a"]]
+
+
+async def test_done_job_releases_no_cleanup_after_an_import(node: DirectNode) -> None:
+    delivery = await start(node, keep_finished_ms=HOUR_MS)
+    await hold(node, delivery)
+    await ack(node, delivery)
+    messages = await export(node)
+    await delete(node, delivery)
+    await node.ask("/queue/import", topic="t", messages=messages)
+    await cancel(node, delivery)
+    await purge(node, delivery)
+    assert_nothing_is_left(node)
+
+
+@pytest.mark.parametrize(
+    ("edit", "field"), [({"released": True}, "[0].message"), ({"name": "b"}, ""), ({"id": "\2"}, "[0].id")]
+)
+async def test_import_refuses_a_damaged_cleanup(node: DirectNode, edit: dict[str, Any], field: str) -> None:
+    await hold(node, await start(node), "ab")
+    messages = await export(node)
+    messages[0]["journal"]["cleanups"][0] |= edit
+    refusal = await node.refusal("/queue/import", topic="copy", messages=messages)
+    assert refusal.fields["field"] == "messages[0].journal.cleanups" + field
