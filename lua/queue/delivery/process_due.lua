@@ -3,13 +3,14 @@
 --   are removed, and waiting consumers are woken. queue.consume does the same work, so consumers need not wait for the owner.
 -- KEYS: fence duty queue
 -- Replies:
---   OK moved left_ms forward:text is_idle?:
+--   OK moved left_ms forward:text is_idle? checks?:array:
 --     number of messages moved; time until the next work is due, -1 = none; topic to which the
 --     dead letters should be sent, empty = none
---     is_idle = 1 when queue.expire_subscription is to be called
+--     is_idle = 1 when queue.expire_subscription is to be called; checks: see claim_checks in queue/lib/child_checks
 -- Complexity: O(log m) with m messages of the topic; processes at most 1000 timed-out deliveries and 100 due messages of each other
 --   kind, and wakes at most 1000 consumers; see also queue/lib/compaction
---- @use lib/duty, lib/memory, queue/lib/compaction, queue/lib/due, queue/lib/process_due, queue/lib/queue, queue/lib/subscription
+--- @use lib/duty, lib/memory, queue/lib/child_checks
+--- @use queue/lib/compaction, queue/lib/due, queue/lib/process_due, queue/lib/queue, queue/lib/subscription
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 local duty, assignment, node = KEYS.duty, ARGV.assignment, ARGV.node
 refusal = refusal or refuse_duty(duty, assignment, node)
@@ -18,10 +19,11 @@ if refusal then
 end
 ignore_maxmemory(queue.due)
 redis.call("SET", duty, assignment .. " " .. node)
+local checks = queue.config.has_jobs and claim_checks(queue) or {}
 local moved, at = process_due(queue)
 if (not at or at > queue.now_ms) and compact_ready(queue) then
   at = queue.now_ms
   set_due_time(queue, at, nil)
 end
 local forward = redis.call("EXISTS", queue.dead) == 1 and queue.config.dead_letter_topic or ""
-return { OK, moved, at and math.max(at - queue.now_ms, 0) or -1, forward, idle_state(queue) and 1 or 0 }
+return { OK, moved, at and math.max(at - queue.now_ms, 0) or -1, forward, idle_state(queue) and 1 or 0, checks[1] and checks }

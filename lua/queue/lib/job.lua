@@ -3,14 +3,16 @@
 --
 -- A finished message keeps its fields (see queue/lib/record), so nothing is copied and its id stays taken.
 --
--- Every key costs each call of a queue's scripts, so jobs have no key of their own. They use three bands of scores in `expiring`:
+-- Every key costs each call of a queue's scripts, so jobs have no key of their own. They use four bands of scores in `expiring`:
 --   a time                               besides the messages that expire then: the field of a batch that expires then
 --   finished_band + a time               a finished message that is kept until then
 --   cancelling_band + hash of consumer   a message in flight whose cancellation was requested
+--   check_band + a time                  children that are checked then (see queue/lib/child_checks)
 --
 -- Nodes are notified of jobs on one channel: `e` or `c`, the queue's key `ready`, <nul>, and the id of a message that has ended or
 -- the consumer whose message is being cancelled (simpul_server/queue/jobs/job_notices.py).
---- @use limits, queue/lib/cleanup, queue/lib/due, queue/lib/message, queue/lib/read_budget, queue/lib/record
+--- @use limits, queue/lib/child_checks
+--- @use queue/lib/cleanup, queue/lib/due, queue/lib/message, queue/lib/read_budget, queue/lib/record
 
 local finished_band, cancelling_band = 281474976710656, 562949953421312
 local jobs_channel = ":jobs"
@@ -65,11 +67,19 @@ local function start_followers(queue, id, how, job)
   if job.cleanup_of then
     advance_chain(queue, id, job.cleanup_of)
   end
+  -- A job that was removed or moved may be about to return, so its children are left to their periodic check.
+  if how ~= "removed" and how ~= "dead" then
+    check_children_of(queue, job)
+  end
   if job.batch and not job.is_counted then
     job.is_counted = true
     local batch = read_packed(messages, batch_field .. job.batch)
     if batch.pending and batch.stem == job.stem then
       batch.pending, batch.failed = batch.pending - 1, batch.failed + (how == "done" and 0 or 1)
+      if batch.check and batch.pending == 0 then
+        batch.has_ended = true
+        schedule_check(queue, batch.check, queue.now_ms)
+      end
       save_batch(queue, job.batch, batch)
     end
     if how == "buried" then
@@ -87,7 +97,7 @@ local function end_job(queue, id, how, result)
   if job.group and read_packed(messages, coalesce_field .. job.group).id == id then
     redis.call("HDEL", messages, coalesce_field .. job.group)
   end
-  if job.has_cleanups and how ~= "done" or job.cleanup_of or job.batch and not job.is_counted then -- rare
+  if job.has_cleanups and how ~= "done" or job.cleanup_of or job.children or job.batch and not job.is_counted then -- rare
     start_followers(queue, id, how, job)
   end
   if keep_ms == 0 then

@@ -3,7 +3,7 @@
 -- before the time that it has.
 --- @use lib/memory, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/journal, queue/lib/last_errors
 --- @use queue/lib/message, queue/lib/poison_messages, queue/lib/queue, queue/lib/rate, queue/lib/read_budget, queue/lib/record
---- @use queue/lib/subscription, queue/lib/waiting_consumers
+--- @use queue/lib/child_checks, queue/lib/subscription, queue/lib/waiting_consumers
 local batch_max, retry_ms = 100, 1000
 
 -- The first members of a sorted set whose time has come.
@@ -142,8 +142,10 @@ local function next_due(queue)
     first_of(queue.seen, 0)
   )
   if config.has_jobs then
-    local score = redis.call("ZRANGEBYSCORE", queue.expiring, finished_band, "+inf", "WITHSCORES", "LIMIT", 0, 1)[2]
-    at = math.min(at, score and score - finished_band or math.huge)
+    for _, band in ipairs({ finished_band, check_band }) do
+      local score = redis.call("ZRANGEBYSCORE", queue.expiring, band, "+inf", "WITHSCORES", "LIMIT", 0, 1)[2]
+      at = math.min(at, score and score - band or math.huge)
+    end
   end
   if config.dead_letter_topic and redis.call("EXISTS", queue.dead) == 1 then
     at = math.min(at, now_ms + retry_ms)

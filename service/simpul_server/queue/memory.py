@@ -7,10 +7,12 @@ optional data, which shrinks as the level rises (api/memory_classes.py).
 import logging
 import math
 from collections import defaultdict
+from collections.abc import Callable
 
 from simpul_server.api.memory_classes import ERROR_BYTES_MAX, OPTIONAL_BYTES_MAX, Level
 from simpul_server.api.names import RequestIdentity
 from simpul_server.keys import Partition
+from simpul_server.limits import STEP_BYTES_MAX
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.connection.memory_limit import MemoryLimit
 from simpul_server.store.scripts.script_call import Script
@@ -75,16 +77,24 @@ class QueueMemory:
         keep_ms = min(keep_ms, identity.keep_ms or self._scripts.outcome_keep_ms)
         return RequestIdentity(identity.key_suffix, identity.fingerprint, keep_ms)
 
-    async def optional(self, partition: Partition, parts: list[bytes], dropped: bytes = b"") -> list[bytes]:
-        """The optional data of one call, with `dropped` in place of the parts for which there is no room."""
+    async def optional(
+        self,
+        partition: Partition,
+        parts: list[bytes],
+        dropped: bytes = b"",
+        is_needed: Callable[[int], object] = lambda _: False,
+    ) -> list[bytes]:
+        """The optional data of one call, with `dropped` in place of the parts for which there is no room.
+        `is_needed` says by its position whether a part stays like the result of a step."""
         limit = self._scripts.memory_limit(partition)
         if limit.points_above is None:
             return parts
         await limit.wait_for_eviction()
         if limit.level:
             bytes_max = OPTIONAL_BYTES_MAX[limit.level]
-            self.count_dropped(sum(len(part) > bytes_max for part in parts))
-            parts = [part if len(part) <= bytes_max else dropped for part in parts]
+            fits = [len(part) <= (STEP_BYTES_MAX if is_needed(at) else bytes_max) for at, part in enumerate(parts)]
+            self.count_dropped(fits.count(False))
+            parts = [part if has_room else dropped for part, has_room in zip(parts, fits, strict=True)]
         limit.meter.count(sum(map(len, parts)))
         return parts
 

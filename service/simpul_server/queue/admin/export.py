@@ -20,6 +20,7 @@ from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, KeepFinishedMs, Priority
 from simpul_server.queue.records import RESULT_DROPPED, FinishedState, Job, last_delivery, message_of
 from simpul_server.queue.steps.journal import Journal, decode_journal
+from simpul_server.queue.steps.outcomes import is_child_id
 from simpul_server.queue.topics import Topic
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
@@ -198,6 +199,6 @@ def _exported(part: Part, stored: Record) -> ExportedMessage:
         result=UNSET if stored.result in (b"", RESULT_DROPPED) else msgspec.Raw(stored.result),
         result_dropped=stored.result == RESULT_DROPPED,
         cancelling=job.is_cancelled,
-        in_batch=job.batch is not None and state not in ("dead", "finished"),
+        in_batch=job.batch is not None and not is_child_id(stored.id) and state not in ("dead", "finished"),
         follows_batch=bool(stored.follows_batch),
     )

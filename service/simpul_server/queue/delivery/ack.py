@@ -42,6 +42,7 @@ from simpul_server.queue.fields import CONSUMER_DEFAULT, TOPIC_DEFAULT, ConsumeM
 from simpul_server.queue.publishing.outgoing import pack_texts
 from simpul_server.queue.records import RESULT_DROPPED
 from simpul_server.queue.refusals import receipt_refusal, refusal
+from simpul_server.queue.steps.outcomes import is_child_id
 from simpul_server.queue.topics import Topic
 from simpul_server.runtime.time_slices import TimeSlice
 from simpul_server.store.connection.congestion import Rank
@@ -227,9 +228,12 @@ async def _call_with_results(
     identity: RequestIdentity,
     **arguments: Any,
 ) -> Reply:
-    """Results are optional data, because refusing the ack would keep consumers from emptying the topics."""
+    """Results are optional data, because refusing the ack would keep consumers from emptying the topics. That of a
+    child is kept like that of a step, because its parent cannot finish without it."""
     if any(results) and queues.supports_jobs:  # older scripts keep no message
-        arguments["results"] = pack_texts(await queues.memory.optional(topic.partition, results, RESULT_DROPPED))
+        ids = arguments["items"][::3]
+        kept = await queues.memory.optional(topic.partition, results, RESULT_DROPPED, lambda at: is_child_id(ids[at]))
+        arguments["results"] = pack_texts(kept)
     reply: Reply = await queues.topics.call(script, topic, identity, **arguments)
     return reply
 
