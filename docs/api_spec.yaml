@@ -3530,6 +3530,142 @@ paths:
       parameters:
       - *id001
       tags: *id003
+  /queue/on-failure:
+    post:
+      operationId: storeCleanup
+      summary: Store a message that is published if the job becomes a dead letter, is cancelled, expires or is dropped.
+      description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
+
+
+        Needs the scope `queue:consume` for `topic`, `queue:publish` for `topic`.'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/OnFailureRequest'
+            examples:
+              '1':
+                value:
+                  topic: t
+                  receipt: 1.1.1763890000123.order-17
+                  name: refund
+                  message:
+                    data:
+                      refund: 17
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Cleanup'
+              examples:
+                '1':
+                  value:
+                    name: refund
+                    id: cleanup-6f1c0e52a9d34b7788e0
+                    at_ms: 1763890000456
+                    released: false
+                    message:
+                      data:
+                        refund: 17
+                      headers:
+                        cleanup-name: refund
+        '400':
+          description: 'Refused: `request_malformed`, `body_not_json`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '401':
+          description: 'Refused: `key_missing`, `key_unknown`, `key_expired`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '403':
+          description: 'Refused: `origin_foreign`, `scope_missing`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '404':
+          description: 'Refused: `subscription_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '408':
+          description: 'Refused: `request_timeout`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '409':
+          description: 'Refused: `receipt_expired`, `receipt_superseded`, `already_acked`, `journal_full`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '413':
+          description: 'Refused: `payload_too_large`, `body_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '415':
+          description: 'Refused: `encoding_unsupported`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '421':
+          description: 'Refused: `host_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '422':
+          description: 'Refused: `field_invalid`, `field_missing`, `field_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '429':
+          description: 'Refused: `quota_exceeded`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '431':
+          description: 'Refused: `head_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '500':
+          description: 'Refused: `internal_error`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '503':
+          description: 'Refused: `connections_full`, `buffers_full`, `keys_unconfirmed`, `store_unavailable`, `store_busy`,
+            `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`, `store_disk_failed`, `store_unsettled`,
+            `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`, `script_absent`,
+            `fence_missing`, `fence_stale`, `generation_delayed`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '504':
+          description: 'Refused: `outcome_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      tags: *id003
   /queue/pause:
     post:
       operationId: pauseTopic
@@ -13761,6 +13897,42 @@ components:
       required:
       - receipt
       additionalProperties: false
+    OnFailureRequest:
+      type: object
+      description: Which cleanup to store.
+      properties:
+        receipt:
+          type: string
+          maxLength: 600
+          minLength: 1
+          description: Identifies one delivery. Each delivery has a receipt of its own.
+        name:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Name of the cleanup, unique among those of its job.
+        message:
+          $ref: '#/components/schemas/OutgoingMessage'
+          description: The message to publish, with `data` and optionally `headers`, `priority`, `keep_finished_ms` and `key`.
+            If the job has an ordering key, the message gets that one.
+        topic:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'Name of the topic. Default: `"default"`.'
+        subscription:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'Subscription of the topic. Without it: the topic''s own queue.'
+      required:
+      - receipt
+      - name
+      - message
+      additionalProperties: false
     PauseRequest:
       type: object
       description: What to pause. Fields that are not given stay as they are.
@@ -14027,6 +14199,9 @@ components:
           maxLength: 512
           minLength: 1
           description: Makes it safe to repeat the request. A repeat with the same id gets the result of the first request.
+        restart:
+          type: boolean
+          description: Whether durable jobs forget their journals and run from the beginning. Otherwise they resume.
       additionalProperties: false
     RunScheduleRequest:
       type: object
@@ -17349,9 +17524,36 @@ components:
           type: integer
           format: int64
           description: Number of dead letters that are left. If not all ready messages could be checked, all of them are counted.
+        skipped:
+          type: integer
+          format: int64
+          description: Number of durable jobs that were skipped, because they can only be restarted. They count in `left`,
+            and not towards `max`. Given only if there are any.
+        skipped_jobs:
+          type: array
+          items:
+            $ref: '#/components/schemas/SkippedJob'
+          description: The first 100 of them, each with the reason.
       required:
       - redriven
       - left
+    SkippedJob:
+      type: object
+      description: A dead letter that can be redriven only with `restart`.
+      properties:
+        id:
+          type: string
+          description: Id of the dead letter.
+        reason:
+          type: string
+          description: '`cleanup_released` or `continued_after_failure`.'
+        detail:
+          type: string
+          description: The reason, for people.
+      required:
+      - id
+      - reason
+      - detail
     ScheduleRun:
       type: object
       description: The message of the schedule is stored.

@@ -801,6 +801,15 @@ class Nacked(Struct, kw_only=True):
     delay_ms: int | None = None
 
 
+class OnFailureRequest(Request):
+    path = "/queue/on-failure"
+    receipt: str
+    name: str
+    message: OutgoingMessage
+    topic: str | None = None
+    subscription: str | None = None
+
+
 class PauseRequest(Request):
     path = "/queue/pause"
     topic: str | None = None
@@ -937,11 +946,20 @@ class RedriveRequest(Request):
     max: int | None = None
     to: str | None = None
     request_id: str | None = None
+    restart: bool | None = None
+
+
+class SkippedJob(Struct, kw_only=True):
+    id: str
+    reason: str
+    detail: str
 
 
 class Redriven(Struct, kw_only=True):
     redriven: int
     left: int
+    skipped: int | None = None
+    skipped_jobs: list[SkippedJob] | None = None
 
 
 class RunScheduleRequest(Request):
