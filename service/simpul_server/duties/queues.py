@@ -1,4 +1,4 @@
-"""Processes topics when something in them is due: expired deliveries, ended delays, and dead letters to move.
+"""Processes topics when something in them is due: expired deliveries, ended delays, dead letters and children.
 
 Redis stores the next due time of each partition. The partition's owner reads it once and sleeps until then. It is
 notified if something becomes due earlier. It does not poll while nothing is due.
@@ -6,6 +6,7 @@ notified if something becomes due earlier. It does not poll while nothing is due
 
 import logging
 
+from simpul_server.duties.children import ChildSupervisor
 from simpul_server.duties.scheduler import DutyAssignment, check_duty
 from simpul_server.errors import SimpulError
 from simpul_server.keys import Partition
@@ -26,6 +27,7 @@ class ProcessDueQueues:
         self._scripts = scripts
         self._topics = topics
         self._moves = moves
+        self._children = ChildSupervisor(scripts, topics)
 
     async def work(self, partition: Partition, assigned: DutyAssignment) -> float | None:
         """Process the topics that are due, and return the seconds until the next ones. Raises DutyStale, or what the
@@ -42,6 +44,8 @@ class ProcessDueQueues:
         check_duty(reply, topic.partition)
         if reply.code == "subscription_unknown":
             return  # the subscription was removed meanwhile
+        if reply.checks:
+            await self._children.check(topic, reply.checks)
         if reply.is_idle:
             await expire(self._topics, topic)
         if reply.forward:
