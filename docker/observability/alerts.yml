@@ -117,6 +117,20 @@ groups:
         annotations:
           summary: "{{ $labels.topic }} has {{ $value }} dead letters"
           page: docs/operate/runbook.md#simpuldeadletters
+      # A new series counts in full, because increase() misses the attempts with which it begins.
+      - alert: SimpulTaskFailing
+        expr: |-
+          (sum by (topic, subscription, task) (
+            (simpul_task_attempts_total{outcome="failed"} unless last_over_time(simpul_task_attempts_total[1h] offset 15m))
+            or increase(simpul_task_attempts_total{outcome="failed"}[15m])) >= 5)
+          / sum by (topic, subscription, task) (
+            (simpul_task_attempts_total unless last_over_time(simpul_task_attempts_total[1h] offset 15m))
+            or increase(simpul_task_attempts_total[15m])) > 0.5
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.topic }} {{ $labels.task }}: {{ $value | humanizePercentage }} of the attempts fail"
+          page: docs/operate/runbook.md#simpultaskfailing
       # Leave out locks that are meant to be held for long, such as that of an elected leader: {lock!~"leader|.*-leader"}
       - alert: SimpulLockBlocked
         expr: max by (lock) (max_over_time(simpul_lock_blocked_seconds[5m])) > 300

@@ -29,6 +29,7 @@ from tests.harness.support import (
     running,
     wait_until,
 )
+from tests.server.queue.test_task_stats import heartbeat
 
 FOLDER = ROOT / "docker/observability"
 RULES = yaml.safe_load((FOLDER / "alerts.yml").read_text())
@@ -122,6 +123,7 @@ def use_everything(node: NodeProcess) -> None:
     node.post("/lock/acquire", {"resource": "r", "owner": "alice", "ttl_ms": 60_000})
     node.post("/lock/release", {"resource": "r", "owner": "nobody"})
     node.post("/queue/publish", {"topic": "t", "data": 1})
+    node.post("/queue/heartbeat", heartbeat({"task": "ship", "done": 1, "run_times": [{"mean_ms": 5, "count": 1}]}))
     node.post("/cache/put", {"key": "k", "value": 1})
     node.post("/cache/get", {"key": "k"})
 
@@ -157,7 +159,12 @@ def test_alerts_are_raised_when_a_cluster_is_harmed_and_not_before(watched: Watc
     wait_until(lambda: prometheus.firing == set(), "the alerts of the start to end", SOON_S)
     first.post("/queue/settings", {"topic": "left alone", "max_length": 1})
     bury(first)
-    raised("SimpulDeadLetters")
+    report = heartbeat({"task": 'sh"ip\n', "done": 25, "failed": 50})
+    for node in watched.nodes:
+        node.ok("/queue/heartbeat", **report)
+    raised("SimpulDeadLetters", "SimpulTaskFailing")
+    once = "sum(simpul_task_attempts_total) == 75 and sum(simpul_task_dead_letters) == 1"
+    wait_until(partial(prometheus.finds, once), "three nodes to count the tasks once", SOON_S)
     server.kept_client().config_set("maxmemory-policy", "allkeys-lru")
     raised("SimpulTopicStuck", "SimpulTopicFull", "SimpulRedisEvictsLocks")
     first.post("/lock/acquire", {"resource": "held", "owner": "alice", "ttl_ms": 30_000})
@@ -311,6 +318,24 @@ def test_certificate_alert_fires_its_days_ahead(tmp_path: Path, alert: str, days
     series = {'simpul_certificate_left_seconds{certificate="ca"}': f"{days * 86_400 + 60}-15x40"}
     assert not difference(tmp_path, alert, series, "0m", [])
     assert not difference(tmp_path, alert, series, "5m", [{"certificate": "ca"}])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("failed", "done", "fires"),
+    [
+        pytest.param("0+2x160", "0+1x160", True, id="steady"),
+        pytest.param("_x130 50x30", "_x130 25x30", True, id="one burst in a new series"),
+        pytest.param("0x100 0+2x60", "9000+1x160", True, id="after a good past"),
+        pytest.param("0+1x160", "0+2x160", False, id="mostly done on another node"),
+        pytest.param("_x130 4x30", "_x130 0x30", False, id="few attempts"),
+        pytest.param("9000x160", "0+1x160", False, id="recovered"),
+    ],
+)
+def test_failing_task_alert_follows_the_recent_share(tmp_path: Path, failed: str, done: str, fires: bool) -> None:
+    name = 'simpul_task_attempts_total{{topic="t",task="ship",outcome="{}",instance="{}"}}'.format
+    series = {name("failed", "n1"): failed, name("done", "n2"): done}
+    assert not difference(tmp_path, "SimpulTaskFailing", series, "40m", [{"topic": "t", "task": "ship"}] * fires)
 
 
 def test_every_alert_leads_to_its_chapter() -> None:

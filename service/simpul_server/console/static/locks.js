@@ -5,6 +5,7 @@ import { follow, get, nameIn, post } from "./api.js";
 import { Action, Excerpt, ForgottenHolders, Json, Link, Name, Problem, Table, count, duration, live, moment, useCursor, useLive } from "./parts.js";
 
 const EVENTS_SHOWN = 100;
+const HISTORY_LOADED = 50;
 const named = (text) => html`<${Name}>${text}<//>`;
 
 export function Locks() {
@@ -36,7 +37,7 @@ function useEvents(lock) {
     const end = new AbortController();
     const add = (some) => setEvents((before) => [...some, ...before].slice(0, EVENTS_SHOWN));
     const run = async () => {
-      add((await get(nameIn("/lock", lock), { history: 50 }, end.signal)).history.events);
+      add((await get(nameIn("/lock", lock), { history: HISTORY_LOADED }, end.signal)).history.events);
       await follow(`/events?lock=${encodeURIComponent(lock)}`, (name, event) => !live.isPaused && event.event && add([event]), end.signal);
       setError({ title: "New events are no longer shown.", detail: "The node has stopped or lost Redis. Reload the page." });
     };
@@ -45,6 +46,8 @@ function useEvents(lock) {
   }, [lock]);
   return { events, error };
 }
+
+const partOf = (rows, total) => rows.length < total && html`<p class="quiet">These are ${count(rows.length)} of ${count(total)}.</p>`;
 
 export function Lock({ names: [resource] }) {
   const { value, error, reload } = useLive(() => get(nameIn("/lock", resource)), [resource]);
@@ -65,16 +68,19 @@ export function Lock({ names: [resource] }) {
       ["Lease left", (row) => duration(row.expires_in_ms), true],
       ["Metadata", (row) => (row.metadata ? html`<${Json} value=${row.metadata} />` : "–")],
     ]} />
+    ${partOf(value.holders, value.holder_count)}
     ${value.holder_count > 0 && html`<div class="actions"><${Action} label="Force release" danger fields=${[{ name: "reason", title: "Reason, for the history and the audit log" }]}
       question=${`Take ${resource} away from its holders? They may still be working.`} run=${release} onDone=${reload} /></div>`}
     <h2>Wait queue</h2>
     <${Table} label="Wait queue" rows=${value.waiters} none="Nobody waits." columns=${[
-      ["Position", (row) => row.position, true], ["Owner", (row) => named(row.owner)], ["Mode", (row) => row.mode], ["Since", (row) => duration(row.waits_ms), true]]} />`}
+      ["Position", (row) => row.position, true], ["Owner", (row) => named(row.owner)], ["Mode", (row) => row.mode], ["Since", (row) => duration(row.waits_ms), true]]} />
+    ${partOf(value.waiters, value.waiter_count)}`}
     <h2>History</h2>
     <${Problem} error=${eventsError} />
     <${Table} label="History" rows=${events} none="Nothing has happened since this page was opened. Events are recorded while somebody watches." columns=${[
       ["When", (row) => moment(row.at_ms)], ["Event", (row) => row.event], ["Owner", (row) => named(row.owner)],
-      ["Fencing token", (row) => html`<code>${String(row.token)}</code>`], ["Reason", (row) => html`<${Excerpt}>${row.reason}<//>`]]} />`;
+      ["Fencing token", (row) => html`<code>${String(row.token)}</code>`], ["Reason", (row) => html`<${Excerpt}>${row.reason}<//>`]]} />
+    ${events.length >= HISTORY_LOADED && html`<p class="quiet">These are the latest ${events.length} events. There may be earlier ones.</p>`}`;
 }
 
 /** How long the oldest of the holds that block a wait has lasted. */
@@ -98,5 +104,6 @@ export function Waits() {
       ["Waits for", (row) => duration(row.waits_ms), true],
       ["Position", (row) => row.position, true],
     ]} />
+    ${value?.more && html`<p class="quiet">More requests wait. The page of a lock shows its own.</p>`}
     ${value && html`<p class="quiet">${count(value.deadlocks)} deadlocks ended since ${value.leader} became leader.</p>`}</div>`;
 }

@@ -4,6 +4,7 @@ import { html } from "./vendor/htm-preact.js";
 import { get } from "./api.js";
 import { Chart, Problem, moment, needsKey, plural, useLive } from "./parts.js";
 import { Stuck, isSameTopic, loadStuck } from "./stuck.js";
+import { TASKS_EVERY_MS, getStatistics } from "./tasks.js";
 
 const CHARTS = [
   ["requests_per_s", "Requests per second"],
@@ -35,12 +36,13 @@ function Day({ value }) {
 export function Now() {
   const cluster = useLive(() => get("/cluster"), []);
   const stuck = useLive(loadStuck, []);
+  const failing = useLive(() => getStatistics("/tasks/failing"), [], TASKS_EVERY_MS);
   const day = useLive(() => get("/history"), [], 60_000);
   const warnings = cluster.value?.warnings ?? [];
   if (needsKey(cluster.error)) return html`<${Problem} error=${cluster.error} />`;
   return html`<${Problem} error=${cluster.error} />
     <${Faults} cluster=${cluster.value} backlogs=${stuck.value?.backlogs ?? []} />
-    <section><h2>Stuck</h2><${Stuck} ...${stuck} /></section>
+    <section><h2>Stuck</h2><${Stuck} ...${stuck} failing=${failing} /></section>
     ${warnings.length > 0 && html`<details><summary>${plural(warnings.length, "setting")} that may cost data or locks one day</summary><ul>${warnings.map((item) => html`<li>${item}</li>`)}</ul></details>`}
     <section><h2>The last 24 hours of this node</h2><${Problem} error=${day.error} /><${Day} ...${day} /></section>`;
 }

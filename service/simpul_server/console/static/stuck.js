@@ -1,6 +1,6 @@
 // The list of what is stuck. It has each problem once; what waits on purpose is named below it.
 
-import { html } from "./vendor/htm-preact.js";
+import { html, useState } from "./vendor/htm-preact.js";
 import { get, nameIn, post } from "./api.js";
 import { heldFor } from "./locks.js";
 import { Link, Name, Problem, TopicLink, Whole, backlogOf, count, duration, pathOf, pathOfJob, plural, titleOf } from "./parts.js";
@@ -20,6 +20,12 @@ const settingsOf = async ({ topic, subscription }) => (await get(nameIn("/queue"
 function deadLetters(topic) {
   return html`<li><${Bold}>${titleOf(topic)}<//> has ${plural(topic.dead, "dead letter")}.
     <${Link} class="button" to=${pathOf(topic, "dead")}>See why<//></li>`;
+}
+
+function failingTask(item) {
+  const topic = html`<${Bold}>${titleOf(item)}<//>`;
+  return html`<li>${item.task ? html`The task <${Bold}>${item.task}<//> of ${topic}` : topic} has failed ${count(item.failed)} of ${count(item.failed + item.done)} recent attempts.
+    <${Link} class="button" to=${pathOf(item, "delayed")}>See the topic<//></li>`;
 }
 
 function causeOfBacklog(topic) {
@@ -55,13 +61,33 @@ function blockedLock([wait, ...others]) {
 
 const standbysOfLock = (waits) => html`<${Link} to=${["locks", waits[0].waits_for]}><${Name}>${waits[0].waits_for}<//><//> (${count(waits.length)})`;
 const pausedTopic = (topic) => html`<${TopicLink} topic=${topic} /> (${count(topic.ready + topic.waiting)})`;
-const note = (title, items) => items.length > 0 && html`<p class="quiet">${title}: ${items.map((item, at) => [at > 0 && ", ", item])}</p>`;
+const note = (title, items) => items.length > 0 && html`<p class="quiet">${title}: ${items.slice(0, SHOWN).map((item, at) => [at > 0 && ", ", item])}
+  ${items.length > SHOWN && ` and ${items.length - SHOWN} more`}</p>`;
 
-export function Stuck({ value, error }) {
+/** The first problems of one kind, and how many others there are. `isCut`: there may be more than were loaded. */
+function Kind({ items, line, title, isCut, page = "topics" }) {
+  const [showsAll, setShowsAll] = useState(false);
+  const shown = showsAll ? items : items.slice(0, SHOWN);
+  const hidden = items.length - shown.length;
+  return html`${shown.map(line)}
+    ${hidden > 0 && html`<li>More ${title}: ${isCut && "at least "}${hidden}. <button class="button" onClick=${() => setShowsAll(true)}>Show them</button></li>`}
+    ${!hidden && isCut && html`<li>There may be more ${title}. <${Link} class="button" to=${[page]}>See all ${page}<//></li>`}`;
+}
+
+export function Stuck({ value, error, failing }) {
   if (!value) return html`<${Problem} error=${error} />`;
-  const { blocking, dead, backlogs, longDeliveries, blockedLocks, standbys, paused } = value;
-  const found = [...blocking.map(blockingJob), ...dead.map(deadLetters), ...backlogs.map(backlog), ...longDeliveries.map(longDelivery), ...blockedLocks.map(blockedLock)];
-  return html`${found.length ? html`<ul class="stuck">${found}</ul>` : html`<p class="quiet">No dead letters, no old messages, no long deliveries, no blocked locks.</p>`}
+  const { blocking, dead, backlogs, longDeliveries, blockedLocks, standbys, paused, isCut } = value;
+  const kinds = [
+    { items: blocking, line: blockingJob, title: "jobs that block others", isCut: isCut.blocking },
+    { items: failing.value?.tasks ?? [], line: failingTask, title: "tasks that mostly fail", isCut: failing.value?.more },
+    { items: dead, line: deadLetters, title: "topics with dead letters", isCut: isCut.dead },
+    { items: backlogs, line: backlog, title: "topics with a backlog", isCut: isCut.backlogs },
+    { items: longDeliveries, line: longDelivery, title: "topics with a long delivery", isCut: isCut.longDeliveries },
+    { items: blockedLocks, line: blockedLock, title: "blocked locks", isCut: isCut.blockedLocks, page: "locks" },
+  ];
+  const found = kinds.filter((kind) => kind.items.length || kind.isCut).map((kind) => html`<${Kind} key=${kind.title} ...${kind} />`);
+  return html`<${Problem} error=${failing.error} />
+    ${found.length ? html`<ul class="stuck">${found}</ul>` : html`<p class="quiet">No dead letters, ${failing.value && "no failing tasks, "}no old messages, no long deliveries, no blocked locks.</p>`}
     ${note("Locks with standbys", standbys.map(standbysOfLock))}
     ${note("Paused with a backlog", paused.map(pausedTopic))}`;
 }
@@ -104,25 +130,34 @@ function groupByLock(waits) {
 export async function loadStuck() {
   const topicsBy = async (sort, limit) => (await get("/queues", { sort, limit })).topics;
   const findAll = async (topics, find) => (await Promise.all(topics.map(find))).filter(Boolean);
-  const [dead, oldest, deepest, running, { waits }] = await Promise.all([
-    topicsBy("dead", SHOWN),
+  const [dead, oldest, deepest, running, { waits, more }] = await Promise.all([
+    topicsBy("dead", TOPICS_CHECKED),
     topicsBy("ready_age", 2 * SHOWN),
     topicsBy("depth", TOPICS_CHECKED),
     topicsBy("running", TOPICS_CHECKED),
     get("/locks/waits"),
   ]);
-  const blocking = (await findAll(running, findBlocking)).slice(0, SHOWN);
+  const blocking = await findAll(running, findBlocking);
   const hasNoBlockingJob = (topic) => !blocking.some((item) => isSameTopic(item.topic, topic));
   const old = oldest.filter((topic) => topic.ready_age_ms > OLD_MS);
   const onlyWaiting = deepest.filter((topic) => topic.waiting && !topic.ready && !old.some((other) => isSameTopic(topic, other)));
   const backlogs = await findAll([...old, ...onlyWaiting.slice(0, SHOWN)].filter(hasNoBlockingJob), findBacklog);
+  const blockedLocks = groupByLock(waits.filter((wait) => !wait.is_standby)).filter(([longest]) => longest.waits_ms > LONG_WAIT_MS);
+  const lastRunningMs = running[TOPICS_CHECKED - 1]?.longest_delivery_ms;
   return {
     blocking,
     dead: dead.filter((topic) => topic.dead),
-    backlogs: backlogs.filter((topic) => !topic.settings.paused_out).sort((topic, other) => other.ageMs - topic.ageMs).slice(0, SHOWN),
+    backlogs: backlogs.filter((topic) => !topic.settings.paused_out).sort((topic, other) => other.ageMs - topic.ageMs),
     paused: backlogs.filter((topic) => topic.settings.paused_out),
-    longDeliveries: running.filter((topic) => topic.longest_delivery_ms > LONG_DELIVERY_MS && hasNoBlockingJob(topic)).slice(0, SHOWN),
-    blockedLocks: groupByLock(waits.filter((wait) => !wait.is_standby)).filter(([longest]) => longest.waits_ms > LONG_WAIT_MS).slice(0, SHOWN),
-    standbys: groupByLock(waits.filter((wait) => wait.is_standby)).slice(0, SHOWN),
+    longDeliveries: running.filter((topic) => topic.longest_delivery_ms > LONG_DELIVERY_MS && hasNoBlockingJob(topic)),
+    blockedLocks,
+    standbys: groupByLock(waits.filter((wait) => wait.is_standby)),
+    isCut: {
+      blocking: blocking.length > 0 && lastRunningMs > BLOCKING_MS,
+      dead: dead[TOPICS_CHECKED - 1]?.dead > 0,
+      backlogs: old.length === 2 * SHOWN || (backlogs.length > 0 && onlyWaiting.length > SHOWN),
+      longDeliveries: lastRunningMs > LONG_DELIVERY_MS,
+      blockedLocks: blockedLocks.length > 0 && more,
+    },
   };
 }

@@ -9,6 +9,7 @@ import { Action, Chart, Excerpt, JobLink, Link, Name, Problem, Table, TopicLink,
 import { ConflictsOfTopic } from "./workers.js";
 import { Search, SearchField } from "./search.js";
 import { Settings } from "./settings.js";
+import { Tasks } from "./tasks.js";
 
 const CHART_EVERY_MS = 10_000;
 const SEEN_MAX = 360;
@@ -68,6 +69,7 @@ function Queue({ about, state }) {
     ${found && html`<${State} about=${about} found=${found} />`}
     ${found && html`<${ConflictsOfTopic} about=${about} settings=${found.settings} />`}
     <${Course} about=${about} />
+    <${Tasks} about=${about} changes=${changes} />
     <div class="actions">
       ${found && html`<${Pause} about=${about} settings=${found.settings} onDone=${reload} /><${Settings} about=${about} settings=${found.settings} onDone=${reload} />`}
       <${SearchField} about=${about} />

@@ -1,14 +1,40 @@
 // The workers that have reported lately, and what each is running.
 
-import { html, useState } from "./vendor/htm-preact.js";
+import { html, useRef, useState } from "./vendor/htm-preact.js";
 import { get, nameIn } from "./api.js";
-import { JobLink, Name, Problem, Table, TopicLink, duration, useCursor, useLive } from "./parts.js";
+import { describe } from "./messages.js";
+import { Call, JobLink, Link, Name, Problem, Table, TopicLink, duration, pathOfJob, useCursor, useLive } from "./parts.js";
 
 const JOBS_SHOWN = 5;
 const CONFLICTS_EVERY_MS = 10_000;
+const DESCRIBED_AT_ONCE = 100;
+const QUEUES_DESCRIBED = 20;
 
-function Running({ worker: { running, subscription }, nowMs }) {
-  const line = ({ topic, id, attempt, since_ms }) => html`<div key=${`${topic} ${id}`}><${JobLink} topic=${{ topic, subscription }} id=${id} />
+const keyOf = (subscription, { topic, id, since_ms }) => JSON.stringify([topic, subscription, id, since_ms]);
+
+/** The calls of the running jobs, by `keyOf`. Each update reads some of those that are not `known`, the visible ones first. */
+async function callsOf(workers, known) {
+  const [calls, unknown] = [new Map(), new Map()];
+  const jobs = workers.flatMap(({ subscription, running }) => running.map((job, place) => ({ ...job, subscription, place, key: keyOf(subscription, job) })));
+  for (const job of jobs.sort((item, other) => item.place - other.place)) {
+    const queue = JSON.stringify([job.topic, job.subscription]);
+    if (known.has(job.key)) calls.set(job.key, known.get(job.key));
+    else unknown.set(queue, [...(unknown.get(queue) ?? []), job].slice(0, DESCRIBED_AT_ONCE));
+  }
+  // If a read fails, as for a subscription that was just removed, its jobs keep their ids.
+  await Promise.allSettled([...unknown.values()].slice(0, QUEUES_DESCRIBED).map(async (some) => {
+    const { messages } = await describe({ topic: some[0].topic, subscription: some[0].subscription }, { ids: some.map(({ id }) => id) });
+    for (const { id, call } of messages) calls.set(some.find((job) => job.id === id).key, call);
+  }));
+  return calls;
+}
+
+function Running({ worker: { running, subscription }, calls, nowMs }) {
+  const link = (job) => {
+    const [about, call] = [{ topic: job.topic, subscription }, calls.get(keyOf(subscription, job))];
+    return call ? html`<${Link} to=${pathOfJob(about, job.id)}><${Call}>${call}<//><//>` : html`<${JobLink} topic=${about} id=${job.id} />`;
+  };
+  const line = ({ topic, id, attempt, since_ms }) => html`<div key=${`${topic} ${id}`}>${link({ topic, id, since_ms })}
     <small>for ${duration(nowMs - since_ms)}${attempt > 1 && `, attempt\u00a0${attempt}`}</small></div>`;
   if (!running.length) return "nothing";
   return html`${running.slice(0, JOBS_SHOWN).map(line)}
@@ -44,7 +70,11 @@ const topicsToCompare = (workers = []) => [...new Map(workers.flatMap(({ subscri
 export function Workers({ names: [chosen = ""] }) {
   const [topic, setTopic] = useState(chosen);
   const [after, pager] = useCursor([topic]);
-  const { value, error } = useLive(() => get("/workers", { topic, after }), [topic, after]);
+  const calls = useRef(new Map());
+  const { value, error } = useLive(async () => {
+    const page = await get("/workers", { topic, after });
+    return { ...page, calls: (calls.current = await callsOf(page.workers, calls.current)) };
+  }, [topic, after]);
   return html`<form class="filters" onSubmit=${(event) => event.preventDefault()}>
       <label>Topic <input placeholder="all" value=${topic} onInput=${(event) => setTopic(event.target.value)} /></label>
     </form>
@@ -55,7 +85,7 @@ export function Workers({ names: [chosen = ""] }) {
       ["Worker", (row) => html`<${Name}>${row.name}<//><small><${Name}>${row.host}<//>${row.pid != null && `, process\u00a0${row.pid}`}</small>`],
       ["Topics", (row) => row.topics.map((name) => html`<div><${TopicLink} topic=${{ topic: name, subscription: row.subscription }} /></div>`)],
       ["Busy", (row) => `${row.running.length}${row.concurrency == null ? "" : `\u00a0of\u00a0${row.concurrency}`}`, true],
-      ["Running", (row) => html`<${Running} worker=${row} nowMs=${value.now_ms} />`],
+      ["Running", (row) => html`<${Running} worker=${row} calls=${value.calls} nowMs=${value.now_ms} />`],
       ["Up for", (row) => duration(value.now_ms - row.started_ms), true],
       ["Last heartbeat", (row) => `${duration(value.now_ms - row.seen_ms)}\u00a0ago`, true],
     ]} />`}
