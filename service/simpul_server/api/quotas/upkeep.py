@@ -12,7 +12,7 @@ UPKEEP = frozenset(
     (
         *("/lock/renew", "/lock/downgrade", "/lock/release"),
         *("/queue/extend", "/queue/ack", "/queue/nack", "/queue/bury", "/queue/undeliver", "/queue/heartbeat"),
-        *("/queue/steps", "/queue/step", "/queue/suspend"),
+        *("/queue/steps", "/queue/step", "/queue/suspend", "/queue/fail-step", "/queue/children", "/queue/on-failure"),
     )
 )
 """Operations that are upkeep whatever their fields say."""
