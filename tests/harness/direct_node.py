@@ -16,6 +16,7 @@ import msgspec
 import pytest
 
 from simpul_server.api.caller import PRESENT, Caller
+from simpul_server.api.memory_classes import REFUSED_FROM, STORES_NOTHING
 from simpul_server.api.names import NOT_REPEATED
 from simpul_server.api.operation import Declared, Perform, operations_in
 from simpul_server.api.read import reads_in
@@ -186,8 +187,15 @@ class DirectNode:
         if path not in self._performs:
             self._performs[path] = declared.bind(self._services)
         request = msgspec.json.decode(msgspec.json.encode(body), type=declared.request)
-        async with asyncio.timeout(ANSWER_MOST_S):
-            return msgspec.json.decode(msgspec.json.encode(await self._performs[path](request, caller)))
+        memory = getattr(declared, "memory", STORES_NOTHING)
+        if (case := memory.special_case) and case.applies and case.applies(request):
+            memory = case.memory
+        before = REFUSED_FROM.set(memory.refused_from)
+        try:
+            async with asyncio.timeout(ANSWER_MOST_S):
+                return msgspec.json.decode(msgspec.json.encode(await self._performs[path](request, caller)))
+        finally:
+            REFUSED_FROM.reset(before)
 
     async def ask_another(self, path: str, /, **body: Any) -> Any:
         """Like `ask`, through another node, so that this node learns of a write only by its notification."""

@@ -38,7 +38,8 @@ def _requests_of(memory: MemoryClass) -> Iterator[str]:
                 has_decisions = True
             else:
                 yield link
-        yield from (f"{link} ({condition})" for condition, other in operation.memory.exceptions if other is memory)
+        if (case := operation.memory.special_case) and case.memory is memory:
+            yield f"{link} ({case.condition})"
     if has_decisions:
         yield "the decisions of the cluster; every GET"
 

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from simpul_server.api.audit_log import AuditLog
 from simpul_server.api.caller import Caller
-from simpul_server.api.memory_classes import FOLLOW_UP, REFUSED_FROM, STORES_NOTHING, refused_from
+from simpul_server.api.memory_classes import REFUSED_FROM, STORES_NOTHING, Level
 from simpul_server.api.names import request_id_of
 from simpul_server.api.operation import Declared, Operation, Perform, Services
 from simpul_server.api.quotas.refusal_pace import RefusalPace
@@ -97,13 +97,13 @@ class BoundOperation:
         return refusal
 
 
-async def invoke(operation: BoundOperation, request: Request, caller: RemoteCaller) -> Any:
+async def invoke(operation: BoundOperation, request: Request, caller: RemoteCaller) -> Any:  # noqa: PLR0912 - hot path
     """Perform a request, and return its reply. Raises CallerGone, and a SimpulError for every other failure.
 
     The request is decoded only when its key is accepted and the rate limit admits it, so a flood costs the node little.
     The current task must have its own copy of `operation.context`, or have set the same variables.
     """
-    traffic, started_s = operation.traffic, 0.0
+    traffic, memory, started_s = operation.traffic, operation.memory, 0.0
     try:
         access = caller.authenticate(operation.path, needs_key=operation.needs_key)
         if access.tenant and operation.path not in PROBES:
@@ -115,9 +115,12 @@ async def invoke(operation: BoundOperation, request: Request, caller: RemoteCall
         started_s = perf_counter()
         traffic.in_flight += operation.in_flight_step
         try:
-            if operation.memory.refused_from and (request.is_in_step or operation.memory is FOLLOW_UP):
-                REFUSED_FROM.set(refused_from(operation.memory, request))
+            if memory.refused_from and (request.is_in_step or len(request.body) <= memory.exempt_bytes):
+                # The job of a step holds memory, and frees that only after the write.
+                REFUSED_FROM.set(Level.OVERDRAWN if request.is_in_step else None)
             decoded = await request.decode()
+            if (case := memory.special_case) and case.applies and case.applies(decoded):
+                REFUSED_FROM.set(case.memory.refused_from)
             perform = operation.performs[type(decoded)]
             if access is not ANYBODY:
                 operation.checks[type(decoded)](access, decoded)

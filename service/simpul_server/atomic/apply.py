@@ -55,8 +55,7 @@ from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 
-APPLY = Script("atomic.apply", rank=Rank.BEGINNING)
-_APPLY_AND_STORE = APPLY._replace(needs_memory=True)
+APPLY = Script("atomic.apply", needs_memory=True, rank=Rank.BEGINNING)
 _RECEIPT = "1.1.1763890000123.order-17"
 
 
@@ -66,10 +65,14 @@ class AtomicContext(NamedTuple):
     leases: Leases
 
 
+def _adds_no_data(request: AtomicRequest) -> bool:
+    return not any(isinstance(item, PublishMessage | PutValue | IncrementValue) for item in request.operations)
+
+
 @operation(
     GROUP,
     name="runAtomically",
-    memory=NEW_WORK.unless("no publish, put or increment", ENDING),
+    memory=NEW_WORK.unless("no publish, put or increment", ENDING, _adds_no_data),
     needs=(NeedOfEach("operations"),),
     path="/atomic",
     errors=(OperationRefused, TagNotShared, PayloadTooLarge, StoreNearlyFull),
@@ -116,12 +119,10 @@ async def apply(services: AtomicContext, request: AtomicRequest) -> AtomicDone:
             await turn.yield_to_loop()
     of = plan.partition
     identity = identity_of("atomic", request, request.request_id)
-    stores = any(isinstance(item, PublishMessage | PutValue | IncrementValue) for item in request.operations)
-    script = _APPLY_AND_STORE if stores else APPLY
     await _drop_results_without_room(queues, plan, request.operations)
     call = partial(
         queues.scripts.call,
-        script,
+        APPLY,
         of,
         identity,
         keys=plan.keys,

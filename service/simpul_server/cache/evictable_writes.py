@@ -1,11 +1,11 @@
 """Writes of evictable values. They are never refused for lack of memory: they are skipped, and remove the old value."""
 
 from collections.abc import Awaitable, Callable
-from functools import cache
 from typing import Annotated, Literal
 
 from msgspec import Meta
 
+from simpul_server.api.memory_classes import NEW_WORK, REFUSED_FROM
 from simpul_server.cache.context import CacheContext
 from simpul_server.error_registry import StoreOutOfMemory
 from simpul_server.keys import Partition
@@ -33,8 +33,9 @@ async def write_or_skip(
     stores them. With `skip`, it need not send the values.
     """
     if not caches.scripts.accepts(script, "evictable"):
-        return await call(script)  # the scripts of 0.4.0 are active, and store ordinary values
-    script, budget = _never_refused(script), caches.scripts.memory_limit(partition).eviction
+        REFUSED_FROM.set(NEW_WORK.refused_from)  # the scripts of 0.4.0 are active, and store ordinary values
+        return await call(script)
+    budget = caches.scripts.memory_limit(partition).eviction
     size_bytes += _OUTCOME_BYTES
     if budget.has_room(size_bytes):
         budget.begin_write(size_bytes)
@@ -45,8 +46,3 @@ async def write_or_skip(
         finally:
             budget.end_write(size_bytes)
     return await call(script, skip=1)
-
-
-@cache
-def _never_refused(script: Script) -> Script:
-    return script._replace(needs_memory=False)

@@ -75,7 +75,7 @@ _JSON_NULL = Raw(b"null")
 @operation(
     STORED,
     name="putValue",
-    memory=NEW_WORK.unless("`evictable`", CACHE),
+    memory=NEW_WORK.unless("`evictable`", CACHE, lambda request: request.evictable is True),
     needs=(Need("cache:write", "key"), Need("cache:write", "tags")),
     errors=(PayloadTooLarge, StoreNearlyFull, VersionMismatch, FillSuperseded),
     refusal={"ok": False},

@@ -84,7 +84,7 @@ _VERSION = 68_719_476_737
 @operation(
     STORED,
     name="putValues",
-    memory=NEW_WORK.unless("`evictable`", CACHE),
+    memory=NEW_WORK.unless("`evictable`", CACHE, lambda request: request.evictable is True),
     needs=(NeedOfEach("items"),),
     path="/cache/mput",
     errors=(PayloadTooLarge, StoreNearlyFull),

@@ -50,7 +50,12 @@ class RateVerdict(msgspec.Struct):
 @operation(
     ADMITTED,
     name="rateLimit",
-    memory=NEW_WORK.unless("for a count that exists, or with `per_ms` of up to a minute", BEGUN),
+    # A short window frees its memory soon, as a short lease does.
+    memory=NEW_WORK.unless(
+        "for a count that exists, or with `per_ms` of up to a minute",
+        BEGUN,
+        lambda request: request.per_ms <= LEASE_MS_SHORT,
+    ),
     needs=(Need("cache:write", "key"),),
     errors=(StoreNearlyFull,),
     examples=(Example({"key": "api:ada", "limit": 100, "per_ms": 60_000}, RateVerdict(True, 99, 0)),),
@@ -62,8 +67,8 @@ async def rate_limit(caches: CacheContext, request: RateLimitRequest) -> RateVer
     name = encode_name("key", request.key)
     place = Place(caches.keys.partition_of(name), b"%d:%b" % (request.per_ms, name))
     memory = caches.scripts.memory_limit(place.partition)
-    # A short window frees its memory soon, as a short lease does.
-    refused_from = REFUSED_FROM.get() if request.per_ms > LEASE_MS_SHORT else None
+    # Only the script knows whether the count exists, so it gets the verdict.
+    refused_from = REFUSED_FROM.get()
     memory_refusal = memory.refusal if refused_from and memory.level >= refused_from else None
     reply = await caches.scripts.call(
         RATE_LIMIT,

@@ -32,6 +32,7 @@ from simpul_server.error_registry import (
 from simpul_server.limits import (
     LEASE_MS_DEFAULT,
     LEASE_MS_MIN,
+    LEASE_MS_SHORT,
     LOCK_HOLD_MS_MAX,
     LOCK_LIMIT_MAX,
     LOCK_METADATA_BYTES_MAX,
@@ -137,7 +138,7 @@ _TOKENS = {"r1": 68_719_476_737, "r2": 68_719_476_738}
 @operation(
     LEASE,
     name="acquireLock",
-    memory=LONG_LEASE.unless("a lease of up to 60 s", BEGUN),
+    memory=BEGUN.unless("a lease of more than 60 s", LONG_LEASE, lambda request: request.ttl_ms > LEASE_MS_SHORT),
     needs=(Need("lock:use", "resource"),),
     errors=(
         LockHeld,

@@ -36,8 +36,8 @@ REFUSALS = {
 EXAMPLE_RECEIPT, EXAMPLE_TOKEN = "1.1.1763890000123.order-17", 68_719_476_737
 ACK = {"op": "queue.ack", "topic": "t", "receipt": EXAMPLE_RECEIPT, "result": LARGE}
 CHANGES: dict[str | tuple[str, str], dict[str, Any]] = {
-    "/lock/acquire": {"resource": "r2", "ttl_ms": LEASE_MS_SHORT + 1},
-    ("/lock/acquire", "a lease of up to 60 s"): {"resource": "r2", "ttl_ms": LEASE_MS_SHORT},
+    "/lock/acquire": {"resource": "r2", "ttl_ms": LEASE_MS_SHORT},
+    ("/lock/acquire", "a lease of more than 60 s"): {"resource": "r2", "ttl_ms": LEASE_MS_SHORT + 1},
     "/lock/renew": {"ttl_ms": 2 * HOUR_MS},
     "/queue/ack": {"result": LARGE},
     "/queue/bury": {"error": "failed", "traceback": LARGE},
@@ -75,7 +75,8 @@ def cases_of(operation: Operation) -> Iterator[Case]:
     path, example = operation.path, dict(operation.examples[0].request)
     if path != NEEDS_TWO_SERVERS:
         yield Case(path, path, example | CHANGES.get(path, {}), operation.memory)
-    for condition, memory in operation.memory.exceptions:
+    if operation.memory.special_case:
+        condition, memory, _ = operation.memory.special_case
         yield Case(f"{path} with {condition}", path, example | CHANGES[path, condition], memory)
     if operation.memory is classes.FOLLOW_UP:
         yield Case(f"{path} with little data", path, example, classes.BEGUN)

@@ -8,11 +8,12 @@ from functools import partial
 from hashlib import blake2b
 from typing import Any, Protocol
 
+from simpul_server.api.memory_classes import REFUSED_FROM
 from simpul_server.api.names import NOT_REPEATED, RequestIdentity, encode_name, own_identity
 from simpul_server.api.scope import Access
 from simpul_server.error_registry import OutcomeUnknown
 from simpul_server.errors import SimpulError
-from simpul_server.limits import LEASE_MS_SHORT, LOCK_WAIT_S_MAX
+from simpul_server.limits import LOCK_WAIT_S_MAX
 from simpul_server.lock.context import LockContext
 from simpul_server.lock.holds.endings import Withdrawn, leave_queues, release_holds, withdraw
 from simpul_server.lock.holds.hold import RENEW, Hold, LeaseResult, call_and_record_leases
@@ -70,7 +71,7 @@ class Claim:
         """Last places in the queues, after a wait that ended without the lock."""
         if len(groups) > 1 or len(groups[0]) > 1 or is_reentrant:
             self.identify()
-        if request.ttl_ms > LEASE_MS_SHORT:
+        if REFUSED_FROM.get():  # the memory class is LONG_LEASE
             for locks in groups:
                 text_bytes = sum(len(lock.name_in_keys) + len(self._owner) + len(detail) for lock in locks)
                 context.scripts.take_long_leases(locks[0].partition, len(locks), text_bytes)

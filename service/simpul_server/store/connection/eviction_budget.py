@@ -61,7 +61,8 @@ class EvictionBudget:
     def end_write(self, size: int) -> None:
         self._in_flight -= size
         self._written_since_poll += size
-        self._meter.count(size)
+        if 100 * self._written_since_poll > self._meter.maxmemory > 0:
+            self._meter.poll()
 
     def on_poll(self) -> None:
         self._written_since_poll = 0

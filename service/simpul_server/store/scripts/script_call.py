@@ -30,7 +30,7 @@ class Script(NamedTuple):
 
     name: str
     needs_memory: bool = False
-    """Whether Redis stores what is sent. The memory class of the operation decides when such a call is refused."""
+    """Whether Redis stores what is sent. Such a call is metered, and refused as the request's memory class says."""
     rank: Rank = Rank.OWN
     is_relied_on: bool = False
     """Whether the response of this read-only script waits for the replicas, as that of every other script does."""
