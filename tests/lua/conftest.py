@@ -5,6 +5,7 @@ from collections.abc import Iterator
 import pytest
 
 from tests.harness.support import RedisServer, ServersByFlavour
+from tests.lua.memory_rules import with_first_write_check
 from tests.lua.runner import Runner
 from tests.lua.stepped_redis import SteppedRedis
 from tests.simulator.redis import determinism
@@ -25,4 +26,6 @@ def servers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, Redi
 @pytest.fixture
 def run(any_server: SteppedRedis) -> Runner:
     any_server.reset_clock()
-    return Runner(any_server)
+    runner = Runner(any_server)
+    runner.scripts = with_first_write_check(runner.scripts, any_server)
+    return runner

@@ -1,20 +1,26 @@
-"""Above `maxmemory`, holders keep their locks, short leases are granted, and queues can be emptied."""
+"""Above `maxmemory`, each script passes or is refused as the memory class of its operation says."""
+
+import sys
 
 import pytest
 
+from simpul_server.api.memory_classes import STORES_NOTHING
+from simpul_server.catalog import OPERATIONS
 from simpul_server.limits import LEASE_MS_SHORT
+from simpul_server.store.lua_build.bundle import shipped
+from simpul_server.store.scripts.script_call import Script
+from tests.lua import groups
+from tests.lua.memory_rules import CALLER_DECIDES, DISPENSABLE, ESSENTIAL, classes_of, describe, must_pass, scripts_of
 from tests.lua.runner import Message, Runner, detail, out_of_memory
-from tests.lua.test_every_script import call, prepare
+from tests.lua.test_every_script import MUTATIONS, call, prepare
 
-PASSING = [
-    *("lock.acquire", "lock.wait", "lock.release", "lock.renew", "lock.upgrade", "lock.downgrade", "lock.withdraw"),
-    *("lock.hand_over", "lock.renew_session", "lock.force_release", "lock.end_deadlocked_wait", "lock.end_quarantine"),
-    *("lock.raise_token_counter", "queue.consume", "queue.consume_each", "queue.ack", "queue.ack_each"),
-    *("queue.ack_consume", "queue.nack", "queue.extend", "queue.undeliver", "queue.cancel", "queue.purge"),
-    *("queue.withdraw", "queue.renew_session", "queue.due_topics", "queue.process_due", "queue.unsubscribe"),
-    *("queue.expire_subscription", "queue.steps", "queue.suspend", "queue.step", "queue.signal", "queue.admit"),
-    "queue.drop_journals",
-]
+WRITING = {name for name, script in shipped().scripts.items() if script.writes}
+REFUSABLE = dict.fromkeys(DISPENSABLE & WRITING, "it is DISPENSABLE") | {
+    name: describe(operation)
+    for operation in OPERATIONS
+    if not any(memory.passes_above_maxmemory for memory in classes_of(operation))
+    for name in scripts_of(operation) & WRITING
+}
 HOLDS = {
     "plain": ("exclusive", ""),
     "with metadata": ("exclusive", detail(metadata="m")),
@@ -24,11 +30,54 @@ HOLDS = {
 }
 
 
-@pytest.mark.parametrize("name", PASSING)
-def test_script_passes_above_maxmemory(run: Runner, name: str) -> None:
+def test_every_writing_script_has_a_memory_rule() -> None:
+    known = ESSENTIAL.union(DISPENSABLE, CALLER_DECIDES, *map(scripts_of, OPERATIONS))
+    assert WRITING - known == set(), "declare these in the module of their operation, or list them in memory_rules.py"
+
+
+def test_scripts_are_declared_as_the_memory_class_of_their_operation_requires() -> None:
+    modules = [module for name, module in sys.modules.items() if name.startswith("simpul_server.")]
+    declared = [value for module in modules for value in vars(module).values() if type(value) is Script]
+    metered = {script.name for script in declared if script.needs_memory}
+    metered.add("cache.rate_limit")  # its operation applies the class, because only the script knows what it stores
+    for operation in OPERATIONS:
+        memory, names = operation.memory, scripts_of(operation) & WRITING
+        assert bool(names) != (memory is STORES_NOTHING), f"{describe(operation)}, but its writing scripts are {names}"
+        if memory.refused_from:
+            assert names & metered, f"{describe(operation)}, but none of {names} has needs_memory, so it always passes"
+        elif not memory.passes_above_maxmemory:
+            assert not names & metered, f"{describe(operation)}, which has no level, but {names} has needs_memory"
+
+
+def test_refusable_scripts_never_ignore_maxmemory() -> None:
+    for name, reason in REFUSABLE.items():
+        ignores = "ignore_maxmemory" in shipped().scripts[name].source
+        assert not ignores, f"{name} calls ignore_maxmemory, but {reason}. Remove the call, or correct the class"
+
+
+@pytest.mark.parametrize("name", sorted(REFUSABLE.keys() & MUTATIONS))
+def test_refusable_script_is_refused_above_maxmemory(run: Runner, name: str) -> None:
+    prepare(run, name)
+    with out_of_memory(run), pytest.raises(AssertionError, match="maxmemory"):  # noqa: PT012
+        call(run, name)
+        pytest.fail(f"{name} passed on a full Redis, but {REFUSABLE[name]}. Its first write must need memory")
+
+
+@pytest.mark.parametrize("name", sorted(must_pass().keys() & MUTATIONS))
+def test_script_passes_above_maxmemory_also_with_nothing_left_to_do(run: Runner, name: str) -> None:
+    """Then the first write may be the outcome of the request id."""
     prepare(run, name)
     with out_of_memory(run):
-        assert call(run, name).code == "ok"
+        assert call(run, name, "first").code == "ok"
+        call(run, name, "second")  # a refusal by Redis fails the test
+
+
+def test_group_that_adds_no_data_passes_above_maxmemory(run: Runner) -> None:
+    run.publish("m")
+    operations = (groups.check(run.granted("a")), groups.ack(run.receipt()), groups.invalidate("absent"))
+    with out_of_memory(run):
+        for operation in operations:
+            assert groups.apply(run, operation, request_id=operation.act).code == "ok"
 
 
 @pytest.mark.parametrize("kind", HOLDS)
