@@ -52,7 +52,7 @@ async def steps(queues: QueueContext, request: StepsRequest) -> RunJournal:
     From then on, the errors of the job's attempts are stored with its steps.
     """
     if delay_ms := await postpone_ms(queues, request):
-        return RunJournal([], [], [], delay_ms)
+        return RunJournal([], [], [], postpone_ms=delay_ms)
     reply = await queues.call_on_delivery(STEPS, request)
     stored = decode_journal(reply.journal)
     is_retrying = any(step.failure and not step.failure.final for step in stored.steps)
