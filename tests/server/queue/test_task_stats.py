@@ -115,3 +115,14 @@ async def test_heartbeat_returns_cancellations_when_its_report_cannot_be_stored(
     finally:
         await node.link.execute("CONFIG", "SET", "maxmemory", "0")
     assert (response["cancelling"], await table(node)) == ([{"topic": "t", "id": "job"}], {})
+
+
+async def test_removed_subscription_and_topic_lose_their_own_counts(node: DirectNode) -> None:
+    await node.ask("/queue/subscribe", topic="t", subscription="s")
+    await node.ask("/queue/heartbeat", **heartbeat({"task": "own", "failed": 5}))
+    await node.ask("/queue/heartbeat", **heartbeat({"task": "copy", "failed": 5}), subscription="s")
+    assert await table(node, subscription="s") == {"copy": []}
+    await node.ask("/queue/unsubscribe", topic="t", subscription="s")
+    assert [row["task"] for row in (await node.ask("/tasks/failing"))["tasks"]] == ["own"]
+    await node.ask("/queue/delete", topic="t")
+    assert (await table(node), (await node.ask("/tasks/failing"))["tasks"]) == ({}, [])

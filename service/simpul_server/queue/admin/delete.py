@@ -11,6 +11,7 @@ from simpul_server.error_registry import TopicInUse, TopicUnknown
 from simpul_server.queue.admin.purge import PURGE
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.refusals import refusal
+from simpul_server.queue.task_stats.counts import drop_counts
 from simpul_server.store.scripts.multi_call_requests import Changes
 
 _CALLS_MAX = 1_000
@@ -48,12 +49,15 @@ async def delete(queues: QueueContext, request: DeleteRequest) -> Deleted:
             # Messages that are delivered after the first call are removed too: half a topic is of no use.
             is_forced = 1 if request.force or changes.are_made else b""
             reply = await queues.topics.call(PURGE, topic, state="topic", is_forced=is_forced)
-            if reply.code == "topic_unknown" and changes.are_made:
-                return Deleted(True, purged)
+            if reply.code == "topic_unknown":
+                await drop_counts(queues.topics, topic)  # they outlast a topic that has run empty
+                if changes.are_made:
+                    return Deleted(True, purged)
             if not reply.is_ok:
                 raise refusal(reply, request.topic)
             changes.note()
             purged += reply.removed
             if not reply.more:
+                await drop_counts(queues.topics, topic)
                 return Deleted(True, purged)
     return Deleted(False, purged)
