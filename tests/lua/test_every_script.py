@@ -31,6 +31,7 @@ from tests.lua.runner import (
 
 Once = Callable[[Runner, str], Reply]
 """A call that would change something in the prepared partition, with a request id."""
+CHILDREN: dict[str, Any] = {"stem": "c", "topic": "topic", "parent": "p", "published": 0, "count": 1, "offset": 0}
 OLD_TOKEN = ((GENERATION - 1) << COUNTER_BITS) + 1
 SECOND_TOKEN = (GENERATION << COUNTER_BITS) + 2
 
@@ -150,7 +151,21 @@ LINES: dict[str, Callable[[Runner], Reply]] = {
     "queue.consume_each": lambda run: run.consume_each("c1", "c2", ids="ab"),
     "queue.ack_each": lambda run: run.ack_each("m1", "m2", ids="ab"),
     "queue.steps": lambda run: run.call("queue.steps", "topic", **bare("m1")),
+    "queue.on_failure": lambda run: run.call(
+        "queue.on_failure", "topic", name="c", cleanup_id="c1", message='0\2\2{"a":"b"}\2null', **bare("m1")
+    ),
     "queue.step": lambda run: run.call("queue.step", "topic", name="s", result="1", **bare("m1")),
+    "queue.fail_step": lambda run: run.call("queue.fail_step", "topic", name="f", value="1\2\2\2", **bare("m1")),
+    "queue.children": lambda run: run.call(
+        "queue.children", "topic", name="c", state="children", value="c\2\2{}\2", **bare("m1")
+    ),
+    "queue.publish_children": lambda run: run.call(
+        "queue.publish_children", "topic", pending_max=1, batch=b"\x93\xa0\xa10\xa11", **CHILDREN
+    ),
+    "queue.collect_children": lambda run: run.call("queue.collect_children", "topic", **CHILDREN),
+    "queue.release_children": lambda run: run.call("queue.release_children", "topic", stem="c", first=0, last=0),
+    "queue.check_parent": lambda run: run.call("queue.check_parent", "topic", id="m1", name="c", check="\0c"),
+    "queue.schedule_check": lambda run: run.call("queue.schedule_check", "topic", check="\0c"),
     "queue.admit": lambda run: run.call("queue.admit", "topic", **bare("m1")),
     "queue.drop_journals": lambda run: run.call("queue.drop_journals", "topic", bytes_max=1, items=[{"id": "m1"}]),
     "queue.release_reserves": lambda run: run.call("queue.release_reserves", "topic"),

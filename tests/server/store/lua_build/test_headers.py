@@ -48,10 +48,20 @@ OF_EVICTION = {
     "queue.sweep_reserving",
 }
 """Nodes call them, not clients, and a retry does no harm."""
-OF_A_JOURNAL = {"queue.step", "queue.steps"}
+OF_A_JOURNAL = {"queue.fail_step", "queue.on_failure", "queue.children", "queue.step", "queue.steps"}
 """A step is known by its name: a repeat finds the stored one."""
-KNOWN_OTHERWISE = OF_A_JOURNAL | (
-    OF_EVICTION | OF_IDLENESS | OF_A_LIST | OF_THE_LEADER | OF_A_LINE | OF_A_MOVE | OF_THE_CACHE | OF_EVENTS
+OF_CHILDREN = {
+    "queue.publish_children",
+    "queue.collect_children",
+    "queue.release_children",
+    "queue.check_parent",
+    "queue.schedule_check",
+}
+"""Children are known by the ids that their parent's step has fixed."""
+KNOWN_OTHERWISE = (
+    OF_A_JOURNAL
+    | OF_CHILDREN
+    | (OF_EVICTION | OF_IDLENESS | OF_A_LIST | OF_THE_LEADER | OF_A_LINE | OF_A_MOVE | OF_THE_CACHE | OF_EVENTS)
 )
 
 UNPACKED_WHOLE = {
