@@ -8,10 +8,10 @@
 -- Replies:
 --   OK cursor:text after:text total messages[id:text record:bytes error:text reason:text]: the arguments for the next page, 0 and
 --     empty at the end; total is the number of messages in the queue; record is described in queue/lib/record
--- Complexity: O(1): about 800 fields, 200 messages or 512 KiB, and then the rest of one step of HSCAN
+-- Complexity: O(1): about 200 fields, 50 messages or 256 KiB, and then the rest of one step of HSCAN
 -- Retry: read-only
 --- @use queue/lib/count, queue/lib/record
-local steps_max, messages_max, bytes_max = 200, 200, 524288
+local steps_max, messages_max, bytes_max = 50, 50, 262144
 -- HSCAN returns the values too, and each may have 1 MiB.
 local fields_per_step = "4"
 

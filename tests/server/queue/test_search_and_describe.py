@@ -115,7 +115,7 @@ async def test_search_of_a_subscription_is_paged_by_the_bytes_of_shared_payloads
     monkeypatch.setattr(search, "_CALLS_MAX", 1)
     assert (await node.refusal("/queue/search", topic="t", subscription="s", text="x")).code == "subscription_unknown"
     await node.ask("/queue/subscribe", topic="t", subscription="s")
-    await node.ask("/queue/publish", topic="t", messages=[{"id": name, "data": "x" * 300_000} for name in "cab"])
+    await node.ask("/queue/publish", topic="t", messages=[{"id": name, "data": "x" * 150_000} for name in "cab"])
     assert (await node.ask("/queue/search", topic="t", subscription="s", text="x"))["scanned"] == 2
     assert set(await found(node, "x", subscription="s")) == set("abc")
 

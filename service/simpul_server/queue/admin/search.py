@@ -31,7 +31,7 @@ from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Record
 
 SEARCH = Script("queue.search", rank=Rank.BEGINNING)
-_CALLS_MAX = 20
+_CALLS_MAX = 40
 _SEPARATOR = "A"
 """No text has this letter after case folding, so none matches across two fields."""
 _DEAD_LETTER_HEADERS = ("dead-id", "dead-error", "dead-reason")
