@@ -37,12 +37,16 @@ class _CeleryBody(msgspec.Struct, array_like=True):
     kwargs: msgspec.Raw
 
 
+class _Properties(msgspec.Struct):
+    body_encoding: str
+
+
 class _Envelope(msgspec.Struct):
     """A message of kombu."""
 
     headers: _CeleryHeaders
     body: str
-    properties: msgspec.Raw
+    properties: _Properties
 
 
 class _TaskCall(msgspec.Struct):
@@ -93,11 +97,12 @@ def _task_call(call: _TaskCall, *other_parts: str) -> Call:
 def _celery_call(envelope: _Envelope) -> Call:
     """The text prefers the headers, in which a caller may have hidden secret arguments. They may be cut."""
     headers = envelope.headers
+    encoded = b64decode(envelope.body) if envelope.properties.body_encoding == "base64" else envelope.body
     if not headers.task:
-        task = msgspec.json.decode(b64decode(envelope.body), type=_CeleryTask)
+        task = msgspec.json.decode(encoded, type=_CeleryTask)
         return _task_call(task, task.id)
     try:
-        body = msgspec.json.decode(b64decode(envelope.body), type=_CeleryBody)
+        body = msgspec.json.decode(encoded, type=_CeleryBody)
         args, kwargs = spaced(body.args), spaced(body.kwargs)
     except ValueError:  # compressed, or of another serializer
         args = kwargs = ""

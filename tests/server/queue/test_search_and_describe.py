@@ -19,7 +19,7 @@ def job(*args: Any, **kwargs: Any) -> dict[str, Any]:
 
 def celery(body: Any, **headers: str) -> dict[str, Any]:
     encoded = b64encode(body if isinstance(body, bytes) else json.dumps(body).encode()).decode()
-    return {"body": encoded, "headers": headers, "properties": {"delivery_tag": "tag"}}
+    return {"body": encoded, "headers": headers, "properties": {"body_encoding": "base64"}}
 
 
 async def found(node: DirectNode, text: str, **more: Any) -> dict[str, str]:
