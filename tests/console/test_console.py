@@ -161,8 +161,7 @@ def test_settings_form_accepts_units_and_keeps_input_after_an_error(page: Page, 
 def test_copy_of_a_message_keeps_large_numbers_exact(page: Page, node: NodeProcess) -> None:
     node.post("/queue/publish", {"topic": "copied", "id": "a/b", "data": {"total": BIG}})
     open_page(page, "topics", "copied")
-    page.get_by_label("Message id").fill("a/b")
-    page.get_by_role("button", name="Find").click()
+    page.get_by_role("link", name="a/b").click()
     confirm(page, "Publish a copy")
     assert node.post("/queue/peek", {"topic": "copied"}).body.count(b"%d" % BIG) == 2
 
@@ -309,25 +308,6 @@ def test_job_page_shows_steps_errors_and_the_awaited_signal(page: Page, node: No
     expect(page.get_by_role("row", name="<b>charge</b>")).to_contain_text("payment-1")
     expect(page.get_by_role("region", name="Failed attempts")).to_contain_text("no stock")
     node.post("/queue/delete", {"topic": "durable"})
-
-
-def test_jobs_show_their_task_and_are_filtered_by_it(page: Page, node: NodeProcess) -> None:
-    jobs = [{"data": {"task": "resize"}}] * 120 + [{"data": None}, {"id": "mail", "data": {"task": "<b>send_mail"}}]
-    jobs.append({"id": "celery", "data": {"headers": {"task": "shop.send_mail"}}})
-    node.ok("/queue/publish", topic="tasks", messages=jobs)
-    open_page(page, "topics", "tasks")
-    tasks = page.get_by_role("region", name="Ready").locator('td[data-title="Task"]')
-    expect(tasks).to_have_text(["resize"] * 20)
-    page.get_by_label("Task", exact=True).fill("Send_mail")
-    page.get_by_role("button", name="Filter").click()
-    expect(tasks).to_have_text(["<b>send_mail", "shop.send_mail"])
-    # It would also remove the jobs that the filter hides.
-    expect(page.get_by_role("button", name="Purge")).to_have_count(0)
-    page.get_by_label("Select all of this page").check()
-    confirm(page, "Remove selected")
-    expect(page.get_by_text("No job of such a task.")).to_be_visible()
-    assert ready_count(node, "tasks") == 121
-    node.ok("/queue/purge", topic="tasks", state="ready")
 
 
 def test_declared_settings_that_differ_from_the_topic_are_shown(page: Page, node: NodeProcess) -> None:

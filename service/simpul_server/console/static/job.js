@@ -8,6 +8,7 @@ import { anyOf, childCount, signalsOf, waitsOf } from "./waits.js";
 
 const UNFINISHED = ["ready", "delayed", "waiting", "inflight"];
 const NOT_SIGNALLED = { duplicate: "it has an earlier signal of this name", late: "its wait has timed out", ended: "it has ended" };
+const RELATIONS = /^(parent-(topic|subscription|id)|cleanup-(of|name|cause))$/;
 const CHILDREN_SHOWN = 10;
 // Only coalescing changes the call of a job.
 const CALL_EVERY_MS = 30_000;
@@ -19,7 +20,7 @@ function stateOfStep({ state, signals, signal, failure, children }) {
   return state === "waiting" && signals ? `waiting for ${anyOf(signals)}` : state.replace("_", " ");
 }
 
-function whereIs({ state, until_ms, now_ms, delivered_ms, finished_ms, cancelling, ahead, journal }) {
+function whereIs({ state, until_ms, now_ms, delivered_ms, finished_ms, cancelling, ahead, journal, message }) {
   switch (state) {
     case "ready":
       return `It is ready${ahead ? `, behind ${plural(ahead, "message")}` : ""}.`;
@@ -28,7 +29,8 @@ function whereIs({ state, until_ms, now_ms, delivered_ms, finished_ms, cancellin
     case "delayed":
       return waitsOf(journal?.steps, now_ms) || `It is delayed: it can be delivered in ${duration(until_ms - now_ms)}.`;
     case "waiting":
-      return ahead == null ? "It waits for its batch to end." : `It waits behind ${plural(ahead, "message")} of its ordering key.`;
+      if (ahead == null || (message.headers?.batch && !message.headers["batch-total"])) return "It waits for its batch to end.";
+      return message.key ? `It waits behind ${plural(ahead, "message")} of its ordering key.` : `It waits for ${plural(ahead, "cleanup")} to end.`;
     case "dead":
       return `It is a dead letter since ${moment(finished_ms ?? until_ms)}.`;
     default:
@@ -78,7 +80,9 @@ function Actions({ about, job, onDone }) {
   const signals = UNFINISHED.includes(state) ? [...new Set(journal?.steps.flatMap(signalsOf))] : [];
   const isDead = listOf(job) === "dead" || (state === "ready" && originOf(about, job) !== about);
   const copy = async ({ data }) => {
-    const published = await post("/queue/publish", { topic: about.topic, data: parse(data), key: message.key, headers: message.headers, priority: message.priority });
+    // A copy is no child and no cleanup.
+    const headers = message.headers && Object.fromEntries(Object.entries(message.headers).filter(([name]) => !RELATIONS.test(name)));
+    const published = await post("/queue/publish", { topic: about.topic, data: parse(data), key: message.key, headers, priority: message.priority });
     return html`Published as <${JobLink} topic=${about} id=${published.id} />.`;
   };
   return html`<div class="actions">

@@ -34,11 +34,11 @@ export async function describe(about, { newest_first, ...which }) {
   }
 }
 
-/** A job's call or a message's data, in one line or wrapped over several. It opens to the whole message. */
+/** A job's call, or a message's data in one line or wrapped over several. It opens to the whole message. */
 function Payload({ row: { call, message }, isWrapped }) {
   const text = call ?? stringify(message.data, 1).replace(/\n */g, " ");
   const isCut = call ? call.endsWith("…") : text.length > PAYLOAD_SHOWN;
-  return html`<details><summary class=${`payload${call ? " call" : ""}${isWrapped ? " wrapped" : ""}`}>${isCut ? html`${text.slice(0, PAYLOAD_SHOWN - 1)}… <u>Show all</u>` : text}</summary>
+  return html`<details><summary class=${`payload${call ? " call" : ""}${call || isWrapped ? " wrapped" : ""}`}>${isCut ? html`${text.slice(0, PAYLOAD_SHOWN - 1)}… <u>Show all</u>` : text}</summary>
     <${Json} value=${message} /></details>`;
 }
 

@@ -58,5 +58,5 @@ export function Search({ about, text, state }) {
     <${Problem} error=${error} />
     ${error && html`<p>If the text is an id, open <${JobLink} topic=${about} id=${text} />.</p>`}
     <${MessageTable} about=${about} label="Matches" rows=${sorted} nowMs=${scan.nowMs} onChange=${restart}
-      none=${isDone ? "No message contains this text. Finished jobs are found only while they are kept." : "No match so far."} /></div>`;
+      none=${isDone ? "No message contains this text. Finished jobs are found only while they are kept, and each subscription has its own search." : "No match so far."} /></div>`;
 }
