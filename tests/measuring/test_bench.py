@@ -21,7 +21,19 @@ def bench(*arguments: str) -> subprocess.CompletedProcess[str]:
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "name",
-    ["coroutines", "client", "replicas", "growth", "sizes", "latency", "stalls", "cost", "endpoints", "middleware"],
+    [
+        "coroutines",
+        "client",
+        "replicas",
+        "growth",
+        "search",
+        "sizes",
+        "latency",
+        "stalls",
+        "cost",
+        "endpoints",
+        "middleware",
+    ],
 )
 def test_each_measurement_prints_figures(name: str) -> None:
     if name == "endpoints" and not shutil.which("wrk"):

@@ -22,6 +22,7 @@ from simpul.queue.failure import Failure
 from simpul.queue.message import Delivered, cancelled, fetching
 from simpul.queue.publish_options import PublishOptions, checked, outgoing, takes_publish_options
 from simpul.queue.publishing import Published, publish_all
+from simpul.queue.redrive import Redrive, Skipped
 from simpul.queue.schedules import Missed, Schedule
 from simpul.queue.search import searching
 from simpul.queue.settling import send, settle
@@ -302,6 +303,8 @@ class AsyncTopic(Generic[Data]):
         ids: Sequence[str] | None = None,
         reason: str | None = None,
         group: str | None = None,
+        restart: bool = False,
+        on_skipped: Callable[[Skipped], object] | None = None,
     ) -> int:
         """Make up to `max` dead letters ready again, in their own topic or in the topic `to`. Returns how many.
 
@@ -310,8 +313,11 @@ class AsyncTopic(Generic[Data]):
         This includes messages that you rejected. To leave them out, name the `ids` of the other messages, or a
         `reason`: "max_deliveries" selects the messages that failed too often. With a `group` of `dead_groups`, `max`
         may be more than 1000.
+
+        A durable job resumes after its stored steps; with `restart` it forgets them and runs from its beginning. Jobs
+        that cannot resume are skipped. `on_skipped` gets them with the reasons; by default a warning is logged.
         """
-        return await self._client._run(topic_admin.redrive(self, max, to, ids, reason, group=group))
+        return await self._client._run(Redrive(self, to, restart).run(max, ids, reason, group, on_skipped))
 
     async def purge(
         self, state: RestingState = "ready", *, ids: Sequence[str] | None = None, group: str | None = None

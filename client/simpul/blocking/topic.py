@@ -23,6 +23,7 @@ from simpul.queue.failure import Failure
 from simpul.queue.message import Delivered, cancelled, fetching
 from simpul.queue.publish_options import PublishOptions, checked, outgoing, takes_publish_options
 from simpul.queue.publishing import Published, publish_all
+from simpul.queue.redrive import Redrive, Skipped
 from simpul.queue.schedules import Missed, Schedule
 from simpul.queue.search import searching
 from simpul.queue.settling import send, settle
@@ -53,9 +54,7 @@ class Message(Delivered[Data]):
         again.
         """
         try:
-            self._client._run(
-                settle([self], send(settling.ack(self, None if result is None else encode(result))))
-            )
+            self._client._run(settle([self], send(settling.ack(self, None if result is None else encode(result)))))
         except AlreadyAcked as error:
             if not error.is_repeat:
                 raise
@@ -75,9 +74,7 @@ class Message(Delivered[Data]):
         letter. A dead letter keeps the end of the `traceback`, too. With `count_attempt=False`, this delivery does not
         count towards the topic's `max_deliveries`.
         """
-        self._fail(
-            Failure(error or "", traceback, delay=delay, count_attempt=count_attempt, exception=sys.exception())
-        )
+        self._fail(Failure(error or "", traceback, delay=delay, count_attempt=count_attempt, exception=sys.exception()))
 
     def extend(self, visibility: float, *, progress: Any = None) -> None:
         """Keep the message hidden from other consumers for at least `visibility` seconds from now. Use `nack` to
@@ -210,9 +207,7 @@ class Topic(Generic[Data]):
     def _message(self, delivery: Delivery) -> Message[Data]:
         return Message(self._client, self.name, self.subscription, delivery, self._kind)
 
-    def consume(
-        self, max: int = 1, *, wait: float | None = 0, visibility: float | None = None
-    ) -> list[Message[Data]]:
+    def consume(self, max: int = 1, *, wait: float | None = 0, visibility: float | None = None) -> list[Message[Data]]:
         """Take up to `max` messages. If there is none, wait up to `wait` seconds for the first, or without a limit if
         `wait` is None.
 
@@ -303,6 +298,8 @@ class Topic(Generic[Data]):
         ids: Sequence[str] | None = None,
         reason: str | None = None,
         group: str | None = None,
+        restart: bool = False,
+        on_skipped: Callable[[Skipped], object] | None = None,
     ) -> int:
         """Make up to `max` dead letters ready again, in their own topic or in the topic `to`. Returns how many.
 
@@ -311,8 +308,11 @@ class Topic(Generic[Data]):
         This includes messages that you rejected. To leave them out, name the `ids` of the other messages, or a
         `reason`: "max_deliveries" selects the messages that failed too often. With a `group` of `dead_groups`, `max`
         may be more than 1000.
+
+        A durable job resumes after its stored steps; with `restart` it forgets them and runs from its beginning. Jobs
+        that cannot resume are skipped. `on_skipped` gets them with the reasons; by default a warning is logged.
         """
-        return self._client._run(topic_admin.redrive(self, max, to, ids, reason, group=group))
+        return self._client._run(Redrive(self, to, restart).run(max, ids, reason, group, on_skipped))
 
     def purge(
         self, state: RestingState = "ready", *, ids: Sequence[str] | None = None, group: str | None = None

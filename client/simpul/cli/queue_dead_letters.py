@@ -15,6 +15,7 @@ from simpul.cli.queue_options import check_topic_name, counted, in_utc, subscrip
 
 if TYPE_CHECKING:
     from simpul.blocking.topic import Topic
+    from simpul.queue.redrive import Skipped
     from simpul.queue.topic_admin import RestingState
 
 _REDRIVEN_MAX = 1000
@@ -65,6 +66,7 @@ def dead(topic: str, subscription: str | None, url: str | None, as_json: bool) -
 @id_option
 @click.option("--reason", help="Only dead letters with this reason, such as max_deliveries.")
 @group_option
+@click.option("--restart", is_flag=True, help="Run durable jobs from their beginning, without their stored steps.")
 @subscription_option
 @url_option
 def redrive(
@@ -74,6 +76,7 @@ def redrive(
     ids: tuple[str, ...],
     reason: str | None,
     group: str | None,
+    restart: bool,
     subscription: str | None,
     url: str | None,
 ) -> None:
@@ -94,8 +97,15 @@ def redrive(
     source = topic_of(topic, subscription, url)
     if group is not None and click.get_current_context().get_parameter_source("most") == ParameterSource.DEFAULT:
         most = sys.maxsize
-    count = source.redrive(most, to=to, ids=ids or None, reason=reason, group=group)
-    _print_count(source, count, group)
+    reports: list[Skipped] = []
+    count = source.redrive(
+        most, to=to, ids=ids or None, reason=reason, group=group, restart=restart, on_skipped=reports.append
+    )
+    _print_count(source, count, None if reports else group)
+    for total, jobs in reports:
+        for job in jobs:
+            echo(f"simpul: skipped {job.id}: {job.detail}", err=True)
+        echo(f"simpul: {counted(total, 'job')} skipped. With --restart, jobs run from their beginning", err=True)
     if count == most and not ids:
         with suppress(ScopeMissing):  # the key of the user may redrive, and no more
             if left := source.status().dead:

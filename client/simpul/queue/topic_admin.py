@@ -14,8 +14,6 @@ from simpul.api_types import (
     PeekRequest,
     Purged,
     PurgeRequest,
-    Redriven,
-    RedriveRequest,
     SubscribeRequest,
     TopicList,
     Unsubscribed,
@@ -31,7 +29,6 @@ from simpul.transport.request_id import new_request_id
 
 _Entry = api_types.Peeked | api_types.Found | api_types.SearchMatch
 _PAGE = 100
-_REDRIVEN_MAX = 1000
 State = Literal["ready", "delayed", "waiting", "inflight", "dead", "finished"]
 FoundState = Literal["ready", "delayed", "waiting", "inflight", "dead", "done", "cancelled", "expired"]
 """The last three are those of "finished" messages, which are kept."""
@@ -285,69 +282,7 @@ def dead_groups(source: Source) -> Flow[DeadGroups]:
     return DeadGroups(groups, found.total - sum(group.letters for group in groups))
 
 
-def _redrive_group(source: Source, most: int, to: str | None, group: str) -> Flow[int]:
-    """Stops at the size that the group had, because its letters may die again meanwhile."""
-    if most > _REDRIVEN_MAX:
-        groups, others = yield from dead_groups(source)
-        most = min(most, next((candidate.letters for candidate in groups if candidate.group == group), others))
-    done = 0
-    while done < most:
-        request = RedriveRequest(
-            topic=source.name,
-            subscription=source.subscription,
-            group=group,
-            max=min(most - done, _REDRIVEN_MAX),
-            to=to,
-            request_id=new_request_id(),
-        )
-        redriven = msgspec.json.decode((yield call(request)).body, type=Redriven).redriven
-        if not redriven:
-            break
-        done += redriven
-    return done
-
-
-def redrive(
-    source: Source, most: int, to: str | None, ids: Sequence[str] | None, reason: str | None, *, group: str | None
-) -> Flow[int]:
-    if group is not None:
-        if ids is not None or reason is not None:
-            raise TypeError("redrive: give only one of ids, reason and group")
-        return (yield from _redrive_group(source, most, to, group))
-    if reason is not None:
-        if ids is not None:
-            raise TypeError("redrive: give ids or a reason")
-        ids = yield from _ids_with(source, reason, most)
-        if not ids:
-            return 0
-    request = RedriveRequest(
-        topic=source.name,
-        subscription=source.subscription,
-        ids=None if ids is None else require_list("ids", ids),
-        max=most if ids is None else None,
-        to=to,
-        request_id=new_request_id(),
-    )
-    return msgspec.json.decode((yield call(request)).body, type=Redriven).redriven
-
-
-def _ids_with(source: Source, reason: str, most: int) -> Flow[list[str]]:
-    """The ids of the first dead letters with this reason. Those that other topics sent here are ready messages, at the
-    head of a `dead_letter_topic`.
-    """
-    found = list[str]()
-    states: tuple[State, ...] = ("dead", "ready")
-    for state in states:
-        offset: int | None = 0
-        while offset is not None and len(found) < most:
-            page = msgspec.json.decode((yield peek(source, state, _PAGE, offset)).body, type=PeekedPage)
-            reasons = {message.id: _reason_of(message) for message in page.messages}
-            found += [message_id for message_id, known in reasons.items() if known == reason]
-            offset = page.next if any(reasons.values()) else None
-    return found[:most]
-
-
-def _reason_of(message: _Entry) -> str | None:
+def reason_of(message: _Entry) -> str | None:
     """Why it is a dead letter, or was one before it came to this `dead_letter_topic`."""
     return message.reason or _headers_of(message).get("dead-reason")
 

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 from simpul import Simpul
+from simpul.queue.redrive import Skipped
 
 from tests.harness import forked_nodes
 from tests.harness.support import NodeProcess
@@ -184,3 +185,37 @@ def test_search_prints_the_state_and_call_of_each_match(queue, sp: Simpul, name:
     assert (json.loads(cut.stdout)["call"], "--max" in cut.stderr) == ("resize()", True)
     assert len(topic.search("resize", max=1000, progress=lambda *counts: progress.append(counts))) == 450
     assert progress[0] < progress[-1] == (451, 451)
+
+
+def test_redrive_reports_skipped_jobs_and_restart_takes_them(
+    queue, sp: Simpul, name: Name, nodes: list[NodeProcess], caplog: pytest.LogCaptureFixture
+) -> None:
+    topic, node, reports = sp.topic(name()), nodes[0], list[Skipped]()
+    node.ok("/queue/publish", topic=topic.name, messages=[{"id": job, "data": 0} for job in ("a-saga", "b", "c")])
+    receipts = [message["receipt"] for message in node.ok("/queue/consume", topic=topic.name, max=3)["messages"]]
+    node.ok("/queue/on-failure", topic=topic.name, receipt=receipts[0], name="refund", message={"data": 1})
+    for receipt in receipts:
+        node.ok("/queue/bury", topic=topic.name, receipt=receipt, reason="bad")
+    assert topic.redrive(1, reason="bad", on_skipped=reports.append) == 1
+    assert topic.redrive(5000, group=topic.dead_groups().groups[0].group, on_skipped=reports.append) == 1
+    assert [(total, *job[:2]) for total, (job,) in reports] == [(1, "a-saga", "cleanup_released")] * 2
+    assert topic.redrive() == 0
+    assert "restart=True" in caplog.text
+    assert f"a-saga: {reports[0].jobs[0].detail}" in queue("redrive", topic.name).stderr
+    assert queue("redrive", topic.name, "--restart").stdout == "1\n"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "settings", [{}, {"task_protocol": 1}, {"task_serializer": "pickle"}, {"task_compression": "zlib"}], ids=str
+)
+def test_search_finds_and_formats_a_task_that_celery_sent(
+    sp: Simpul, name: Name, urls: list[str], settings: dict[str, object]
+) -> None:
+    pytest.importorskip("simpul.celery")
+    with pytest.importorskip("celery").Celery(broker=urls[0].replace("http", "simpul"), set_as_current=False) as app:
+        app.conf.update(settings)
+        sent = app.send_task("fulfil", [4711], {"express": True, "to": "Zoë"}, queue=(queue := name()))
+    for text in ("zoë", sent.id):
+        (found,) = sp.topic(f"celery:{queue}").search(text)
+        assert str(found.message.call).replace("'", '"') == 'fulfil(4711, express=True, to="Zoë")'

@@ -3,6 +3,7 @@
 import type { Schemas } from "../api";
 import type { Context } from "../context";
 import { hide } from "../hide";
+import { newRequestId } from "../names";
 import { checkOptions } from "../options";
 import type { Message } from "./message";
 import { encodeMessage, type Published, type PublishOptions } from "./outgoing";
@@ -20,6 +21,27 @@ export interface SearchOptions {
   /** Gets the number of messages scanned so far, and of all. */
   onProgress?: (scanned: number, total: number) => void;
   signal?: AbortSignal;
+}
+
+export interface RedriveOptions {
+  /** The dead letters. By default the oldest `max`, which is at most 1000. */
+  ids?: string[];
+  max?: number;
+  /** Only dead letters of this group of `/queue/dead-groups`. */
+  group?: string;
+  /** The topic to send them to. By default each goes back to where it died. */
+  to?: string;
+  /** Durable jobs forget their stored steps, and run from their beginning. */
+  restart?: boolean;
+}
+
+export interface Redriven {
+  redriven: number;
+  left: number;
+  /** How many durable jobs stay dead letters, because they can only be restarted. */
+  skipped: number;
+  /** The first 100 of them, with the reasons. */
+  skippedJobs: Schemas["SkippedJob"][];
 }
 
 export class Topic<Data = unknown> {
@@ -94,6 +116,14 @@ export class Topic<Data = unknown> {
       }
       cursor = page.cursor;
     }
+  }
+
+  /** Makes dead letters ready again. */
+  async redrive(options: RedriveOptions = {}): Promise<Redriven> {
+    checkOptions(options, ["ids", "max", "group", "to", "restart"]);
+    const request = { ...this.source, ...options, restart: options.restart || undefined, request_id: newRequestId() };
+    const { redriven, left, skipped, skipped_jobs } = await this.context.transport.post("/queue/redrive", request);
+    return { redriven, left, skipped: skipped ?? 0, skippedJobs: skipped_jobs ?? [] };
   }
 
   /**

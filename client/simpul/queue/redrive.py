@@ -1,0 +1,127 @@
+"""Redrives dead letters, and reports the durable jobs that the cluster skips."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable, Sequence
+from typing import NamedTuple
+
+import msgspec
+
+from simpul.api_types import PeekedPage, Redriven, RedriveRequest
+from simpul.common.require_list import require_list
+from simpul.queue.message import Source
+from simpul.queue.topic_admin import State, dead_groups, peek, reason_of
+from simpul.transport.call import Flow, call
+from simpul.transport.request_id import new_request_id
+
+_log = logging.getLogger("simpul")
+_PAGE = 100
+_REDRIVEN_MAX = 1000
+
+
+class SkippedJob(NamedTuple):
+    """A durable job that stays a dead letter, because it can only be restarted."""
+
+    id: str
+    reason: str
+    """`cleanup_released` or `continued_after_failure`."""
+    detail: str
+    """The reason as a sentence."""
+
+
+class Skipped(NamedTuple):
+    """The jobs that a redrive has skipped."""
+
+    total: int
+    jobs: list[SkippedJob]
+    """The first 100."""
+
+
+class Redrive:
+    """The requests of one call of `Topic.redrive`."""
+
+    def __init__(self, source: Source, to: str | None, restart: bool) -> None:
+        self._source, self._to, self._restart = source, to, restart
+        self._redriven = 0
+        self._skipped = Skipped(0, [])
+
+    def run(
+        self,
+        limit: int,
+        ids: Sequence[str] | None,
+        reason: str | None,
+        group: str | None,
+        on_skipped: Callable[[Skipped], object] | None,
+    ) -> Flow[int]:
+        if sum(selector is not None for selector in (ids, reason, group)) > 1:
+            raise TypeError("redrive: give only one of ids, reason and group")
+        if group is not None:
+            yield from self._by_group(group, limit)
+        elif reason is not None:
+            yield from self._by_reason(reason, limit)
+        elif ids is not None:
+            self._skipped = yield from self._send(ids=require_list("ids", ids))
+        else:
+            self._skipped = yield from self._send(limit=limit)
+        if self._skipped.total:
+            (on_skipped or self._warn)(self._skipped)
+        return self._redriven
+
+    def _by_group(self, group: str, limit: int) -> Flow[None]:
+        """Stops at the size that the group had, because its letters may die again meanwhile."""
+        size = None
+        if limit > _REDRIVEN_MAX:
+            groups, others = yield from dead_groups(self._source)
+            size = next((candidate.letters for candidate in groups if candidate.group == group), others)
+        while (left := (limit if size is None else min(limit, size - self._skipped.total)) - self._redriven) > 0:
+            before = self._redriven
+            # Each request skips the jobs of the earlier ones again.
+            self._skipped = yield from self._send(group=group, limit=min(left, _REDRIVEN_MAX))
+            if self._redriven == before:
+                return
+
+    def _by_reason(self, reason: str, limit: int) -> Flow[None]:
+        """Each further request takes other letters in place of those that were skipped."""
+        tried = set[str]()
+        while limit and (ids := (yield from _ids_with(self._source, reason, limit, tried))):
+            tried.update(ids)
+            limit, jobs = yield from self._send(ids=ids)
+            self._skipped = Skipped(self._skipped.total + limit, (self._skipped.jobs + jobs)[:_PAGE])
+
+    def _send(self, ids: list[str] | None = None, group: str | None = None, limit: int | None = None) -> Flow[Skipped]:
+        request = RedriveRequest(
+            topic=self._source.name,
+            subscription=self._source.subscription,
+            ids=ids,
+            group=group,
+            max=limit,
+            to=self._to,
+            restart=self._restart or None,
+            request_id=new_request_id(),
+        )
+        response = msgspec.json.decode((yield call(request)).body, type=Redriven)
+        self._redriven += response.redriven
+        jobs = [SkippedJob(job.id, job.reason, job.detail) for job in response.skipped_jobs or ()]
+        return Skipped(response.skipped or 0, jobs)
+
+    def _warn(self, skipped: Skipped) -> None:
+        first = skipped.jobs[0]
+        text = "Redrive of %r skipped %d job(s), which need restart=True. The first is %r: %s"
+        _log.warning(text, self._source.name, skipped.total, first.id, first.detail)
+
+
+def _ids_with(source: Source, reason: str, limit: int, excluded: set[str]) -> Flow[list[str]]:
+    """The ids of the first dead letters with this reason. Those that other topics sent here are ready messages, at the
+    head of a `dead_letter_topic`.
+    """
+    found = list[str]()
+    states: tuple[State, ...] = ("dead", "ready")
+    for state in states:
+        offset: int | None = 0
+        while offset is not None and len(found) < limit:
+            page = msgspec.json.decode((yield peek(source, state, _PAGE, offset)).body, type=PeekedPage)
+            reasons = {message.id: reason_of(message) for message in page.messages}
+            found += [name for name, known in reasons.items() if known == reason and name not in excluded]
+            offset = page.next if any(reasons.values()) else None
+    return found[:limit]
