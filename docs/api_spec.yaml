@@ -13551,11 +13551,11 @@ components:
           format: int64
           description: How many attempts of the step have failed.
         failure:
-          $ref: '#/components/schemas/StepFailure'
-          description: The last of them, unless the step has succeeded since.
+          $ref: '#/components/schemas/ImportedStepFailure'
+          description: Its last failed attempt, unless it has succeeded since.
         children:
-          $ref: '#/components/schemas/Children'
-          description: The jobs that the step has started.
+          $ref: '#/components/schemas/ImportedChildren'
+          description: The jobs that it has started.
         beside:
           type: string
           maxLength: 288
@@ -13566,9 +13566,9 @@ components:
       - state
       - at_ms
       additionalProperties: false
-    StepFailure:
+    ImportedStepFailure:
       type: object
-      description: The last failed attempt of a step.
+      description: A step's failure as /queue/export has shown it.
       properties:
         type:
           type: string
@@ -13585,9 +13585,10 @@ components:
       - type
       - error
       - final
-    Children:
+      additionalProperties: false
+    ImportedChildren:
       type: object
-      description: The jobs that a step has started.
+      description: A step's children as /queue/export has shown them.
       properties:
         topic:
           pattern: ^[^\x00-\x1f\x7f-\x9f]+$
@@ -13619,7 +13620,7 @@ components:
         failures:
           type: array
           items:
-            $ref: '#/components/schemas/ChildFailure'
+            $ref: '#/components/schemas/ImportedChildFailure'
           maxItems: 10000
           description: The children that have failed, in order.
         return_failures:
@@ -13631,9 +13632,10 @@ components:
       - count
       - published
       - digest
-    ChildFailure:
+      additionalProperties: false
+    ImportedChildFailure:
       type: object
-      description: A child that has ended without a result.
+      description: A child's failure as /queue/export has shown it.
       properties:
         index:
           type: integer
@@ -13662,6 +13664,7 @@ components:
       required:
       - index
       - state
+      additionalProperties: false
     ImportedSignal:
       type: object
       description: A signal as /queue/export has shown it.
@@ -16510,6 +16513,102 @@ components:
       - name
       - state
       - at_ms
+    StepFailure:
+      type: object
+      description: The last failed attempt of a step.
+      properties:
+        type:
+          type: string
+          maxLength: 200
+          description: Type of the error, such as the name of its class.
+        error:
+          type: string
+          maxLength: 2000
+          description: Text of the error.
+        final:
+          type: boolean
+          description: Whether no attempt follows.
+      required:
+      - type
+      - error
+      - final
+    Children:
+      type: object
+      description: The jobs that a step has started.
+      properties:
+        topic:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Their topic.
+        stem:
+          type: string
+          maxLength: 26
+          pattern: ^child-[0-9a-f]{20}$
+          description: The id of a child is this text, a hyphen, and its position from 0.
+        count:
+          type: integer
+          minimum: 0
+          maximum: 10000
+          format: int64
+          description: Number of children.
+        published:
+          type: integer
+          minimum: 0
+          maximum: 10000
+          format: int64
+          description: How many of them have been published.
+        digest:
+          type: string
+          maxLength: 64
+          description: The `digest` of the first request.
+        failures:
+          type: array
+          items:
+            $ref: '#/components/schemas/ChildFailure'
+          maxItems: 10000
+          description: The children that have failed, in order.
+        return_failures:
+          type: boolean
+          description: True if the job took the failures as a result.
+      required:
+      - topic
+      - stem
+      - count
+      - published
+      - digest
+    ChildFailure:
+      type: object
+      description: A child that has ended without a result.
+      properties:
+        index:
+          type: integer
+          minimum: 0
+          maximum: 10000
+          format: int64
+          description: Its position among the children, from 0.
+        state:
+          type: string
+          enum:
+          - cancelled
+          - dead
+          - expired
+          - result_dropped
+          - vanished
+          description: 'How it ended. `vanished`: its topic no longer has it. `result_dropped`: Redis had no room for its
+            result.'
+        reason:
+          type: string
+          maxLength: 300
+          description: Beginning of the dead letter's reason. Only the first 100 failures have one.
+        error:
+          type: string
+          maxLength: 300
+          description: Beginning of its last error. Only the first 100 failures have one.
+      required:
+      - index
+      - state
     NoMessage:
       type: object
       description: The queue has no message for you at the moment.

@@ -663,6 +663,29 @@ class Heard(Struct, kw_only=True):
     listed: bool | None = None
 
 
+class ImportedStepFailure(Struct, kw_only=True, omit_defaults=True):
+    type: str
+    error: str
+    final: bool
+
+
+class ImportedChildFailure(Struct, kw_only=True, omit_defaults=True):
+    index: int
+    state: str
+    reason: str | None = None
+    error: str | None = None
+
+
+class ImportedChildren(Struct, kw_only=True, omit_defaults=True):
+    topic: str
+    stem: str
+    count: int
+    published: int
+    digest: str
+    failures: list[ImportedChildFailure] | None = None
+    return_failures: bool | None = None
+
+
 class ImportedStep(Struct, kw_only=True, omit_defaults=True):
     name: str
     state: str
@@ -672,8 +695,8 @@ class ImportedStep(Struct, kw_only=True, omit_defaults=True):
     signals: list[str] | None = None
     signal: str | None = None
     failed_attempts: int | None = None
-    failure: StepFailure | None = None
-    children: Children | None = None
+    failure: ImportedStepFailure | None = None
+    children: ImportedChildren | None = None
     beside: str | None = None
 
 

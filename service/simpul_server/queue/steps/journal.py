@@ -18,7 +18,14 @@ from simpul_server.limits import (
     STEPS_MAX,
 )
 from simpul_server.queue.jobs.cleanups import CLEANUP_SECTION, Cleanup, ImportedCleanup, decode_cleanup, encode_cleanups
-from simpul_server.queue.steps.outcomes import AttemptNumber, Children, StepFailure, StepHashes
+from simpul_server.queue.steps.outcomes import (
+    AttemptNumber,
+    Children,
+    ImportedChildren,
+    ImportedStepFailure,
+    StepFailure,
+    StepHashes,
+)
 
 StepState = Literal["done", "sleeping", "slept", "waiting", "received", "timed_out"]
 _TimeMs = Annotated[int, Meta(ge=1, le=10**14)]
@@ -97,6 +104,11 @@ class Journal(msgspec.Struct):
 
 class ImportedStep(Step, forbid_unknown_fields=True):
     """A step as /queue/export has shown it."""
+
+    failure: ImportedStepFailure | UnsetType = UNSET
+    """Its last failed attempt, unless it has succeeded since."""
+    children: ImportedChildren | UnsetType = UNSET
+    """The jobs that it has started."""
 
 
 class ImportedSignal(Signal, forbid_unknown_fields=True):

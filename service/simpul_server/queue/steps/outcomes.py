@@ -68,6 +68,21 @@ class Children(msgspec.Struct):
     """True if the job took the failures as a result."""
 
 
+class ImportedStepFailure(StepFailure, forbid_unknown_fields=True):
+    """A step's failure as /queue/export has shown it."""
+
+
+class ImportedChildFailure(ChildFailure, forbid_unknown_fields=True):
+    """A child's failure as /queue/export has shown it."""
+
+
+class ImportedChildren(Children, forbid_unknown_fields=True):
+    """A step's children as /queue/export has shown them."""
+
+    failures: Annotated[list[ImportedChildFailure], Meta(max_length=CHILDREN_MAX)] | UnsetType = UNSET  # type: ignore[assignment]
+    """The children that have failed, in order."""
+
+
 def new_stem() -> str:
     """Random, so that a restarted job, or another one with its id, gets new children."""
     return f"child-{system_calls.random_bytes(10).hex()}"

@@ -83,3 +83,20 @@ async def test_job_that_is_being_cancelled_publishes_no_children(job: Parent) ->
     await job.await_children(1)
     assert await job.run_children() == []
     assert await job.leaves_nothing()
+
+
+async def test_import_refuses_steps_that_a_replay_could_not_use(job: Parent) -> None:
+    children = {"topic": "c", "stem": "child-" + "0" * 20, "count": 1, "published": 1, "digest": ""}
+    failure = {"type": "E", "error": "", "final": True}
+    steps: list[dict[str, Any]] = [
+        {"state": "done", "children": children},
+        {"state": "done", "children": children, "result": [1, 2]},
+        {"state": "slept", "children": children},
+        {"state": "waiting", "children": children | {"published": 2}},
+        {"state": "timed_out", "failure": failure},
+        {"state": "done", "result": 1, "failure": failure, "failed_attempts": 1},
+    ]
+    for step in steps:
+        journal = {"steps": [{"name": "s", "at_ms": 1, **step}], "signals": [], "errors": []}
+        message = {"id": "j", "state": "ready", "published_ms": 1, "data": 0, "journal": journal}
+        assert "journal.steps[0]." in (await job.node.refusal("/queue/import", topic="t", messages=[message])).detail
