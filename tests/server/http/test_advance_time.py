@@ -3,6 +3,7 @@
 import sys
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -87,3 +88,21 @@ def test_the_node_does_not_start_beyond_loopback(tmp_path: Path, own_redis: Redi
     node = movable(tmp_path, own_redis.url, SIMPUL_HOST="0.0.0.0", SIMPUL_ACCESS="open")  # noqa: S104
     with pytest.raises(AssertionError, match=r"(?s)the node ended.*SIMPUL_MOVABLE_TIME=1 is only"), running([node]):
         pass
+
+
+@pytest.mark.slow
+def test_catch_up_follows_a_cancel_through_descendants_in_other_partitions(movable_node: NodeProcess) -> None:
+    def send(operation: str, level: int, **body: Any) -> Any:
+        response = movable_node.post(f"/queue/{operation}", {"topic": f"level-{level}", **body}, Authorization=ROOT_KEY)
+        assert response.status == 200
+        return response.json
+
+    send("publish", 0, id="root", data=0)
+    for level in range(8):
+        step = {"receipt": send("consume", level)["receipt"], "name": "s"}
+        send("children", level, **step, children_topic=f"level-{level + 1}", count=1, messages=[{"data": 0}])
+        send("suspend", level, **step, kind="children", duration_ms=YEAR_MS)
+    send("cancel", 0, id="root")
+    while not advance(movable_node, {"ms": 0, "catch_up": True}).json["is_done"]:
+        pass
+    assert send("consume", 8)["message"] is None
