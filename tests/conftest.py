@@ -16,6 +16,7 @@ from simpul.cli.main import cli
 from simpul_server.decisions.node import fence_scripts
 from simpul_server.store.scripts import scripts
 from tests.harness import quick_suite, server_flavours
+from tests.harness.client_clock import ClientClock
 from tests.harness.file_order import rank_of
 from tests.harness.script_replies import kept_commands_of
 from tests.harness.support import EXTREMES, RedisServer, ServersByFlavour, redis_server
@@ -121,3 +122,9 @@ def server(tmp_path: Path) -> Iterator[RedisServer]:
     """A server of the default flavour of this test's own, to be killed, paused and filled."""
     with redis_server(tmp_path / "redis") as own:
         yield own
+
+
+@pytest.fixture
+def client_clock(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> ClientClock:
+    monkeypatch.setattr("simpul.common.clock.moved_s", movable := ClientClock(tmp_path / "clock"))
+    return movable

@@ -18,6 +18,7 @@ from tests.harness.support import START_MOST_S, NodeProcess, free_port, redis_se
 APPLICATION = """
 import json, os
 from simpul import LockHeld, Simpul
+from simpul.common import clock
 
 sp = Simpul(tls=os.environ["AUTHORITY"])
 sp.put("begun", True)
@@ -27,10 +28,13 @@ is_held = []
 def hold():
     import gevent
 
-    with sp.lock("a", reentrant=True, ttl=6) as held, sp.lock("a", reentrant=True):
+    with sp.lock("a", reentrant=True, ttl=600) as held, sp.lock("a", reentrant=True, ttl=600):
         is_held.append(True)
         first_end_at = held._ends_at
-        while held._ends_at == first_end_at or len(is_held) < 2:
+        while len(is_held) < 2:
+            gevent.sleep(0.01)
+        clock.moved_s += 200
+        while held._ends_at == first_end_at:
             held.check()
             gevent.sleep(0.01)
         return "renewed"

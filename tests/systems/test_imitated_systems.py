@@ -14,6 +14,7 @@ import pytest
 from simpul import Simpul
 
 from simpul_server.runtime.hang_up import watch_hang_up
+from tests.harness.client_clock import LEASE_S
 from tests.harness.support import START_MOST_S, HttpNode, free_port, wait_until
 
 pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="other systems are imitated on Linux")
@@ -21,10 +22,10 @@ PROGRAM = str(Path(sys.executable).with_name("simpul"))
 
 
 @contextmanager
-def started(system: str, *words: str, **env: str) -> Iterator[subprocess.Popen[str]]:
+def started(system: str, *words: str, program=(PROGRAM,), **env: str) -> Iterator[subprocess.Popen[str]]:
     env = {**os.environ, "PYTHONPATH": str(Path(__file__).with_name(system)), **env}
     pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
-    with subprocess.Popen([PROGRAM, *words], env=env, text=True, start_new_session=True, **pipes) as process:
+    with subprocess.Popen([*program, *words], env=env, text=True, start_new_session=True, **pipes) as process:
         try:
             yield process
         finally:
@@ -98,11 +99,14 @@ def test_messages_are_delivered_and_commands_run_with_a_lock(sp: Simpul, system:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("system", "child"), [("macos", "setsid sleep 600"), ("windows", "sleep 600")])
-def test_a_command_and_what_it_started_end_when_the_lock_is_lost(sp: Simpul, system: str, child: str) -> None:
+def test_a_command_and_what_it_started_end_when_the_lock_is_lost(sp, system, child, client_clock) -> None:
     name = f"lost-on-{system}"
-    with started(system, "lock", name, "--ttl", "3", "--", "sh", "-c", f"{child} & echo $$ $!; wait") as process:
+    words = "lock", name, f"--ttl={LEASE_S}", "--", "sh", "-c", f"{child} & echo $$ $!; wait"
+    with started(system, *words, program=client_clock.program) as process:
         pids = [int(word) for word in process.stdout.readline().split()]
         assert run(system, "unlock", name, "--reason", "a test")[0] == 0
-        assert "is lost" in process.stderr.readline()
+        client_clock.advance(LEASE_S / 3)
         wait_until(lambda: not any(map(runs, pids)), "the processes to end")
+        client_clock.advance(LEASE_S / 10)
+        assert "is lost" in process.stderr.readline()
         assert process.wait(60) != 0

@@ -14,6 +14,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import NamedTuple
 
+from simpul.common.clock import steady_s
+
 assert sys.platform != "win32"  # noqa: S101 - for mypy
 
 _POLL_INTERVAL_S = 0.05
@@ -50,11 +52,11 @@ class CommandProcesses:
 
     def end(self, grace_s: float) -> None:
         """Sends SIGTERM to these processes and their descendants, and SIGKILL after `grace_s`."""
-        kill_at = time.monotonic() + grace_s
+        kill_at = steady_s() + grace_s
         groups = {self.group, *_groups_with_descendants(self.running())}
         signal_groups(groups, signal.SIGTERM)
         signal_groups(groups, signal.SIGCONT)
-        while signal_groups(groups, 0) and (left_s := kill_at - time.monotonic()) > 0:
+        while signal_groups(groups, 0) and (left_s := kill_at - steady_s()) > 0:
             time.sleep(min(left_s, _POLL_INTERVAL_S))
         signal_groups(groups, signal.SIGKILL)
         signal_groups(_groups_with_descendants(self.running()), signal.SIGKILL)

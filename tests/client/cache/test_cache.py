@@ -16,6 +16,7 @@ from typing import Any
 
 import pytest
 from simpul import AsyncSimpul, Simpul
+from simpul.transport.retry_policy import Exchange
 
 from simpul_server.limits import INVALIDATE_BATCH_MAX, PAYLOAD_BYTES_MAX
 from tests.harness.redis_servers import ask
@@ -319,14 +320,16 @@ def test_a_value_has_the_type_that_the_function_returns(programs: list[Program],
 
 @pytest.mark.slow
 def test_a_result_that_comes_too_late_is_not_cached_but_the_next_one_is(
-    programs: list[Program], sp: Simpul, name: Name, caplog: pytest.LogCaptureFixture
+    programs: list[Program], sp: Simpul, name: Name, caplog: pytest.LogCaptureFixture, client_clock
 ) -> None:
     key, begun = name(), list[int]()
 
     @programs[0](key, ttl=60, compute=0.05)
     def slow() -> int:
         begun.append(1)
-        time.sleep(0.5)  # the work itself
+        if len(begun) == 1:
+            time.sleep(0.1)  # the lease expires in Redis
+            client_clock.advance(DEADLINE_S)
         return len(begun)
 
     assert slow() == 1
@@ -379,16 +382,17 @@ def test_a_result_is_never_that_of_other_arguments(programs: list[Program], sp: 
 
 
 @pytest.mark.slow
-def test_a_function_works_without_the_cluster(begin: Callable[[str], Program], name: Name) -> None:
+def test_a_function_works_without_the_cluster(begin: Callable[[str], Program], name: Name, monkeypatch) -> None:
     """One node refuses connections. Another takes none, as a host that is switched off."""
+    monkeypatch.setattr("simpul.cache.caching.BYPASS_S", DEADLINE_S)
     with socket.socket() as refuses, socket.create_server(("127.0.0.1", 0), backlog=0) as full:
         refuses.bind(("127.0.0.1", 0))
         with socket.create_connection(full.getsockname()):
             urls = ",".join(f"http://127.0.0.1:{one.getsockname()[1]}" for one in (refuses, full))
             function = begin(urls)(name(), ttl=60)(lambda: 7)
-            began_at = time.monotonic()
-            assert [function() for _ in range(100)] == [7] * 100
-            assert time.monotonic() - began_at < 5
+            assert function() == 7
+            monkeypatch.setattr(Exchange, "begin", lambda _: pytest.fail("the cache is not bypassed"))
+            assert function() == 7
 
 
 def test_values_are_read_from_the_cache_while_redis_refuses_to_store_new_ones(

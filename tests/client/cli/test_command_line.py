@@ -7,8 +7,7 @@ import re
 import signal
 import subprocess
 import sys
-import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
@@ -18,12 +17,16 @@ from simpul.cli.lock_exits import exit_code_for
 from simpul.errors import FieldInvalid, StoreUnavailable
 
 from tests.harness import forked_nodes
+from tests.harness.client_clock import LEASE_S
 from tests.harness.support import DEADLINE_S, wait_until
 
 Name = Callable[[], str]
 PROGRAM = str(Path(sys.executable).with_name("simpul"))
-STUBBORN = "trap '' TERM; setsid sh -c 'trap \"\" TERM; echo $$; sleep 60 & wait' & echo $$; sleep 60 & echo $!; wait"
-"""Prints the ids of three processes that ignore SIGTERM. One of them is in a session of its own."""
+STUBBORN = (
+    "sleep 600 & first=$!; trap '' TERM; setsid sh -c 'echo $$; sleep 600 & wait' & echo $$; sleep 600 & echo $!; "
+    "wait $first 2> /dev/null; echo terminated; wait"
+)
+"""Prints the ids of three processes that ignore SIGTERM, and a line at SIGTERM. One is in a session of its own."""
 
 
 @pytest.fixture(autouse=True)
@@ -37,8 +40,8 @@ def run(*words: str, said: str = "") -> subprocess.CompletedProcess[str]:
 
 
 @contextmanager
-def running(*words: str) -> Iterator[subprocess.Popen[str]]:
-    with subprocess.Popen([PROGRAM, *words], stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as process:
+def running(*words: str, program: Sequence[str] = (PROGRAM,)) -> Iterator[subprocess.Popen[str]]:
+    with subprocess.Popen([*program, *words], stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as process:
         try:
             yield process
         finally:
@@ -114,18 +117,22 @@ def test_a_command_runs_once_in_a_period_on_however_many_hosts(name: Name, tmp_p
     assert notes.read_text().split() == ["failed", "done", "next"]
 
 
+def pass_grace_period(process, started, client_clock) -> None:
+    assert process.stdout.readline() == "terminated\n"
+    assert all(map(runs, started))
+    client_clock.advance(LEASE_S / 10)
+    wait_until(lambda: not any(map(runs, started)), "the end of the processes")
+    assert process.wait(DEADLINE_S) != 0
+
+
 @pytest.mark.slow
-def test_a_command_and_all_it_started_are_gone_before_the_lease_of_a_lost_lock_ends(
-    hung: Callable[[], None], name: Name
-) -> None:
-    with running("lock", "--ttl", "5", name(), "--", "sh", "-c", STUBBORN) as process:
+def test_a_command_and_all_it_started_are_gone_before_the_lease_of_a_lost_lock_ends(hung, name, client_clock) -> None:
+    words = "lock", f"--ttl={LEASE_S}", name(), "--", "sh", "-c", STUBBORN
+    with running(*words, program=client_clock.program) as process:
         started = pids(process, 3)
         hung()
-        lease_ends_at = time.monotonic() + 5
-        wait_until(lambda: not any(map(runs, started)), "the end of the processes")
-        assert time.monotonic() < lease_ends_at
-        assert process.wait(DEADLINE_S) != 0
-        assert process.stderr
+        client_clock.advance(LEASE_S * 4 / 5)
+        pass_grace_period(process, started, client_clock)
         assert "is lost" in process.stderr.read()
 
 
@@ -153,18 +160,16 @@ def test_only_the_main_thread_receives_the_signals_for_the_command(name: Name) -
 
 @pytest.mark.slow
 @pytest.mark.parametrize("victim", ["the program", "the keeper of the lock"])
-def test_a_command_ends_when_one_of_the_two_processes_that_guard_it_is_killed(
-    sp: Simpul, name: Name, victim: str
-) -> None:
-    lock = name()
-    with running("lock", "--ttl", "3", lock, "--", "sh", "-c", STUBBORN) as process:
+def test_a_command_ends_when_one_of_the_two_processes_that_guard_it_is_killed(sp, name, victim, client_clock) -> None:
+    words = "lock", f"--ttl={LEASE_S}", (lock := name()), "--", "sh", "-c", STUBBORN
+    with running(*words, program=client_clock.program) as process:
         started = pids(process, 3)
         children = Path(f"/proc/{process.pid}/task/{process.pid}/children").read_text().split()
         (keeper,) = {int(child) for child in children} - set(started)
         os.kill(process.pid if victim == "the program" else keeper, signal.SIGKILL)
-        wait_until(lambda: not any(map(runs, started)), "the end of the processes")
-        assert process.wait(DEADLINE_S) != 0
-    sp.lock(lock, wait=5).acquire().release()
+        pass_grace_period(process, started, client_clock)
+    if victim == "the program":
+        sp.lock(lock, wait=DEADLINE_S).acquire().release()
 
 
 def test_a_command_has_the_terminal_when_it_asks_for_it(name: Name) -> None:

@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 
 from tests.client.cli.test_command_line import PROGRAM, pids, run, running, runs
+from tests.harness.client_clock import LEASE_S
 from tests.harness.support import DEADLINE_S, wait_until
 
 pytestmark = pytest.mark.slow
@@ -91,13 +92,13 @@ def test_lock_is_held_until_the_service_of_a_killed_wrapper_has_ended(sp, name):
 
 
 @pytest.mark.parametrize("wrapper", ["./service; true", "timeout 600 ./service; true"])
-def test_service_of_a_stopped_wrapper_is_killed_when_the_lock_is_lost(name, wrapper):
+def test_service_of_a_stopped_wrapper_is_killed_when_the_lock_is_lost(name, wrapper, client_clock):
     lock = name()
-    with running("lock", "--ttl", "8", lock, "--", "sh", "-c", wrapper) as process:
+    with running("lock", f"--ttl={LEASE_S}", lock, "--", "sh", "-c", wrapper, program=client_clock.program) as process:
         service, _ = pids(process, 2)
         process.terminate()
         run("unlock", lock, "--reason", "a test")
-        assert process.wait(DEADLINE_S) != 0
+        assert wait_until(lambda: client_clock.advance(LEASE_S / 100) or process.poll(), "an exit code of a failure")
         assert not runs(service)
 
 

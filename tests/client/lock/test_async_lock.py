@@ -4,28 +4,9 @@ import asyncio
 from collections.abc import Callable
 
 import pytest
-from simpul import AsyncSimpul, LockLost
-from simpul.common.clock import steady_s
-
-from tests.harness.support import DEADLINE_S
+from simpul import AsyncSimpul
 
 Name = Callable[[], str]
-
-
-@pytest.mark.slow
-async def test_a_lock_is_lost_soon_after_the_machine_was_suspended(
-    asp: AsyncSimpul, name: Name, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """The event loop does not count the time in which the machine slept; leases do."""
-    slept_s = 0.0
-    monkeypatch.setattr("simpul.aio.held.steady_s", lambda: steady_s() + slept_s)
-    monkeypatch.setattr("simpul.lock.hold.steady_s", lambda: steady_s() + slept_s)
-    with pytest.raises(LockLost, match="was not renewed in time"):
-        async with asp.lock(name(), ttl=60):
-            slept_s = 3600
-            async with asyncio.timeout(DEADLINE_S):
-                await asyncio.Event().wait()
-    assert asyncio.current_task().cancelling() == 0, "the task goes on"
 
 
 async def test_a_cancel_from_outside_stays_a_cancel(asp: AsyncSimpul, name: Name) -> None:

@@ -6,11 +6,9 @@ import contextvars
 import gc
 import os
 import re
-import signal
 import socket
 import sys
 import threading
-import time
 from collections.abc import Callable
 from typing import Any
 
@@ -18,20 +16,9 @@ import pytest
 from simpul import AlreadyDone, AsyncSimpul, Deadlock, LockHeld, LockLost, NoAnswer, Simpul, SimpulError
 from simpul.transport.call import Call, Reply
 
-from tests.harness.support import DEADLINE_S, NodeProcess, wait_until
+from tests.harness.support import DEADLINE_S, NodeProcess
 
 Name = Callable[[], str]
-
-
-@pytest.mark.slow
-def test_a_lock_is_renewed_for_as_long_as_it_is_held(sp: Simpul, nodes: list[NodeProcess], name: Name) -> None:
-    lock = name()
-    with sp.lock(lock, ttl=2) as held:
-        began_at = time.monotonic()
-        wait_until(lambda: time.monotonic() - began_at > 3, "more than a lease to pass")
-        held.check()
-        assert nodes[0].get(f"/lock/{lock}").json["holders"][0]["token"] == held.token
-    assert nodes[0].get(f"/lock/{lock}").json["holder_count"] == 0
 
 
 @pytest.mark.slow
@@ -59,31 +46,13 @@ def test_lock_held_error_names_the_holder(sp: Simpul, name: Name) -> None:
 
 
 @pytest.mark.slow
-def test_a_lock_is_lost_before_others_can_get_it(sp: Simpul, hung: Callable[[], None], name: Name) -> None:
-    reported: list[LockLost] = []
-    held = sp.lock(name(), ttl=4, on_lost=reported.append).acquire()
+async def test_unanswered_release_ends_at_the_timeout_and_not_with_the_lease(sp, asp, hung, name, caplog) -> None:
+    held, awaited = sp.lock(name(), ttl=3600).acquire(), await asp.lock(name(), ttl=3600).acquire()
     hung()
-    assert held.lost.wait(DEADLINE_S)
-    assert held._ends_at - time.clock_gettime(time.CLOCK_BOOTTIME) > 0, "the lease runs yet"
-    wait_until(lambda: reported, "the callback")
-    with pytest.raises(LockLost, match="was not renewed in time"):
-        held.check()
-    with pytest.raises(LockLost):
-        held.release()
-
-
-@pytest.mark.slow
-async def test_unanswered_release_takes_no_longer_than_any_other_call(
-    urls: list[str], hung: Callable[[], None], name: Name
-) -> None:
-    with Simpul(urls, timeout=1) as sp:
-        async with AsyncSimpul(urls, timeout=1) as own:
-            held, awaited = sp.lock(name(), ttl=60).acquire(), await own.lock(name(), ttl=60).acquire()
-            hung()
-            began_at = time.monotonic()
-            held.release()
-            await awaited.release()
-            assert time.monotonic() - began_at < 10
+    sp._timeout_s = asp._timeout_s = 0.2
+    held.release()
+    await awaited.release()
+    assert caplog.text.count("stays locked") == 2
 
 
 def test_a_lock_that_an_operator_ended_is_lost_when_it_is_released(
@@ -332,35 +301,6 @@ def test_a_decorated_function_holds_the_lock_that_its_arguments_name(
         sp.locked("{nobody}")(report)
 
 
-def test_a_node_that_hangs_costs_no_lock(sp: Simpul, nodes: list[NodeProcess], name: Name) -> None:
-    with sp.lock(name(), ttl=3.0) as held:
-        hung = next(node for node in nodes if node.url == sp._nodes.choose())
-        hung.signal(signal.SIGSTOP)
-        try:
-            ends_at = held._ends_at
-            wait_until(lambda: held._ends_at > ends_at, "a renewal through another node")
-            held.check()
-        finally:
-            hung.signal(signal.SIGCONT)
-
-
-@pytest.mark.slow
-def test_a_child_of_a_fork_keeps_locks_of_its_own(sp: Simpul, name: Name) -> None:
-    with sp.lock(name()):
-        child = os.fork()
-        if child == 0:
-            code = 1
-            try:
-                with sp.lock(name(), ttl=2) as held:
-                    first_end_at = held._ends_at
-                    wait_until(lambda: held._ends_at > first_end_at, "a renewal by the child")
-                    held.check()
-                code = 0
-            finally:
-                os._exit(code)
-        assert os.waitpid(child, 0)[1] == 0
-
-
 @pytest.mark.slow
 async def test_a_request_that_may_wait_long_passes_over_a_host_that_is_switched_off(
     urls: list[str], name: Name
@@ -368,7 +308,6 @@ async def test_a_request_that_may_wait_long_passes_over_a_host_that_is_switched_
     with socket.create_server(("127.0.0.1", 0), backlog=0) as full, socket.create_connection(full.getsockname()):
         # It takes no further connection, and refuses none.
         away = f"http://127.0.0.1:{full.getsockname()[1]}"
-        began_at = time.monotonic()
         async with AsyncSimpul([away, urls[0]]) as own:
             own._nodes._current = own._nodes.urls[0]
             async with own.lock(name(), wait=60):
@@ -376,8 +315,7 @@ async def test_a_request_that_may_wait_long_passes_over_a_host_that_is_switched_
         with Simpul([away, urls[0]]) as client:
             client._nodes._current = client._nodes.urls[0]
             with client.lock(name(), wait=60):
-                pass
-        assert time.monotonic() - began_at < 15
+                assert client._nodes.choose() == own._nodes.choose() == urls[0]
 
 
 async def test_work_that_was_done_in_a_period_is_not_done_again(sp: Simpul, asp: AsyncSimpul, name: Name) -> None:

@@ -257,8 +257,8 @@ def test_a_refusal_names_what_the_program_wrote(field: str, reason: str, said: s
     assert refused.value.fields["field"] == field
 
 
-def test_response_timeout_includes_the_wait_of_the_request() -> None:
-    assert exchange(Call("/lock/acquire", b"{}", waits_s=60)).begin()[2] == RESPONSE_TIMEOUT_S + 60
+def test_only_the_response_timeout_includes_the_wait_of_the_request() -> None:
+    assert exchange(Call("/lock/acquire", b"{}", waits_s=60)).begin()[1:] == (2, RESPONSE_TIMEOUT_S + 60)
     assert exchange(timeout_s=1).begin()[2] <= 1
 
 

@@ -90,14 +90,14 @@ def test_the_data_of_a_cluster_that_is_gone_is_adopted_by_command(tmp_path: Path
     try:
         node.start(ready=False)
         refused = wait_until(lambda: foreign(node), "a refusal that names the other cluster")
-        adoption = simpul(ROOT, "adopt", refused["cluster_id"], "--quarantine-ms", "60000", "--url", node.url)
+        adoption = simpul(ROOT, "adopt", refused["cluster_id"], "--quarantine-ms", "6000000", "--url", node.url)
         assert adoption.stdout == f"the data of cluster {refused['cluster_id']} is adopted\n", adoption.stderr
         node.wait_for("/readyz")
         assert node.post("/cache/get", {"key": "k"}).json["value"] == "kept"
         assert node.post("/cache/put", {"key": "k", "value": "new"}).json["version"] > version
         held = node.post("/lock/acquire", {"resource": "r", "owner": "o", "timeout": 0})
         assert (held.status, held.json["code"]) == (409, "lock_quarantine")
-        assert 50_000 < held.json["left_ms"] <= 70_000
+        assert 5_000_000 < held.json["left_ms"] <= 7_000_000
         own = simpul(ROOT, "adopt", node.get("/cluster").json["cluster_id"], "--quarantine-ms", "0", "--url", node.url)
         assert own.returncode == 1
         assert "this very cluster" in own.stderr

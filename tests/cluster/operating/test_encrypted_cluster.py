@@ -151,7 +151,7 @@ def test_a_missing_permission_is_named_and_a_revoked_key_is_refused_by_all_nodes
                     return True
                 return False
 
-        wait_until(is_refused, f"{url} to refuse a revoked key", 1.0)
+        wait_until(is_refused, f"{url} to refuse a revoked key")
 
 
 def test_node_shutdown_does_not_wait_for_an_unfinished_tls_handshake(tmp_path: Path) -> None:

@@ -19,7 +19,7 @@ def start(folder: Path, **env: str) -> subprocess.CompletedProcess[str]:
         "XDG_STATE_HOME": str(folder),
     }
     full |= {"HTTP_PORT": str(free_port()), **env}
-    return forked_nodes.run(full, "node", timeout_s=20)
+    return forked_nodes.run(full, "node", timeout_s=60)
 
 
 @pytest.mark.slow

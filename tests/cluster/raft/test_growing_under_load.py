@@ -15,7 +15,7 @@ from simpul import LockHeld, Simpul
 from tests.cluster.raft.test_members import Cluster, change, growing, listed
 from tests.cluster.raft.test_moved_nodes import elsewhere, move
 from tests.cluster.raft_cluster import kill
-from tests.harness.support import NodeProcess, redis_server, wait_until
+from tests.harness.support import DEADLINE_S, NodeProcess, redis_server, wait_until
 
 CLIENTS = 3
 
@@ -31,7 +31,7 @@ class Load:
         self.received: set[int] = set()
         self._holder: int | None = None
         self._is_over = threading.Event()
-        self._clients = [Simpul(url, timeout=15) for _ in range(CLIENTS)]
+        self._clients = [Simpul(url, timeout=DEADLINE_S) for _ in range(CLIENTS)]
         self._threads = [threading.Thread(target=self._run, args=(number,)) for number in range(CLIENTS)]
 
     def __enter__(self) -> Load:
@@ -69,7 +69,7 @@ class Load:
 
     def _lock(self, client: Simpul, number: int) -> None:
         try:
-            with client.lock("ledger", ttl=10, wait=15):
+            with client.lock("ledger", ttl=DEADLINE_S, wait=15):
                 if self._holder is not None:
                     self.failures.append(f"{number} has the lock of {self._holder}")
                 self._holder = number

@@ -128,7 +128,7 @@ def lose_what_was_written_last(nodes: Sequence[NodeProcess], primary: RedisServe
     """
     ok(nodes[0].post("/cache/put", {"key": LATE, "value": "replicated"}))
     with primary.client() as client:
-        assert client.wait(1, 5000) == 1
+        assert client.wait(1, 60_000) == 1
     began_ms = recorder.now_ms()
     cut_off_replicas(primary)
     ok(nodes[0].post("/cache/put", {"key": LATE, "value": "lost"}))

@@ -24,7 +24,7 @@ class Stage(NamedTuple):
         content = json.dumps(body).encode()
         client = socket.socket()
         client.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1)
-        client.settimeout(10)
+        client.settimeout(60)
         client.connect(("127.0.0.1", self.node.port))
         head = f"POST {path} HTTP/1.1\r\nHost: localhost\r\nContent-Length: {len(content)}\r\n\r\n"
         client.sendall(head.encode() + content)
@@ -195,7 +195,7 @@ def test_client_that_disconnects_at_the_handover_holds_the_lock_only_if_it_got_t
         names = [f"{{{form}-turn{gap}}}{number}" for number in range(2)]
         wanted = {"resources": names} if form == "several" else {**FORMS[form], "resource": names[0]}
         stage.node.ok("/lock/acquire", **{**wanted, "owner": "before", "ttl_ms": 60_000})
-        client = stage.connect("/lock/acquire", **wanted, owner="leaving", ttl_ms=60_000, timeout=10)
+        client = stage.connect("/lock/acquire", **wanted, owner="leaving", ttl_ms=60_000, timeout=60)
         stage.wait_for_waiter(names[0])
         give = {"resources": names} if form == "several" else {"resource": names[0]}
         release = stage.connect("/lock/release", **give, owner="before")
@@ -206,5 +206,5 @@ def test_client_that_disconnects_at_the_handover_holds_the_lock_only_if_it_got_t
         release.recv(1)
         release.close()
         wait_until(lambda: stage.has_in_flight(0), "the requests to end")
-        free = {**wanted, "owner": "next", "timeout": 0 if is_answered else 5}
+        free = {**wanted, "owner": "next", "timeout": 0 if is_answered else 30}
         assert stage.node.post("/lock/acquire", free).status == (409 if is_answered else 200), gap

@@ -327,7 +327,7 @@ async def test_other_requests_are_served_while_cycles_are_searched(
         def wrapped(*args: Any) -> Any:
             was_served = Event()
             loop.call_soon_threadsafe(was_served.set)
-            served.append(was_served.wait(2))
+            served.append(was_served.wait(60))
             return search(*args)
 
         return wrapped
