@@ -11,7 +11,16 @@ if TYPE_CHECKING:
     from simpul.blocking import Batch, Held, Job, Message, Simpul, Task, Topic
     from simpul.cache.cache_calls import Entry
     from simpul.cache.rate_limit import RateVerdict
-    from simpul.error import AlreadyDone, JobCancelled, JobFailed, JobPending, NoAnswer, SimpulError, TimeLimitExceeded
+    from simpul.error import (
+        AlreadyDone,
+        JobCancelled,
+        JobFailed,
+        JobPending,
+        NoAnswer,
+        SimpulError,
+        StepFailed,
+        TimeLimitExceeded,
+    )
     from simpul.errors import (
         Deadlock,
         KeyAbsent,
@@ -34,7 +43,7 @@ if TYPE_CHECKING:
     from simpul.queue.topic_settings import TopicSettings
     from simpul.queue.topic_status import TopicStatus
     from simpul.steps.journal import Signal
-    from simpul.steps.running_job import BatchEnd, RunningJob, current_job
+    from simpul.steps.running_job import BatchEnd, RetryingSteps, RunningJob, current_job
     from simpul.tasks.functions import TaskCall
     from simpul.tasks.jobs import BatchStatus, JobStatus
     from simpul.worker.hooks import around_every_job
@@ -77,11 +86,13 @@ __all__ = [
     "ReceiptSuperseded",
     "Reject",
     "Retry",
+    "RetryingSteps",
     "RunningJob",
     "ScheduleUnknown",
     "Signal",
     "Simpul",
     "SimpulError",
+    "StepFailed",
     "Task",
     "TaskCall",
     "TimeLimitExceeded",
@@ -109,6 +120,7 @@ _MODULES = {
         "JobPending",
         "NoAnswer",
         "SimpulError",
+        "StepFailed",
         "TimeLimitExceeded",
     },
     "simpul.queue.failure": {"Reject", "Retry", "UnknownTask"},
@@ -117,7 +129,7 @@ _MODULES = {
     "simpul.steps.journal": {"Signal"},
     "simpul.queue.publish_options": {"JobOptions"},
     "simpul.queue.publishing": {"Published"},
-    "simpul.steps.running_job": {"BatchEnd", "RunningJob", "current_job"},
+    "simpul.steps.running_job": {"BatchEnd", "RetryingSteps", "RunningJob", "current_job"},
     "simpul.tasks.functions": {"TaskCall"},
     "simpul.queue.topic_admin": {"Found", "Peeked"},
     "simpul.queue.topic_settings": {"TopicSettings"},

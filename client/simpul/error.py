@@ -18,6 +18,8 @@ class SimpulError(Exception):
     retry: str = "no"
     is_repeat: bool = False
     """Whether the rejected request was a retry, so that a node may have executed an earlier attempt."""
+    is_stored: bool = False
+    """Whether it is in the journal of the current job. Every run gets it again, so the job is not retried for it."""
 
     def __init__(self, detail: str = "", action: str = "", fields: dict[str, Any] | None = None) -> None:
         super().__init__(detail, action, fields or {})
@@ -59,12 +61,29 @@ class JobFailed(SimpulError):
     """The job has ended without a result. Usually it is a dead letter, which you can redrive."""
 
     code = "job_failed"
+    id: str
+    topic: str
     reason: str
-    """That of the dead letter, such as "max_deliveries"; or "expired", or "result_dropped" if Redis was nearly full."""
+    """That of the dead letter, such as "max_deliveries"; or "expired", or "result_dropped" if Redis was nearly full.
+    For a child also "cancelled", or "vanished" if it was removed."""
     error: str | None
     """What its function raised last."""
     traceback: str | None
     """The last frames of that error."""
+
+
+class StepFailed(SimpulError):
+    """A step of `RunningJob.retrying` has failed for good. Uncaught, this makes the job a dead letter at once."""
+
+    code = "step_failed"
+    is_stored = True
+    step: str
+    """Its name."""
+    error_type: str
+    """The class name of its last error, such as "ConnectionError"."""
+    error: str
+    """The text of that error."""
+    attempts: int
 
 
 class JobPending(SimpulError, TimeoutError):

@@ -93,6 +93,14 @@ def tasks(sp: Simpul) -> None:
     resize.options(countdown=5)  # type: ignore[call-arg]
     resize.options(delay=5).enqueue("a.png", height=200)  # type: ignore[call-arg]
 
+    job = current_job()
+    assert_type(job.retrying(attempts=3).step("resize", resize, "a.png"), str)
+    assert_type(job.child("cover", resize.call("a.png")), str | Any)
+    assert_type(job.children("all", [resize.call("a.png")]), list[str | Any])
+    assert_type(job.children("all", [resize.call("a.png")], return_failures=True), list[str | JobFailed | Any])
+    job.child("count", count.call(Order(7))).upper()  # type: ignore[union-attr]
+    job.retrying().step("resize", resize, 7)  # type: ignore[arg-type]
+
     @sp.fallback_task("others")
     def run(call: TaskCall) -> str:
         return call.task
@@ -111,6 +119,9 @@ async def async_tasks(sp: AsyncSimpul) -> None:
     job = await resize.enqueue("a.png")
     assert_type(job, AsyncJob[int])
     assert_type(await job.result(), int)
+    assert_type(await current_job().retrying().astep("resize", resize, "a.png"), int)
+    assert_type(await current_job().achild("cover", resize.call("a.png")), int | Any)
+    assert_type(await current_job().achildren("all", [resize.call("a.png")]), list[int | Any])
     await resize.enqueue(7)  # type: ignore[arg-type]
 
 

@@ -18,6 +18,7 @@ from simpul.cli.main import cli
 from simpul.queue.failure import Reject, Retry, UnknownTask
 from simpul.queue.publish_options import JobOptions, PublishOptions
 from simpul.queue.publishing import Published
+from simpul.queue.redrive import Skipped, SkippedJob
 from simpul.queue.schedules import Schedule
 from simpul.queue.topic_admin import DeadGroup, DeadGroups, Found, ListedTopic, ListedWorker, Peeked, RunningMessage
 from simpul.queue.topic_settings import TopicSettings
@@ -25,7 +26,7 @@ from simpul.queue.topic_status import TopicStatus
 from simpul.queue.transfer import Exported, Imported
 from simpul.sqlalchemy import Outbox
 from simpul.steps.journal import Signal
-from simpul.steps.running_job import BatchEnd, RunningJob, current_job
+from simpul.steps.running_job import BatchEnd, RetryingSteps, RunningJob, current_job
 from simpul.tasks.functions import TaskCall
 from simpul.tasks.jobs import BatchStatus, JobStatus
 from simpul.worker.hooks import around_every_job
@@ -52,6 +53,7 @@ _CLASSES: tuple[type[Any], ...] = (
     Job,
     JobStatus,
     RunningJob,
+    RetryingSteps,
     Batch,
     BatchStatus,
     BatchEnd,
@@ -65,6 +67,8 @@ _CLASSES: tuple[type[Any], ...] = (
     Found,
     DeadGroups,
     DeadGroup,
+    Skipped,
+    SkippedJob,
     ListedTopic,
     ListedWorker,
     RunningMessage,
@@ -73,6 +77,7 @@ _CLASSES: tuple[type[Any], ...] = (
     Schedule,
     error.SimpulError,
     error.JobFailed,
+    error.StepFailed,
     error.JobCancelled,
     error.JobPending,
     error.TimeLimitExceeded,

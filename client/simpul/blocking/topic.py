@@ -54,7 +54,9 @@ class Message(Delivered[Data]):
         again.
         """
         try:
-            self._client._run(settle([self], send(settling.ack(self, None if result is None else encode(result)))))
+            self._client._run(
+                settle([self], send(settling.ack(self, None if result is None else encode(result))))
+            )
         except AlreadyAcked as error:
             if not error.is_repeat:
                 raise
@@ -74,7 +76,9 @@ class Message(Delivered[Data]):
         letter. A dead letter keeps the end of the `traceback`, too. With `count_attempt=False`, this delivery does not
         count towards the topic's `max_deliveries`.
         """
-        self._fail(Failure(error or "", traceback, delay=delay, count_attempt=count_attempt, exception=sys.exception()))
+        self._fail(
+            Failure(error or "", traceback, delay=delay, count_attempt=count_attempt, exception=sys.exception())
+        )
 
     def extend(self, visibility: float, *, progress: Any = None) -> None:
         """Keep the message hidden from other consumers for at least `visibility` seconds from now. Use `nack` to
@@ -207,7 +211,9 @@ class Topic(Generic[Data]):
     def _message(self, delivery: Delivery) -> Message[Data]:
         return Message(self._client, self.name, self.subscription, delivery, self._kind)
 
-    def consume(self, max: int = 1, *, wait: float | None = 0, visibility: float | None = None) -> list[Message[Data]]:
+    def consume(
+        self, max: int = 1, *, wait: float | None = 0, visibility: float | None = None
+    ) -> list[Message[Data]]:
         """Take up to `max` messages. If there is none, wait up to `wait` seconds for the first, or without a limit if
         `wait` is None.
 

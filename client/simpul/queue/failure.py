@@ -12,6 +12,7 @@ import msgspec
 from simpul.api_types import DELAY_S_MAX
 from simpul.common.seconds import not_seconds, to_ms
 from simpul.common.tracebacks import free_locals as drop_tracebacks  # noqa: F401 - was here in 0.6.0
+from simpul.error import SimpulError
 
 _FRAMES_MAX = 20
 _OWN_FRAMES = {f"simpul.{name}" for name in ("aio", "blocking", "queue", "steps", "tasks", "worker", "worker_program")}
@@ -100,7 +101,15 @@ def failure_of(error: BaseException) -> Failure:
             return failure(encodable(why), delay=delay, count_attempt=bool(error.count_attempt))
     except (TypeError, AttributeError):
         return failure(type(error).__name__)
-    return failure(encodable(described(error)))
+    stored = stored_failure_in(error)
+    return failure(encodable(described(stored or error)), is_rejected=stored is not None)
+
+
+def stored_failure_in(error: BaseException) -> SimpulError | None:
+    """The stored failure of a step or a child, also if a task group has wrapped it."""
+    if isinstance(error, BaseExceptionGroup):
+        return next(filter(None, map(stored_failure_in, error.exceptions)), None)
+    return error if isinstance(error, SimpulError) and error.is_stored else None
 
 
 def encodable(text: str) -> str:

@@ -5,45 +5,33 @@ from __future__ import annotations
 import hashlib
 import re
 from collections import defaultdict
-from collections.abc import Awaitable, Callable, Coroutine, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
-from types import FunctionType
-from typing import Any, NamedTuple, Self, get_args, get_origin
-from weakref import WeakKeyDictionary
+from typing import Any, NamedTuple, cast
 
 import msgspec
 
 from simpul import api_types
-from simpul.api_types import DELAY_S_MAX, STEPS_MAX, Step, StepsRequest, SuspendRequest
+from simpul.api_types import DELAY_S_MAX, STEPS_MAX, Request, Step, StepsRequest, SuspendRequest
+from simpul.common.clock import steady_s
 from simpul.common.payload import decode
 from simpul.common.require_list import require_list
 from simpul.common.seconds import to_ms
-from simpul.common.value_changes import warn_of_change
 from simpul.errors import FieldUnknown, ScriptAbsent
 from simpul.former_modules import pickled_by_former_name
 from simpul.queue import settling
 from simpul.queue.failure import Failure, Reject
+from simpul.steps.entries import WAIT_FOR_ANY, is_open, kind_of
 from simpul.steps.run import Activity, Run, enclosing_steps
 from simpul.steps.step_order import StepOrder
 from simpul.steps.writer import StepWriter
-from simpul.tasks.functions import TaskFunction
-from simpul.transport.call import Flow, call, in_step
+from simpul.transport.call import Flow, Result, call, in_step
 from simpul.transport.request_id import new_request_id
 
-WAIT_FOR_ANY = "wait for one of several signals"
 _NAME_BYTES_MAX = 512
 _SIGNALS_MAX = 100
 _CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f]")
-_KIND_OF_STATE = {
-    "done": "step",
-    **dict.fromkeys(("sleeping", "slept"), "sleep"),
-    **dict.fromkeys(("waiting", "received", "timed_out"), "wait"),
-}
-_PLAIN_TYPES = (bool, int, str)
-"""JSON keeps their values as they are."""
 _suspension = msgspec.json.Decoder(api_types.Suspension).decode
-_result_types: WeakKeyDictionary[FunctionType, Any] = WeakKeyDictionary()
-_changed_results: set[tuple[str | None, str]] = set()
 
 
 @pickled_by_former_name
@@ -58,9 +46,15 @@ class Journal:
     """Threads and tasks may use it concurrently. The run decides when they proceed."""
 
     def __init__(self, run: Run) -> None:
-        self._run, self._message = run, run.attempt.message
+        self.run, self._message = run, run.attempt.message
         self._steps: dict[str, Step] = {}
         """Those of earlier runs."""
+        self.open_steps: dict[str, Step] = {}
+        """Those that wait for their next attempt or their children."""
+        self._cleanups: dict[str, api_types.Cleanup] = {}
+        self._used_cleanups: dict[str, object] = {}
+        self._redis_ahead_s = 0.0
+        """The time of Redis minus `steady_s`."""
         self._signals: dict[str, msgspec.Raw] = {}
         self._is_loaded = False
         self._positions: dict[str, int] = {}
@@ -69,33 +63,36 @@ class Journal:
         self._used_names: dict[str, object] = {}
         self._returned_signals: dict[str, str] = {}
         """For each signal that this run has received, the first wait that returned it."""
-        self._delivery = settling.delivery_of(run.attempt.message)
-        self._writer = StepWriter(run, self._positions)
+        self.delivery = settling.delivery_of(run.attempt.message)
+        self.writer = StepWriter(run, self._positions)
 
     def begin(self, step: Activity) -> Flow[Step | None]:
-        """Returns the stored step. Without one, the step is running, and `running` must follow."""
+        """Returns the stored step. Without one that has ended, the step is running, and `running` must follow."""
         try:
             if (stored := (yield from self._reserve(step))) is not None:
                 yield from self._in_order(step)
         except BaseException:
-            self._run.end(step)
+            self.run.end(step)
             raise
         if stored is not None:
-            self._run.end(step)
+            self.run.end(step)
         return stored
 
     @contextmanager
     def running(self, step: Activity) -> Iterator[None]:
-        """The call of a step's function. If that fails, the step may be tried again. Otherwise `store` must follow.
+        """The call of a step's function. If that fails, the step may be tried again. Otherwise `store` or `conclude`
+        must follow.
 
         Steps that start in this block are part of `step`, and nodes treat its writes as work that has begun.
         """
-        enclosing, was_in_step = enclosing_steps.set((*step.parents, step)), in_step.set(True)
+        self.run.pitfalls.on_step_start(step.name)
+        enclosing = enclosing_steps.set((*step.parents, step))
+        was_in_step = in_step.set(step.kind == "step" or in_step.get())
         try:
             yield
         except BaseException as error:
             del self._used_names[step.name]
-            self._run.fail(step, error)
+            self.run.fail(step, error)
             raise
         finally:
             with suppress(ValueError):  # the garbage collector closes a coroutine in another context
@@ -105,11 +102,65 @@ class Journal:
     def store(self, step: Activity, result: Any) -> Flow[Step]:
         """Raises Reject for a result that cannot be stored: the work is done, and a retry would only repeat it."""
         try:
-            stored = yield from self._writer.store(step, result)
+            stored = yield from self.writer.store(step, result)
+            self.open_steps.pop(step.name, None)
             yield from self._in_order(step)
             return stored
         finally:
-            self._run.end(step)
+            self.run.end(step)
+
+    def update(
+        self,
+        step: Activity,
+        request: Request,
+        problem: str,
+        parse: Callable[[bytes], Result],
+        entry_of: Callable[[Result], Step],
+    ) -> Flow[Result]:
+        """Sends a request that stores a failure or children, and so may leave the step open."""
+
+        def send() -> Flow[Result]:
+            response = parse((yield from self.writer.write(call(request), problem)))
+            if is_open(entry := entry_of(response)):
+                self.open_steps[step.name] = entry
+            else:
+                self.open_steps.pop(step.name, None)
+                self._positions.setdefault(step.name, len(self._positions))
+            return response
+
+        return self.writer.submit(step, send())
+
+    def conclude(self, step: Activity) -> Flow[None]:
+        """Ends a step whose outcome `update` has stored."""
+        try:
+            yield from self._in_order(step)
+        finally:
+            self.run.end(step)
+
+    def backoff_left_s(self, step: Activity) -> float:
+        """Of a backoff that an earlier run has begun."""
+        stored = self._steps.get(step.name)
+        return stored.until_ms / 1000 - self._redis_ahead_s - steady_s() if stored and stored.until_ms else 0.0
+
+    def back_off(self, step: Activity, seconds: float, *, is_long: bool) -> Flow[None]:
+        """Returns when the next attempt may begin, or raises Suspended."""
+        pause = Activity(step.name, "retry", step.task)
+
+        def suspend() -> Flow[Step]:
+            stored = yield from self._suspend(pause, None, None)
+            if step.has_nested:  # only a new run can replay the steps inside it
+                yield from self._postpone(0)
+            return stored
+
+        if not (yield from self.run.back_off(pause, seconds, is_long=is_long)) or step.has_nested:
+            yield from self.run.pause(pause, suspend())
+        yield from self.run.resume(step)
+
+    def await_children(self, step: Activity, check_in_ms: int | None) -> Flow[None]:
+        """Raises Suspended, unless they have ended."""
+        pause = Activity(step.name, "children", step.task)
+        yield from self.run.pause(pause, self._suspend(pause, check_in_ms, None))
+        yield from self.run.resume(step)
 
     def _in_order(self, step: Activity) -> Flow[None]:
         if step.task is not None:
@@ -120,7 +171,7 @@ class Journal:
         duration_ms = None if seconds is None and pause.kind != "sleep" else _duration_ms(seconds)
         step = yield from self._reserve(pause)
         if step is None or step.state in ("sleeping", "waiting"):
-            step = yield from self._run.pause(pause, self._suspend(pause, duration_ms, signals))
+            step = yield from self.run.pause(pause, self._suspend(pause, duration_ms, signals))
         else:
             yield from self._in_order(pause)
         if step.state == "timed_out":
@@ -130,34 +181,46 @@ class Journal:
             return None
         winner = step.signal or step.name
         if (first := self._returned_signals.setdefault(winner, pause.name)) != pause.name:
-            self._run.attempt.warn_once(
+            self.run.attempt.warn_once(
                 "got the signal %r in its wait %r, and again in %r, because a wait does not consume its signal. In a "
                 "loop, put the round into the names of the signals.",
                 *(winner, first, pause.name),
             )
         return Signal(winner, decode(self._signals[winner]))
 
-    def _reserve(self, activity: Activity) -> Flow[Step | None]:
-        """Reserves a name for this run, and returns its stored step."""
-        name, kind = activity.name, activity.kind
-        _require_name(name)
+    def _prepare(self, activity: Activity) -> Flow[None]:
+        _require_name(activity.name)
         if not self._is_loaded:
             order = self._orders[activity.task and activity.task.get_loop()]
             order.loading += 1
             try:
-                yield from self._run.until_decided()  # most steps of a gather need no more than this
-                yield from self._run.exclusively(self._load(), unless=lambda: self._is_loaded)
+                yield from self.run.until_decided()  # most steps of a gather need no more than this
+                yield from self.run.exclusively(self._load(), unless=lambda: self._is_loaded)
             finally:
                 order.loading -= 1
-        yield from self._run.until_decided()
-        self._run.require_open()
+        yield from self.run.until_decided()
+        self.run.require_open()
+
+    def reserve_cleanup(self, cleanup: Activity) -> Flow[api_types.Cleanup | None]:
+        """Cleanups have their own names, and do not count as steps."""
+        yield from self._prepare(cleanup)
+        if self._used_cleanups.setdefault(cleanup.name, claim := object()) is not claim:
+            raise ValueError(
+                f"The cleanup {cleanup.name!r} is used twice in this job. In a loop, add the item's id to the name."
+            )
+        return self._cleanups.get(cleanup.name)
+
+    def _reserve(self, activity: Activity) -> Flow[Step | None]:
+        """Reserves a name for this run, and returns its stored step, unless that is open."""
+        yield from self._prepare(activity)
+        name, kind = activity.name, activity.kind
         step = self._steps.get(name)
         if name not in self._used_names:
-            if step is None and len(self._positions) >= STEPS_MAX:
+            if step is None and len(self._positions) + len(self.open_steps) >= STEPS_MAX:
                 raise Reject(
                     f"step {name} did not run: a job can have {STEPS_MAX} steps. Continue the work in a new job"
                 )
-            if step is not None and (stored_kind := _kind_of(step)) != kind:
+            if step is not None and (stored_kind := kind_of(step)) != kind:
                 raise ValueError(f"{name!r} is stored as a {stored_kind} of this job. Give the {kind} another name.")
         if self._used_names.setdefault(name, claim := object()) is not claim:
             advice = (
@@ -166,31 +229,37 @@ class Journal:
                 else "In a loop, add the item's id to the name."
             )
             raise ValueError(f"The step {name!r} is used twice in this job. {advice}")
-        return step
+        return None if step is None or is_open(step) else step
 
     def _load(self) -> Flow[None]:
-        stored = msgspec.json.decode((yield call(StepsRequest(**self._delivery))).body, type=api_types.RunJournal)
+        stored = msgspec.json.decode((yield call(StepsRequest(**self.delivery))).body, type=api_types.RunJournal)
         if stored.postpone_ms is not None:
             # Redis is nearly full. Refusing the first step's result instead would repeat that step.
-            postponement = Failure("", delay=stored.postpone_ms / 1000, count_attempt=False)
-            request = settling.nack(self._message, postponement).with_reused_id()
-            yield from settling.settle([self._message], self._writer.write(request, "the job cannot be postponed"))
-            raise self._run.suspend()
+            yield from self._postpone(stored.postpone_ms / 1000)
         self._steps = {step.name: step for step in stored.steps}
         self._signals = {signal.name: signal.data for signal in stored.signals}
-        self._positions.update((name, position) for position, name in enumerate(self._steps))
+        self.open_steps = {step.name: step for step in stored.steps if is_open(step)}
+        self._cleanups = {cleanup.name: cleanup for cleanup in stored.cleanups or ()}
+        self._redis_ahead_s = (stored.now_ms or 0) / 1000 - steady_s()
+        placed = (name for name in self._steps if name not in self.open_steps)
+        self._positions.update((name, position) for position, name in enumerate(placed))
         self._is_loaded = True
+
+    def _postpone(self, seconds: float) -> Flow[None]:
+        request = settling.nack(self._message, Failure("", delay=seconds, count_attempt=False)).with_reused_id()
+        yield from settling.settle([self._message], self.writer.write(request, "the job cannot be postponed"))
+        raise self.run.suspend()
 
     def _suspend(self, pause: Activity, duration_ms: int | None, signals: list[str] | None) -> Flow[Step]:
         request = SuspendRequest(
             name=pause.name,
-            kind="sleep" if pause.kind == "sleep" else "wait",
+            kind=cast(Any, "wait" if pause.kind == WAIT_FOR_ANY else pause.kind),
             signals=signals,
             duration_ms=duration_ms,
             request_id=new_request_id(),
-            **self._delivery,
+            **self.delivery,
         )
-        writing = self._writer.write(call(request).with_reused_id(), f"{pause.kind} {pause.name} cannot be stored")
+        writing = self.writer.write(call(request).with_reused_id(), f"{pause.kind} {pause.name} cannot be stored")
         try:
             body = yield from settling.settle([self._message], writing, lambda body: _suspension(body).suspended)
         except (FieldUnknown, ScriptAbsent) as error:
@@ -198,15 +267,12 @@ class Journal:
                 error.add_note("A wait for one of several signals needs release 0.6.0 on all nodes. Upgrade them.")
             raise
         if (response := _suspension(body)).suspended:
-            raise self._run.suspend()
+            raise self.run.suspend()
         if response.data is not msgspec.UNSET:
             self._signals[response.step.signal or pause.name] = response.data
-        self._positions.setdefault(pause.name, len(self._positions))
+        if not is_open(response.step):
+            self._positions.setdefault(pause.name, len(self._positions))
         return response.step
-
-
-def _kind_of(step: Step) -> str:
-    return WAIT_FOR_ANY if step.signals else _KIND_OF_STATE[step.state]
 
 
 def signal_names(names: Iterable[str]) -> list[str]:
@@ -228,51 +294,6 @@ def name_of_wait(signals: list[str]) -> str:
     listed = msgspec.json.encode(signals)
     is_short = len(b"any:" + listed) <= _NAME_BYTES_MAX
     return f"any:{listed.decode() if is_short else hashlib.sha256(listed).hexdigest()}"
-
-
-def result_of(step: Step, function: Callable[..., Any], returned: Any = msgspec.UNSET) -> Any:
-    """The stored result as a value of the function's return type. So every run of a job gets the same form.
-
-    Logs if it differs from what the function has `returned`: once for each function, as step names may contain ids.
-    """
-    raw = b"null" if step.result is msgspec.UNSET else step.result
-    try:
-        value = decode(raw, kind := _return_type(function))
-    except (TypeError, ValueError) as error:
-        raise Reject(f"stored result of step {step.name} does not fit its function's return type: {error}") from None
-    if returned is not msgspec.UNSET and not (type(returned) is kind and kind in _PLAIN_TYPES):
-        name = getattr(function, "__qualname__", type(function).__qualname__)
-        key = getattr(function, "__module__", None), name
-        if key not in _changed_results and warn_of_change(name, returned, raw, kind):
-            _changed_results.add(key)
-    return value
-
-
-def _return_type(function: Callable[..., Any]) -> Any:
-    if isinstance(function, type):
-        return function
-    try:
-        kind = _annotated_result(function)
-    except ValueError:  # a built-in function without a signature
-        return None
-    if type(kind) is type:
-        return kind
-    if (get_origin(kind) or kind) in (Awaitable, Coroutine):
-        kind = (get_args(kind) or (None,))[-1]
-    if kind is Self:
-        owner = getattr(function, "__self__", None)
-        return owner if owner is None or isinstance(owner, type) else type(owner)
-    return kind
-
-
-def _annotated_result(function: Callable[..., Any]) -> Any:
-    """Reading the annotation costs more than the rest of a step. One that names no class yet is read again."""
-    plain = getattr(function, "__func__", function)
-    if not isinstance(plain, FunctionType):
-        return TaskFunction(function, "", None).result_type
-    if (kind := _result_types.get(plain)) is None:
-        kind = _result_types[plain] = TaskFunction(function, "", None).result_type
-    return kind
 
 
 def _require_name(name: object) -> None:

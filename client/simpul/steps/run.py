@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from functools import partial
+from itertools import islice
 from types import TracebackType
 from typing import Any, cast
 from weakref import ref
@@ -20,10 +21,12 @@ from simpul.error import SimpulError
 from simpul.errors import StoreNearlyFull, StoreOutOfMemory
 from simpul.queue.failure import Reject, Retry
 from simpul.queue.message import Attempt
+from simpul.steps.entries import CHILDREN
+from simpul.steps.pitfalls import Pitfalls
 from simpul.steps.run_states import Phase, Status, after
 from simpul.steps.waits import LetOthersRun, Pending, Start, Wait, Waiters
 from simpul.transport.call import Flow, Result
-from simpul.transport.flow_driver import run_flow, run_flow_async
+from simpul.transport.flow_driver import Sleep, run_flow, run_flow_async
 
 PATIENCE_S_MIN = 30.0
 """A run waits for a leftover step as long as its worker's visibility timeout, but at least this many seconds."""
@@ -35,6 +38,9 @@ _UNWIND_S = 2.0
 _THREAD_START_S = 0.001
 _THREAD_CONTINUE_S = 0.05
 """How long a sleep or a wait lets a thread whose step has ended start the next one, or pass on its error."""
+_STEP_KINDS = ("step", CHILDREN, "cleanup")
+_STEP_PAUSE_KINDS = ("retry", "children")
+_BESIDE_MAX = 32
 _log = logging.getLogger("simpul")
 
 
@@ -60,6 +66,7 @@ class Activity:
         self.parents = enclosing_steps.get()
         self.scope = _resumed_scope.get()
         self.is_abandoned = False
+        self.has_nested = False
         self.blocked_by: set[Activity] = set()
         """The sleeps, waits and refused calls inside this step that wait for the other steps."""
 
@@ -90,6 +97,7 @@ class Run:
         self.attempt = attempt
         self.client = client
         self.patience_s = max(visibility_s, PATIENCE_S_MIN)
+        self.pitfalls = Pitfalls(attempt)
         self._began_at = steady_s()
         self._lock = threading.Lock()
         self._waiters = Waiters()
@@ -97,6 +105,8 @@ class Run:
         self._steps: dict[Activity, int] = {}
         """The running steps, each with the number of calls of `end` that are still due."""
         self._pauses: list[Activity] = []
+        self._step_pauses: list[Activity] = []
+        """Backoffs and waits for children. They come after sleeps and waits, because they end any suspension."""
         self._tasks: set[ref[asyncio.Task[Any]]] = set()
         """The tasks that have called for a step, a sleep or a wait."""
 
@@ -110,14 +120,28 @@ class Run:
                 if task is not None:
                     self._tasks.add(ref(task))
                 self._require_admitted(activity, is_nested=any(step in self._steps for step in activity.parents))
-                if kind == "step":
+                for parent in activity.parents:
+                    parent.has_nested = True
+                if kind in _STEP_KINDS:
                     self._steps[activity] = 1
         except RunEnded:
-            if kind == "step" and self._function_error is None and self.status is not Status.SUSPENDED:
+            if kind in _STEP_KINDS and self._function_error is None and self.status is not Status.SUSPENDED:
                 text = "%s: step %r did not run, because the job's function had returned. Await every step"
                 _log.warning(text, self.attempt, name)
             raise
         return activity
+
+    def resume(self, step: Activity) -> Flow[None]:
+        """After a pause of its own, a step continues only if it could also start."""
+        yield from self.until_decided()
+        if (interruption := self.attempt.poll_interruption()) is not None:
+            raise interruption.with_traceback(None)
+        self._require_admitted(step, is_nested=any(parent in self._steps for parent in step.parents))
+
+    def names_beside(self, step: Activity) -> list[str]:
+        """The other running steps. A redrive does not take them for a reaction to a failure of this one."""
+        names = (other.name for other in self._steps.copy() if other is not step and other.kind != "cleanup")
+        return list(islice(names, _BESIDE_MAX))
 
     def retain(self, step: Activity) -> None:
         """The step counts as running until one more `end`."""
@@ -131,8 +155,10 @@ class Run:
         self._waiters.notify()
 
     def fail(self, step: Activity, error: BaseException) -> None:
-        if _is_lack_of_memory(error):
+        if is_lack_of_memory(error):
             self._refused_step = step.name
+        if self.phase is not Phase.ENDED:
+            self.pitfalls.on_step_error(step.name, error, is_async=step.task is not None)
         self.end(step)
 
     def delay_refusal(self, task: asyncio.Task[Any] | None) -> Flow[None]:
@@ -213,29 +239,46 @@ class Run:
 
     def pause(self, pause: Activity, requests: Flow[Result]) -> Flow[Result]:
         """Sends the requests of a sleep or a wait, after earlier ones and when no step runs beside it."""
+        queue = self._step_pauses if pause.kind in _STEP_PAUSE_KINDS else self._pauses
 
-        def steps_beside() -> list[Activity]:
+        def is_next() -> bool:
+            return (self._pauses[:1] or self._step_pauses[:1]) == [pause]
+
+        def must_wait() -> bool:
             self._require_admitted(pause)
-            return self._awaited_steps(pause)
+            return not is_next() or bool(self._awaited_steps(pause))
 
         with self._blocking(pause):
-            self._pauses.append(pause)
+            queue.append(pause)
             try:
-                if (first := self._pauses[0]) is not pause and {first.kind, pause.kind} != {"sleep"}:
+                first = queue[0]
+                if queue is self._pauses and first is not pause and {first.kind, pause.kind} != {"sleep"}:
                     self.attempt.warn_once(
                         "waits for %r and %r concurrently, and wakes only for one at a time. That is correct if it "
                         "needs all of them. To continue with the first, use wait_for_any() or await_any_signal(), with "
                         "a timeout in place of a sleep.",
                         *(first.name, pause.name),
                     )
-                yield Wait(self._waiters, lambda: self._pauses[:1] == [pause] or self._is_leftover(pause))
                 while True:
+                    yield Wait(self._waiters, lambda: is_next() or self._is_leftover(pause))
                     has_waited = yield from self._drain(pause)
                     yield LetOthersRun(_THREAD_CONTINUE_S if has_waited else _THREAD_START_S)
-                    if (result := (yield from self.exclusively(requests, unless=steps_beside))) is not None:
+                    if (result := (yield from self.exclusively(requests, unless=must_wait))) is not None:
                         return result
             finally:
-                self._pauses.remove(pause)
+                queue.remove(pause)
+
+    def back_off(self, pause: Activity, seconds: float, *, is_long: bool) -> Flow[bool]:
+        """Returns whether the time has passed. A long backoff waits here only while other steps hold the worker."""
+        ends_at, is_leftover = steady_s() + seconds, partial(self._is_leftover, pause)
+        if not is_long:
+            yield Sleep(seconds)
+            return True
+        with self._blocking(pause):
+            while self._awaited_steps(pause) and not is_leftover() and steady_s() < ends_at:
+                yield from self._wait_for_steps(pause, ends_at - steady_s(), is_leftover)
+                yield LetOthersRun(_THREAD_CONTINUE_S)
+        return steady_s() >= ends_at
 
     def suspend(self) -> Suspended:
         """Notes that the delivery has ended."""
@@ -334,6 +377,7 @@ class Run:
         yield from self.until_decided()
 
     def _finish_ending(self, error: BaseException | None) -> None:
+        self.pitfalls.on_end(error)
         self._scopes.pop()
         self.phase = after(self.phase, "resume" if self._scopes else "finish")
         if self._scopes:
@@ -344,7 +388,7 @@ class Run:
             return
         if self._rejection is not None:
             raise Reject(self._rejection) from error
-        if self._refused_step is not None and _is_lack_of_memory(error):
+        if self._refused_step is not None and is_lack_of_memory(error):
             _log.warning(
                 "%s runs its step %r again in %g s, without using an attempt, because Redis is nearly full",
                 *(self.attempt, self._refused_step, MEMORY_RETRY_S),
@@ -406,9 +450,9 @@ def _retrieve_refusal(task: asyncio.Task[Any]) -> None:
         free_locals(error)
 
 
-def _is_lack_of_memory(error: BaseException) -> bool:
+def is_lack_of_memory(error: BaseException) -> bool:
     if isinstance(error, BaseExceptionGroup):
-        return all(map(_is_lack_of_memory, error.exceptions))
+        return all(map(is_lack_of_memory, error.exceptions))
     return isinstance(error, (StoreNearlyFull, StoreOutOfMemory))
 
 

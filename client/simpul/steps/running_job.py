@@ -5,22 +5,31 @@ from __future__ import annotations
 import asyncio
 import inspect
 from collections.abc import Awaitable, Callable, Iterable
-from typing import Any, NamedTuple, ParamSpec, TypeVar, cast
+from typing import Any, Literal, NamedTuple, ParamSpec, TypeVar, cast, overload
 
 from simpul.api_types import PROGRESS_BYTES_MAX
 from simpul.common.function_checks import finished
 from simpul.common.payload import encode
-from simpul.error import JobCancelled
+from simpul.common.seconds import require_seconds
+from simpul.error import JobCancelled, JobFailed
 from simpul.former_modules import pickled_by_former_name
 from simpul.queue.message import cancelled as cancel  # noqa: F401 - was here in 0.6.0
 from simpul.queue.message import task_name_of
-from simpul.steps.journal import WAIT_FOR_ANY, Journal, Signal, name_of_wait, result_of, signal_names
+from simpul.steps.children import ChildCalls
+from simpul.steps.cleanup import store_cleanup
+from simpul.steps.entries import CHILDREN, WAIT_FOR_ANY, result_of
+from simpul.steps.journal import Journal, Signal, name_of_wait, signal_names
+from simpul.steps.retrying import RetryPolicy, StepCall, run_with_retries
 from simpul.steps.run import Activity, Run, RunEnded
 from simpul.steps.step_order import current
+from simpul.tasks.functions import TaskCall
+from simpul.transport.call import Flow
 from simpul.transport.flow_driver import run_flow, run_flow_async
 
 Arguments = ParamSpec("Arguments")
 Result = TypeVar("Result")
+
+_MAX_BACKOFF_S = 3600.0
 
 
 @pickled_by_former_name
@@ -107,6 +116,42 @@ class RunningJob:
             return cast(Result, result_of(stored, function, result))
         return cast(Result, result_of(stored, function))
 
+    def retrying(self, attempts: int = 5, *, backoff: float = 1, max_backoff: float | None = None) -> RetryingSteps:
+        """Steps with their own attempts, as in `job.retrying(attempts=5, backoff=2).step("ship", ship, order)`.
+
+        The delay begins at `backoff` seconds, and doubles up to `max_backoff`: by default an hour, or `backoff` if that
+        is longer.
+        """
+        longest = max(require_seconds(backoff), _MAX_BACKOFF_S) if max_backoff is None else max_backoff
+        return RetryingSteps(self, RetryPolicy(attempts, backoff, longest))
+
+    def child(self, name: str, call: TaskCall[Result]) -> Result:
+        """`children` for one call."""
+        return self.children(name, [call])[0]
+
+    @overload
+    def children(
+        self, name: str, calls: Iterable[TaskCall[Result]], *, return_failures: Literal[False] = False
+    ) -> list[Result]: ...
+    @overload
+    def children(
+        self, name: str, calls: Iterable[TaskCall[Result]], *, return_failures: bool
+    ) -> list[Result | JobFailed]: ...
+    def children(self, name: str, calls: Iterable[TaskCall], *, return_failures: bool = False) -> list[Any]:
+        """Enqueue calls of one topic once, and return their results in order. Meanwhile the job stops as in `sleep`.
+
+        After all have ended, raises JobFailed for the first that has no result, in every later run too. With
+        `return_failures`, such errors take the places of the results.
+        """
+        children = ChildCalls(self._journal, calls, return_failures=return_failures)
+        return run_flow(self._run.client, children.run(self._start(name, CHILDREN)))
+
+    def on_failure(self, name: str, call: TaskCall) -> None:
+        """Store a call of a task of this topic. The cluster enqueues it if the job becomes a dead letter, is cancelled,
+        expires or is dropped. Several run one at a time, the last one first.
+        """
+        run_flow(self._run.client, store_cleanup(self._journal, self._start(name, "cleanup"), call))
+
     def sleep(self, name: str, seconds: float) -> None:
         """Stop here, and run the job again after `seconds`. Then this returns, and the steps before it are skipped.
 
@@ -148,6 +193,28 @@ class RunningJob:
             return cast(Result, result_of(stored, function, result))
         return cast(Result, result_of(stored, function))
 
+    async def achild(self, name: str, call: TaskCall[Result]) -> Result:
+        """`child` for async code."""
+        return (await self.achildren(name, [call]))[0]
+
+    @overload
+    async def achildren(
+        self, name: str, calls: Iterable[TaskCall[Result]], *, return_failures: Literal[False] = False
+    ) -> list[Result]: ...
+    @overload
+    async def achildren(
+        self, name: str, calls: Iterable[TaskCall[Result]], *, return_failures: bool
+    ) -> list[Result | JobFailed]: ...
+    async def achildren(self, name: str, calls: Iterable[TaskCall], *, return_failures: bool = False) -> list[Any]:
+        """`children` for async code."""
+        children = ChildCalls(self._journal, calls, return_failures=return_failures)
+        return await self._run_pausing(children.run(await self._start_async(name, CHILDREN)))
+
+    async def aon_failure(self, name: str, call: TaskCall) -> None:
+        """`on_failure` for async code."""
+        cleanup = await self._start_async(name, "cleanup")
+        await run_flow_async(self._run.client, store_cleanup(self._journal, cleanup, call))
+
     async def asleep(self, name: str, seconds: float) -> None:
         """`sleep` for async code."""
         await self._pause_async(name, "sleep", seconds)
@@ -167,16 +234,24 @@ class RunningJob:
         signals = signal_names(names)
         return await self._pause_async(name_of_wait(signals) if name is None else name, WAIT_FOR_ANY, timeout, signals)
 
+    def _check_before(self, name: str, kind: str) -> None:
+        """A cleanup is stored also after a cancel, because that is when it is needed."""
+        if kind != "cleanup" and self._attempt.poll_interruption() is not None:
+            if kind in ("step", CHILDREN):
+                self._run.pitfalls.on_step_skipped(name)
+            self.check()
+
     def _start(self, name: str, kind: str) -> Activity:
-        self.check()
+        self._check_before(name, kind)
         if inspect.iscoroutinefunction(self._run.client._run):
             raise TypeError(
-                "This is an async job: await job.astep(), job.asleep(), job.await_signal() or job.await_any_signal()."
+                "This is an async job: await job.astep(), job.asleep(), job.await_signal(), job.await_any_signal(), "
+                "job.achild(), job.achildren() or job.aon_failure()."
             )
         return self._run.start(name, kind, None)
 
     async def _start_async(self, name: str, kind: str) -> Activity:
-        self.check()
+        self._check_before(name, kind)
         try:
             return self._run.start(name, kind, asyncio.current_task())
         except RunEnded:
@@ -188,11 +263,43 @@ class RunningJob:
 
     async def _pause_async(self, name: str, kind: str, seconds: float | None, names: list[str] | None = None) -> Signal:
         pause = await self._start_async(name, kind)
+        return cast(Signal, await self._run_pausing(self._journal.pause(pause, seconds, names)))
+
+    async def _run_pausing(self, flow: Flow[Result]) -> Result:
         try:
-            return cast(Signal, await run_flow_async(self._run.client, self._journal.pause(pause, seconds, names)))
+            return await run_flow_async(self._run.client, flow)
         except RunEnded:
             await run_flow_async(self._run.client, self._run.delay_refusal(asyncio.current_task()))
             raise
+
+
+class RetryingSteps:
+    """Steps that are retried without using the job's attempts. Made by `RunningJob.retrying`."""
+
+    def __init__(self, job: RunningJob, policy: RetryPolicy) -> None:
+        self._job = job
+        self._policy = policy
+
+    def step(
+        self, name: str, function: Callable[Arguments, Result], /, *args: Arguments.args, **kwargs: Arguments.kwargs
+    ) -> Result:
+        """Like `RunningJob.step`. Raises StepFailed after the last attempt or a Reject, in every later run too."""
+        job, step_call = self._job, StepCall(function, args, kwargs)
+        flow = run_with_retries(job._journal, job._start(name, "step"), self._policy, step_call)
+        return cast(Result, run_flow(job._run.client, flow))
+
+    async def astep(
+        self,
+        name: str,
+        function: Callable[Arguments, Awaitable[Result]],
+        /,
+        *args: Arguments.args,
+        **kwargs: Arguments.kwargs,
+    ) -> Result:
+        """`step` for async code."""
+        job, step_call = self._job, StepCall(function, args, kwargs)
+        flow = run_with_retries(job._journal, await job._start_async(name, "step"), self._policy, step_call)
+        return cast(Result, await job._run_pausing(flow))
 
 
 def current_job() -> RunningJob:

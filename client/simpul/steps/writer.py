@@ -8,19 +8,29 @@ from typing import Any, NamedTuple, cast
 
 import msgspec
 
-from simpul.api_types import STEP_BYTES_MAX, FollowingStep, Step, StepRequest, SuspendRequest
+from simpul.api_types import (
+    STEP_BYTES_MAX,
+    ChildrenRequest,
+    FailStepRequest,
+    FollowingStep,
+    OnFailureRequest,
+    Step,
+    StepRequest,
+    SuspendRequest,
+)
 from simpul.common.clock import steady_s
 from simpul.common.payload import encode
 from simpul.error import SimpulError
-from simpul.errors import FieldInvalid, JournalFull, ScriptAbsent
+from simpul.errors import FieldInvalid, JournalFull, NotFound, PayloadTooLarge, ScriptAbsent
 from simpul.queue.settling import delivery_of
 from simpul.steps.run import Activity, Run
 from simpul.steps.waits import Pending, Start
-from simpul.transport.call import Call, Flow, call
+from simpul.transport.call import Call, Flow, Result, call
 from simpul.transport.flow_driver import Sleep
 
 _RETRY_PAUSE_S = 0.5
 _BATCH_MAX = 101
+_SINCE_0_7_0 = {FailStepRequest.path: "retrying", ChildrenRequest.path: "children", OnFailureRequest.path: "on_failure"}
 
 
 class _Write(NamedTuple):
@@ -39,23 +49,40 @@ class StepWriter:
         self._positions = positions
         """The position of each step in the journal. The writer adds those that it stores."""
         self._lock = threading.Lock()
-        self._queue: deque[_Write] = deque()
+        self._queue: deque[_Write | Flow[None]] = deque()
         self._is_flushing = False
         self._batch_max = _BATCH_MAX
 
     def store(self, step: Activity, result: Any) -> Flow[Step]:
         """The write continues if the caller is cancelled, and the step counts as running until it has ended."""
         write = _Write(step, self._encoded(step, result), Pending())
+        yield from self._enqueue(step, write)
+        return cast(Step, (yield write.stored))
+
+    def submit(self, step: Activity, requests: Flow[Result]) -> Flow[Result]:
+        """Like `store`, for any other requests of a step."""
+        response: Pending[Result] = Pending()
+
+        def send() -> Flow[None]:
+            try:
+                response.set((yield from requests))
+            except BaseException as error:
+                response.set(error)
+            self._run.end(step)
+
+        yield from self._enqueue(step, send())
+        return cast(Result, (yield response))
+
+    def _enqueue(self, step: Activity, write: _Write | Flow[None]) -> Flow[None]:
         self._run.retain(step)
         if step.task is None:  # threads send their requests in parallel
-            yield from self._send([write])
-        else:
-            with self._lock:
-                self._queue.append(write)
-                was_flushing, self._is_flushing = self._is_flushing, True
-            if not was_flushing:
-                yield Start(self._run.client, self._flush())
-        return cast(Step, (yield write.stored))
+            yield from self._send([write]) if isinstance(write, _Write) else write
+            return
+        with self._lock:
+            self._queue.append(write)
+            was_flushing, self._is_flushing = self._is_flushing, True
+        if not was_flushing:
+            yield Start(self._run.client, self._flush())
 
     def _encoded(self, step: Activity, result: Any) -> msgspec.Raw:
         try:
@@ -66,17 +93,23 @@ class StepWriter:
         return msgspec.Raw(raw)
 
     def _flush(self) -> Flow[None]:
-        while batch := self._next_batch():
-            yield from self._send(batch)
+        while (requests := self._next_requests()) is not None:
+            yield from requests
 
-    def _next_batch(self) -> list[_Write]:
+    def _next_requests(self) -> Flow[None] | None:
         batch, left_bytes = list[_Write](), STEP_BYTES_MAX
         with self._lock:
-            while self._queue and len(batch) < self._batch_max and len(self._queue[0].result) <= left_bytes:
-                batch.append(self._queue.popleft())
-                left_bytes -= len(batch[-1].result)
-            self._is_flushing = bool(batch)
-        return batch
+            self._is_flushing = bool(self._queue)
+            while self._queue and len(batch) < self._batch_max:
+                write = self._queue[0]
+                if batch and not (isinstance(write, _Write) and len(write.result) <= left_bytes):
+                    break
+                self._queue.popleft()
+                if not isinstance(write, _Write):
+                    return write
+                batch.append(write)
+                left_bytes -= len(write.result)
+        return self._send(batch) if batch else None
 
     def _send(self, batch: list[_Write]) -> Flow[None]:
         name, following = batch[0].step.name, [FollowingStep(name=step.name, result=raw) for step, raw, _ in batch[1:]]
@@ -109,9 +142,13 @@ class StepWriter:
             except SimpulError as error:
                 if is_shared and error.retry == "no":
                     raise
-                if isinstance(error, (FieldInvalid, JournalFull)):
-                    raise self._run.reject(f"{problem}: {error.detail}") from error
-                needs_upgrade = isinstance(error, ScriptAbsent) and request.path == SuspendRequest.path
+                feature = _SINCE_0_7_0.get(request.path)
+                if isinstance(error, (FieldInvalid, JournalFull)) or (feature and isinstance(error, PayloadTooLarge)):
+                    raise self._run.reject(f"{problem}: {error if feature else error.detail}") from error
+                if feature and isinstance(error, (NotFound, ScriptAbsent)):
+                    detail = f"job.{feature}() needs release 0.7.0 on all nodes."
+                    SimpulError.__init__(error, detail, "Upgrade them, and activate their scripts.", error.fields)
+                needs_upgrade = isinstance(error, ScriptAbsent) and (feature or request.path == SuspendRequest.path)
                 if error.retry == "no" or needs_upgrade or steady_s() >= ends_at or self._run.is_stopping:
                     self._run.on_store_error(error)
                     raise

@@ -236,6 +236,7 @@ class TaskTable:
         """Raises UnknownTask, or Reject for a job that a retry would not help."""
         data = attempt.delivery.message.data
         call = _call_in(data)
+        attempt.task = call.task
         if (task := self.tasks.get(call.task)) is not None:
             try:
                 return Invocation(task.function, *task.arguments(call), task.encode_result)

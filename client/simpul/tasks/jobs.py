@@ -75,7 +75,7 @@ class JobStatus:
     """When its last attempt began."""
     finished_at: float | None
     steps: Mapping[str, str] = field(default_factory=dict)
-    """The state of each step by its name: done, sleeping, slept, waiting, received or timed_out."""
+    """The state of each step by its name: done, retrying, failed, sleeping, slept, waiting, received or timed_out."""
     are_steps_dropped: bool = False
     """Whether `steps` is empty because they were deleted at the job's end, when Redis was nearly full."""
 
@@ -137,9 +137,13 @@ def status(source: Source, job_id: str) -> Flow[JobStatus]:
         enqueued_at=found.message.ts,
         started_at=message.delivered_at,
         finished_at=message.died_at if found.finished_ms is None else found.finished_ms / 1000,
-        steps={step.name: step.state for step in found.journal.steps} if found.journal else {},
+        steps={step.name: _state_of(step) for step in found.journal.steps} if found.journal else {},
         are_steps_dropped=bool(found.journal_dropped),
     )
+
+
+def _state_of(step: api_types.Step) -> str:
+    return step.state if step.failure is None else "failed" if step.failure.final else "retrying"
 
 
 def result(source: Source, job_id: str, wait: float | None, kind: Any) -> Flow[Any]:
@@ -155,6 +159,7 @@ def result(source: Source, job_id: str, wait: float | None, kind: Any) -> Flow[A
         raise JobPending(f"{job} has not ended: it is {found.state}.", action, {"state": found.state})
     message = topic_admin.found(body, None).message
     fields = {"reason": message.reason or found.state, "error": message.error, "traceback": message.traceback}
+    fields |= {"id": job_id, "topic": source.name}
     if found.result_dropped:
         detail = f"{job} is done, but its result was dropped because Redis was nearly full."
         raise JobFailed(detail, "Give Redis more memory.", fields | {"reason": "result_dropped"})

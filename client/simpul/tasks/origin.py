@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple
 
-from simpul.queue.publish_options import JobOptions
+from simpul.api_types import OutgoingMessage
+from simpul.queue.publish_options import JobOptions, outgoing
 from simpul.tasks.functions import TaskCall
 
 
@@ -19,6 +20,16 @@ class Origin(NamedTuple):
 def origin_of(call: object) -> Origin | None:
     """Raises TypeError for anything but a TaskCall."""
     if not isinstance(call, TaskCall):
-        raise TypeError(f"{call!r} is not a task call: create one as in resize.call('a.png'), not with enqueue")
+        raise TypeError(
+            f"{call!r} is not a task call: create one as in resize.call('a.png'), not with enqueue. "
+            "For a task of Django, use simpul.django.tasks.task_call"
+        )
     origin: Origin | None = vars(call).get("origin")
     return origin
+
+
+def message_of(call: TaskCall, topic: str, client: Any) -> OutgoingMessage:
+    """With the options and publish hooks of its task. A call that no task has made gets the hooks of `client`."""
+    if origin := origin_of(call):
+        return outgoing(topic, call, origin.topic._client._hooks, **origin.options)
+    return outgoing(topic, call, client._hooks)

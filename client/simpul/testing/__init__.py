@@ -122,7 +122,8 @@ class SimpulFixture(blocking.Simpul):
         With `pauses`, the message is retried after the pauses of a real worker. They take no time: `advance` skips
         them.
 
-        A job that sleeps or waits for a signal continues in a later `drain`, after `advance` or `Job.signal`.
+        A job that sleeps or waits for a signal continues in a later `drain`, after `advance` or `Job.signal`. So does
+        a step with a backoff of a second or more, unless `retry` or `pauses` skips that.
         As workers do, this declares the schedules of tasks, and relays the outbox rows that the test has committed.
         If workers run in this process, as in the lifespan of a web application, it also waits up to 10 s for their
         jobs, but does not count them or raise their errors.

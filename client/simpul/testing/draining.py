@@ -8,6 +8,7 @@ import sys
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from contextvars import copy_context
 from functools import partial
 from typing import Any, TypeVar
@@ -16,12 +17,15 @@ from simpul.aio.base_client import clients as async_clients
 from simpul.blocking.base_client import clients
 from simpul.common import clock
 from simpul.common.owner import process_owner
+from simpul.errors import NotFound
 from simpul.outbox import in_tests
 from simpul.outbox.relay import Sweeper, check_blocking
 from simpul.queue import settling
 from simpul.queue.failure import Reject, Retry, failure_of
-from simpul.queue.message import Attempt
-from simpul.transport.call import Flow
+from simpul.queue.message import Attempt, Delivered
+from simpul.steps.children import ChildCalls
+from simpul.steps.retrying import LONG_BACKOFF_S
+from simpul.transport.call import Call, Flow
 from simpul.worker import task_schedules
 from simpul.worker.execution import run, start_async
 from simpul.worker.registration import RegisteredWorker
@@ -42,6 +46,17 @@ before_drain: set[Callable[[], None]] = set()
 
 
 class _DrainedAttempt(Attempt):
+    def __init__(self, message: Delivered, policy: _RetryPolicy) -> None:
+        super().__init__(message, process_owner())
+        self._policy = policy
+        self.backoffs_s: list[float] = []
+
+    def step_backoff_s(self, seconds: float) -> float:
+        if seconds < LONG_BACKOFF_S or (self._policy.retry and not self._policy.pauses):
+            return 0.0
+        self.backoffs_s.append(seconds)
+        return seconds
+
     def report_wait(self, topic: str | None) -> None:
         """A drain has one slot for all topics."""
         if topic is not None and not running:
@@ -81,6 +96,8 @@ class Drain:
 
     def _run_blocking(self) -> None:
         self._declare_schedules()
+        if ChildCalls.were_used:
+            self._catch_up()
         for publish in list(before_drain):
             publish()
         for (store, publisher, topic, is_async), ids in in_tests.recorded():
@@ -88,7 +105,7 @@ class Drain:
                 check_blocking(store, publisher, self._fixture, topic, ids)
         for worker in _blocking_workers():
             while messages := worker.topic.consume():
-                attempt = _DrainedAttempt(messages[0], process_owner())
+                attempt = _DrainedAttempt(messages[0], self._policy)
                 try:
                     result = run(worker, attempt)
                 except Exception as error:
@@ -102,7 +119,7 @@ class Drain:
     async def _run_async(self) -> None:
         for worker in _async_workers():
             while messages := await worker.topic.consume():
-                attempt = _DrainedAttempt(messages[0], process_owner())
+                attempt = _DrainedAttempt(messages[0], self._policy)
                 try:
                     result = await start_async(worker, attempt)
                 except Exception as error:
@@ -119,6 +136,11 @@ class Drain:
         finally:
             for client in {worker.topic._client for worker in _async_workers()}:
                 await client.close()
+
+    def _catch_up(self) -> None:
+        """Waits until the server has woken the parents of finished children, and cancelled orphans."""
+        with suppress(NotFound):  # only a server for tests can say when that is done
+            self._fixture._call(Call("/test/advance", b'{"ms":0,"catch_up":true}', _MOVED_WITHIN_S, is_optional=True))
 
     def _declare_schedules(self) -> None:
         for worker in _blocking_workers() + _async_workers():
@@ -207,11 +229,13 @@ class _RetryPolicy:
         self.due_at.remove(due_at)
         return due_at
 
-    def settling(self, attempt: Attempt, outcome: bytes | Exception | None) -> Flow[None]:
+    def settling(self, attempt: _DrainedAttempt, outcome: bytes | Exception | None) -> Flow[None]:
         """The requests after a worker's function has ended. Without `pauses`, a failed message has no delay that the
         function did not ask for.
         """
         message = attempt.message
+        if self.pauses:
+            self.due_at += [clock.steady_s() + seconds for seconds in attempt.backoffs_s]
         if message.is_settled:
             return
         if not isinstance(outcome, Exception):

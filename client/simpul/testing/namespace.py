@@ -26,10 +26,10 @@ from simpul.transport.call import Call, Flow, Reply, call, read
 from simpul.transport.nodes import Nodes, addresses
 from simpul.transport.real_node_guard import redirected_to
 
-_TOPICS = frozenset({"topic", "to", "dead_letter_topic"})
+_TOPICS = frozenset({"topic", "to", "children_topic", "dead_letter_topic"})
 _NAMES = frozenset({"resource", "prefix", "tag"})
 _LISTS = frozenset({"resources", "tags", "topics"})
-_ITEMS = frozenset({"operations", "items", "known"})
+_ITEMS = frozenset({"operations", "items", "known", "task_reports", "unapplied_settings"})
 _NULL = msgspec.Raw(b"null")
 _KEYS_AT_ONCE = 1000
 _REMOVAL_S = 5.0

@@ -19,7 +19,7 @@ UPKEEP = {
     **dict.fromkeys(("/lock/renew", "/queue/extend"), "renewals"),
     **dict.fromkeys(("/lock/downgrade", "/lock/release"), "locks"),
     **{f"/queue/{name}": "deliveries" for name in ("ack", "bury", "heartbeat", "nack", "undeliver")},
-    **{f"/queue/{name}": "deliveries" for name in ("step", "steps", "suspend")},
+    **{f"/queue/{name}": "deliveries" for name in ("children", "fail-step", "on-failure", "step", "steps", "suspend")},
 }
 """The requests that keep or end a lease, and their lanes."""
 in_step: ContextVar[bool] = ContextVar("simpul_in_step", default=False)

@@ -5,6 +5,7 @@ import os
 import django
 from django.db import connection
 from simpul import Retry, current_job
+from simpul.django.tasks import task_call
 
 if django.VERSION >= (6,):
     from django.tasks import task
@@ -42,6 +43,20 @@ async def pay_beside_a_failing_step():
 
     has_begun, has_failed, job = asyncio.Event(), asyncio.Event(), current_job()
     await asyncio.gather(job.astep("address", decline), job.astep("pay", pay))
+
+
+@task
+def record(value):
+    ran.append(value)
+    return value
+
+
+@task
+async def fail_after_children():
+    job = current_job()
+    await job.aon_failure("undo", task_call(record, "undone"))
+    numbers = await job.achildren("numbers", [task_call(record, number) for number in (1, 2)])
+    await job.retrying(attempts=2).astep("parse", int, str(numbers))
 
 
 @task

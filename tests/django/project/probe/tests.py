@@ -78,6 +78,14 @@ class Tasks(SimpulMixin, TestCase):
             await self.simpul.adrain()
         self.assertEqual(self.simpul.job("django:default", result.id).status().steps, {"pay": "done"})
 
+    def test_a_task_has_children_step_retries_and_a_cleanup(self):
+        result = tasks.fail_after_children.enqueue()
+        with mock.patch.object(tasks, "ran", []) as ran, self.assertLogs(signals.logger, "ERROR"):
+            self.simpul.drain(pauses=True)
+        result.refresh()
+        self.assertEqual(ran, [1, 2, "undone"])
+        self.assertRegex(result.errors[0].traceback, r"failed after 2 attempt.*\[1, 2\]")
+
     def test_an_error_ends_a_task_and_sends_signals(self):
         statuses = []
 

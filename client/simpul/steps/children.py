@@ -1,0 +1,141 @@
+"""The step that enqueues child jobs, and returns their outcomes. Nodes publish, watch and collect the children."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterable
+from functools import cached_property
+from typing import Any, ClassVar
+
+import msgspec
+
+from simpul import api_types
+from simpul.api_types import ChildrenRequest, OutgoingMessage, Step
+from simpul.common.payload import decode, encode
+from simpul.common.require_list import require_values
+from simpul.error import JobFailed
+from simpul.queue.failure import Reject
+from simpul.queue.publishing import in_requests
+from simpul.steps.entries import is_open
+from simpul.steps.journal import Journal
+from simpul.steps.run import Activity
+from simpul.tasks.functions import TaskCall
+from simpul.tasks.origin import message_of, origin_of
+from simpul.transport.call import Flow
+
+_ENDS = {
+    "dead": "has failed",
+    "cancelled": "is cancelled",
+    "result_dropped": "is done, but Redis had no room for its result",
+}
+_decode_progress = msgspec.json.Decoder(api_types.ChildrenProgress).decode
+
+
+class ChildCalls:
+    """One call of `child` or `children`."""
+
+    were_used: ClassVar[bool] = False
+    """Whether this process has had any, so that `drain` must wait for the nodes' background work."""
+
+    def __init__(self, journal: Journal, calls: Iterable[TaskCall], *, return_failures: bool) -> None:
+        if isinstance(calls, TaskCall):
+            raise TypeError("calls: pass a list of calls, or use job.child() for a single one")
+        self._journal, self._attempt = journal, journal.run.attempt
+        self._calls = require_values("calls", calls)
+        self._origins = [origin_of(call) for call in self._calls]
+        self._return_failures = bool(return_failures)
+        parent = self._attempt.message
+        topics = sorted({origin.topic.name if origin else parent.topic for origin in self._origins})
+        if len(topics) > 1:
+            raise ValueError(
+                f"The children of one call have one topic, not {' and '.join(topics)}. Make a call for each."
+            )
+        self._topic = topics[0] if topics else parent.topic
+        keys = (origin.options.get("key") for origin in self._origins if origin)
+        if self._topic == parent.topic and parent.key is not None and parent.key in keys:
+            raise ValueError(
+                f"A child with its parent's topic and ordering key {parent.key!r} would wait for the parent forever. "
+                "Give it another key, or none."
+            )
+        self._digest = hashlib.sha256(encode([self._topic, self._calls])).hexdigest()[:32]
+        ChildCalls.were_used = True
+
+    def run(self, step: Activity) -> Flow[list[Any]]:
+        if (stored := (yield from self._journal.begin(step))) is not None:
+            return self._outcomes(stored)
+        with self._journal.running(step):
+            while is_open((progress := (yield from self._advance(step))).step):
+                yield from self._journal.await_children(step, progress.check_in_ms)
+        yield from self._journal.conclude(step)
+        return self._outcomes(progress.step)
+
+    @cached_property
+    def _messages(self) -> list[OutgoingMessage]:
+        """A replay needs none, and so calls no publish hooks."""
+        return [message_of(call, self._topic, self._journal.run.client) for call in self._calls]
+
+    def _advance(self, step: Activity) -> Flow[api_types.ChildrenProgress]:
+        """Enqueues the children that are missing, and has their outcomes stored if all have ended."""
+        stored = self._journal.open_steps.get(step.name)
+        known = stored.children if stored else None
+        count, offset = (known.count, None) if known else (len(self._calls), 0)
+        if known is None and (origin := next(filter(None, self._origins), None)):
+            yield from self._journal.writer.submit(step, origin.topic._client._declared.send(origin.topic))
+        while True:
+            request = ChildrenRequest(
+                name=step.name,
+                children_topic=known.topic if known else self._topic,
+                count=count,
+                digest=known.digest if known else self._digest,
+                offset=offset or 0,
+                messages=[] if offset is None else next(in_requests(self._messages[offset:count]), []),
+                return_failures=self._return_failures,
+                beside=self._journal.run.names_beside(step) or None,
+                **self._journal.delivery,
+            )
+            problem = f"children {step.name} cannot be stored"
+            progress = yield from self._journal.update(step, request, problem, _decode_progress, lambda got: got.step)
+            if progress.refused:
+                self._attempt.warn_once(
+                    "enqueues the rest of its children %r later, because %s takes no more now: %s.",
+                    *(step.name, request.children_topic, progress.refused),
+                )
+            if (offset := progress.next_offset) is None:
+                return progress
+            if offset >= len(self._calls) or request.children_topic != self._topic:
+                raise Reject(
+                    f"children {step.name} cannot be enqueued: an earlier run began {count} calls on "
+                    f"{request.children_topic}, and this one has {len(self._calls)} on {self._topic}. Compute the "
+                    "calls from the results of steps"
+                )
+
+    def _outcomes(self, stored: Step) -> list[Any]:
+        children = stored.children
+        if children is None or stored.result is msgspec.UNSET:
+            raise Reject(f"stored step {stored.name} has no outcomes of children")
+        if children.digest != self._digest:
+            self._attempt.warn_once(
+                "has other calls for its children %r than an earlier run, and gets the outcomes of the earlier calls. "
+                "Compute the calls from the job's arguments and the results of steps.",
+                stored.name,
+            )
+        failures = {failure.index: _error_of(stored.name, children, failure) for failure in children.failures or ()}
+        if failures and not self._return_failures:
+            raise failures.pop(min(failures))
+        results = msgspec.json.decode(stored.result, type=list[msgspec.Raw])
+        return [failures.get(index) or self._result(stored.name, index, raw) for index, raw in enumerate(results)]
+
+    def _result(self, name: str, index: int, raw: msgspec.Raw) -> Any:
+        origin = self._origins[min(index, len(self._origins) - 1)] if self._origins else None
+        try:
+            return None if bytes(raw) == b"null" else decode(raw, origin.result_type if origin else None)
+        except (TypeError, ValueError) as error:
+            raise Reject(f"result {index} of children {name} does not fit its task's return type: {error}") from None
+
+
+def _error_of(name: str, children: api_types.Children, failure: api_types.ChildFailure) -> JobFailed:
+    job_id, end = f"{children.stem}-{failure.index}", _ENDS.get(failure.state, f"has {failure.state}")
+    why = failure.error if failure.reason in (None, "max_deliveries") and failure.error else failure.reason
+    detail = f"The child {job_id} of {children.topic} (step {name!r}) {end}{f': {why}' if why else '.'}"
+    fields = {"id": job_id, "topic": children.topic, "reason": failure.reason or failure.state, "error": failure.error}
+    return JobFailed(detail, "", fields | {"traceback": None, "is_stored": True})

@@ -1,0 +1,96 @@
+"""What an entry of the journal means: its kind, and the result or the error that it gives to the job."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable, Coroutine
+from types import FunctionType
+from typing import Any, Self, get_args, get_origin
+from weakref import WeakKeyDictionary
+
+import msgspec
+
+from simpul.api_types import Step, StepFailure
+from simpul.common.payload import decode
+from simpul.common.value_changes import warn_of_change
+from simpul.error import StepFailed
+from simpul.queue.failure import Reject
+from simpul.tasks.functions import TaskFunction
+
+WAIT_FOR_ANY = "wait for one of several signals"
+CHILDREN = "call of children"
+_KIND_OF_STATE = {
+    "done": "step",
+    **dict.fromkeys(("sleeping", "slept"), "sleep"),
+    **dict.fromkeys(("waiting", "received", "timed_out"), "wait"),
+}
+_PLAIN_TYPES = (bool, int, str)
+"""JSON keeps their values as they are."""
+_result_types: WeakKeyDictionary[FunctionType, Any] = WeakKeyDictionary()
+_changed_results: set[tuple[str | None, str]] = set()
+
+
+def kind_of(step: Step) -> str:
+    """Failures and children reuse the states of sleeps and waits, because older clients know no others."""
+    if step.children is not None:
+        return CHILDREN
+    if step.failure is not None:
+        return "step"
+    return WAIT_FOR_ANY if step.signals else _KIND_OF_STATE[step.state]
+
+
+def is_open(step: Step) -> bool:
+    """Whether it waits for its next attempt or its children. It gets its position in the journal only at its end."""
+    return step.state in ("sleeping", "waiting") and (step.failure is not None or step.children is not None)
+
+
+def failure_of_step(step: Step, failure: StepFailure) -> StepFailed:
+    fields = {"step": step.name, "error_type": failure.type, "error": failure.error, "attempts": step.failed_attempts}
+    detail = f"Step {step.name!r} has failed after {step.failed_attempts} attempt(s): {failure.type}: {failure.error}"
+    return StepFailed(detail, "", fields)
+
+
+def result_of(step: Step, function: Callable[..., Any], returned: Any = msgspec.UNSET) -> Any:
+    """The stored result as a value of the function's return type. So every run of a job gets the same form.
+
+    Logs if it differs from what the function has `returned`: once for each function, as step names may contain ids.
+    """
+    if step.failure is not None:
+        raise failure_of_step(step, step.failure)
+    raw = b"null" if step.result is msgspec.UNSET else step.result
+    try:
+        value = decode(raw, kind := _return_type(function))
+    except (TypeError, ValueError) as error:
+        raise Reject(f"stored result of step {step.name} does not fit its function's return type: {error}") from None
+    if returned is not msgspec.UNSET and not (type(returned) is kind and kind in _PLAIN_TYPES):
+        name = getattr(function, "__qualname__", type(function).__qualname__)
+        key = getattr(function, "__module__", None), name
+        if key not in _changed_results and warn_of_change(name, returned, raw, kind):
+            _changed_results.add(key)
+    return value
+
+
+def _return_type(function: Callable[..., Any]) -> Any:
+    if isinstance(function, type):
+        return function
+    try:
+        kind = _annotated_result(function)
+    except ValueError:  # a built-in function without a signature
+        return None
+    if type(kind) is type:
+        return kind
+    if (get_origin(kind) or kind) in (Awaitable, Coroutine):
+        kind = (get_args(kind) or (None,))[-1]
+    if kind is Self:
+        owner = getattr(function, "__self__", None)
+        return owner if owner is None or isinstance(owner, type) else type(owner)
+    return kind
+
+
+def _annotated_result(function: Callable[..., Any]) -> Any:
+    """Reading the annotation costs more than the rest of a step. One that names no class yet is read again."""
+    plain = getattr(function, "__func__", function)
+    if not isinstance(plain, FunctionType):
+        return TaskFunction(function, "", None).result_type
+    if (kind := _result_types.get(plain)) is None:
+        kind = _result_types[plain] = TaskFunction(function, "", None).result_type
+    return kind

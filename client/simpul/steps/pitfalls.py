@@ -1,0 +1,68 @@
+"""Warns of two ways to undo work that look right and are not: a saga of plain steps, and a step after a cancel."""
+
+from __future__ import annotations
+
+import sys
+from contextvars import ContextVar
+
+from simpul.common.error_chain import error_chain
+from simpul.error import JobCancelled
+from simpul.queue.failure import stored_failure_in
+from simpul.queue.message import Attempt
+
+_last_failed: ContextVar[str | None] = ContextVar("simpul_failed_step", default=None)
+"""A task that is created in an `except` block does not see the error, but inherits this."""
+
+
+class Pitfalls:
+    """Observes the steps of one run."""
+
+    def __init__(self, attempt: Attempt) -> None:
+        self._attempt = attempt
+        self.has_cleanup = False
+        self._errors: dict[str, BaseException] = {}
+        """The errors that are not stored, by the names of their steps."""
+        self._handlers: dict[str, str] = {}
+        """For such a step, the first one that ran while its error was being handled."""
+        self._followers: dict[str, str] = {}
+        """For such a step, the first one that ran after it in its async branch."""
+
+    def on_step_start(self, name: str) -> None:
+        if self._errors:
+            for by_step in (self._errors, self._handlers, self._followers):
+                by_step.pop(name, None)  # the function tries this step again
+            for failed in self._steps_behind(sys.exception()):
+                self._handlers.setdefault(failed, name)
+            if (last_failed := _last_failed.get()) in self._errors:
+                self._followers.setdefault(last_failed, name)
+
+    def on_step_error(self, name: str, error: BaseException, *, is_async: bool) -> None:
+        if isinstance(error, Exception) and stored_failure_in(error) is None:
+            self._errors[name] = error
+            if is_async:  # the thread of a pool keeps its context for unrelated work
+                _last_failed.set(name)
+
+    def on_step_skipped(self, name: str) -> None:
+        if isinstance(self._attempt.interruption, JobCancelled) and (sys.exception() or not self.has_cleanup):
+            self._attempt.warn_once(
+                "is cancelled, so its step %r did not run. To clean up after a cancel, register a call with "
+                "job.on_failure() beforehand.",
+                name,
+            )
+
+    def on_end(self, error: BaseException | None) -> None:
+        """Also frees the errors, which refer to the function's frames."""
+        if self._errors and error is not None and not isinstance(self._attempt.interruption, JobCancelled):
+            raised = {step: self._followers[step] for step in self._steps_behind(error) if step in self._followers}
+            for failed, handler in (raised | self._handlers).items():
+                self._attempt.warn_once(
+                    "ran its step %r while it handled an error of its step %r. That error is not stored, so the next "
+                    "run may complete %r although %r stays done. Use job.retrying(...).step(), which stores the last "
+                    "failure.",
+                    *(handler, failed, failed, handler),
+                )
+        self._errors.clear()
+
+    def _steps_behind(self, error: BaseException | None) -> list[str]:
+        chain = set(map(id, error_chain(error)))
+        return [name for name, raised in self._errors.copy().items() if id(raised) in chain]

@@ -1,0 +1,139 @@
+"""A step with its own attempts. Each failure is stored, so the count outlasts the run, and the last one is final."""
+
+from __future__ import annotations
+
+import inspect
+import logging
+import random
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any, NamedTuple, cast
+
+import msgspec
+
+from simpul.api_types import DELAY_S_MAX, FailStepRequest, Step
+from simpul.common.function_checks import finished
+from simpul.common.seconds import require_seconds, to_ms
+from simpul.common.tracebacks import free_locals
+from simpul.error import AlreadyDone
+from simpul.queue.failure import Reject, Retry, encodable, stored_failure_in, text_of, why_to_retry
+from simpul.steps.entries import failure_of_step, is_open, result_of
+from simpul.steps.journal import Journal
+from simpul.steps.run import Activity, Run, is_lack_of_memory
+from simpul.transport.call import Flow
+
+LONG_BACKOFF_S = 1.0
+"""A shorter backoff is not worth a suspension and a replay."""
+_DOUBLINGS_MAX = 64
+_TYPE_CHARS_MAX = 200
+_ERROR_CHARS_MAX = 2000
+_decode_step = msgspec.json.Decoder(Step).decode
+_log = logging.getLogger("simpul")
+
+
+@dataclass(frozen=True)
+class RetryPolicy:
+    attempts: int
+    backoff: float
+    max_backoff: float
+
+    def __post_init__(self) -> None:
+        if isinstance(self.attempts, bool) or not isinstance(cast(object, self.attempts), int):
+            raise TypeError(f"attempts: {self.attempts!r} is not an integer")
+        if self.attempts < 1:
+            raise ValueError(f"attempts: {self.attempts} is below 1. The first attempt counts, too")
+        for name, seconds in (("backoff", self.backoff), ("max_backoff", self.max_backoff)):
+            if not 0 <= require_seconds(seconds) <= DELAY_S_MAX:
+                raise ValueError(f"{name}: {seconds:g} is not between 0 and {DELAY_S_MAX:.0f} seconds")
+
+    def delay_after(self, attempt: int, error: Exception) -> float | None:
+        """None if the failure is final. Jitter only shortens a delay, and leaves a long one long."""
+        if attempt >= self.attempts or _is_rejection(error) or stored_failure_in(error):
+            return None
+        if isinstance(error, Retry) and error.delay is not None:
+            return error.delay
+        delay = min(self.backoff * 2.0 ** min(attempt - 1, _DOUBLINGS_MAX), self.max_backoff)
+        return max(delay * random.uniform(0.8, 1.0), min(delay, LONG_BACKOFF_S))  # noqa: S311
+
+
+class StepCall(NamedTuple):
+    """The effect that calls a step's function. It returns the error, which a flow would take for an interruption."""
+
+    function: Callable[..., Any]
+    args: Sequence[Any]
+    kwargs: Mapping[str, Any]
+
+    def perform(self) -> tuple[Any, Exception | None]:
+        try:
+            return finished(self.function, self.function(*self.args, **self.kwargs)), None
+        except Exception as error:
+            return None, error
+
+    async def perform_async(self) -> tuple[Any, Exception | None]:
+        try:
+            called = self.function(*self.args, **self.kwargs)
+            return await called if inspect.isawaitable(called) else called, None
+        except Exception as error:
+            return None, error
+
+
+def run_with_retries(journal: Journal, step: Activity, policy: RetryPolicy, step_call: StepCall) -> Flow[Any]:
+    if (stored := (yield from journal.begin(step))) is not None:
+        return result_of(stored, step_call.function)
+    with journal.running(step):
+        stored = journal.open_steps.get(step.name)
+        if (left_s := journal.backoff_left_s(step)) > 0:
+            yield from journal.back_off(step, left_s, is_long=True)
+        while True:
+            result, error = cast(tuple[Any, Exception | None], (yield step_call))
+            if error is None:
+                break
+            if _concerns_the_job(journal.run, error):
+                raise error
+            attempt = 1 if stored is None else (stored.failed_attempts or 0) + 1
+            if (delay_s := policy.delay_after(attempt, error)) is not None:
+                delay_s = journal.run.attempt.step_backoff_s(delay_s)
+            request = _failure_request(journal, step, attempt, error, delay_s)
+            _log.warning(
+                "%s: step %r failed on attempt %d of %d: %s: %s",
+                *(journal.run.attempt, step.name, attempt, policy.attempts, request.type, request.error),
+                exc_info=error,
+            )
+            problem = f"failure of step {step.name} cannot be stored"
+            stored = yield from journal.update(step, request, problem, _decode_step, lambda entry: entry)
+            if delay_s is None or not is_open(stored):
+                break
+            free_locals(error)
+            yield from journal.back_off(step, delay_s, is_long=delay_s >= LONG_BACKOFF_S)
+    if error is None or stored is None:
+        return result_of((yield from journal.store(step, result)), step_call.function, result)
+    yield from journal.conclude(step)
+    if stored.failure is not None:
+        raise failure_of_step(stored, stored.failure) from error
+    return result_of(stored, step_call.function)
+
+
+def _concerns_the_job(run: Run, error: Exception) -> bool:
+    """Such an error is no failure of the step, and passes as it does from a plain step."""
+    run.require_open()
+    is_uncounted = isinstance(error, AlreadyDone) or (isinstance(error, Retry) and not error.count_attempt)
+    return is_uncounted or is_lack_of_memory(error) or run.attempt.poll_interruption() is not None
+
+
+def _is_rejection(error: Exception) -> bool:
+    return any(map(_is_rejection, error.exceptions)) if isinstance(error, ExceptionGroup) else isinstance(error, Reject)
+
+
+def _failure_request(
+    journal: Journal, step: Activity, attempt: int, error: Exception, delay_s: float | None
+) -> FailStepRequest:
+    text = why_to_retry(error) if isinstance(error, Retry) else text_of(error)
+    return FailStepRequest(
+        name=step.name,
+        attempt=attempt,
+        type=type(error).__name__[:_TYPE_CHARS_MAX],
+        error=encodable(text or "")[:_ERROR_CHARS_MAX],
+        retry_in_ms=None if delay_s is None else to_ms(delay_s),
+        beside=journal.run.names_beside(step) or None,
+        **journal.delivery,
+    )
