@@ -10,6 +10,7 @@ from importlib import import_module
 from operator import itemgetter
 from pathlib import Path
 from time import perf_counter
+from types import ModuleType
 from typing import Any
 
 from redis.asyncio import Redis
@@ -82,7 +83,7 @@ def rows(stage: Stage, run: Callable[[Any], Any]) -> Iterator[Row]:
         yield "strong `get`", partial(read, partial(sp.get, strong=True)), partial(read, peer.get)
         yield "`put`", lambda caller: sp.put(KEYS[caller], VALUE), lambda caller: peer.set(KEYS[caller], VALUE)
         yield "`async with` a lock", partial(hold, sp.lock), partial(hold, partial(peer.lock, timeout=30))
-        plain, durable = (partial(checked, "Simpul", partial(result_of, task)) for task in tasks_of(sp))
+        plain, durable = (partial(checked, "Simpul", partial(result_of, task)) for task in tasks_of(sp)[:2])
         stage.start(sys.executable, "-m", "loadtest.programs.async_tasks", env={"SIMPUL_URL": node_url})
         with stage.if_installed():
             require_library("saq", "saq")
@@ -90,17 +91,19 @@ def rows(stage: Stage, run: Callable[[Any], Any]) -> Iterator[Row]:
             on_saq = run(clients.enter_async_context(import_module("loadtest.peers.saq_jobs").round_trips(redis_url)))
             yield "a job and its result · SAQ", plain, partial(checked, "SAQ", on_saq)
         with stage.if_installed():
-            yield f"a job of {STEPS} steps · DBOS", durable, partial(checked, "DBOS", dbos_workflow(stage))
+            yield f"a job of {STEPS} steps · DBOS", durable, partial(checked, "DBOS", launch_dbos(stage).with_steps)
     finally:
         run(clients.aclose())
 
 
-def dbos_workflow(stage: Stage) -> Call:
+def launch_dbos(stage: Stage) -> ModuleType:
+    """Returns the module with its workflows."""
     require_library("dbos", "dbos")
     if not shutil.which("initdb") and not any(Path("/usr/lib/postgresql").glob("*/bin/initdb")):
         raise Missing("PostgreSQL", "apt-get install postgresql")
-    port = stage.enter_context(postgres_server())
-    return stage.enter_context(import_module("loadtest.peers.dbos_workflow").launched(port))
+    workflows = import_module("loadtest.peers.dbos_workflow")
+    stage.enter_context(workflows.launched(stage.enter_context(postgres_server())))
+    return workflows
 
 
 def measure(stage: Stage) -> Iterator[str]:

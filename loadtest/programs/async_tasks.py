@@ -1,4 +1,4 @@
-"""Empty async jobs, with and without steps. As a program, this is their worker on the node in SIMPUL_URL."""
+"""Empty async jobs: plain, with steps, with children. As a program, this is their worker on the node in SIMPUL_URL."""
 
 import asyncio
 
@@ -19,9 +19,14 @@ async def with_steps(number: int) -> int:
     return number
 
 
-def tasks_of(sp: AsyncSimpul) -> tuple[AsyncTask[[int], int], AsyncTask[[int], int]]:
+def tasks_of(sp: AsyncSimpul) -> tuple[AsyncTask[[int], int], AsyncTask[[int], int], AsyncTask[[int], list[int]]]:
     task = sp.task("async-jobs", keep=600, concurrency=CONCURRENCY)
-    return task(empty), task(with_steps)
+    child = task(empty)
+
+    async def with_children(count: int) -> list[int]:
+        return await current_job().achildren("all", [child.call(number) for number in range(count)])
+
+    return child, task(with_steps), task(with_children)
 
 
 if __name__ == "__main__":
