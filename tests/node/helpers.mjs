@@ -161,13 +161,16 @@ export async function mockWorker(t, handle, responses = {}, options = {}) {
 
 let topics = 0;
 
-/** One job that runs `run` on a real node, and is retried at once. It starts after this has returned. */
-export async function durable(t, run) {
+/**
+ * One job that runs `run` on a real node, and is retried at once. It starts after this has returned.
+ * `others` are further tasks of its topic.
+ */
+export async function durable(t, run, others = {}) {
   const { sp, log } = client(t);
   const tasks = sp.tasks(`durable ${process.pid} ${++topics}`, KEEP);
   await tasks.topic.configure({ backoff_ms: 1 });
   const job = await tasks.enqueue("run", []);
-  const worker = tasks.worker({ run: () => run(currentJob()) }, { visibilityMs: 600_000 });
+  const worker = tasks.worker({ run: () => run(currentJob()), ...others }, { visibilityMs: 600_000 });
   const statesOf = ({ journal }) => Object.fromEntries(journal?.steps.map(({ name, state }) => [name, state]) ?? []);
   const steps = async () => statesOf(await job.status());
   const stopsAt = (name) => until(async () => (await steps())[name] === "waiting");

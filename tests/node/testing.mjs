@@ -33,6 +33,26 @@ test("advance ends sleeps and timeouts, and idle waits for the runs between them
   assert.deepEqual([seen, log.warnings], [[[], ["ship"], ["ship", "signal_timeout"]], []]);
 });
 
+test("idle waits for children, their parent and its cleanup, and advance ends a step's backoff", async (t) => {
+  const { sp } = client(t, { urls: server.url });
+  const [tasks, events] = [sp.tasks("sagas"), []];
+  tasks.worker({
+    record: (event) => events.push(event),
+    async saga() {
+      const { onFailure, child, retrying } = currentJob();
+      await onFailure("undo", tasks.call("record", ["undo"]));
+      for (const name of ["first", "second"]) await child(name, tasks.call("record", [name]));
+      await retrying({ attempts: 2, backoffMs: 3_600_000 }).step("ship", () => assert.fail(`${events.push("ship")}`));
+    },
+  });
+  await tasks.enqueue("saga", []);
+  await server.idle("sagas");
+  assert.deepEqual(events.splice(0), ["first", "second", "ship"]);
+  await server.advance(3_600_000);
+  await server.idle("sagas");
+  assert.deepEqual(events, ["ship", "undo"]);
+});
+
 test("advance to a moment ends leases, values and their local copies", async (t) => {
   const { sp } = client(t, { urls: server.url, localCache: 10 });
   await sp.cache.put("a", 1, { ttlMs: DAY_MS });

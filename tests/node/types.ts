@@ -1,5 +1,5 @@
 // The types that the package exports. test_package.py only compiles this.
-import { currentJob, type Jsonified, type Simpul } from "simpul";
+import { currentJob, type JobFailed, type Jsonified, type Simpul } from "simpul";
 
 type Same<Left, Right> = (<T>() => T extends Left ? 1 : 2) extends <T>() => T extends Right ? 1 : 2 ? true : false;
 const same = <Left, Right>(isSame: Same<Left, Right> & true) => isSame;
@@ -30,6 +30,25 @@ same<
 same<Jsonified<"a" | void>, "a" | null>(true);
 same<Jsonified<Record<string, Date>>, Record<string, string>>(true);
 same<Jsonified<Map<string, string>>, never>(true);
+
+export async function parent(sp: Simpul, returnFailures: boolean) {
+  const { child, children, retrying, onFailure } = currentJob();
+  const tasks = sp.tasks<{ count(text: string): Promise<number>; title(): string }>("t");
+  const [count, title] = [tasks.call("count", ["a"]), tasks.call("title", [])];
+  const retried = await retrying({ attempts: 2 }).step("a", async () => [1]);
+  same<typeof retried, number[]>(true);
+  const single = await child("b", count);
+  same<typeof single, number>(true);
+  const pair = await children("c", [count, title]);
+  same<typeof pair, [number, string]>(true);
+  const counts = ["a", "b"].map((text) => tasks.call("count", [text]));
+  const many = await children("d", counts);
+  same<typeof many, number[]>(true);
+  const outcomes = await children("e", counts, { returnFailures });
+  same<typeof outcomes, (number | JobFailed)[]>(true);
+  // @ts-expect-error: the argument has the wrong type
+  await onFailure("f", tasks.call("count", [1]));
+}
 
 export async function job(sp: Simpul) {
   const { step, waitForAny } = currentJob();

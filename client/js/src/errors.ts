@@ -1,11 +1,11 @@
-/** The error that the client throws, and the two that a worker's function throws. */
+/** The errors that the client throws, and the two that a worker's function throws. */
 
 import type { Schemas } from "./api";
 import { checkOptions } from "./options";
 
 /** A node refused a request, no node responded, or a lock or a job ended badly. `code` says which. */
 export class SimpulError extends Error {
-  override readonly name = "SimpulError";
+  override readonly name: "SimpulError" | "StepFailed" | "JobFailed" = "SimpulError";
   /** The HTTP status of a refusal, otherwise 0. */
   readonly status: number;
   /** Whether to retry: "no", "later" (nothing was changed), or "same-id" (it may have been executed). */
@@ -27,6 +27,39 @@ export class SimpulError extends Error {
     const { status = 0, retry = "no" } = fields as Partial<Schemas["Problem"]>;
     this.status = status;
     this.retry = retry;
+  }
+}
+
+/** The stored last failure of a step of `retrying`. Uncaught, it makes the job a dead letter at once. */
+export class StepFailed extends SimpulError {
+  override readonly name = "StepFailed";
+
+  constructor(
+    readonly step: string,
+    /** The `name` or the class of the step's last error. */
+    readonly errorType: string,
+    /** The message of that error. */
+    readonly error: string,
+    readonly attempts: number,
+  ) {
+    super("step_failed", `Step "${step}" has failed after ${attempts} attempt(s): ${errorType}: ${error}`, "");
+  }
+}
+
+/** The stored failure of a child job. Uncaught, it makes the parent a dead letter at once. */
+export class JobFailed extends SimpulError {
+  override readonly name = "JobFailed";
+
+  constructor(
+    readonly topic: string,
+    readonly id: string,
+    /** That of the dead letter, or "cancelled", "expired", "vanished" or "result_dropped". */
+    readonly reason: string,
+    /** The child's last error. */
+    readonly error: string | undefined,
+  ) {
+    const detail = `The child job ${id} of ${topic} has failed (${reason})${error ? `: ${error}` : "."}`;
+    super("job_failed", detail, "", { reason, error });
   }
 }
 
@@ -52,7 +85,7 @@ export class Reject extends Error {
 }
 
 // A program may load two copies of this package. `instanceof` recognizes the errors of either.
-for (const [name, errorClass] of Object.entries({ SimpulError, Retry, Reject })) {
+for (const [name, errorClass] of Object.entries({ SimpulError, StepFailed, JobFailed, Retry, Reject })) {
   const brand = Symbol.for(`simpul.${name}`);
   Object.defineProperty(errorClass.prototype, brand, { value: true });
   Object.defineProperty(errorClass, Symbol.hasInstance, {
@@ -63,6 +96,17 @@ for (const [name, errorClass] of Object.entries({ SimpulError, Retry, Reject }))
   });
 }
 
+/** The failure that every later run would get too, if the error is one, or is an AggregateError with one. */
+export function storedFailureIn(error: unknown): StepFailed | JobFailed | undefined {
+  const { errors } = Object(error) as Partial<AggregateError>;
+  const members: unknown[] = Array.isArray(errors) ? errors : [error];
+  return members.find((member) => member instanceof StepFailed || member instanceof JobFailed);
+}
+
+export function isStoreFull(error: unknown): error is SimpulError {
+  return error instanceof SimpulError && ["store_nearly_full", "store_out_of_memory"].includes(error.code);
+}
+
 /** For `catch`: returns a SimpulError, and rethrows anything else. */
 export function asSimpulError(error: unknown): SimpulError {
   if (error instanceof SimpulError) return error;
@@ -70,11 +114,16 @@ export function asSimpulError(error: unknown): SimpulError {
 }
 
 /** For `catch`: rethrows the error. If the nodes or their scripts are older than the feature, it says so. */
-export function explainOldNodes(feature: string): (error: unknown) => never {
+export function explainOldNodes(feature: string, release = "0.6.0"): (error: unknown) => never {
   return (error) => {
     const { code, detail, fields } = asSimpulError(error);
     if (!["field_unknown", "not_found", "script_absent"].includes(code)) throw error;
-    throw new SimpulError(code, `${feature} needs release 0.6.0 or later. ${detail}`, "Upgrade all nodes.", fields);
+    throw new SimpulError(
+      code,
+      `${feature} needs release ${release} or later. ${detail}`,
+      "Upgrade all nodes.",
+      fields,
+    );
   };
 }
 

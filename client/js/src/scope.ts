@@ -7,7 +7,7 @@ import { Condition } from "./condition";
 import { shared } from "./shared";
 
 /** A "phase" is the job's function, or the hooks around it. */
-export type ScopeKind = "phase" | "step" | "sleep" | "wait" | "lock";
+export type ScopeKind = "phase" | "step" | "sleep" | "wait" | "cleanup" | "lock";
 
 const storage = shared("currentScope", () => new AsyncLocalStorage<Scope>());
 
@@ -26,8 +26,10 @@ export class Scope {
   readonly open: Set<Scope>;
   /** Notified when a scope of the run ends or becomes blocked. */
   readonly changed: Condition;
-  /** A nested scope is a part of its step, and has the same time. */
-  readonly startedAt: number;
+  /** A nested scope is a part of its step, and has the same time. Each attempt of a step starts anew. */
+  startedAt: number;
+  /** Whether a call in it has used a name of the journal. */
+  hasNestedSteps = false;
   /** The run has stopped waiting for it. */
   isAbandoned = false;
   /** For a lock that is held: releases it without waiting for its function. */
@@ -39,7 +41,7 @@ export class Scope {
   constructor(
     readonly kind: ScopeKind,
     readonly name: string,
-    private readonly parent?: Scope,
+    readonly parent?: Scope,
   ) {
     this.open = parent?.open ?? new Set();
     this.changed = parent?.changed ?? new Condition();

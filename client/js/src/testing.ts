@@ -12,6 +12,7 @@ import { text } from "node:stream/consumers";
 import { inspect, types } from "node:util";
 
 import { advanced, sleep } from "./clock";
+import { asSimpulError } from "./errors";
 import { consoleLog, Logger } from "./log";
 import { checkOptions } from "./options";
 import { readTopic } from "./queue/settings";
@@ -126,18 +127,28 @@ function timeControls(url: string): Pick<TestServer, "advance" | "now" | "idle">
     },
     async idle(topic, options = {}) {
       checkOptions(options, ["subscription"]);
-      for (;;) {
-        const state = await readTopic(transport, { topic, ...options });
-        if (state.ready + state.inflight === 0) return;
-        await sleep(POLL_MS);
-      }
+      const isIdle = async () => {
+        const { ready, inflight } = await readTopic(transport, { topic, ...options });
+        return ready + inflight === 0;
+      };
+      while (!((await isIdle()) && (await catchUp(url)) && (await isIdle()))) await sleep(POLL_MS);
     },
   };
 }
 
+/** Whether the background work is done, which wakes parents and cancels children. Servers before 0.7.0 have none. */
+async function catchUp(url: string): Promise<boolean> {
+  try {
+    return (await move(url, 0, true)).is_done;
+  } catch (error) {
+    if (asSimpulError(error).code === "field_unknown") return true;
+    throw error;
+  }
+}
+
 /** It is sent once, because a repeat would move the time again. */
-async function move(url: string, ms: number): Promise<{ now_ms: number; is_done: boolean }> {
-  const sent = request(`${url}/test/advance`, { method: "POST", agent: false }).end(JSON.stringify({ ms }));
+async function move(url: string, ms: number, catch_up?: true): Promise<{ now_ms: number; is_done: boolean }> {
+  const sent = request(`${url}/test/advance`, { method: "POST", agent: false }).end(JSON.stringify({ ms, catch_up }));
   const [response] = (await once(sent, "response")) as [IncomingMessage];
   const body = await text(response);
   if (response.statusCode !== 200) throw refusalOf(response.statusCode ?? 0, body, url);

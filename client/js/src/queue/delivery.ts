@@ -52,6 +52,10 @@ export class Delivery {
       sleep: (name, ms) => this.steps.sleep(name, ms),
       waitFor: (name, options) => this.steps.waitFor(name, options),
       waitForAny: (names, options) => this.steps.waitForAny(names, options) as Promise<never>,
+      retrying: (options) => this.steps.retrying(options),
+      child: (name, call) => this.steps.child(name, call),
+      children: (name, calls, options) => this.steps.children(name, calls, options) as Promise<never>,
+      onFailure: (name, call) => this.steps.onFailure(name, call),
     };
   }
 

@@ -1,7 +1,7 @@
 /** Reports that a worker's function has thrown: the message is retried later, or becomes a dead letter. */
 
 import { errorSummary, errorTrace } from "../error-text";
-import { asSimpulError, Reject, Retry, SimpulError } from "../errors";
+import { asSimpulError, Reject, Retry, SimpulError, storedFailureIn } from "../errors";
 import { newRequestId } from "../names";
 import { wholeMs } from "../options";
 import type { WorkerRequests } from "./worker-requests";
@@ -28,11 +28,11 @@ export async function reportFailure(
   error: unknown,
   timeoutMs: number,
 ): Promise<string | undefined> {
-  const isFinal = error instanceof Reject || (error instanceof UnknownTask && attempt > UNKNOWN_TASK_DELAYS_MS.length);
+  const reason = deadLetterReason(error, attempt);
   const send = async (traceback?: string) => {
     const common = { receipt, traceback, request_id: newRequestId() };
-    if (isFinal) {
-      await requests.post("/queue/bury", { ...common, reason: validReason(error.message) }, { timeoutMs });
+    if (reason !== undefined) {
+      await requests.post("/queue/bury", { ...common, reason: validReason(reason) }, { timeoutMs });
       return "dead";
     }
     return (await requests.post("/queue/nack", { ...common, ...retryFields(error, attempt) }, { timeoutMs })).state;
@@ -44,6 +44,14 @@ export async function reportFailure(
     if (asSimpulError(refusal).fields.field !== "traceback") throw refusal;
     return send(); // a node of release 0.2.0
   }
+}
+
+/** Undefined if another attempt may succeed. */
+function deadLetterReason(error: unknown, attempt: number): string | undefined {
+  if (error instanceof Reject) return error.message;
+  if (error instanceof UnknownTask && attempt > UNKNOWN_TASK_DELAYS_MS.length) return error.message;
+  const stored = storedFailureIn(error);
+  return stored && errorSummary(stored);
 }
 
 function retryFields(error: unknown, attempt: number) {

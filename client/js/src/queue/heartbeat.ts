@@ -31,7 +31,8 @@ export async function sendHeartbeats(
   const send = async (request: Request<"/queue/heartbeat">, options: SendOptions) => {
     const task_reports = reports.toSend(request.leaving);
     try {
-      if (task_reports.length > 0) return await transport.post("/queue/heartbeat", { ...request, task_reports }, options);
+      if (task_reports.length > 0)
+        return await transport.post("/queue/heartbeat", { ...request, task_reports }, options);
     } catch (thrown) {
       if (options.signal?.aborted || !CONTENT_REFUSALS.includes(asSimpulError(thrown).status)) throw thrown;
     }

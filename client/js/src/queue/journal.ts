@@ -1,6 +1,6 @@
 /** The stored steps and signals of a durable job, and the requests with which one run reads and extends them. */
 
-import type { Schemas } from "../api";
+import type { Answer, Path, Schemas } from "../api";
 import { nextIteration, now, sleep } from "../clock";
 import { errorSummary } from "../error-text";
 import { asSimpulError, explainOldNodes, Reject, SimpulError } from "../errors";
@@ -11,9 +11,9 @@ import type { RunOwner } from "./run";
 import type { StepOrder } from "./step-order";
 
 export type Step = Schemas["Step"];
-/** A step of an earlier run, with its position in the journal. */
-export type StoredStep = Step & { position: number };
-export type StepKind = "step" | "sleep" | "wait" | "wait for any";
+/** A step of an earlier run, with its position in the journal. `dueAt` is the end of its backoff, by `now()`. */
+export type StoredStep = Step & { position: number; dueAt: number };
+export type StepKind = "step" | "sleep" | "wait" | "wait for any" | "call of children";
 export type Pause = Pick<Schemas["SuspendRequest"], "name" | "kind" | "signals" | "duration_ms">;
 
 /** A result that waits to be stored. */
@@ -52,10 +52,14 @@ export class Journal {
   private readonly allNames = new Set<string>();
   private readonly usedNames = new Set<string>();
   private loading: Promise<number | undefined> | undefined;
-  /** The first of them are in the only request in flight, so steps are stored in the order in which they ended. */
+  /** In the order in which the steps ended. The first of them are in flight. */
   private readonly pending: PendingResult[] = [];
   private batchStepsMax = BATCH_STEPS_MAX;
   private storedCount = 0;
+  /** The last write that may conclude a step. These are sent one at a time, so their order is that of the journal. */
+  private lastWrite: Promise<unknown> = Promise.resolve();
+  private cleanups: Schemas["Cleanup"][] = [];
+  private readonly usedCleanupNames = new Set<string>();
 
   /** `retryMs`: for how long a write is retried during an outage. */
   constructor(
@@ -81,7 +85,7 @@ export class Journal {
     if (!step && this.allNames.size >= STEPS_MAX) {
       throw new Reject(`step ${name} did not run: a job can have ${STEPS_MAX} steps. Continue the work in a new job`);
     }
-    const storedKind = step && (step.signals ? "wait for any" : KIND_OF_STATE[step.state]);
+    const storedKind = step && kindOf(step);
     if (step && storedKind !== kind) {
       throw new Error(`"${name}" is stored as a ${storedKind}. Give the ${kind} another name.`);
     }
@@ -125,6 +129,38 @@ export class Journal {
     });
   }
 
+  /** Stores a failed attempt. The step that it returns may have been concluded earlier. */
+  async storeFailure(failure: Omit<Schemas["FailStepRequest"], "receipt">): Promise<Step> {
+    const send = () =>
+      this.requests
+        .post("/queue/fail-step", { ...failure, receipt: this.owner.message.receipt })
+        .catch(explainOldNodes("job.retrying()", "0.7.0"));
+    return this.conclude(send, `failure of step ${failure.name}`);
+  }
+
+  /** `members` are the encoded fields of the request. */
+  storeChildren(name: string, members: string): Promise<Schemas["ChildrenProgress"]> {
+    const send = () => this.post("/queue/children", members).catch(explainOldNodes("job.children()", "0.7.0"));
+    return this.conclude(send, `children ${name}`);
+  }
+
+  /** Stores an encoded message, unless an earlier run has done so. Cleanups have their own names, and no position. */
+  async storeCleanup(given: string, message: string): Promise<void> {
+    const name = given.toWellFormed();
+    if (this.usedCleanupNames.has(name)) {
+      throw new Error(`The cleanup "${name}" is used twice in this job. In a loop, add the item's id to the name.`);
+    }
+    this.usedCleanupNames.add(name);
+    const stored = this.cleanups.find((cleanup) => cleanup.name === name);
+    if (stored?.released) throw new Reject("its cleanups were released. Redrive it with restart");
+    if (stored) return;
+    const members = `"name":${JSON.stringify(name)},"message":${message}`;
+    const send = () => this.post("/queue/on-failure", members).catch(explainOldNodes("job.onFailure()", "0.7.0"));
+    await this.write(send).catch((error: unknown) => {
+      throw this.onWriteFailed(error, `cleanup ${name}`);
+    });
+  }
+
   /** Returns the step if it is over. Otherwise the delivery has ended. */
   async suspend(pause: Pause): Promise<Step | undefined> {
     const request = { ...pause, receipt: this.owner.message.receipt, request_id: newRequestId() };
@@ -140,15 +176,25 @@ export class Journal {
     return step;
   }
 
+  /** Sends a write that may conclude a step, and resolves after the steps that were stored before it. */
+  private async conclude<Response>(send: () => Promise<Response>, what: string): Promise<Response> {
+    const response = await this.writeInOrder(send).catch((error: unknown) => {
+      throw this.onWriteFailed(error, what);
+    });
+    return new Promise((resolve) => this.resumeLast(() => resolve(response)));
+  }
+
+  private resumeLast(resume: () => void): void {
+    this.order.add(this.steps.size + this.storedCount++, resume);
+  }
+
   private async storePending(): Promise<void> {
     while (this.pending.length > 0) {
       await nextIteration();
       const batch = this.nextBatch();
       try {
         const steps = await this.storeBatch(batch);
-        batch.forEach(({ resolve }, index) =>
-          this.order.add(this.steps.size + this.storedCount++, () => resolve(steps[index]!)),
-        );
+        batch.forEach(({ resolve }, index) => this.resumeLast(() => resolve(steps[index]!)));
       } catch (error) {
         if (batch.length > 1 && error instanceof SimpulError && error.retry === "no") {
           // Either the cluster is older than 0.7.0, or single requests show which result it refuses.
@@ -169,18 +215,22 @@ export class Journal {
   }
 
   private async storeBatch([first, ...others]: PendingResult[]): Promise<Step[]> {
-    if (this.failure) throw this.failure;
-    let members = `"receipt":${JSON.stringify(this.owner.message.receipt)},${first!.members}`;
+    let { members } = first!;
     if (others.length > 0) members += `,"following":[${others.map((other) => `{${other.members}}`).join()}]`;
-    const { following = [], ...step } = await this.write(() => this.requests.postMembers("/queue/step", members));
+    const { following = [], ...step } = await this.writeInOrder(() => this.post("/queue/step", members));
     return [step, ...following];
   }
 
   private async read(): Promise<number | undefined> {
     try {
       const { receipt } = this.owner.message;
-      const { steps, signals, postpone_ms } = await this.requests.post("/queue/steps", { receipt });
-      steps.forEach((step, position) => this.steps.set(step.name, Object.assign(step, { position })));
+      const response = await this.requests.post("/queue/steps", { receipt });
+      const { steps, signals, cleanups = [], postpone_ms, now_ms = 0 } = response;
+      this.cleanups = cleanups;
+      const clockOffset = now() - now_ms;
+      steps.forEach((step, position) =>
+        this.steps.set(step.name, Object.assign(step, { position, dueAt: (step.until_ms ?? 0) + clockOffset })),
+      );
       for (const { name } of steps) this.allNames.add(name);
       for (const { name, data } of signals) this.signals.set(name, data);
       return postpone_ms;
@@ -188,6 +238,16 @@ export class Journal {
       this.loading = undefined;
       throw error;
     }
+  }
+
+  private post<P extends Path>(path: P, members: string): Promise<Answer<P>> {
+    return this.requests.postMembers(path, `"receipt":${JSON.stringify(this.owner.message.receipt)},${members}`);
+  }
+
+  private writeInOrder<Response>(send: () => Promise<Response>): Promise<Response> {
+    const response = this.lastWrite.then(() => (this.failure ? Promise.reject(this.failure) : this.write(send)));
+    this.lastWrite = response.catch(() => {});
+    return response;
   }
 
   private async write<Response>(send: () => Promise<Response>): Promise<Response> {
@@ -208,4 +268,15 @@ export class Journal {
     if (FINAL_REFUSALS.includes(error.code)) return new Reject(`${what} cannot be stored: ${errorSummary(error)}`);
     return (this.failure = error);
   }
+}
+
+/** Whether the step has its outcome. */
+export function isConcluded({ state }: Step): boolean {
+  return state !== "sleeping" && state !== "waiting";
+}
+
+function kindOf({ state, signals, children, failure }: Step): StepKind {
+  if (children) return "call of children";
+  if (failure) return "step";
+  return signals ? "wait for any" : KIND_OF_STATE[state];
 }

@@ -2,7 +2,10 @@
 
 import { AsyncLocalStorage } from "node:async_hooks";
 
+import type { JobFailed } from "../errors";
 import { shared } from "../shared";
+import type { RetryingOptions, RetryingSteps } from "./retrying";
+import type { ResultsOf, TaskCall } from "./task-call";
 
 /** What the function of a worker receives. */
 export interface Message<Data = unknown> {
@@ -42,6 +45,24 @@ export interface Message<Data = unknown> {
     names: readonly Name[],
     options?: { timeoutMs?: number; name?: string },
   ): Promise<ReceivedSignal<Signals, Name>>;
+  /** Steps that have their own attempts, and use none of the job's. For a long backoff, the job stops as in `sleep`. */
+  retrying(options?: RetryingOptions): RetryingSteps;
+  /** Enqueues a job once, and returns its result. Until then this job stops as in `sleep`. Throws `JobFailed`. */
+  child<Result>(name: string, call: TaskCall<Result>): Promise<Result>;
+  /**
+   * Like `child` for many calls of one topic, as one step. When all have ended, it returns their results in order or
+   * throws the first failure. With `returnFailures`, each `JobFailed` stands in the place of its result.
+   */
+  children<const Calls extends readonly TaskCall[], ReturnFailures extends boolean = false>(
+    name: string,
+    calls: Calls,
+    options?: { returnFailures?: ReturnFailures },
+  ): Promise<ResultsOf<Calls, ReturnFailures extends true ? JobFailed : never>>;
+  /**
+   * Stores a call of a task of this topic, which runs if this job becomes a dead letter, is cancelled, expires or is
+   * dropped. Several run in reverse order. Await it before the step that it undoes.
+   */
+  onFailure(name: string, call: TaskCall): Promise<void>;
 }
 
 /** The result of `waitForAny`. `Signals` has the type of the data for each name. */

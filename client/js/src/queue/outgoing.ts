@@ -1,6 +1,5 @@
 /** A message that is encoded and ready to be published. */
 
-import type { Hooks } from "../hooks";
 import { toJson } from "../json";
 import type { Logger } from "../log";
 import { checkOptions, epochMs, wholeMs } from "../options";
@@ -46,9 +45,15 @@ export interface Outgoing {
   json: string;
 }
 
+/** What encoding needs of the client. */
+export interface EncodingContext {
+  hooks: { headersFor(topic: string, given: PublishOptions["headers"]): PublishOptions["headers"] };
+  log: Logger;
+}
+
 /** @internal */
 export function encodeMessage(
-  { hooks, log }: { hooks: Hooks; log: Logger },
+  { hooks, log }: EncodingContext,
   topic: string,
   data: unknown,
   options: PublishOptions,

@@ -6,11 +6,12 @@
 
 import { after, clearTimeout, nextIteration, now, waitAtMost } from "../clock";
 import { causesOf } from "../error-text";
-import { Reject, Retry, SimpulError } from "../errors";
+import { isStoreFull, Reject, Retry, SimpulError } from "../errors";
 import type { Hooks } from "../hooks";
 import type { Logger } from "../log";
 import { currentScope, Scope } from "../scope";
 import type { Handler, Message } from "./message";
+import type { Pitfalls } from "./pitfalls";
 import { StepOrder } from "./step-order";
 
 /** A run waits for a step for the visibility timeout, but at least this long. */
@@ -21,7 +22,6 @@ export const UNWIND_MS = 2_000;
 const TIME_LIMIT_MARGIN_MS = 1_000;
 /** The delay of a job whose step could not write, because Redis is nearly full. */
 const STORE_FULL_DELAY_MS = 10_000;
-const STORE_FULL_CODES = ["store_nearly_full", "store_out_of_memory"];
 
 export interface RunSettings {
   handler: Handler;
@@ -56,6 +56,8 @@ export class Run {
   /** Whether it has stopped waiting for a step that may still be running. */
   hasAbandonedSteps = false;
   isOver = false;
+  /** Set by its first step. */
+  pitfalls: Pitfalls | undefined;
   readonly order = new StepOrder();
   private readonly root = new Scope("phase", "");
   /** That of the handler is the root, unless there are hooks. */
@@ -70,7 +72,7 @@ export class Run {
 
   constructor(
     readonly owner: RunOwner,
-    private readonly settings: RunSettings,
+    readonly settings: RunSettings,
     private readonly log: Logger,
   ) {}
 
@@ -95,8 +97,15 @@ export class Run {
     // Hooks see the end of the function only after its steps have ended, and may have steps of their own.
     const runHooks = () => hooks.runJob(message, () => runHandler(new Scope("phase", "", this.callerScope)));
     try {
-      return await (hooks.aroundJob.size > 0 ? this.runPhase(this.root, runHooks) : runHandler(this.root));
+      const result = await (hooks.aroundJob.size > 0 ? this.runPhase(this.root, runHooks) : runHandler(this.root));
+      // An ack would complete the job without its skipped steps, and discard its cleanups.
+      if (this.pitfalls?.hasCleanup && this.pitfalls.cancellation) throw this.pitfalls.cancellation;
+      return result;
+    } catch (error) {
+      this.pitfalls?.onJobError(error);
+      throw error;
     } finally {
+      this.pitfalls = undefined;
       this.isOver = true;
       this.phases.clear();
       this.leftoverRejection = undefined;
@@ -112,7 +121,7 @@ export class Run {
   suspend(suspension: Suspension): void {
     if (this.suspension || this.isOver) return;
     this.suspension = suspension;
-    const detail = `${this.owner.label} ${suspension.postponeMs ? "is postponed" : "sleeps or waits for a signal"}.`;
+    const detail = `${this.owner.label} ${suspension.postponeMs ? "is postponed" : "sleeps or waits"}.`;
     this.owner.interrupt(new SimpulError("job_suspended", detail, "Stop its work."));
     if (this.handlerScope) this.phases.get(this.handlerScope)?.resolve(undefined);
   }
@@ -123,11 +132,7 @@ export class Run {
   }
 
   onStepFailed(name: string, error: unknown): void {
-    for (const cause of causesOf(error)) {
-      if (cause instanceof SimpulError && STORE_FULL_CODES.includes(cause.code)) {
-        (this.storeFullErrors ??= new WeakMap()).set(cause, name);
-      }
-    }
+    for (const cause of causesOf(error).filter(isStoreFull)) (this.storeFullErrors ??= new WeakMap()).set(cause, name);
   }
 
   onResultRejected(step: Scope, rejection: Reject): void {
@@ -144,13 +149,17 @@ export class Run {
   }
 
   /**
-   * Resolves when `isReady` and nothing else in the run can make progress, so that it may be suspended. Returns early
-   * if the caller's function has ended, or the run is interrupted.
+   * Resolves when `isReady` and nothing else in the run can make progress, so that it may be suspended. Returns false
+   * as soon as the caller's function has ended, the run is interrupted, or `dueAt` has come.
    */
-  async waitUntilIdle(caller: Scope, isReady: () => boolean): Promise<void> {
-    const isNeedless = () => caller.phaseOutcome !== undefined || this.owner.interruption !== undefined;
-    await this.root.changed.until(() => isReady() || isNeedless());
-    await this.waitForScopes(() => (isNeedless() ? [] : [...this.runningSteps(), ...this.runningLocks()]));
+  async waitUntilIdle(caller: Scope, isReady: () => boolean, dueAt = Infinity): Promise<boolean> {
+    const isNeedless = () => Boolean(caller.phaseOutcome ?? this.owner.interruption) || now() >= dueAt;
+    while (!isReady() && !isNeedless()) {
+      const changed = this.root.changed.wait();
+      await (dueAt < Infinity ? waitAtMost(dueAt - now(), changed) : changed);
+    }
+    await this.waitForScopes(() => (isNeedless() ? [] : [...this.runningSteps(), ...this.runningLocks()]), dueAt);
+    return !isNeedless();
   }
 
   private async runPhase(scope: Scope, work: () => unknown): Promise<unknown> {
@@ -201,8 +210,8 @@ export class Run {
     return locks.filter((scope) => isRunning(scope) && (scope.release !== undefined || !isOneBlocked));
   }
 
-  /** Waits until `running` is empty, and abandons each scope that takes too long. */
-  private async waitForScopes(running: () => Scope[]): Promise<void> {
+  /** Waits until `running` is empty, and abandons each scope that takes too long. It also checks at `dueAt`. */
+  private async waitForScopes(running: () => Scope[], dueAt = Infinity): Promise<void> {
     const { timeLimitMs } = this.settings;
     const beganAt = now();
     const limitAt = this.root.startedAt + timeLimitMs - Math.min(TIME_LIMIT_MARGIN_MS, timeLimitMs / 10);
@@ -218,7 +227,7 @@ export class Run {
       const time = now();
       const overdue = scopes.filter((scope) => deadlineOf(scope) <= time);
       if (overdue.length > 0) this.abandon(overdue, time - beganAt);
-      else await waitAtMost(Math.min(...scopes.map(deadlineOf)) - time, this.root.changed.wait());
+      else await waitAtMost(Math.min(dueAt, ...scopes.map(deadlineOf)) - time, this.root.changed.wait());
     }
   }
 

@@ -1,23 +1,52 @@
-/** `step`, `sleep`, `waitFor` and `waitForAny` of one run: when each may begin, and what it returns. */
+/** The steps, sleeps, waits, children and cleanups of one run: when each may begin, and what it returns. */
 
 import { createHash } from "node:crypto";
 
-import { Reject, SimpulError } from "../errors";
+import { now, sleep } from "../clock";
+import { traceLines } from "../error-text";
+import { Reject, SimpulError, StepFailed } from "../errors";
 import type { Logger } from "../log";
 import { checkOptions } from "../options";
-import type { Scope } from "../scope";
+import type { Scope, ScopeKind } from "../scope";
 import type { WorkerRequests } from "./worker-requests";
-import { Journal, type Pause, type Step, type StepKind, type StoredStep } from "./journal";
+import { Children } from "./children";
+import { encodeCleanup } from "./cleanup";
+import { isConcluded, Journal, type Pause, type Step, type StepKind, type StoredStep } from "./journal";
 import type { ReceivedSignal } from "./message";
+import type { EncodingContext } from "./outgoing";
+import { Pitfalls } from "./pitfalls";
+import { countsAsAttempt, describeFailure, type RetryingOptions, type RetryingSteps, RetryPolicy } from "./retrying";
 import type { Run } from "./run";
+import type { TaskCall } from "./task-call";
 
 const NAME_BYTES_MAX = 512;
 const SIGNALS_MAX = 100;
+const BESIDE_MAX = 32;
+/** A step keeps its worker for backoffs of this length in total. For longer ones, the job is suspended. */
+export const SHORT_BACKOFFS_MS = 1_000;
+
+const SCOPE_KINDS: Record<CallKind, ScopeKind> = {
+  step: "step",
+  "call of children": "step",
+  cleanup: "cleanup",
+  sleep: "sleep",
+  wait: "wait",
+  "wait for any": "wait",
+};
+
+type CallKind = StepKind | "cleanup";
+/** A step as it is stored, with the error of the attempt that has just failed. */
+type Attempted = Step & { cause?: unknown; delayMs?: number };
 
 export class Steps {
   private readonly journal: Journal;
   private readonly log: Logger;
-  /** The sleeps and waits that are not over, in the order of the calls. Only the first may send its request. */
+  private readonly pitfalls: Pitfalls;
+  private readonly context: EncodingContext;
+  /**
+   * The pauses that are not over, in the order of the calls. Only one may send its request: the first sleep or wait,
+   * if there is one, because every suspension also ends with a backoff or with the last of some children.
+   */
   private readonly pauses: Pause[] = [];
   /** That request. New steps wait for it, because it may end the delivery. It never rejects. */
   private suspending: Promise<unknown> | undefined;
@@ -30,14 +59,53 @@ export class Steps {
   ) {
     this.journal = new Journal(requests, run.owner, run.order, run.stepWaitMs);
     this.log = requests.log;
+    this.pitfalls = run.pitfalls = new Pitfalls(run.owner, this.log);
+    this.context = { hooks: run.settings.hooks, log: this.log };
   }
 
-  async step<Result>(name: string, work: () => Result): Promise<Awaited<Result>> {
+  async step<Result>(name: string, work: () => Result, policy?: RetryPolicy): Promise<Awaited<Result>> {
     if (typeof work !== "function") throw new TypeError('step takes a name and a function: step("a", () => charge())');
-    const step = await this.open("step", name, (scope, stored) =>
-      stored ? this.journal.replay(stored) : this.execute(scope, work),
+    const step: Attempted = await this.openStep("step", name, (scope, stored) =>
+      policy ? this.retry(scope, work, policy, stored) : this.execute(scope, work),
     );
-    return step.result as Awaited<Result>;
+    if (!step.failure?.final) return step.result as Awaited<Result>;
+    const failed = new StepFailed(name, step.failure.type, step.failure.error, step.failed_attempts ?? 1);
+    throw Object.defineProperty(failed, "cause", { value: step.cause, writable: true, configurable: true });
+  }
+
+  retrying(options?: RetryingOptions): RetryingSteps {
+    const policy = new RetryPolicy(options);
+    return { step: (name, work) => this.step(name, work, policy) };
+  }
+
+  async child<Result>(name: string, call: TaskCall<Result>): Promise<Result> {
+    return (await this.children(name, [call]))[0] as Result;
+  }
+
+  async children(name: string, calls: readonly TaskCall[], options: { returnFailures?: boolean } = {}) {
+    checkOptions(options, ["returnFailures"]);
+    const children = new Children(this.context, this.run.owner, name, calls, options.returnFailures ?? false);
+    const concluded = await this.openStep("call of children", name, async (scope, stored) => {
+      await this.begin(scope);
+      const { step, check_in_ms } = await this.stored(scope, () =>
+        children.advance(this.journal, stored, () => stepsBeside(scope)),
+      );
+      if (isConcluded(step)) return step;
+      return (await this.pauseIn(scope, { name, kind: "children", duration_ms: check_in_ms }))!;
+    });
+    return children.outcomes(concluded);
+  }
+
+  /** A cancelled job still stores it, because the work that it undoes may be done. */
+  async onFailure(name: string, call: TaskCall): Promise<void> {
+    checkName(name, "cleanup");
+    const { run, journal } = this;
+    const message = encodeCleanup(this.context, run.owner.message.topic, call);
+    this.pitfalls.hasCleanup = true;
+    await this.open("cleanup", name, async (scope) => {
+      while (this.suspending) await this.suspending;
+      await this.stored(scope, () => journal.storeCleanup(name, message));
+    });
   }
 
   async sleep(name: string, ms: number): Promise<void> {
@@ -55,22 +123,66 @@ export class Steps {
     return await this.receive(options.name ?? nameOfWait(signals), signals, options.timeoutMs);
   }
 
-  private async execute(scope: Scope, work: () => unknown): Promise<Step> {
-    const { run, journal } = this;
+  /** Resolves if the step may begin its work. */
+  private async begin(scope: Scope): Promise<void> {
     while (this.suspending) await this.suspending;
-    if (this.mustPark()) return run.park(scope);
+    if (this.mustPark("step", scope.name)) await this.run.park(scope);
+    this.pitfalls.onStepStart(scope);
+  }
+
+  /** Runs the step's function once. With a policy, an error of it is stored too. */
+  private async execute(scope: Scope, work: () => unknown, policy?: RetryPolicy, attempt = 1): Promise<Attempted> {
+    const { run, journal } = this;
+    await this.begin(scope);
     let result: unknown;
     try {
       result = await work();
     } catch (error) {
+      if (policy && !run.owner.interruption && !journal.failure && countsAsAttempt(error)) {
+        return this.stored(scope, () => this.storeFailure(scope, error, policy, attempt));
+      }
       journal.releaseName(scope.name); // it may be tried again in the same run
       run.onStepFailed(scope.name, error);
+      this.pitfalls.onStepError(scope, error);
       throw error;
     }
-    // An abandoned step has no caller that could handle the refusal.
+    return this.stored(scope, () => journal.store(scope.name, result));
+  }
+
+  private async storeFailure(scope: Scope, cause: unknown, policy: RetryPolicy, attempt: number): Promise<Attempted> {
+    const { name } = scope;
+    const failed = `step "${name}" failed on attempt ${attempt} of ${policy.attempts}`;
+    this.log.warn(`${this.run.owner.label}: ${failed}:`, traceLines(cause));
+    const delayMs = policy.delayMs(attempt, cause);
+    const failure = { name, attempt, ...describeFailure(cause), retry_in_ms: delayMs, beside: stepsBeside(scope) };
+    return { ...(await this.journal.storeFailure(failure)), cause, delayMs };
+  }
+
+  private async retry(scope: Scope, work: () => unknown, policy: RetryPolicy, stored?: StoredStep): Promise<Attempted> {
+    const { run } = this;
+    const backoff: Pause = { name: scope.name, kind: "retry" };
+    if (stored && stored.dueAt > now()) await this.pauseIn(scope, backoff, stored.dueAt);
+    for (let attempt = (stored?.failed_attempts ?? 0) + 1, totalMs = 0; ; attempt++) {
+      scope.startedAt = now();
+      const step = await this.execute(scope, work, policy, attempt);
+      if (isConcluded(step)) return step;
+      const { delayMs = 0 } = step;
+      if (scope.hasNestedSteps) {
+        // Only a new run can replay the calls inside the step, whose names this one has used.
+        await this.pauseIn(scope, backoff);
+        run.suspend({ postponeMs: 1 });
+      } else if ((totalMs += delayMs) > SHORT_BACKOFFS_MS) await this.pauseIn(scope, backoff, now() + delayMs);
+      else await sleep(delayMs, run.owner.message.signal);
+      if (this.isTooLate(scope.parent!, "step", scope.name)) return run.park(scope);
+    }
+  }
+
+  /** Awaits a write to the journal. An abandoned step has no caller that could handle a refusal. */
+  private async stored<Response>(scope: Scope, write: () => Promise<Response>): Promise<Response> {
+    const { run } = this;
     if (run.suspension) return run.park(scope);
     try {
-      return await journal.store(scope.name, result);
+      return await write();
     } catch (error) {
       if (error instanceof Reject) run.onResultRejected(scope, error);
       if (run.suspension || (run.isOver && !run.owner.interruption)) return run.park(scope);
@@ -89,65 +201,90 @@ export class Steps {
     throw new SimpulError("signal_timeout", `The job received no signal ${expected} before its timeout.`, "");
   }
 
-  private pause(pause: Pause): Promise<Step> {
-    return this.open(pause.signals ? "wait for any" : pause.kind, pause.name, async (scope, stored) => {
-      if (stored && stored.state !== "sleeping" && stored.state !== "waiting") return this.journal.replay(stored);
-      this.warnIfConcurrent(pause);
-      this.pauses.push(pause);
-      let step: Step | undefined;
-      try {
-        const unblock = scope.block();
-        const untilIdle = () => this.run.waitUntilIdle(scope, () => this.pauses[0] === pause);
-        await untilIdle();
-        // Progress needs the delivery, which a suspension ends. A step may begin while it is sent.
-        await this.run.owner.flushProgress()?.then(untilIdle);
-        unblock();
-        if (scope.phaseOutcome && !this.run.owner.interruption) this.warnIfNotAwaited(scope, pause.kind, pause.name);
-        else if (!this.mustPark()) step = await this.suspend(pause);
-      } finally {
-        this.pauses.splice(this.pauses.indexOf(pause), 1);
-      }
-      return step ?? this.run.park(scope);
+  private pause(pause: Pause & { kind: "sleep" | "wait" }): Promise<Step> {
+    return this.openStep(pause.signals ? "wait for any" : pause.kind, pause.name, async (scope) => {
+      return (await this.pauseIn(scope, pause))!;
     });
+  }
+
+  /** Suspends the run once it is idle. Returns the step if the pause is over, or nothing if `dueAt` comes first. */
+  private async pauseIn(scope: Scope, pause: Pause, dueAt = Infinity): Promise<Step | undefined> {
+    this.warnIfConcurrent(pause);
+    this.pauses.push(pause);
+    let step: Step | undefined;
+    try {
+      const unblock = scope.block();
+      const isNext = () => !this.suspending && pause === (this.pauses.find(isSleepOrWait) ?? this.pauses[0]);
+      const untilIdle = async () => {
+        while ((await this.run.waitUntilIdle(scope, isNext, dueAt)) && !isNext());
+      };
+      await untilIdle();
+      // Progress needs the delivery, which a suspension ends. A step may begin while it is sent.
+      await this.run.owner.flushProgress()?.then(untilIdle);
+      unblock();
+      if (scope.phaseOutcome && !this.run.owner.interruption) this.warnIfNotAwaited(scope, pause.kind, pause.name);
+      else if (now() >= dueAt) return undefined;
+      else if (!this.mustPark("wait", pause.name)) step = await this.suspend(pause);
+    } finally {
+      this.pauses.splice(this.pauses.indexOf(pause), 1);
+      scope.changed.notify();
+    }
+    return step ?? this.run.park(scope);
   }
 
   /** Returns the step if it is over, and otherwise suspends the run. */
   private async suspend(pause: Pause): Promise<Step | undefined> {
     const request = this.journal.suspend(pause).then((step) => step ?? void this.run.suspend({}));
-    this.suspending = request.catch(() => {}).then(() => (this.suspending = undefined));
+    await (this.suspending = request.catch(() => {}).then(() => (this.suspending = undefined)));
     return request;
   }
 
-  /** Calls `work` in a scope of its own, with the step that is stored under this name. */
-  private open(
-    kind: StepKind,
-    name: string,
-    work: (scope: Scope, stored: StoredStep | undefined) => Promise<Step>,
-  ): Promise<Step> {
+  /** Replays the step of this name if it is concluded. Otherwise calls `work`, with what is stored of the step. */
+  private openStep(kind: StepKind, name: string, work: (scope: Scope, stored?: StoredStep) => Promise<Step>) {
     checkName(name, "step");
-    const { run, journal } = this;
-    const caller = run.callerScope;
-    if ((run.isOver || !caller.admitsSteps) && !run.owner.interruption) {
-      this.warnIfNotAwaited(caller, kind, name);
-      return run.park(caller);
-    }
-    if (this.mustPark()) return run.park(caller);
-    return caller.child(kind === "wait for any" ? "wait" : kind, name, async (scope) => {
-      const postponeMs = await journal.load();
-      if (postponeMs && !run.owner.interruption) run.suspend({ postponeMs });
-      return await (this.mustPark() ? run.park(scope) : work(scope, journal.reserveName(name, kind)));
+    return this.open(kind, name, async (scope) => {
+      const stored = this.journal.reserveName(name, kind);
+      const step = await (stored && isConcluded(stored) ? this.journal.replay(stored) : work(scope, stored));
+      this.pitfalls.onStepStored(scope);
+      return step;
     });
   }
 
-  /** Whether the run has stopped. Throws if it was interrupted, or could not store an earlier step. */
-  private mustPark(): boolean {
-    if (this.run.suspension) return true;
-    const error = this.run.owner.interruption ?? this.journal.failure;
-    if (error) throw error;
-    return this.run.isOver;
+  /** Calls `work` in a scope of its own, once the journal is loaded. */
+  private open<Result>(kind: CallKind, name: string, work: (scope: Scope) => Promise<Result>): Promise<Result> {
+    const { run, journal } = this;
+    const caller = run.callerScope;
+    if (this.isTooLate(caller, kind, name) || this.mustPark(kind, name)) return run.park(caller);
+    for (const around of caller.path) around.hasNestedSteps = true;
+    return caller.child(SCOPE_KINDS[kind], name, async (scope) => {
+      this.pitfalls.onStepCall(scope, caller);
+      const postponeMs = await journal.load();
+      if (postponeMs && !run.owner.interruption) run.suspend({ postponeMs });
+      return await (this.mustPark(kind, name) ? run.park(scope) : work(scope));
+    });
   }
 
-  private warnIfNotAwaited(caller: Scope, kind: StepKind, name: string): void {
+  /** Whether the function that makes this call has ended. */
+  private isTooLate(caller: Scope, kind: CallKind, name: string): boolean {
+    if ((!this.run.isOver && caller.admitsSteps) || this.run.owner.interruption) return false;
+    this.warnIfNotAwaited(caller, kind, name);
+    return true;
+  }
+
+  /** Whether the run has stopped. Throws if it was interrupted, or could not store an earlier step. */
+  private mustPark(kind: CallKind, name: string): boolean {
+    const { suspension, owner, isOver } = this.run;
+    if (suspension) return true;
+    if (owner.interruption?.code === "job_cancelled") {
+      if (kind === "cleanup" && !isOver) return false;
+      this.pitfalls.onCallSkipped(SCOPE_KINDS[kind], name);
+    }
+    const error = owner.interruption ?? this.journal.failure;
+    if (error) throw error;
+    return isOver;
+  }
+
+  private warnIfNotAwaited(caller: Scope, kind: string, name: string): void {
     if (caller.phaseOutcome !== "returned") return; // the next attempt gets there
     const { label } = this.run.owner;
     this.log.warn(
@@ -168,7 +305,8 @@ export class Steps {
 
   /** `Promise.all` and `Promise.race` look the same from here, and only the first is correct. */
   private warnIfConcurrent(pause: Pause): void {
-    const other = this.pauses.find(({ kind }) => kind === "wait" || pause.kind === "wait");
+    if (!isSleepOrWait(pause)) return;
+    const other = this.pauses.filter(isSleepOrWait).find(({ kind }) => kind === "wait" || pause.kind === "wait");
     if (!other) return;
     const { label, message } = this.run.owner;
     this.log.warnOnce(
@@ -179,8 +317,18 @@ export class Steps {
   }
 }
 
+function isSleepOrWait({ kind }: Pause): boolean {
+  return kind === "sleep" || kind === "wait";
+}
+
+/** The names of the other open steps. For a redrive, they do not count as having followed a failure of this one. */
+function stepsBeside(step: Scope): string[] {
+  const others = [...step.open].filter((scope) => scope.kind === "step" && scope !== step);
+  return others.slice(0, BESIDE_MAX).map(({ name }) => name);
+}
+
 /** A node would refuse the name of a step only after the step has run. */
-function checkName(name: string, of: "step" | "signal"): void {
+function checkName(name: string, of: "step" | "signal" | "cleanup"): void {
   if (typeof name !== "string" || !/^\P{Cc}+$/u.test(name) || Buffer.byteLength(name) > NAME_BYTES_MAX) {
     throw new TypeError(`The name of a ${of} is a string of 1 to ${NAME_BYTES_MAX} bytes without control characters.`);
   }

@@ -5,11 +5,13 @@ import { Reject } from "../errors";
 import { hide } from "../hide";
 import { warnOfChangedFields } from "../jsonified";
 import type { Logger } from "../log";
+import { checkOptions } from "../options";
 import { UnknownTask } from "./failure";
 import { Job } from "./job";
 import type { Message } from "./message";
 import type { PublishOptions } from "./outgoing";
 import type { ScheduleOptions } from "./schedules";
+import type { TaskCall } from "./task-call";
 import { Topic } from "./topic";
 import { Worker, type WorkerOptions } from "./worker";
 
@@ -25,6 +27,8 @@ export interface EnqueueOptions extends PublishOptions {
   /** Keyword arguments of a Python task. A task in Node receives them as one more argument. */
   kwargs?: Record<string, unknown>;
 }
+
+export type CallOptions = TaskCall["options"] & Pick<EnqueueOptions, "kwargs">;
 
 /** The tasks of one topic. */
 export class Tasks<All extends Functions<All> = AnyFunctions> {
@@ -64,6 +68,18 @@ export class Tasks<All extends Functions<All> = AnyFunctions> {
       return { keepMs: this.keepMs, ...options, data: jobData(this.context.log, task, args, kwargs) };
     });
     return (await this.topic.publishMany(messages)).map(({ id }) => new Job(this.context, this.topic.name, id));
+  }
+
+  /** A call for `child`, `children` or `onFailure` of the current job. This enqueues nothing. */
+  call<Name extends keyof All & string>(
+    task: Name,
+    args: Parameters<All[Name]>,
+    options: CallOptions = {},
+  ): TaskCall<Awaited<ReturnType<All[Name]>>> {
+    checkOptions(options, ["kwargs", "key", "delayMs", "at", "priority", "ttlMs", "keepMs", "headers"]);
+    const { kwargs, ...others } = options;
+    const data = jobData(this.context.log, task, args, kwargs);
+    return { topic: this.topic.name, data, options: { keepMs: this.keepMs, ...others } };
   }
 
   /** Creates or changes a schedule that enqueues a job repeatedly, like `Topic.schedule`. */

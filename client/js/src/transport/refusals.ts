@@ -14,8 +14,11 @@ import { UPKEEP } from "./lanes";
 const SIGNS_OF_SUCCESS: Record<string, RegExp> = {
   "/lock/acquire": /"(granted|tokens?)"/,
   "/lock/renew": /"(renewed|ttl_ms)"/,
+  "/queue/children": /"step"/,
   "/queue/consume": /"receipt"|"messages"|"message"\s*:\s*null|^\{\s*\}/,
+  "/queue/fail-step": /"state"/,
   "/queue/heartbeat": /"cancelling"/,
+  "/queue/on-failure": /"released"/,
   "/queue/publish": /"ids?"/,
   "/queue/step": /"(state|steps)"/,
   "/queue/steps": /"steps"/,

@@ -1,0 +1,59 @@
+/** The attempts and delays of a step that is retried by itself. */
+
+import { causesOf, errorSummary } from "../error-text";
+import { isStoreFull, Reject, Retry, storedFailureIn } from "../errors";
+import { checkOptions, checkPositiveInteger } from "../options";
+
+const DELAY_MS_MAX = 366 * 86_400_000;
+const DOUBLINGS_MAX = 64;
+const TYPE_LENGTH_MAX = 200;
+const ERROR_LENGTH_MAX = 2_000;
+
+export interface RetryingOptions {
+  /** How often the step may run, the first time included. Default: 5. */
+  attempts?: number;
+  /** The delay after the first failure. It doubles after each further one. Default: 1 s. */
+  backoffMs?: number;
+  /** The longest delay. Default: an hour, or `backoffMs` if that is longer. */
+  maxBackoffMs?: number;
+}
+
+export interface RetryingSteps {
+  /** Like `step` of the job. After the last attempt, or a `Reject`, it throws the same `StepFailed` in every run. */
+  step<Result>(name: string, run: () => Result): Promise<Awaited<Result>>;
+}
+
+export class RetryPolicy {
+  readonly attempts: number;
+  private readonly backoffMs: number;
+  private readonly maxBackoffMs: number;
+
+  constructor(options: RetryingOptions = {}) {
+    checkOptions(options, ["attempts", "backoffMs", "maxBackoffMs"]);
+    this.attempts = checkPositiveInteger("attempts", options.attempts ?? 5);
+    this.backoffMs = options.backoffMs ?? 1_000;
+    this.maxBackoffMs = options.maxBackoffMs ?? Math.max(3_600_000, this.backoffMs);
+  }
+
+  /** The delay after this attempt, or undefined if it was the last. Jitter only shortens it. */
+  delayMs(attempt: number, error: unknown): number | undefined {
+    if (attempt >= this.attempts || error instanceof Reject || storedFailureIn(error)) return undefined;
+    const backoffMs = Math.min(this.backoffMs * 2 ** Math.min(attempt - 1, DOUBLINGS_MAX), this.maxBackoffMs);
+    const requestedMs = error instanceof Retry ? error.delayMs : undefined;
+    return Math.ceil(Math.min(requestedMs ?? backoffMs * (0.8 + Math.random() * 0.2), DELAY_MS_MAX));
+  }
+}
+
+/** Whether the error uses an attempt of its step. The others postpone the job, as in a plain step. */
+export function countsAsAttempt(error: unknown): boolean {
+  if (error instanceof Retry) return error.countAttempt;
+  return error instanceof Reject || !causesOf(error).some(isStoreFull);
+}
+
+/** What the journal keeps of an error. A subclass that sets no `name` is known by the name of its class. */
+export function describeFailure(error: unknown): { type: string; error: string } {
+  const { name, message, constructor } = Object(error) as Partial<Error>;
+  const type = typeof name === "string" && name !== "Error" ? name : constructor?.name;
+  const text = typeof message === "string" ? message : errorSummary(error);
+  return { type: (type || "Error").slice(0, TYPE_LENGTH_MAX), error: text.slice(0, ERROR_LENGTH_MAX) };
+}

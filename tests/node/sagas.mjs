@@ -1,0 +1,222 @@
+// `retrying`, children and cleanups. test_package.py runs this beside the installed package, with a real node.
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { test } from "node:test";
+
+import { currentJob, JobFailed, Reject, Retry, StepFailed } from "simpul";
+
+import { durable, gate, mockWorker, range, shorten, until } from "./helpers.mjs";
+
+const HOUR_MS = 3_600_000;
+const AT_ONCE = { backoffMs: 0 };
+const fail = (error = new Error("down")) => Promise.reject(error);
+const failingOnce =
+  (result, calls = 0) =>
+  () =>
+    calls++ === 0 ? fail() : result;
+const warningsOf = ({ warnings }, pattern) => warnings.filter((warning) => pattern.test(warning));
+const isDelayed = (job) => until(async () => (await job.status()).state === "delayed");
+
+test("retried steps use no attempt of the job, and one entry of the journal each", async (t) => {
+  const works = range(6).map((index) => failingOnce(index));
+  const { job, steps } = await durable(t, async ({ retrying, attempt }) => {
+    const { step } = retrying({ attempts: 2, ...AT_ONCE });
+    return [attempt, await Promise.all(works.map((work, index) => step(`${index}`, work)))];
+  });
+  assert.deepEqual(await job.result(), [1, range(6)]);
+  assert.deepEqual(Object.values(await steps()), Array(6).fill("done"));
+});
+
+for (const [title, error, expected] of [
+  ["a subclass", new (class Refused extends Error {})("no"), ["Refused", "no", 3]],
+  ["Reject", new Reject("no"), ["Reject", "no", 1]],
+  ["a string", "no", ["String", "no", 3]],
+  ["a long text", new Error(`a${"😀".repeat(2_000)}`), ["Error", `a${"😀".repeat(999)}\ufffd`, 3]],
+]) {
+  test(`every run gets the same StepFailed after ${title}, and uncaught it makes a dead letter`, async (t) => {
+    let calls = 0;
+    const { job, events } = await durable(t, async ({ retrying, sleep }) => {
+      const { step } = retrying({ attempts: 3, ...AT_ONCE });
+      const failed = await step("ship", () => (calls++, fail(error))).catch((caught) => caught);
+      events.push([failed instanceof StepFailed, failed.errorType, failed.error, failed.attempts, failed.cause]);
+      await sleep("nap", 1);
+      throw new AggregateError([failed]);
+    });
+    await assert.rejects(job.result(), /after 1 attempt\(s\): StepFailed: Step "ship" has failed/);
+    assert.deepEqual([calls, ...events], [expected[2], [true, ...expected, error], [true, ...expected, undefined]]);
+  });
+}
+
+test("a long backoff suspends the job, and a signal for another branch does not shorten it", async (t) => {
+  const { job, events, log, stopsAt } = await durable(t, ({ retrying, waitFor }) => {
+    const ship = () => (events.push("ship"), fail(new Retry("busy", { delayMs: HOUR_MS })));
+    return Promise.all([retrying(AT_ONCE).step("ship", ship), waitFor("go").then(() => events.push("go"))]);
+  });
+  await stopsAt("go");
+  await job.signal("go");
+  await until(() => events.includes("go"));
+  await isDelayed(job);
+  assert.deepEqual([events, warningsOf(log, /concurrently/)], [["ship", "go"], []]);
+});
+
+test("a long backoff ends in the same run while a step beside it is running", async (t) => {
+  shorten(t, "queue/steps", "SHORT_BACKOFFS_MS", 0);
+  const [shipped, ship] = [gate(), failingOnce(1)];
+  const { job } = await durable(t, async ({ retrying, step }) => {
+    void retrying({ backoffMs: 20 }).step("ship", ship).then(shipped.open);
+    return await step("slow", () => shipped.opened);
+  });
+  assert.equal(await job.result(), 1);
+});
+
+test("the next attempt of a step replays the steps inside it", async (t) => {
+  const ship = failingOnce(2);
+  const { job, events } = await durable(t, ({ retrying, step, attempt }) =>
+    retrying(AT_ONCE).step("outer", async () => [await step("inner", () => events.push(0)), await ship(), attempt]),
+  );
+  assert.deepEqual(await job.result(), [1, 2, 1]);
+});
+
+test("children run once on their parent's only slot, and return their results in order", async (t) => {
+  const run = async ({ child, children }) => {
+    const calls = range(1_001).map((number) => tasks.call("double", [number]));
+    return Promise.all([children("many", calls), children("none", []), child("single", calls[7])]);
+  };
+  const double = (number) => (events.push(currentJob().headers.tenant), 2 * number);
+  const { sp, job, tasks, events, log } = await durable(t, run, { double });
+  sp.beforePublish((_, headers) => void (headers.tenant = "acme"));
+  assert.deepEqual(await job.result(), [range(1_001).map((number) => 2 * number), [], 14]);
+  assert.deepEqual([events, log.warnings], [Array(1_002).fill("acme"), []]);
+});
+
+test("the failure of a child is returned on request, and otherwise makes its parent a dead letter", async (t) => {
+  const { sp, job, events } = await durable(t, async ({ children }) => {
+    const calls = [true, false].map((isValid) => scans.call("scan", [isValid]));
+    events.push(await children("returned", calls, { returnFailures: true }));
+    await children("thrown", calls);
+  });
+  const scans = sp.tasks(`scans ${process.pid}`);
+  scans.worker({ scan: (isValid) => isValid || fail(new Reject("blurred")) });
+  await assert.rejects(job.result(), /after 1 attempt\(s\): JobFailed: .*\(blurred\)/);
+  const [[result, failed]] = events;
+  assert.deepEqual([result, failed instanceof JobFailed], [true, true]);
+  assert.equal((await sp.job(failed.topic, failed.id).status()).state, "dead");
+});
+
+test("a replay with other calls warns, and returns the stored outcomes", async (t) => {
+  const run = ({ child }) => child("echo", tasks.call("echo", [events.push(0)]));
+  const { job, tasks, events, log } = await durable(t, run, { echo: (value) => value });
+  assert.deepEqual([await job.result(), warningsOf(log, /other calls/).length], [1, 1]);
+});
+
+test("results of children that do not fit the journal make a dead letter", async (t) => {
+  const run = ({ children }) => children("large", Array(6).fill(tasks.call("large", [])));
+  const { job, tasks } = await durable(t, run, { large: () => "x".repeat(200_000) });
+  await assert.rejects(job.result(), /after 1 attempt\(s\): children large cannot be stored: .*limit of \d+ bytes/);
+});
+
+test("invalid calls and options throw before anything is sent", async (t) => {
+  const keyed = async () => {
+    const { child, children, onFailure, retrying } = currentJob();
+    const [own, other] = [tasks, sp.tasks("other")].map((topic) => topic.call("a", []));
+    for (const [call, message] of [
+      [() => child("a", tasks.call("a", [], { key: "k" })), /parent's topic and key/],
+      [() => child("a", () => 1), /is a call of a task/],
+      [() => children("a", own), /an array/],
+      [() => children("a", [own, other]), /for each topic/],
+      [() => tasks.call("a", [], { id: "1" }), /id is not a valid option/],
+      [() => onFailure("a", other), /of its job's topic/],
+      [() => onFailure("a", tasks.call("a", [], { delayMs: 1 })), /Remove delayMs/],
+      [() => retrying({ attempts: 0 }), /1 or more/],
+      [() => retrying({ backoff: 1 }), /not a valid option/],
+    ]) {
+      await assert.rejects(async () => call(), { name: "TypeError", message });
+    }
+  };
+  const { sp, tasks } = await durable(t, () => {}, { keyed });
+  const job = await tasks.enqueue("keyed", [], { key: "k" });
+  await job.result();
+  assert.deepEqual((await job.status()).journal?.steps ?? [], []);
+});
+
+test("the cleanups of a job that is cancelled in its sleep run in reverse order", async (t) => {
+  const run = async ({ onFailure, sleep, waitFor }) => {
+    for (const name of ["stock", "payment"]) await onFailure(name, tasks.call("undo", [name]));
+    await assert.rejects(onFailure("stock", tasks.call("undo", [])), /used twice/);
+    await sleep("replay", 1);
+    await waitFor("never");
+  };
+  const { job, tasks, events, stopsAt } = await durable(t, run, { undo: (name) => events.push(name) });
+  await stopsAt("never");
+  await job.cancel();
+  await until(() => events.length === 2);
+  assert.deepEqual(events, ["payment", "stock"]);
+});
+
+const cancelled = (job, { signal, progress }) =>
+  Promise.all([once(signal, "abort"), job.cancel().then(() => signal.aborted || progress(1))]);
+
+test("a cancelled job still stores a cleanup, which runs although the function swallows the cancel", async (t) => {
+  const run = async (message) => {
+    await message.step("reserve", () => cancelled(job, message).then(() => 1));
+    await message.onFailure("release", tasks.call("release", []));
+    await message.step("ship", assert.fail).catch(() => {});
+  };
+  const { job, tasks, events, log } = await durable(t, run, { release: () => events.push("release") });
+  await assert.rejects(job.result(), { code: "job_cancelled" });
+  await until(() => events.length === 1);
+  assert.deepEqual(log.warnings, []);
+});
+
+test("a step that is skipped after a cancel logs a warning that names onFailure", async (t) => {
+  const { job, log } = await durable(t, (message) =>
+    cancelled(job, message).finally(() => message.step("release", assert.fail)),
+  );
+  await assert.rejects(job.result(), { code: "job_cancelled" });
+  assert.equal(warningsOf(log, /step "release" did not run.*onFailure/).length, 1);
+});
+
+for (const [title, count, program] of [
+  ["rethrows", 1, (ship, other) => ship().catch((error) => other().then(() => fail(error)))],
+  ["throws another error", 1, (ship, other) => ship().catch(() => other().then(() => fail()))],
+  ["completes", 0, (ship, other) => ship().catch(other)],
+  ["has concurrent steps", 0, (ship, other) => Promise.all([ship(), other()])],
+  [
+    "repeats the step",
+    0,
+    (ship, other) =>
+      ship().catch(() =>
+        other()
+          .then(ship)
+          .then(() => fail()),
+      ),
+  ],
+  ["fails in a later step", 0, (ship, other, step) => ship().catch(() => other().then(() => step("later", fail)))],
+]) {
+  test(`a job that ${title} after an unstored error logs ${count} warnings that name retrying`, async (t) => {
+    const ship = failingOnce(1);
+    const { job, log } = await durable(t, ({ step }) =>
+      program(
+        () => step("ship", ship),
+        () => step("refund", () => 1),
+        step,
+      ),
+    );
+    await job.result();
+    assert.equal(warningsOf(log, /"refund" after an error of its step "ship".*retrying/).length, count);
+  });
+}
+
+for (const [feature, path, use] of [
+  ["retrying", "/queue/fail-step", (job) => job.retrying().step("a", fail)],
+  ["children", "/queue/children", (job, call) => job.child("a", call)],
+  ["onFailure", "/queue/on-failure", (job, call) => job.onFailure("a", call)],
+]) {
+  test(`${feature} on old nodes names the release that it needs, and no handler takes that for a failure`, async (t) => {
+    const handle = (job) => use(job, sp.tasks("t").call("a", [])).catch(() => job.step("refund", assert.fail));
+    const { sp, sent } = await mockWorker(t, handle, {
+      [path]: () => [404, { code: "not_found", detail: "No such path.", retry: "no" }],
+    });
+    assert.match((await sent("/queue/nack")).body.error, new RegExp(`job.${feature}\\(\\) needs release 0.7.0`));
+  });
+}
