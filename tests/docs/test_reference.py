@@ -209,6 +209,12 @@ def test_the_metrics_are_those_of_a_node(tmp_path: Path) -> None:
     assert {row["metric"]: (row["type"], row["labels"]) for row in rows} == found
 
 
+def test_table_cells_outside_the_reference_have_at_most_35_words() -> None:
+    for one in (one for one in PAGES if one.path.parent.name != "reference"):
+        cells = (cell for line in one.prose.splitlines() if line.startswith("|") for cell in line.split("|"))
+        assert not [cell for cell in cells if len(cell.split()) > 35], f"{one.name}: use a list or a paragraph"
+
+
 def test_every_error_code_shown_exists() -> None:
     for one in PAGES:
         for code in re.findall(r'"code":"(\w+)"|/problems/(\w+)|errors\.md#(\w+)', one.text):
