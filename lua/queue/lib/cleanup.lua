@@ -55,7 +55,7 @@ end
 local function release_cleanups(queue, job_id, cause)
   local messages = queue.messages
   local entries = entries_in(count_read(queue, (read_journal(messages, job_id))), "\0")
-  local origin = '"cleanup-of":' .. cjson.encode(job_id) .. ',"cleanup-cause":"' .. cause .. '"'
+  local origin = '"cleanup-of":"' .. string.gsub(job_id, '["\\]', "\\%0") .. '","cleanup-cause":"' .. cause .. '"'
   for at = #entries, 1, -1 do
     local head, times, id, key, priority, keep_ms, headers, data =
       string.match(entries[at], "^(%zc[^\1]+\1)held( %d+ 0 )(.-)\2(.-)\2(%d)\2(%d*)\2(.-)\2(.*)")
@@ -89,11 +89,18 @@ local function has_cleanup(text, state)
   return false
 end
 
+-- The value of a header, if it is a name. `header` is a pattern. JSON escapes only quotes and backslashes in a name.
+local function name_in(headers, header)
+  local masked = string.gsub(headers, '\\(["\\])', { ['"'] = "\1", ["\\"] = "\2" })
+  local name = string.match(masked, '"' .. header .. '":"([^"\\]+)"')
+  return name and (string.gsub(name, "[\1\2]", { ["\1"] = '"', ["\2"] = "\\" }))
+end
+
 -- Derives `has_cleanups` and `cleanup_of` for a message that was imported or moved here, and returns the latter. A cleanup that
 -- another topic sent here is an ordinary message.
 local function restore_cleanup_marks(queue, id, headers, journal)
-  local named = string.find(headers, '"cleanup-cause":', 1, true) and cjson.decode(headers) or {}
-  local cleanup_of = not named["dead-topic"] and string.match(named["cleanup-of"] or "", "^[^%z\1-\31]+$") or nil
+  local is_cleanup = string.find(headers, '"cleanup-cause":', 1, true) and not string.find(headers, '"dead-topic":', 1, true)
+  local cleanup_of = is_cleanup and name_in(headers, "cleanup%-of") or nil
   local has_cleanups = has_cleanup(journal, "held") or nil
   if cleanup_of or has_cleanups then
     local job = read_packed(queue.messages, job_field .. id)
