@@ -79,7 +79,7 @@ async def make_ready(
     with Changes(are_made=True):
         while True:
             kicked, offset = kicked + reply.kicked, offset + reply.skipped
-            texts = [text.decode() for text in reply.unresumable]
+            texts = [text.decode() for text in reply.unresumable or ()]
             skipped.update(zip(texts[::2], texts[1::2], strict=True))
             count = reply.unexamined
             if not count or len(skipped) >= SKIPPED_MAX:
