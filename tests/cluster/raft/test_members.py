@@ -262,7 +262,7 @@ def test_from_one_voter_to_three_and_back(tmp_path: Path, redis: RedisServer) ->
 def test_a_cluster_without_quorum_names_a_recovery_procedure_that_keeps_the_data(
     tmp_path: Path, redis: RedisServer
 ) -> None:
-    """docs/operate/change.md#a-lost-majority."""
+    """docs/operate/nodes.md#a-lost-majority."""
     with growing(tmp_path, redis.url) as before:
         first = before.add()
         second, third = before.add(first), before.add(first)
