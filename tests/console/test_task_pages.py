@@ -13,7 +13,7 @@ pytestmark = pytest.mark.slow
 
 def test_failing_task_is_listed_and_leads_to_the_table_of_its_topic(page: Page, node: NodeProcess) -> None:
     name, times = "<b>ship</b>", [{"mean_ms": 210.0, "count": 70}, {"mean_ms": 1840.5, "count": 5}]
-    others = ({"task": f"mail_{number}", "done": 9} for number in range(11))
+    others = ({"task": f"mail_{number}", "done": 9} for number in range(2))
     failing = {"task": name, "done": 25, "failed": 50, "run_times": times}
     node.ok("/queue/heartbeat", **heartbeat(failing, *others, topic="shop"), leaving=True)
     add_dead_letters(node, "shop", "no stock", data={"task": name, "args": [4711]})
@@ -21,8 +21,7 @@ def test_failing_task_is_listed_and_leads_to_the_table_of_its_topic(page: Page, 
     stuck(page, f"The task {name} of shop has failed 50 of 75").get_by_role("link").click()
     rows = page.get_by_role("region", name="Tasks").locator("tbody tr")
     expect(rows.first.get_by_role("cell")).to_have_text([name, "25", "50 (67 %)", "1", "210 ms", "1.8 s"])
-    page.get_by_role("button", name="Show 2 more").click()
-    expect(rows).to_have_count(12)
+    expect(rows).to_have_count(3)
     rows.first.get_by_role("link", name="1", exact=True).click()
     expect(page.get_by_text(f"{name}(4711)")).to_be_visible()
     node.ok("/queue/purge", topic="shop", state="dead")

@@ -4,7 +4,7 @@ import { html } from "./vendor/htm-preact.js";
 import { get } from "./api.js";
 import { Chart, Problem, moment, needsKey, plural, useLive } from "./parts.js";
 import { Stuck, isSameTopic, loadStuck } from "./stuck.js";
-import { TASKS_EVERY_MS, getStatistics } from "./tasks.js";
+import { TASKS_EVERY_MS, loadFailingTasks } from "./tasks.js";
 
 const CHARTS = [
   ["requests_per_s", "Requests per second"],
@@ -36,7 +36,7 @@ function Day({ value }) {
 export function Now() {
   const cluster = useLive(() => get("/cluster"), []);
   const stuck = useLive(loadStuck, []);
-  const failing = useLive(() => getStatistics("/tasks/failing"), [], TASKS_EVERY_MS);
+  const failing = useLive(loadFailingTasks, [], TASKS_EVERY_MS);
   const day = useLive(() => get("/history"), [], 60_000);
   const warnings = cluster.value?.warnings ?? [];
   if (needsKey(cluster.error)) return html`<${Problem} error=${cluster.error} />`;

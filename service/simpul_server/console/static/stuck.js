@@ -25,7 +25,7 @@ function deadLetters(topic) {
 function failingTask(item) {
   const topic = html`<${Bold}>${titleOf(item)}<//>`;
   return html`<li>${item.task ? html`The task <${Bold}>${item.task}<//> of ${topic}` : topic} has failed ${count(item.failed)} of ${count(item.failed + item.done)} recent attempts.
-    <${Link} class="button" to=${pathOf(item, "delayed")}>See the topic<//></li>`;
+    <${Link} class="button" to=${pathOf(item, "tasks")}>See its tasks<//></li>`;
 }
 
 function causeOfBacklog(topic) {

@@ -6,11 +6,10 @@ import { Link, Name, Problem, Table, count, duration, moment, pathOf, useLive } 
 
 export const TASKS_EVERY_MS = 5_000;
 const OTHER = "(other)";
-const SHOWN = 10;
 const PERIODS = [[15, "15 minutes"], [60, "hour"], [1440, "24 hours"]];
 
 /** Null during an upgrade, while the node or the scripts have no statistics. */
-export const getStatistics = (path, query) => get(path, query).catch((error) => {
+export const loadFailingTasks = () => get("/tasks/failing").catch((error) => {
   if (["script_absent", "not_found"].includes(error.code)) return null;
   throw error;
 });
@@ -28,20 +27,17 @@ function failures({ done, failed }) {
   return failed > done ? html`<strong>${text}</strong>` : text;
 }
 
-export function Tasks({ about, changes }) {
+export function Tasks({ about }) {
   const [minutes, setMinutes] = useState(60);
-  const [showsAll, setShowsAll] = useState(false);
-  const { value, error } = useLive(() => getStatistics("/tasks", { ...about, minutes }), [minutes], TASKS_EVERY_MS, changes);
-  if (value === null || error?.code === "subscription_unknown") return null;
+  const { value, error } = useLive(() => get("/tasks", { ...about, minutes }), [minutes], TASKS_EVERY_MS);
   const isNamed = ({ task }) => task && task !== OTHER;
   const name = (row) => (isNamed(row) ? html`<${Link} to=${pathOf(about, "search", row.task)}><${Name}>${row.task}<//><//>` : row.task || "(no task name)");
   const deadLetters = (row) => html`<${Link} to=${isNamed(row) ? pathOf(about, "search", row.task, "dead") : pathOf(about, "dead")}>${count(row.dead)}<//>`;
-  const rows = showsAll ? value?.tasks : value?.tasks.slice(0, SHOWN);
   return html`<section><h2>Tasks</h2>
     <div class="filters"><label>In the last <select value=${minutes} onChange=${(event) => setMinutes(Number(event.target.value))}>
       ${PERIODS.map(([length, title]) => html`<option value=${length}>${title}</option>`)}</select></label></div>
     <${Problem} error=${error} />
-    ${!error && html`<${Table} label="Tasks" rows=${rows} none="No worker has reported a run in this time." idOf=${(row) => row.task} columns=${[
+    ${!error && html`<${Table} label="Tasks" rows=${value?.tasks} none="No worker has reported a run in this time." idOf=${(row) => row.task} columns=${[
       ["Task", name],
       ["Done", (row) => count(row.done), true],
       ["Failed attempts", failures, true],
@@ -49,6 +45,5 @@ export function Tasks({ about, changes }) {
       ["Median run time", (row) => runTime(row.median_ms), true],
       ["95th percentile", (row) => runTime(row.p95_ms), true],
     ]} />`}
-    ${rows?.length > 0 && html`<p class="quiet">Runs that workers have reported since ${moment(value.since_ms)}.${" "}
-      ${rows.length < value.tasks.length && html`<button onClick=${() => setShowsAll(true)}>Show ${value.tasks.length - rows.length} more</button>`}</p>`}</section>`;
+    ${value?.tasks.length > 0 && html`<p class="quiet">Runs that workers have reported since ${moment(value.since_ms)}.</p>`}</section>`;
 }

@@ -48,14 +48,14 @@ export function Topics() {
     ${pager(value?.cursor)}`;
 }
 
-/** `names`: the topic, perhaps "@subscription", and perhaps a state, "job" and an id, or "search", a text and perhaps a state. */
+/** `names`: the topic, perhaps "@subscription", and perhaps a state, "tasks", "job" and an id, or "search", a text and perhaps a state. */
 export function Topic({ names: [topic, ...rest] }) {
   const subscription = rest[0]?.startsWith("@") ? rest.shift().slice(1) : undefined;
   const about = { topic, subscription };
   const [part, id, state] = rest;
   if (part === "search" && id) return html`<${Search} key=${`${subscription} ${state} ${id}`} about=${about} text=${id} state=${state} />`;
   if (part === "job" && id) return html`<${Job} key=${`${subscription} ${id}`} about=${about} id=${id} />`;
-  return html`<${Queue} key=${subscription} about=${about} state=${Object.hasOwn(STATE_TITLES, part) ? part : "ready"} />`;
+  return html`<${Queue} key=${subscription} about=${about} state=${part === "tasks" || Object.hasOwn(STATE_TITLES, part) ? part : "ready"} />`;
 }
 
 function Queue({ about, state }) {
@@ -69,15 +69,15 @@ function Queue({ about, state }) {
     ${found && html`<${State} about=${about} found=${found} />`}
     ${found && html`<${ConflictsOfTopic} about=${about} settings=${found.settings} />`}
     <${Course} about=${about} />
-    <${Tasks} about=${about} changes=${changes} />
     <div class="actions">
       ${found && html`<${Pause} about=${about} settings=${found.settings} onDone=${reload} /><${Settings} about=${about} settings=${found.settings} onDone=${reload} />`}
       <${SearchField} about=${about} />
     </div>
-    <nav class="tabs" aria-label="States">${Object.entries(STATE_TITLES).map(([item, title]) => html`
+    <nav class="tabs" aria-label="States">${Object.entries({ ...STATE_TITLES, tasks: "By task" }).map(([item, title]) => html`
       <${Link} to=${pathOf(about, item)} aria-current=${item === state ? "page" : undefined}>${title} ${found?.[item] != null && html`<b>${count(found[item])}</b>`}<//>`)}</nav>
     ${state === "dead" && found?.dead > 0 && html`<${DeadGroups} about=${about} changes=${changes} onChange=${onChange} />`}
-    <${Messages} key=${state} about=${about} state=${state} total=${found?.[state]} changes=${changes} onChange=${onChange} />
+    ${state === "tasks" ? html`<${Tasks} about=${about} />`
+      : html`<${Messages} key=${state} about=${about} state=${state} total=${found?.[state]} changes=${changes} onChange=${onChange} />`}
     ${found?.errors.length > 0 && state !== "dead" && html`<section><h2>Last errors</h2><${Table} label="Last errors" rows=${found.errors} idOf=${(item) => `${item.at_ms} ${item.id}`} columns=${[
       ["When", (item) => moment(item.at_ms)],
       ["Message", (item) => html`<${JobLink} topic=${about} id=${item.id} />`],
