@@ -20,6 +20,8 @@ from simpul.celery.outages import PAUSE_S, is_transient
 Outcome = Literal["ack", "release", "requeue", "postpone", "reject"]
 """`release` requeues a message whose handling has not begun; `postpone` requeues one until it is due."""
 
+_EXTEND_AFTER = 1 / 3
+"""A fraction of the visibility timeout."""
 _GATHER_S = 0.02
 """The shortest time between two rounds of settling. So the messages of a busy worker share requests."""
 _log = logging.getLogger("simpul.celery")
@@ -47,7 +49,7 @@ class Deliveries:
         with self._lock:
             if self._is_closed:
                 return False
-            self._held[tag] = delivery, time.monotonic() + self._visibility_s / 3
+            self._held[tag] = delivery, time.monotonic() + self._visibility_s * _EXTEND_AFTER
             self._start()
             return True
 
@@ -92,7 +94,7 @@ class Deliveries:
     def _extension_in_s(self) -> float:
         for _, due_at in self._held.values():
             return due_at - time.monotonic()
-        return self._visibility_s / 3  # no message that comes meanwhile is due sooner
+        return self._visibility_s * _EXTEND_AFTER  # no message that comes meanwhile is due sooner
 
     def _extend(self) -> bool:
         """Extends the deliveries that are due. Returns False if the cluster is unavailable."""
@@ -103,7 +105,7 @@ class Deliveries:
             if first is None or first[1][1] > began_at:
                 return True
             tag, (delivery, _) = first
-            due_at = time.monotonic() + self._visibility_s / 3
+            due_at = time.monotonic() + self._visibility_s * _EXTEND_AFTER
             try:
                 delivery.message.extend(self._visibility_s)
             except SimpulError as error:

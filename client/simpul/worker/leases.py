@@ -13,6 +13,9 @@ from simpul.worker.delivery import RETRY_PAUSE_S, Deliveries, Delivery
 
 _NO_PROGRESS = "the progress of messages of %s is not stored"
 _EXTENSIONS_AT_ONCE = 256
+_CHECK_EVERY = 1 / 6
+_EXTEND_AFTER = 1 / 3
+"""Both are fractions of the visibility timeout."""
 _log = logging.getLogger("simpul")
 
 
@@ -25,8 +28,8 @@ class Leases:
 
     async def renew(self) -> None:
         while True:
-            await asyncio.sleep(self._visibility / 6)
-            soon = steady_s() + self._visibility * 2 / 3
+            await asyncio.sleep(self._visibility * _CHECK_EVERY)
+            soon = steady_s() + self._visibility * (1 - _EXTEND_AFTER)
             for delivery in self._deliveries.held:
                 if delivery.hidden_until < soon:
                     self.extend(delivery)
