@@ -1,11 +1,11 @@
-"""A node of the last release can fetch, stage and unpack the script set of this checkout."""
+"""A node of the last release can fetch and stage the script set of this checkout, and prevents its activation."""
 
 from pathlib import Path
 
 import pytest
 
 from simpul_server.store.lua_build.bundle import shipped
-from tests.cluster.releases import stage, upgrade
+from tests.cluster.releases import activate, stage, upgrade
 from tests.harness.support import ROOT, NodeProcess, RedisServer, founders, running, wait_until
 from tests.upgrade.releases import LATEST, Release
 
@@ -17,8 +17,6 @@ def test_node_of_the_last_release_stages_the_shipped_scripts(tmp_path: Path, ser
         new.command = NodeProcess.command
         upgrade(new, ROOT)
         wait_until(lambda: stage(old, own).status == 200, "the old node to stage the set")
-        wait_until(lambda: old.get(f"/scripts/{own.version}").status == 200, "the old node to unpack the set")
-        shown = old.get(f"/scripts/{own.version}").json["scripts"]
-        assert {name: script["source"] for name, script in shown.items()} == {
-            name: script.source for name, script in own.scripts.items()
-        }
+        wait_until(lambda: own.version in old.get("/scripts").json["sets"], "the old node to apply the decision")
+        assert old.get("/scripts").json["sets"][own.version]["layout"] == own.layout
+        assert activate(new, own).status == 409, "the old nodes cannot read its layout"

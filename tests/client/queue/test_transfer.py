@@ -166,6 +166,26 @@ def test_wait_for_several_signals_raises_the_format_and_arrives(
     assert nodes[0].ok("/queue/find", topic=new.name, id="j")["journal"]["steps"][0]["signal"] == "b"
 
 
+@pytest.mark.parametrize(
+    ("operation", "fields"),
+    [
+        ("on-failure", {"message": {"data": None}}),
+        ("fail-step", {"attempt": 1, "type": "OSError", "error": "down"}),
+        ("children", {"children_topic": "unused", "count": 0}),
+    ],
+)
+def test_cleanups_failed_steps_and_children_need_format_4_and_arrive(
+    sp: Simpul, name: Name, nodes: list[NodeProcess], operation: str, fields: dict[str, object]
+) -> None:
+    old, new, file = sp.topic(name()), sp.topic(name()), io.BytesIO()
+    old.publish(1, id="j")
+    nodes[0].ok(f"/queue/{operation}", topic=old.name, receipt=old.consume()[0].receipt, name="a", **fields)
+    assert old.export_to(file).format == 4
+    new.import_from(io.BytesIO(file.getvalue()))
+    before, after = (nodes[0].ok("/queue/find", topic=topic.name, id="j")["journal"] for topic in (old, new))
+    assert after == before
+
+
 def test_bad_input_is_refused_with_its_line(sp: Simpul, name: Name) -> None:
     topic = sp.topic(name())
     for text, said in {

@@ -57,6 +57,7 @@ class Rounds:
         for topic in ("lasting{p}jobs", self.name()):
             self._deliveries(topic)
             self._jobs(topic)
+            self._children(topic)
         for topic in ("lasting{p}unconsumed", self.name()):
             self._unconsumed(topic)
         self._dead_letters()
@@ -154,6 +155,25 @@ class Rounds:
         for _ in range(3):
             queue("ack", receipt=consume())
 
+    def _children(self, topic: str) -> None:
+        queue = partial(self.queue, topic)
+        for ending in ("collection", "cancel", "restart"):
+            receipt, other = self._deliver(topic, id=(job := self.name())), self.name()
+            queue("fail-step", receipt=receipt, name=self.name(), attempt=1, type="OSError", error="down")
+            children = partial(queue, "children", receipt=receipt, name="all", children_topic=other, count=1)
+            children(messages=[{"data": 1}])
+            if ending == "collection":
+                self.queue(other, "ack", receipt=self._consume(other), result=1)
+                children()
+                queue("ack", receipt=receipt)
+            elif ending == "cancel":
+                queue("suspend", receipt=receipt, name="all", kind="children", duration_ms=SHORT_MS)
+                queue("cancel", id=job)
+            else:
+                queue("bury", receipt=receipt)
+                queue("redrive", ids=[job], restart=True)
+                queue("ack", receipt=self._consume(topic))
+
     def _unconsumed(self, topic: str) -> None:
         queue = partial(self.queue, topic)
         for options in ({}, {"priority": 5}, {"key": "lasting"}, {"delay_ms": 10}):
@@ -177,6 +197,8 @@ class Rounds:
             self.queue(topic, "redrive")
             self.queue(topic, "bury", receipt=self._consume(topic))
             self.queue(topic, "dead-groups")
+            self.queue(topic, "search", text="x")
+            self.queue(topic, "peek", state="finished", newest_first=True)
             self.queue(topic, operation, **options)
 
     def _administration(self) -> None:
