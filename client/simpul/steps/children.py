@@ -34,8 +34,8 @@ _decode_progress = msgspec.json.Decoder(api_types.ChildrenProgress).decode
 class ChildCalls:
     """One call of `child` or `children`."""
 
-    were_used: ClassVar[bool] = False
-    """Whether this process has had any, so that `drain` must wait for the nodes' background work."""
+    count: ClassVar[int] = 0
+    """How many this process has made. With any, `drain` must wait for the nodes' background work."""
 
     def __init__(self, journal: Journal, calls: Iterable[TaskCall], *, return_failures: bool) -> None:
         if isinstance(calls, TaskCall):
@@ -58,7 +58,7 @@ class ChildCalls:
                 "Give it another key, or none."
             )
         self._digest = hashlib.sha256(encode([self._topic, self._calls])).hexdigest()[:32]
-        ChildCalls.were_used = True
+        ChildCalls.count += 1
 
     def run(self, step: Activity) -> Flow[list[Any]]:
         if (stored := (yield from self._journal.begin(step))) is not None:

@@ -8,7 +8,6 @@ import sys
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
 from contextvars import copy_context
 from functools import partial
 from typing import Any, TypeVar
@@ -71,6 +70,7 @@ class Drain:
         self._policy = _RetryPolicy(retry=retry or pauses, pauses=pauses)
         self._handled = self._handled_before = 0
         self._ended_by_workers = _ended_by_workers()
+        self._child_calls = ChildCalls.count
         self._workers_deadline: float | None = None
 
     def run(self) -> int:
@@ -96,7 +96,7 @@ class Drain:
 
     def _run_blocking(self) -> None:
         self._declare_schedules()
-        if ChildCalls.were_used:
+        if ChildCalls.count:
             self._catch_up()
         for publish in list(before_drain):
             publish()
@@ -139,8 +139,15 @@ class Drain:
 
     def _catch_up(self) -> None:
         """Waits until the server has woken the parents of finished children, and cancelled orphans."""
-        with suppress(NotFound):  # only a server for tests can say when that is done
+        try:
             self._fixture._call(Call("/test/advance", b'{"ms":0,"catch_up":true}', _MOVED_WITHIN_S, is_optional=True))
+        except NotFound:
+            if ChildCalls.count > self._child_calls:
+                self._child_calls = sys.maxsize
+                _log.warning(
+                    "drain() may return before a parent continues after its children. Leave SIMPUL_TEST_URL out, or "
+                    "start that server with SIMPUL_MOVABLE_TIME=1"
+                )
 
     def _declare_schedules(self) -> None:
         for worker in _blocking_workers() + _async_workers():

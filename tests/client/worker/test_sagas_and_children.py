@@ -274,6 +274,16 @@ def test_replay_with_other_calls_warns_and_returns_the_stored_results(sp: Simpul
     assert "has other calls for its children 'scans'" in caplog.text
 
 
+def test_children_that_do_not_fit_their_topic_are_enqueued_later(sp: SimpulFixture, caplog: Log) -> None:
+    child = sp.task(sp.topic("photos", max_length=2))(scan)
+    job = start(sp, lambda job: [item.photo for item in job.children("scans", map(child.call, range(3)))])
+    for _ in range(3):
+        sp.drain()
+        sp.advance(3600)
+    assert job.result(0) == [0, 1, 2]
+    assert "photos takes no more now: topic_full" in caplog.text
+
+
 def test_purged_child_has_vanished(sp: SimpulFixture) -> None:
     child = sp.task("photos")(scan).options(delay=10**5)
     job = start(sp, lambda job: job.child("scan", child.call(1)))
