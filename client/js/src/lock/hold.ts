@@ -7,9 +7,9 @@ import { hide } from "../hide";
 import { CLEANUP_TIMEOUT_MS, type Timed, type Transport } from "../transport/transport";
 
 /** Fractions of a lease: when it is renewed, how long before its end the work is stopped, and the delay of a retry. */
-const RENEW_AFTER = 1 / 3;
+export const RENEW_AFTER = 1 / 3;
 const STOP_BEFORE = 1 / 5;
-const RETRY_DELAY = 1 / 20;
+export const RETRY_DELAY = 1 / 20;
 const RENEWAL_TIMEOUT_MS_MIN = 50;
 /** Timers do not count the time for which the machine is suspended, so the clock is read this often. */
 const CHECK_EVERY_MS = 1_000;

@@ -6,9 +6,9 @@ import type { WorkerRequests } from "./worker-requests";
 import type { Delivery } from "./delivery";
 
 /** Fractions of the visibility timeout. A node that hangs must leave time to try another one. */
-const EXTEND_AFTER = 1 / 3;
+export const EXTEND_AFTER = 1 / 3;
 const EXTENSION_TIMEOUT = 1 / 5;
-const RETRY_DELAY = 1 / 20;
+export const RETRY_DELAY = 1 / 20;
 
 interface Lease {
   /** Whether the last extension carried progress. */
