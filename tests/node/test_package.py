@@ -15,7 +15,17 @@ import pytest
 
 from simpul_server import __version__
 from tests.harness.certificates import make_certificates, settings_of, trusting
-from tests.harness.support import ROOT, NodeProcess, free_port, redis_server, running, shared_cluster, wait_until
+from tests.harness.support import (
+    PATIENT,
+    ROOT,
+    NodeProcess,
+    free_port,
+    keep_delegation,
+    redis_server,
+    running,
+    shared_cluster,
+    wait_until,
+)
 from tests.node.package import SOURCES, built, compile_strictly, install, run
 
 PATH = os.pathsep.join((str(Path(sys.executable).parent), os.environ["PATH"]))
@@ -46,9 +56,12 @@ def tls_env(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, str]
     port = free_port()
     url = f"https://127.0.0.1:{port}"
     with redis_server(folder / "redis") as redis:
-        node = NodeProcess(folder, redis.url, HTTP_PORT=str(port), SELF_URL=url, **settings_of(certs, "127.0.0.1"))
+        node = NodeProcess(
+            folder, redis.url, HTTP_PORT=str(port), SELF_URL=url, **PATIENT, **settings_of(certs, "127.0.0.1")
+        )
         node.tls = trusting(certs)
         with running([node]):
+            keep_delegation(node, {})
             yield {"PATH": PATH, "SIMPUL_URL": url, "SSL_CERT_FILE": str(certs / "ca.pem")}
 
 
