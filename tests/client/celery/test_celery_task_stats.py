@@ -4,7 +4,7 @@ import pytest
 
 from tests.celery.workers import Project, url_of
 from tests.client.worker.test_task_reports import table
-from tests.harness.support import DEADLINE_S
+from tests.harness.support import DEADLINE_S, wait_until
 
 
 @pytest.mark.slow
@@ -19,4 +19,4 @@ def test_celery_worker_reports_results_retries_and_time_limits(nodes, tmp_path, 
         worker.terminate()
         assert worker.wait(DEADLINE_S) == 0
     expected = {"divide": (1, 1, 0), "third_time": (1, 2, 0), "noted": (0, 1, 0)}
-    assert table(nodes[0], project.prefix + "celery") == expected
+    wait_until(lambda: table(nodes[0], project.prefix + "celery") == expected, "the node to store the last report")

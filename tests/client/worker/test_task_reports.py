@@ -21,6 +21,11 @@ OUTCOMES = {"done": (1, 0, 0), "flaky": (1, 1, 0), "rejected": (0, 1, 1), "postp
 """Done, failed and dead, after one job of each task."""
 
 
+@pytest.fixture(autouse=True)
+def _patient_last_heartbeat(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(heartbeat, "RELEASE_TIMEOUT_S", DEADLINE_S)
+
+
 def table(node: NodeProcess, topic: str) -> dict[str, tuple[int, int, int]]:
     rows = node.get(f"/tasks?topic={topic}").json["tasks"]
     return {row["task"]: (row["done"], row["failed"], row["dead"]) for row in rows}
@@ -70,7 +75,7 @@ def test_child_processes_report_each_outcome(sp: Simpul, nodes: list[NodeProcess
     env = os.environ | {"TOPIC": topic, "SIMPUL_URL": nodes[0].url}
     with subprocess.Popen([*command, "--processes", "1"], cwd=ROOT, env=env) as worker:
         try:
-            wait_until(lambda: is_idle(sp, topic), "all jobs to run")
+            wait_until(lambda: table(nodes[0], topic) == OUTCOMES, "the report")
         finally:
             worker.terminate()
     assert table(nodes[0], topic) == OUTCOMES

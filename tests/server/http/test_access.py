@@ -28,6 +28,7 @@ from tests.harness.support import (
     wait_until,
 )
 from tests.server.http.wire import connected, get
+from tests.server.queue.test_task_stats import heartbeat
 
 SECRET = "the-secret-of-this-cluster"
 INSIDE, OUTSIDE = "{a}:x", "{b}:x"
@@ -178,6 +179,11 @@ def test_lists_show_what_the_key_may_see(guarded: Guarded) -> None:
         assert guarded.node.post("/queue/publish", {"topic": name, "data": 1}, **root).status == 200
         schedule = {"topic": name, "name": "daily", "cron": "0 3 * * *", "data": 1}
         assert guarded.node.post("/queue/schedule", schedule, **root).status == 200
+        report = heartbeat({"task": "ship", "failed": 5}, topic=name)
+        assert guarded.node.post("/queue/heartbeat", report, **root).status == 200
+    failing = call(guarded.node.url + "/tasks/failing", headers=some).json["tasks"]
+    assert [task["topic"] for task in failing] == ["mine/1"]
+    assert call(guarded.node.url + "/tasks?topic=theirs/1", headers=some).status == 403
     schedules = call(guarded.node.url + "/schedules/next", headers=some).json["schedules"]
     assert [(one["topic"], one["schedule"]["name"]) for one in schedules] == [("mine/1", "daily")]
     locks = call(guarded.node.url + "/locks", headers=some).json["locks"]

@@ -51,7 +51,7 @@ class TaskCounters:
             self._expire(KEPT_WHEN_FULL_S)
             if len(self._series) >= self.series_max:
                 labels = ("", "", OTHER)
-        series = self._series[labels] = self._series.pop(labels, None) or _Series()
+        series = self._series[labels] = self._series.pop(labels, _Series())
         series.reported_at = steady_s()
         return series
 

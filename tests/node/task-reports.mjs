@@ -1,0 +1,48 @@
+// What workers report about their tasks. test_package.py runs this beside the installed package, with a real node.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { currentJob, Reject, Retry } from "simpul";
+
+import { client, gate, mockWorker, until } from "./helpers.mjs";
+
+test("a worker that stops has reported its runs by task", async (t) => {
+  const { sp } = client(t);
+  const tasks = sp.tasks("reported");
+  const fail = (error) => () => Promise.reject(error);
+  const functions = {
+    ["😀".repeat(201)]: () => {},
+    rejected: fail(new Reject("no")),
+    postponed: fail(new Retry("later", { delayMs: 3_600_000, countAttempt: false })),
+    asleep: () => currentJob().sleep("nap", 3_600_000),
+  };
+  for (const task of Object.keys(functions)) await sp.topic("reported").publish({ task, args: [] });
+  const worker = tasks.worker(functions);
+  await until(async () => (await sp.topic("reported").counts()).delayed === 2);
+  await worker.stop();
+  const rows = (await sp.context.transport.get("/tasks", { topic: "reported" })).tasks;
+  assert.deepEqual(
+    rows.map(({ task, done, failed, dead, median_ms }) => [task, done, failed, dead, typeof median_ms]),
+    [
+      ["rejected", 0, 1, 1, "number"],
+      ["😀".repeat(200), 1, 0, 0, "number"],
+      ["asleep", 0, 0, 0, "number"],
+      ["postponed", 0, 0, 0, "number"],
+    ],
+  );
+});
+
+test("a report is repeated unchanged, and left out for a node that does not know it", async (t) => {
+  const [reports, fallback] = [[], gate()];
+  const heartbeat = ({ task_reports }) => {
+    if (task_reports)
+      return reports.push(task_reports) === 1
+        ? [404, { code: "any", retry: "later" }]
+        : [422, { code: "field_unknown", retry: "no" }];
+    if (reports.length > 0) fallback.open();
+    return [200, {}];
+  };
+  await mockWorker(t, () => {}, { "/queue/heartbeat": heartbeat });
+  await fallback.opened;
+  assert.deepEqual(reports[1], reports[0]);
+});
