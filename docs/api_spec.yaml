@@ -14008,11 +14008,11 @@ components:
           description: Shows these messages, whatever their state. Unknown ids are left out.
         newest_first:
           type: boolean
-          description: 'Begins with the message that finished last. Only for the state `finished`. Messages are sorted in
-            groups of 10,000, and those that are kept longest are in the first group. Default: `false`.'
+          description: Begins with the message that finished last. Only for the state `finished`. Messages are sorted in groups
+            of 10,000, and those that are kept longest are in the first group.
         describe:
           type: boolean
-          description: 'Adds `call` and `waits` to each message. Default: `false`.'
+          description: Adds `call` and `waits` to each message.
       additionalProperties: false
     PublishRequest:
       type: object

@@ -5,7 +5,7 @@ from typing import Any
 from playwright.sync_api import Page, Route, expect
 
 from tests.console.helpers import BIG, add_dead_letters, confirm, open_page, ready_count
-from tests.harness.support import NodeProcess
+from tests.harness.support import NodeProcess, wait_until
 
 HOUR_MS = 3_600_000
 
@@ -52,9 +52,10 @@ def test_search_shows_its_progress_and_is_stopped_and_continued(page: Page, node
         else:
             held.append(route)
 
-    with page.expect_request(lambda request: '"cursor":"k' in str(request.post_data)):
-        page.route("**/queue/search", hold_second_page)
-        open_page(page, "topics", "many", "search", "nothing")
+    page.route("**/queue/search", hold_second_page)
+    open_page(page, "topics", "many", "search", "nothing")
+    # Playwright runs route handlers only during its own calls.
+    wait_until(lambda: page.evaluate("true") and held, "the request for the second page")
     expect(page.get_by_role("status")).to_contain_text("of 3\u202f000 messages")
     page.get_by_role("button", name="Stop").click()
     held[0].continue_()

@@ -6,11 +6,12 @@ import { client, range } from "./helpers.mjs";
 
 test("search yields the matches of all pages, reports progress and can be aborted", async (t) => {
   const topic = client(t).sp.topic("searched");
-  await topic.publishMany(range(300).map((n) => ({ data: { task: "greet", args: [n ? "Zoë" : "Bob"] } })));
+  // Redis scans a hash of up to 512 small fields in one step.
+  await topic.publishMany(range(600).map((n) => ({ data: { task: "greet", args: [n ? "Zoë" : "Bob"] } })));
   const [calls, progress] = [[], []];
   for await (const { call } of topic.search("zoë", { onProgress: (...at) => progress.push(at) })) calls.push(call);
-  assert.deepEqual(calls, Array(299).fill('greet("Zoë")'));
-  assert.deepEqual([progress.length > 1, progress.at(-1)], [true, [300, 300]]);
+  assert.deepEqual(calls, Array(599).fill('greet("Zoë")'));
+  assert.deepEqual([progress.length > 1, progress.at(-1)], [true, [600, 600]]);
   await assert.rejects(topic.search("zoë", { signal: AbortSignal.abort() }).next(), { name: "AbortError" });
 });
 

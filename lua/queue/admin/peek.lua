@@ -6,7 +6,7 @@
 --   offset: number of messages to skip
 --   limit: maximum number of messages to show, at most 100
 --   ids?: the ids, with a <nul> between them; `state` is then ignored
---   with_journals=0: 1 = also read the journals of delayed messages
+--   with_journals?: 1 = also read the journals of delayed messages
 -- Replies:
 --   OK next messages[id:text at_ms:digits delivered:bytes record:bytes reason:text traceback?:text job?:bytes state?:text
 --     journal?:bytes] now_ms: next is the offset of the following page, -1 at the end; at_ms is the end of the delay or of the

@@ -8,7 +8,8 @@
 -- Replies:
 --   OK cursor:text after:text total messages[id:text record:bytes error:text reason:text]: the arguments for the next page, 0 and
 --     empty at the end; total is the number of messages in the queue; record is described in queue/lib/record
--- Complexity: O(1): about 200 fields, 50 messages or 256 KiB, and then the rest of one step of HSCAN
+-- Complexity: O(1): about 200 fields, 50 messages or 256 KiB, and then the rest of one step of HSCAN, which returns all of
+--   a hash in its compact encoding
 -- Retry: read-only
 --- @use queue/lib/count, queue/lib/record
 local steps_max, messages_max, bytes_max = 50, 50, 262144

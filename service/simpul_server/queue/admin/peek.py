@@ -47,10 +47,10 @@ class PeekRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Largest number of messages in a page."""
     ids: Annotated[list[Name], Meta(min_length=1, max_length=PEEK_MAX)] | UnsetType = UNSET
     """Shows these messages, whatever their state. Unknown ids are left out."""
-    newest_first: bool = False
+    newest_first: bool | UnsetType = UNSET
     """Begins with the message that finished last. Only for the state `finished`. Messages are sorted in groups of
     10,000, and those that are kept longest are in the first group."""
-    describe: bool = False
+    describe: bool | UnsetType = UNSET
     """Adds `call` and `waits` to each message."""
 
 
@@ -151,7 +151,7 @@ async def peek(queues: QueueContext, request: PeekRequest) -> PeekedPage:
             offset=request.offset,
             limit=request.max,
             ids=b"\0".join(encode_names("ids", request.ids or ())),
-            with_journals=int(request.describe),
+            with_journals=1 if request.describe else b"",
         )
         next_offset = reply.next
     if not reply.messages:
