@@ -838,8 +838,8 @@ class Runner:
         reply = self.call("queue.claim", topic, items=[{"id": message_id} for message_id in ids], **given)
         assert reply.code == "ok", reply
         until, claimed, more, *_ = reply.fields
-        letters = reply.fields[len(reply.fields) % 6 :]
-        return Claim(int(until), claimed, more, [row[:4] for row in zip(*[iter(letters)] * 6, strict=True)])
+        letters = reply.fields[4:]
+        return Claim(int(until), claimed, more, [row[:4] for row in zip(*[iter(letters)] * 7, strict=True)])
 
     def end_claim(self, claim: Claim, *, has_moved: bool, topic: str = "topic", **args: Any) -> int:
         """How many claims ended."""
