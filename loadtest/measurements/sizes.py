@@ -104,7 +104,7 @@ def measure(stage: Stage) -> Iterator[str]:
         fitting = round(0.85 * 100 * 2**20 / reserved.get(title, sizes[title]), -3)
         return [title, f"{sizes[title]:,.0f}", with_reserve, f"{fitting:,.0f}"]
 
-    yield table(["", "bytes", "with the reserve", "fit into 85 % of 100 MB"], map(row, sizes))
+    yield table(["", "bytes", "with the reserve", "fit into a `maxmemory` of 100 MB"], map(row, sizes))
 
 
 def _has_maxmemory(metrics: bytes) -> bool:

@@ -130,6 +130,7 @@ def _stage(event: Event, folder: Path, down_after_ms: int) -> Iterator[Stage]:
         behind = replication = None
         if event.has_replicas:
             behind = stack.enter_context(watched(folder / "redis", DEFAULT_FLAVOUR, 2, AS_IN_THE_MANUAL))
+            behind.primary.before_fault()
             for sentinel in behind.sentinels:
                 ask(
                     sentinel,

@@ -157,10 +157,12 @@ def _servers(stack: ExitStack, made: World, ways: ProxyThread) -> list[str]:
         # As docs/operate/install.md#sentinel has it.
         recommended = ("--min-replicas-to-write", "1")
         behind = stack.enter_context(watched(made.folder / "redis", DEFAULT_FLAVOUR, replicas=2, options=recommended))
+        behind.primary.before_fault()
         made.primary, made.replica = behind.primary, behind.replica
         return [behind.url] * NODES
     if made.setup.servers == "cluster":
         sharded = stack.enter_context(redis_cluster(made.folder / "redis", DEFAULT_FLAVOUR, replicas=1))
+        sharded.primaries[0].before_fault()
         made.sharded, made.primary = sharded, sharded.primaries[0]
         return [sharded.url] * NODES
     made.primary = _server(stack, made, "primary")

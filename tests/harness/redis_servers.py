@@ -10,11 +10,10 @@ from typing import Any
 
 from simpul_server.keys import Partition
 from simpul_server.store.topology.cluster_map import slot_of
-from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, free_port, wait_until
+from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, RedisServer, free_port, wait_until
 
 SERVICE = "mymaster"
 DOWN_AFTER_MS = 1000
-"""Longer than a server may have to wait for a busy machine: each needless failover is one more for the nodes."""
 NODE_TIMEOUT_MS = 800
 FLAVOURS = ("redis-7", DEFAULT_FLAVOUR)
 _SLOTS = 16384
@@ -28,6 +27,26 @@ def ask(server: RedisServer, *parts: Any) -> Any:
 
 def _is_in_step(replica: RedisServer) -> bool:
     return bool(ask(replica, "INFO", "replication").get("master_link_status") == "up")
+
+
+@contextmanager
+def _detecting_from_first_fault(servers: list[RedisServer], set_timeout: Callable[..., None]) -> Iterator[None]:
+    """Until the test kills or pauses one of the servers, none takes a busy machine for a failure."""
+
+    def on_fault(action: Callable[[], None] = lambda: None) -> None:
+        for server in servers:
+            server.before_fault = action
+
+    def detect() -> None:
+        on_fault()
+        set_timeout()
+
+    set_timeout(int(DEADLINE_S * 1000))
+    on_fault(detect)
+    try:
+        yield
+    finally:
+        on_fault()
 
 
 class SentinelServer(RedisServer):
@@ -82,6 +101,10 @@ class Watched:
         scheme = "rediss" if tls else "redis"
         self.url = f"{scheme}+sentinel://{','.join(f'127.0.0.1:{port}' for port in seeds)}/{SERVICE}"
 
+    def set_timeout(self, ms: int = DOWN_AFTER_MS) -> None:
+        for sentinel in self.sentinels:
+            ask(sentinel, "SENTINEL", "SET", SERVICE, "down-after-milliseconds", ms)
+
     def _own_port(self) -> tuple[str, ...]:
         """Options for one server; its port for TLS is the last word."""
         return (*self._tls, "--tls-replication", "yes", "--tls-port", str(free_port())) if self._tls else ()
@@ -110,7 +133,8 @@ def watched(
                 # Sentinels ask for replicas when they meet the primary, and then again after 10 s.
                 wait_until(partial(_is_in_step, server), "the replica to be in step")
         wait_until(made.is_settled, "the sentinels to know each other and the replicas")
-        yield made
+        with _detecting_from_first_fault(made.servers, made.set_timeout):
+            yield made
 
 
 class RedisCluster:
@@ -147,6 +171,10 @@ class RedisCluster:
     @property
     def url(self) -> str:
         return f"redis+cluster://{','.join(f'127.0.0.1:{server.port}' for server in self.primaries)}"
+
+    def set_timeout(self, ms: int = NODE_TIMEOUT_MS) -> None:
+        for server in self.servers:
+            ask(server, "CONFIG", "SET", "cluster-node-timeout", ms)
 
     def form(self) -> None:
         share = _SLOTS // len(self.primaries) + 1
@@ -248,4 +276,5 @@ def redis_cluster(folder: Path, flavour: str, **kind: Any) -> Iterator[RedisClus
             stack.callback(server.kill)
             server.start()
         made.form()
-        yield made
+        with _detecting_from_first_fault(made.servers, made.set_timeout):
+            yield made

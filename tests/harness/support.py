@@ -46,6 +46,8 @@ START_MOST_S = 180.0
 _TIMEOUTS = ("ELECTION", "DISK_HUNG", "STORE_TIMEOUT", "STORE_WAIT", "NEAR_STALE", "HEAD", "BODY", "STALL")
 PATIENT = {f"SIMPUL_{name}_MS": "60000" for name in _TIMEOUTS}
 """The settings of a node that does not take a busy machine for a failure."""
+_LONG_TIMEOUTS = {name: ms for name, ms in PATIENT.items() if "ELECTION" not in name and "NEAR" not in name}
+"""The defaults of `cluster`. A test that waits for one of these timeouts sets it."""
 ROOT = Path(__file__).resolve().parents[2]
 SERVERS = ROOT / "build" / "servers"
 """Where `make servers` installs them."""
@@ -216,6 +218,7 @@ class RedisServer:
         self._options = options
         self._kept: dict[str, redis.Redis] = {}
         self._connections: dict[str, Any] = {}
+        self.before_fault: Callable[[], None] = lambda: None
         self.process: subprocess.Popen[bytes] | None = None
 
     def start(self, *options: str, wait: bool = True) -> "RedisServer":
@@ -257,6 +260,7 @@ class RedisServer:
     def pause(self) -> None:
         """Hang: the process keeps its sockets and answers nothing."""
         require_slow("pauses a Redis")
+        self.before_fault()
         assert self.process
         self.process.send_signal(signal.SIGSTOP)
 
@@ -265,6 +269,7 @@ class RedisServer:
         self.process.send_signal(signal.SIGCONT)
 
     def kill(self) -> None:
+        self.before_fault()
         for client in self._kept.values():
             client.close()
         if self.process is not None:
@@ -480,6 +485,7 @@ def running(nodes: list[NodeProcess]) -> Iterator[list[NodeProcess]]:
 
 @contextmanager
 def cluster(folder: Path, redis_url: str | Sequence[str], nodes: int = 3, **env: str) -> Iterator[list[NodeProcess]]:
+    env = _LONG_TIMEOUTS | env
     if NODES_LIVE_HERE and nodes == 1:
         from tests.server.http.loop_node import LoopNode  # which imports this module
 

@@ -46,8 +46,6 @@ class MigratingRunner(Runner):
 @pytest.fixture(scope="module", params=FLAVOURS)
 def redis(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[RedisCluster]:
     with redis_cluster(tmp_path_factory.mktemp("redis"), request.param) as made:
-        for server in made.servers:
-            ask(server, "CONFIG", "SET", "cluster-node-timeout", 600_000)
         yield made
 
 

@@ -173,17 +173,20 @@ def test_a_retry_through_another_node_keeps_its_queue_position_and_is_granted_on
     assert behind.result()["granted"]
 
 
-@pytest.mark.parametrize("mode", ["exclusive", "shared"])
+MODES = {"exclusive": {}, "shared": {"mode": "shared"}, "semaphore": {"limit": 1}, "reentrant": {"reentrant": True}}
+
+
 @on_virtual_time
-def test_an_expired_lock_is_granted_to_the_next_waiter_at_once(cluster: TimedCluster, mode: str) -> None:
+def test_an_expired_lock_is_granted_to_the_next_waiter_at_once(cluster: TimedCluster) -> None:
     one, two, three = cluster.nodes
-    acquire(one, "r", "dead client", mode=mode, ttl_ms=400)
-    ends_s = cluster.now_s + 0.4
-    waiting = [Waiting(cluster, node, "r", f"w{at}") for at, node in enumerate((two, three))]
-    assert waiting[0].result()["granted"]
-    assert -0.01 < cluster.now_s - ends_s < 0.05
-    release(one, "r", "w0")
-    assert waiting[1].result()["granted"]
+    for held, wanted in [*(("exclusive", mode) for mode in MODES), ("shared", "exclusive"), ("semaphore", "semaphore")]:
+        acquire(one, lock := f"{held}-{wanted}", "dead client", ttl_ms=400, **MODES[held])
+        ends_s = cluster.now_s + 0.4
+        waiting = [Waiting(cluster, node, lock, f"w{at}", **MODES[wanted]) for at, node in enumerate((two, three))]
+        assert waiting[0].result()["granted"]
+        assert -0.01 < cluster.now_s - ends_s < 0.05, lock
+        release(one, lock, "w0")
+        assert waiting[1].result()["granted"]
 
 
 @on_virtual_time

@@ -31,9 +31,6 @@ from tests.cluster.raft_cluster import (
 from tests.harness.support import NodeProcess, cluster, redis_server
 from tests.server.raft.disk.slow_disk_node import HANGS_WHILE
 
-BRISK = {"SIMPUL_HEARTBEAT_MS": "75", "SIMPUL_ELECTION_MS": "500"}
-"""Half the default timeouts, for tests that do not depend on them."""
-
 
 @pytest.fixture(scope="module")
 def redis_url(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
@@ -53,7 +50,7 @@ def lasting(tmp_path_factory: pytest.TempPathFactory, redis_url: str) -> Iterato
 def nodes(tmp_path: Path, redis_url: str) -> Iterator[list[NodeProcess]]:
     """Three joined nodes of the test's own; their data is in tmp_path/n1 and so on."""
     name = f"c{abs(hash(tmp_path))}"
-    with cluster(tmp_path, redis_url, 3, CLUSTER_NAME=name, **BRISK) as nodes:
+    with cluster(tmp_path, redis_url, 3, CLUSTER_NAME=name) as nodes:
         joined(nodes)
         yield nodes
 

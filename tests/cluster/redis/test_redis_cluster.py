@@ -15,6 +15,7 @@ from typing import Any
 import pytest
 
 from simpul_server.keys import Keys, Partition
+from simpul_server.lock.waiting.parked_requests import SESSION_MS
 from simpul_server.store.topology.cluster_map import slot_of
 from tests.cluster.traffic import NAMES, Load, consume_all, load, ok, run_by_hand, use_every_operation
 from tests.harness.redis_servers import FLAVOURS, RedisCluster, ask, redis_cluster
@@ -61,13 +62,13 @@ def test_every_operation_works_on_three_primaries(tmp_path: Path, flavour: str) 
         one, two, three = nodes
         held = ok(one.post("/lock/acquire", {"resource": "r", "owner": "one"}))
         got: list[Answer] = []
-        request = {"resource": "r", "owner": "two"}
+        request = {"resource": "r", "owner": "two", "timeout": 50}
         waiting = threading.Thread(target=lambda: got.append(two.post("/lock/acquire", request)))
         waiting.start()
         wait_until(lambda: b"simpul_lock_waiters 1.0" in two.get("/metrics").body, "a waiter")
         ok(three.post("/lock/release", {"resource": "r", "owner": "one", "token": held["token"]}))
         waiting.join()
-        assert got[0].json["waited_ms"] < 4000, "the wake-up crossed the servers and the nodes"
+        assert got[0].json["waited_ms"] < 0.9 * SESSION_MS, "a notification woke it, and not its periodic check"
 
 
 @pytest.mark.slow

@@ -13,9 +13,6 @@ from tests.docs.pages import page as read_page
 from tests.harness.redis_servers import SERVICE, Watched, ask, watched
 from tests.harness.support import DEFAULT_FLAVOUR, NodeProcess, cluster, wait_until
 
-INVALIDATION_DEADLINE_S = 2.0
-"""Sooner than the sentinels get round to demoting an old primary, which ends its subscriptions."""
-
 
 def kill_the_primary(redis: Watched) -> None:
     redis.primary.kill()
@@ -53,6 +50,7 @@ def test_a_failover_is_followed_and_no_call_is_sent_twice(
             wait_until(lambda: answers.statuses[200] > 50, "some traffic")
             fail(redis)
             wait_until(lambda: serves_from(node, redis.replica.port), "the replica to serve as primary")
+            redis.set_timeout(60_000)
         assert set(answers.statuses) <= {200, 503, 504}
         found = consume_all(node, "t")
         assert len(found) == len(set(found)), "a publish ran twice"
@@ -86,25 +84,30 @@ def test_with_the_settings_of_the_manual_writes_go_on_after_the_primary_died(tmp
 @pytest.mark.slow
 def test_invalidations_reach_other_nodes_through_the_new_primary(tmp_path: Path) -> None:
     """The old primary hangs, comes back, and still takes itself for the primary."""
-    with watched(tmp_path / "redis", DEFAULT_FLAVOUR) as redis, cluster(tmp_path, redis.url) as nodes:
+    with (
+        watched(tmp_path / "redis", DEFAULT_FLAVOUR) as redis,
+        cluster(tmp_path, redis.url, SIMPUL_STORE_TIMEOUT_MS="2000") as nodes,
+    ):
         one, two, _ = nodes
         if shutil.which("redis-cli"):
             assert int(run_by_hand(redis.url, "cache.put", "key=by-hand", "value=1")), "a version"
             assert one.post("/cache/get", {"key": "by-hand"}).json["value"] == 1
         else:
             print("evalsha not run: no redis-cli on this machine (Debian: redis-tools)")
+        ask(redis.primary, "ACL", "SETUSER", "default", "-slaveof", "-replicaof")  # a demotion would end subscriptions
         redis.primary.pause()
         for node in nodes:
             wait_until(partial(serves_from, node, redis.replica.port), "the new primary to serve")
+        redis.set_timeout(60_000)
         redis.primary.resume()
         for node in nodes:
             wait_until(partial(is_ready, node), "the subscription")
         for value in range(5):
             one.post("/cache/put", {"key": "near", "value": value})
-            wait_until(partial(reads, two, value), "the invalidation", INVALIDATION_DEADLINE_S)
+            wait_until(partial(reads, two, value), "the invalidation")
         assert ask(redis.primary, "INFO", "replication")["role"] == "master", "the old primary has not been demoted yet"
         assert {node.post("/cache/put", {"key": "near", "value": "end"}).status for node in nodes} == {200}
-        wait_until(partial(reads, two, "end"), "the last invalidation", INVALIDATION_DEADLINE_S)
+        wait_until(partial(reads, two, "end"), "the last invalidation")
 
 
 def test_a_node_that_reaches_no_sentinel_lists_the_addresses_it_tried(tmp_path: Path) -> None:

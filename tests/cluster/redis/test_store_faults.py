@@ -97,7 +97,7 @@ def test_a_loading_redis_is_distinguished_from_an_unreachable_one(tmp_path: Path
                 codes.add(answer.json.get("code"))
                 return answer.status == 200
 
-            wait_until(loaded, "Redis to have loaded", deadline_s=30)
+            wait_until(loaded, "Redis to have loaded")
             assert "store_loading" in codes
 
 

@@ -71,7 +71,7 @@ def test_a_head_that_arrives_while_a_request_waits_is_not_taken_for_its_own(
 def test_a_tenant_at_its_quota_keeps_no_newcomer_out(limited: LoopNode, tenant: Callable[..., str]) -> None:
     shop = tenant(requests_per_s=CONNECTIONS_MAX)
     request = get(f"/lock/{shop}/a", key_of(limited, f"lock:read:{shop}/", tenant=shop))
-    newcomer = post("/queue/consume", {"topic": shop, "wait_ms": 2_000})
+    newcomer = post("/queue/consume", {"topic": shop, "wait_ms": 60_000})
     with ExitStack() as stack:
         for _ in range(CONNECTIONS_MAX):
             stack.enter_context(limited.connected()).send(request)
@@ -80,6 +80,7 @@ def test_a_tenant_at_its_quota_keeps_no_newcomer_out(limited: LoopNode, tenant: 
             wires.append(stack.enter_context(limited.connected()))
             wires[-1].send(newcomer)
             wait_until(partial(are_at_work, limited, number), "a newcomer to be served")
+        limited.ok("/queue/publish", topic=shop, messages=[{"data": 1}] * len(wires))
         assert {wire.answer().status for wire in wires} == {200}
 
 

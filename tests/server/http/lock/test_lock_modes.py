@@ -113,28 +113,6 @@ def test_continually_renewed_lock_ends_at_max_hold(node: NodeProcess, resource: 
     assert time.monotonic() - started > 0.4
 
 
-MODES: dict[str, dict[str, Any]] = {
-    "exclusive": {},
-    "shared": {"mode": "shared"},
-    "semaphore": {"limit": 1},
-    "reentrant": {"reentrant": True},
-}
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("held", "waited"),
-    [*(("exclusive", waited) for waited in MODES), ("shared", "exclusive"), ("semaphore", "semaphore")],
-)
-def test_expired_lease_is_handed_to_the_waiter_without_polling(
-    node: NodeProcess, resource: str, held: str, waited: str
-) -> None:
-    acquire(node, resource, "a", ttl_ms=300, **MODES[held])
-    granted = acquire(node, resource, "b", timeout=60, **MODES[waited])
-    assert granted["granted"]
-    assert 0 < granted["waited_ms"] < 10_000, "by the timer of its line, long before it would ask by itself"
-
-
 # -- upgrade and downgrade
 
 
