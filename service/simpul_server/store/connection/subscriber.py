@@ -43,7 +43,8 @@ class _PubSubProtocol(asyncio.Protocol):
         self._lost = lost
         self._reader = hiredis.Reader()
         self._missing = set(handlers)
-        self.subscribed = asyncio.Event()
+        self.is_settled = asyncio.Event()
+        """Set once all channels are subscribed, or the connection has ended."""
         self.last_received_at = asyncio.get_running_loop().time()
 
     def data_received(self, data: bytes) -> None:
@@ -62,7 +63,7 @@ class _PubSubProtocol(asyncio.Protocol):
                         self._on_change[reply[1]](True)
                     self._missing.discard(reply[1])
                     if not self._missing:
-                        self.subscribed.set()
+                        self.is_settled.set()
         except hiredis.ProtocolError as error:
             self.end(str(error))
 
@@ -72,6 +73,7 @@ class _PubSubProtocol(asyncio.Protocol):
     def end(self, reason: str) -> None:
         if not self._lost.done():
             self._lost.set_result(reason)
+        self.is_settled.set()
 
 
 class Subscriber(background.Daemon, work="redis subscriber"):
@@ -166,7 +168,9 @@ class Subscriber(background.Daemon, work="redis subscriber"):
             parts: Any = (b"SUBSCRIBE", *subscribed_to)
             transport.write(hiredis.pack_command(parts))
             async with asyncio.timeout(self._timeout_s):
-                await protocol.subscribed.wait()
+                await protocol.is_settled.wait()
+            if lost.done():
+                raise ConnectionError(lost.result())
             self._transport, self.is_up = transport, True
             for channel in self._handlers.keys() - subscribed_to.keys():
                 self._send(b"SUBSCRIBE", channel)
