@@ -10,7 +10,7 @@
     driver.py     acts as the user: enqueues, signals, redrives, and reads the results
     trial.py      runs one scenario, and injects its faults
     history.py    has the events of a trial
-    model.py      checks them
+    model.py      checks them, with saga_rules.py. Both read them by delivery, from runs.py
 
 A seed decides the scenario, and events of the run trigger its faults. The order of concurrent events may still differ
 between two runs, so replay a rare failure with `--repeat`.

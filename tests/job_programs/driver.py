@@ -1,12 +1,15 @@
 """Acts as the user of the jobs: enqueues them, sends their signals, redrives dead letters, and reads the results."""
 
+import re
 import sqlite3
-from contextlib import closing
+import time
+from contextlib import closing, suppress
 from pathlib import Path
 from typing import Any
 
 from simpul import AsyncSimpul, MessageUnknown
 
+from tests.harness.support import NodeProcess
 from tests.job_programs.history import History
 from tests.job_programs.scenario import Job, Scenario, walk
 
@@ -16,8 +19,15 @@ _OUTBOX_TABLES = {"django": "simpul_outbox_outboxtask", "sqlalchemy": "simpul_ou
 
 
 class Driver:
-    def __init__(self, scenario: Scenario, history: History, sp: AsyncSimpul, topic: str, database: Path) -> None:
+    def __init__(
+        self, scenario: Scenario, history: History, sp: AsyncSimpul, node: NodeProcess, database: Path
+    ) -> None:
+        topic, self._node = f"programs-{time.time_ns()}:default", node
         self.topic = sp.topic(topic)
+        self.topics = [self.topic, *[sp.topic(f"{topic}-second")] * scenario.has_second_topic]
+        self._calls_of_children = {
+            child["name"]: call for call in scenario.operations() if call["op"] == "children" for child in call["jobs"]
+        }
         self._scenario, self._history, self._sp, self._database = scenario, history, sp, database
         self._unpublished = [job for job in scenario.jobs if not job.outbox]
         self.pending: dict[str, Job] = {}
@@ -30,7 +40,8 @@ class Driver:
         self._sent_signals: set[tuple[str, str]] = set()
 
     async def configure(self) -> None:
-        await self.topic.configure(max_deliveries=1000, backoff=0.01, backoff_max=0.1)
+        for topic in self.topics:
+            await topic.configure(max_deliveries=1000, backoff=0.01, backoff_max=0.1)
 
     def adopt_outbox_jobs(self) -> None:
         jobs = {job.name: job for job in self._scenario.jobs}
@@ -52,16 +63,61 @@ class Driver:
             is_due = job.after is None or self._history.find("run", job=job.after) or not self.pending
             if is_due and not self.redis_percent:
                 await self._enqueue(job)
-        if self.redis_percent < 100 and (await self.topic.status()).dead:
-            for dead in await self.topic.peek("dead"):
-                self._history.add("dead", id=dead.id, reason=dead.reason)
-                await self.topic.redrive(ids=[dead.id])
+        for topic in reversed(self.topics):
+            if self.redis_percent < 100 and (await topic.status()).dead:
+                for dead in await topic.peek("dead", max=100):
+                    if not self._must_stay_dead(dead.id):
+                        self._redrive(topic.name, dead.id, dead.reason)
 
     async def is_drained(self) -> bool:
         if self.pending or self._unpublished or self._outbox_rows():
             return False
-        status = await self.topic.status()
-        return not (status.ready or status.delayed or status.inflight or status.waiting or status.dead)
+        for topic in self.topics:
+            status = await topic.status()
+            if status.ready or status.delayed or status.inflight or status.waiting or status.dead:
+                return False
+        return True
+
+    async def catch_up_after_import(self) -> None:
+        """An import separates parents from their children until their periodic check, which takes a minute or more.
+        This brings that check forward. Children that have missed their parent's cancel meanwhile get their own."""
+        programs = self._scenario.programs()
+        for run in {run.id: run for run in self._history.find("run")}.values():
+            if any(operation["op"] == "children" for operation in walk(programs[run.job])):
+                self._node.ok("/queue/kick", topic=run.topic, ids=[run.id])
+            is_endless = programs[run.job][-1]["name"] in {job.cancel_at for job in self._scenario.jobs}
+            if is_endless and run.parent and not self.pending:
+                with suppress(MessageUnknown):
+                    await self._sp.job(run.topic, run.id).cancel()
+
+    async def record_final_states(self) -> None:
+        for topic, job_id in {(run.topic, run.id) for run in self._history.find("run")}:
+            state = "unknown"
+            with suppress(MessageUnknown):
+                state = (await self._sp.job(topic, job_id).status()).state
+            self._history.add("final", id=job_id, state=state)
+
+    def _must_stay_dead(self, job_id: str) -> bool:
+        """Whether it is a child whose parent has yet to get its failure."""
+        runs = self._history.find("run", id=job_id)  # an imported `then` is dead without one
+        call = self._calls_of_children.get(runs[-1].job) if runs else None
+        if call is None or "redrive_early" in call or not self.pending:
+            return False
+        return not any(event.index > runs[-1].index for event in self._history.find("concluded", name=call["name"]))
+
+    def _redrive(self, topic: str, job_id: str, reason: str) -> None:
+        """The event of a restart comes first, because the job may run before the response arrives."""
+        self._history.add("dead", id=job_id, reason=reason)
+        has_lost_child = re.search("JobFailed.*(cancelled|vanished)", reason)
+        if not (has_lost_child or (job_id in self.pending and self.pending[job_id].restart)):
+            redriven = self._node.ok("/queue/redrive", topic=topic, ids=[job_id])
+            if "skipped" not in redriven:
+                return self._history.add("redriven", id=job_id, restart=False)
+            self._history.add("skipped", id=job_id, reason=redriven["skipped_jobs"][0]["reason"])
+        self._history.add("redriven", id=job_id, restart=True)
+        self._sent_signals = {sent for sent in self._sent_signals if sent[0] != job_id}
+        self._node.ok("/queue/redrive", topic=topic, ids=[job_id], restart=True)
+        return None
 
     async def _enqueue(self, job: Job) -> None:
         options: dict[str, Any] = {"coalesce": True} if job.coalesce else {"id": self._ids.get(job.name, job.name)}
@@ -85,6 +141,9 @@ class Driver:
         if status.state in ("done", "cancelled"):
             self._history.add("ended", id=job_id, job=job.name, state=status.state, result=status.result)
             self._ended[job_id] = self.pending.pop(job_id)
+        elif status.state == "delayed" and job.cancel_at and self._history.find("settled", pause=job.cancel_at):
+            self._history.add("fault", name="cancel", id=job_id)
+            await self._sp.job(self.topic, job_id).cancel()
         else:
             await self._send_signals(job_id, job, status.state)
 

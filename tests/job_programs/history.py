@@ -1,22 +1,28 @@
 """The events of a trial, in one file to which all its processes append. So their order respects cause and effect.
 
 from the interpreters, with the `receipt` of the delivery:
-    run          job, id, key, pid, worker, pool
+    run          job, topic, id, parent, key, pid, worker, pool
     step         name: its effect begins
     step_end     name, outcome: done, fail, reject or interrupted
     wait, woke   name; and the value that the wait has returned
+    outcome      name, value: a step of `retrying` is done, or children have these outcomes
+    failure      name, value: either has raised its stored failure
     locked       resource, token; `lock_lost` follows if the client reports that
     returned     the function has returned
     out_of_time  a step has ended after the time limit
     abandoned    the worker has logged that it no longer waits for a step
 from the proxy:
     stored       receipt, name: the node has accepted the result of a step
-    settled      receipt, how, error: the node has accepted the worker's end of the delivery
+    concluded    receipt, name: it has stored the last failure of a step, or a failure of children
+    registered   receipt, name, id: it holds a cleanup
+    settled      receipt, how, error, pause: the node has accepted the worker's end of the delivery
     extending    receipt
     refused      receipt, path, code
     releasing    resource, token
 from the driver and the faults:
     enqueued, signalled, dead, lost, ended    id, and details
+    redriven, skipped    id; and restart, or the reason
+    final        id, state: of each job that has run, when the topics are drained
     fault        name, and details. `room` follows `full`
     exited       pid: a process that held a lock is gone
     crash, hang  the trial ends early
@@ -62,6 +68,11 @@ class History:
     def epoch(self, event: Event) -> int:
         """How often Redis was emptied before this event."""
         return sum(flush.index < event.index for flush in self.find("fault", name="flush"))
+
+    def life(self, event: Event, job_id: str) -> tuple[int, int]:
+        """Identifies the journal that the job had at this event: its epoch, and how often it was restarted."""
+        restarts = self.find("redriven", id=job_id, restart=True)
+        return self.epoch(event), sum(restart.index < event.index for restart in restarts)
 
     def label(self, event: Event) -> str:
         """The job's name and the number of the run to which an event belongs, as in `job3#2`."""

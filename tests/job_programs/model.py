@@ -3,13 +3,12 @@
 import itertools
 from collections import defaultdict
 from collections.abc import Iterator
-from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from tests.job_programs.history import Event, History
-from tests.job_programs.scenario import Operation, Program, Scenario, children_of, walk
-
-_CANNOT_BE_STOPPED = ("threads", "django", "typescript")
+from tests.job_programs.runs import Rules, Run
+from tests.job_programs.saga_rules import SagaRules
+from tests.job_programs.scenario import Operation, Program, Scenario, batch_of, walk
 
 
 class Violation(NamedTuple):
@@ -17,44 +16,8 @@ class Violation(NamedTuple):
     text: str
 
 
-@dataclass
-class Run:
-    """One delivery of a job, with the events that have its receipt."""
-
-    begin: Event
-    label: str
-    epoch: int
-    events: list[Event] = field(default_factory=list)
-
-    def find(self, *kinds: str, **fields: object) -> list[Event]:
-        return [event for event in self.events if event.kind in kinds and fields.items() <= vars(event).items()]
-
-    @property
-    def is_lost(self) -> bool:
-        """The node has accepted no end of the delivery: it expired, its worker died, or Redis lost it."""
-        return not self.find("settled")
-
-    @property
-    def is_out_of_time(self) -> bool:
-        errors = [settled.error or "" for settled in self.find("settled")]
-        return bool(self.find("out_of_time")) or any("for more than" in error for error in errors)
-
-    @property
-    def may_linger(self) -> bool:
-        """Whether the worker has given up a thread or a promise, which it cannot stop."""
-        return bool(self.find("abandoned")) or (self.is_out_of_time and self.begin.pool in _CANNOT_BE_STOPPED)
-
-    @property
-    def has_planned_failure(self) -> bool:
-        return any(end.outcome in ("fail", "reject") for end in self.find("step_end"))
-
-    @property
-    def work(self) -> list[Event]:
-        return self.find("run", "step", "step_end", "returned")
-
-
 def check(scenario: Scenario, history: History) -> list[Violation]:
-    model = _Model(scenario, history)
+    model, sagas = _Model(scenario, history), SagaRules(scenario, history)
     rules = (
         model.steps_run_once,
         model.runs_outlast_their_steps,
@@ -66,6 +29,16 @@ def check(scenario: Scenario, history: History) -> list[Violation]:
         model.batches_end_in_order,
         model.jobs_are_not_lost,
         model.jobs_have_their_results,
+        model.children_return_their_results,
+        sagas.no_job_compensates_and_completes,
+        sagas.cleanups_run_if_their_job_failed,
+        sagas.cleanups_run_only_if_their_job_failed,
+        sagas.cleanups_run_in_order,
+        sagas.steps_have_their_own_attempts,
+        sagas.outcomes_are_replayed,
+        sagas.children_and_cleanups_are_enqueued_once,
+        sagas.children_fail_for_a_reason,
+        sagas.redrives_skip_for_a_reason,
         model.trial_ends,
     )
     return [Violation(rule.__name__, text) for rule in rules for text in rule()]
@@ -88,44 +61,30 @@ def unreleased_locks(history: History) -> list[Event]:
 
 def _in_result(program: Program) -> Iterator[Operation]:
     """The operations whose values a job returns."""
-    raced = {branch[0]["name"] for group in walk(program) if group.get("how") == "race" for branch in group["branches"]}
-    return (found for found in walk(program) if found["op"] in ("step", "wait") and found["name"] not in raced)
+    ignoring = [found for found in walk(program) if found.get("how") == "race" or found["op"] == "catch"]
+    ignored = {found["name"] for found in walk(ignoring)}
+    return (found for found in walk(program) if found["op"] in ("step", "wait") and found["name"] not in ignored)
 
 
-class _Model:
-    def __init__(self, scenario: Scenario, history: History) -> None:
-        self._scenario, self._history = scenario, history
-        self._operations = {operation["name"]: operation for operation in scenario.operations()}
-        runs = {begin.receipt: Run(begin, history.label(begin), history.epoch(begin)) for begin in history.find("run")}
-        for event in history.events():
-            if run := runs.get(vars(event).get("receipt")):
-                run.events.append(event)
-        self._runs = list(runs.values())
-
-    def _faults(self, name: str, **fields: object) -> list[Event]:
-        return self._history.find("fault", name=name, **fields)
-
-    def _is_hit(self, run: Run) -> bool:
-        """Whether a fault may have interrupted its steps."""
-        if run.is_lost or run.is_out_of_time or run.find("lock_lost", "abandoned"):
-            return True
-        faults = self._faults("cancel", id=run.begin.id) + self._faults("kill_child", pid=run.begin.pid)
-        return any(fault.index < run.find("settled")[0].index for fault in faults)
-
+class _Model(Rules):
     def steps_run_once(self) -> Iterator[str]:
-        """Until Redis is emptied, all executions of a step but one have failed, or were interrupted by a fault."""
+        """Until a flush or a restart, all executions of a step but one have failed, or a fault interrupted them."""
         excused = self._of_imported_batches()
         executions = defaultdict(list)
         for run in self._runs:
+            # A restarted job has new children and cleanups, with the same steps.
+            owner = run.journal if run.begin.job.startswith(("child", "cleanup")) else run.life
             for step in run.find("step"):
-                if step.name not in excused and (run.find("stored", name=step.name) or not self._may_repeat(run, step)):
-                    executions[step.name, run.epoch].append(run.label)
+                if step.name not in excused and not self._may_repeat(run, step):
+                    executions[step.name, owner].append(run.label)
         for (name, _), labels in executions.items():
             if len(labels) > 1:
                 yield f"{name} had its effect in {' and '.join(labels)}, and no fault explains that"
 
     def _may_repeat(self, run: Run, step: Event) -> bool:
-        outcome = next((end.outcome for end in run.find("step_end", name=step.name)), None)
+        outcome = next((end.outcome for end in run.find("step_end", name=step.name) if end.index > step.index), None)
+        if step is run.find("step", name=step.name)[-1] and run.find("stored", name=step.name):
+            return False
         if outcome == "interrupted" and run.has_planned_failure and self._is_in_task_group(step.name):
             return True  # the program's own cancellation
         return outcome in ("fail", "reject") or self._is_hit(run)
@@ -136,7 +95,7 @@ class _Model:
 
     def _of_imported_batches(self) -> set[str]:
         """The steps of members and of `then`. An import ends their batch, so a repeat creates another."""
-        children = [child for operation in self._operations.values() for child in children_of(operation)]
+        children = [child for operation in self._operations.values() for child in batch_of(operation)]
         return {child["program"][0]["name"] for child in children} if self._faults("export_import") else set()
 
     def runs_outlast_their_steps(self) -> Iterator[str]:
@@ -167,21 +126,26 @@ class _Model:
         for run in self._runs:
             # After a flush, a `then` job may find that its parent is not enqueued again yet.
             is_orphan = run.epoch > 0 and run.begin.job.startswith("then")
-            if not (run.has_planned_failure or self._is_hit(run) or is_orphan):
-                for settled in run.find("settled", how="nack") + run.find("settled", how="bury"):
-                    yield f"{run.label} failed with {settled.error}"
+            if self._is_hit(run) or is_orphan:
+                continue
+            # The errors of `retrying` use no attempt of the job, and its stored failure makes a dead letter.
+            plain = [end for end in run.find("step_end") if "attempts" not in self._operations[end.name]]
+            if not any(end.outcome in ("fail", "reject") for end in plain):
+                for settled in run.find("settled"):
+                    if settled.how == "nack" or (settled.how == "bury" and not run.find("failure")):
+                        yield f"{run.label} failed with {settled.error}"
 
     def waits_have_one_outcome(self) -> Iterator[str]:
         values = defaultdict(set)
         for run in self._runs:
             for woke in run.find("woke"):
-                values[woke.name, run.epoch].add(woke.value)
-        for (name, epoch), seen in values.items():
-            allowed = self.allowed_values(self._operations[name], epoch)
+                values[woke.name, run.life].add(woke.value)
+        for (name, life), seen in values.items():
+            allowed = self.allowed_values(self._operations[name], life)
             if len(seen) > 1 or not seen <= allowed:
                 yield f"{name} returned {sorted(seen)} instead of one of {sorted(allowed)}"
 
-    def allowed_values(self, operation: Operation, epoch: int) -> set[str]:
+    def allowed_values(self, operation: Operation, life: tuple[int, int]) -> set[str]:
         name = operation["name"]
         if operation["op"] == "step":
             return {f"result of {name}"}
@@ -190,7 +154,7 @@ class _Model:
         stored = [
             signal
             for signal in self._history.find("signalled", is_stored=True)
-            if signal.name in operation["signals"] and self._history.epoch(signal) == epoch
+            if signal.name in operation["signals"] and self._history.life(signal, signal.id) == life
         ]
         values = {f"{signal.name}: data of {signal.name}" for signal in stored[:1]}
         # A wait for any signal also stores those that come after its timeout.
@@ -200,7 +164,7 @@ class _Model:
     def batches_end_in_order(self) -> Iterator[str]:
         if self._faults("export_import"):
             return
-        for *members, then in filter(None, map(children_of, self._operations.values())):
+        for *members, then in filter(None, map(batch_of, self._operations.values())):
             for run, member in itertools.product(self._runs_of(then["name"]), members):
                 ends = [
                     end
@@ -210,9 +174,6 @@ class _Model:
                 ]
                 if not run.is_lost and not any(end.index < run.begin.index for end in ends):
                     yield f"{run.label} began before {member['name']} had ended"
-
-    def _runs_of(self, job: str) -> list[Run]:
-        return [run for run in self._runs if run.begin.job == job]
 
     def jobs_are_not_lost(self) -> Iterator[str]:
         """Only an emptied Redis loses a job, and one of the outbox only after its end."""
@@ -230,17 +191,25 @@ class _Model:
 
     def jobs_have_their_results(self) -> Iterator[str]:
         """A job that was coalesced has that of the last call which returned its id."""
-        programs = {job.name: job.program for job in self._scenario.jobs}
         for end in self._history.find("ended"):
             if end.state == "cancelled":
                 if not self._faults("cancel", id=end.id):
                     yield f"{end.job} is cancelled, but nobody has cancelled it"
             elif end.result is not None or not self._faults("full"):  # a nearly full Redis drops results
-                epoch, result = self._history.epoch(end), end.result or {}
-                allowed = {found["name"]: self.allowed_values(found, epoch) for found in _in_result(programs[end.job])}
-                allowed["job"] = {end.job}
-                if result.keys() != allowed.keys() or any(result[name] not in allowed[name] for name in allowed):
-                    yield f"{end.job} has the result {end.result} instead of {allowed}"
+                yield from self._check_result(end.job, end.result, self._history.life(end, end.id))
+
+    def children_return_their_results(self) -> Iterator[str]:
+        for run in self._runs:
+            for event in run.find("outcome"):
+                for child, outcome in zip(self._operations[event.name].get("jobs", ()), event.value, strict=True):
+                    if "result" in outcome:
+                        yield from self._check_result(child["name"], outcome["result"], run.life)
+
+    def _check_result(self, job: str, result: dict[str, str] | None, life: tuple[int, int]) -> Iterator[str]:
+        allowed = {found["name"]: self.allowed_values(found, life) for found in _in_result(self._programs[job])}
+        allowed["job"] = {job}
+        if not result or result.keys() != allowed.keys() or any(result[name] not in allowed[name] for name in allowed):
+            yield f"{job} has the result {result} instead of {allowed}"
 
     def trial_ends(self) -> Iterator[str]:
         yield from (f"the {crash.worker} worker has exited by itself" for crash in self._history.find("crash"))

@@ -15,7 +15,7 @@ from aiohttp import ClientConnectionError, ClientSession, ClientTimeout, web
 
 from tests.harness.support import eventually
 from tests.job_programs.history import History
-from tests.job_programs.scenario import STEP, Fault, Scenario
+from tests.job_programs.scenario import OF_SAGAS, STEP, Fault, Scenario
 
 Inject = Callable[[Fault, int, str | None], Awaitable[None]]
 """Gets the port of the worker and the receipt whose request has triggered the fault."""
@@ -166,6 +166,10 @@ class Proxy:
         elif path == "/queue/step":
             for step in (request, *request.get("following", ())):
                 add("stored", receipt=receipt, name=step["name"])
+        elif path == OF_SAGAS["on_failure"]:
+            add("registered", receipt=receipt, name=request["name"], id=response["id"])
+        elif path in OF_SAGAS.values():
+            self._record_step(receipt, path, response)
         elif path in _SETTLING and response.get("suspended", True):
             refusals = {refusal["receipt"]: refusal["code"] for refusal in response.get("refused", ())}
             how = "postpone" if request.get("count_attempt") is False else path.removeprefix("/queue/")
@@ -173,4 +177,14 @@ class Proxy:
                 if settled in refusals:
                     add("refused", receipt=settled, path=path, code=refusals[settled])
                 else:
-                    add("settled", receipt=settled, how=how, error=request.get("error") or request.get("reason"))
+                    error = request.get("error") or request.get("reason")
+                    add("settled", receipt=settled, how=how, error=error, pause=request.get("name"))
+
+    def _record_step(self, receipt: str | None, path: str, response: dict[str, Any]) -> None:
+        step = response.get("step", response)
+        if step.get("failure", {}).get("final") or (
+            step["state"] == "done" and step.get("children", {}).get("failures")
+        ):
+            self._history.add("concluded", receipt=receipt, name=step["name"])
+        if "refused" in response:
+            self._history.add("refused", receipt=receipt, path=path, code=response["refused"])

@@ -1,13 +1,18 @@
 """Generates the scenario of a seed. A program is a list of operations, and each has a name that is unique in the seed:
 
 step    runs `body`, then creates `batch` or sends `signal`, and then has its effect. The first executions end as
-        `failures` says. A `slow` step outlasts its siblings. `padding` is added to the stored result
+        `failures` says. A `slow` step outlasts its siblings. `padding` is added to the stored result. With
+        `attempts` and `backoff_ms`, it is a step of `retrying`
 sleep   for `ms`
 wait    for the signal of its name, or for `any` of several, for at most `ms`. `signals` says when each is sent: `early`
         before the job runs, `racing` when it reaches the wait, `late` when it is suspended there
 lock    runs `body` in the block of the lock `resource`
 group   runs `branches` concurrently. `gather` raises the first error and leaves the others running, `task_group`
         cancels them where the language can, and `race` continues after the first branch and ignores all values
+children    runs `jobs`, on the second topic if `elsewhere`. It uses `child` if `single`, and may `return_failures`
+on_failure  stores a call of the only one of its `jobs`
+catch       runs `body`, and after a stored failure `undo`. Then it raises that failure if `is_saga`, or continues.
+            With `any_error` it also catches errors that are not stored, which is a bug of the program
 """
 
 import itertools
@@ -22,7 +27,7 @@ Program = list[Operation]
 RELEASE = "3c2a413c"
 """0.5.0, whose workers run beside new ones."""
 PYTHON_WORKERS = ("async", "threads", "processes", "async-processes")
-FEATURES = frozenset({"group", "pause_in_lock", "batch", "wait_any", "typescript", "full"})
+FEATURES = frozenset({"group", "pause_in_lock", "batch", "wait_any", "typescript", "full", "sagas"})
 _OF_RELEASE = frozenset({"group", "pause_in_lock"})
 """What the workers of 0.5.0 can run. Its TypeScript client would have to be built first."""
 _OF_MIXED = frozenset({"typescript"})
@@ -33,6 +38,8 @@ STEP = "/step"
 _OF_JOB = (STEP, STEP, STEP, "/queue/steps", "/queue/step", "/queue/step")
 _SETTLING = ("/queue/suspend", "/queue/ack", "/queue/nack")
 _OF_WORKER = ("/queue/consume", "/queue/batch", "/queue/signal", "/lock/acquire", "/lock/release")
+OF_SAGAS = {"attempts": "/queue/fail-step", "children": "/queue/children", "on_failure": "/queue/on-failure"}
+_ENDLESS_MS = 86_400_000
 FAULTS = {
     "kill": 3,
     "kill_child": 2,
@@ -59,6 +66,10 @@ class Job:
     outbox: bool = False
     after: str | None = None
     """It is enqueued once the job of this name has begun."""
+    restart: bool = False
+    """Whether it is always redriven with `restart`, and not only when a plain redrive cannot help."""
+    cancel_at: str | None = None
+    """The driver cancels it during this endless sleep, which may be that of a child."""
 
     @property
     def argument(self) -> dict[str, Any]:
@@ -108,25 +119,36 @@ class Scenario:
     def has_fault(self, *kinds: str) -> bool:
         return any(fault.kind in kinds for fault in self.faults)
 
+    @property
+    def has_second_topic(self) -> bool:
+        return any("elsewhere" in operation for operation in self.operations())
+
+    def programs(self) -> dict[str, Program]:
+        """By the names of their jobs."""
+        return {job["name"]: job["program"] for root in self.jobs for job in _family(root.argument)}
+
     def operations(self) -> Iterator[Operation]:
-        """Those of the members of batches, too."""
-        for job in self.jobs:
-            for operation in walk(job.program):
-                yield operation
-                for child in children_of(operation):
-                    yield from child["program"]
+        return (operation for program in self.programs().values() for operation in walk(program))
 
 
 def walk(program: Program) -> Iterator[Operation]:
     for operation in program:
         yield operation
-        for inner in (operation.get("body", []), *operation.get("branches", ())):
+        for inner in (operation.get("body", []), operation.get("undo", []), *operation.get("branches", ())):
             yield from walk(inner)
 
 
-def children_of(operation: Operation) -> list[dict[str, Any]]:
+def batch_of(operation: Operation) -> list[dict[str, Any]]:
     """The jobs of the batch that a step creates. The last one is its `then`."""
     return [*batch["members"], batch["then"]] if (batch := operation.get("batch")) else []
+
+
+def _family(job: dict[str, Any]) -> Iterator[dict[str, Any]]:
+    """The job, and all that descend from it: members of batches, children and cleanups."""
+    yield job
+    for operation in walk(job["program"]):
+        for other in (*batch_of(operation), *operation.get("jobs", ())):
+            yield from _family(other)
 
 
 def generate(seed: int, *, on_release: bool = False) -> Scenario:
@@ -141,8 +163,11 @@ def generate(seed: int, *, on_release: bool = False) -> Scenario:
     scenario = Scenario(seed, jobs, workers, generator.faults(jobs, workers), outbox, generator.chance(0.3))
     if scenario.has_fault("export_import"):
         # An import ends a batch and keeps its `then`. A repeat of the batch would be refused for that taken id.
-        for *_, then in filter(None, map(children_of, scenario.operations())):
+        for *_, then in filter(None, map(batch_of, scenario.operations())):
             then.pop("id", None)
+    if outbox == "django":  # its worker has one queue
+        for operation in scenario.operations():
+            operation.pop("elsewhere", None)
     return scenario
 
 
@@ -169,7 +194,7 @@ class _Generator:
         for _ in range(self.random.randint(4, 7)):
             after = self.random.choice(jobs).name if jobs and self.chance(0.25) else None
             if has_outbox and self.chance(0.6):
-                jobs.append(Job(self._name("job"), self._program(), outbox=True))
+                jobs.append(self._job(outbox=True))
             elif self.chance(0.15):
                 # The second may replace the first, and the third finds one that has been delivered.
                 for is_last in (False, False, True):
@@ -177,8 +202,22 @@ class _Generator:
                     jobs.append(Job(self._name("job"), program, "k1", True, after=jobs[-1].name if is_last else after))
             else:
                 key = self.random.choice((None, "k1", "k1", "k2"))
-                jobs.append(Job(self._name("job"), self._program(), key, after=after))
+                jobs.append(self._job(key=key, after=after))
         return jobs
+
+    def _job(self, **fields: Any) -> Job:
+        """One that may be restarted has no batch, whose id would keep its `then` from signalling again."""
+        name = self._name("job")
+        if not (self._has("sagas") and self.chance(0.5)):
+            return Job(name, self._program(), **fields)
+        program = [self._on_failure() for _ in range(self.random.choice((0, 0, 1, 2)))]
+        program += self._program(batches=False, sagas=True)
+        if self.chance(0.2):
+            sleep = self._operation("sleep", ms=_ENDLESS_MS)
+            program.append(sleep if self.chance(0.5) else self._children([[self._on_failure(), sleep]]))
+            program[-1].pop("return_failures", None)  # the job must not complete
+            fields["cancel_at"] = sleep["name"]
+        return Job(name, program, restart=self.chance(0.3), **fields)
 
     def faults(self, jobs: list[Job], workers: list[Worker]) -> list[Fault]:
         weights = dict(FAULTS)
@@ -203,11 +242,19 @@ class _Generator:
             "lose_response": ("/queue/steps", "/queue/step", "/queue/step", *_SETTLING, *_OF_WORKER),
         }
         path = self.random.choice(paths.get(kind, (*_OF_JOB, *_SETTLING) * 2 + _OF_WORKER))
-        is_of_job = kind == "cancel" or (path in _OF_JOB and kind != "full")
+        target = job.argument
+        spawned = [other for other in _family(target) if other["name"].startswith(("child", "cleanup"))]
+        if spawned and self.chance(0.3):
+            target = self.random.choice(spawned)
+        used = {name for operation in walk(target["program"]) for name in (operation["op"], *operation)}
+        of_sagas = [OF_SAGAS[name] for name in OF_SAGAS if name in used]
+        if of_sagas and paths.get(kind) != (STEP,) and self.chance(0.7):
+            path = self.random.choice(of_sagas)
+        is_of_job = kind == "cancel" or (path in (*_OF_JOB, *of_sagas) and kind != "full")
         skip = self.random.choice((0, 0, 1)) if is_of_job else self.random.choice((0, 0, 1, 2, 3))
         after_request = kind == "lose_response" or (path != STEP and self.chance(0.5))
         percent = self.random.choice((88, 92, 97, 97, 102)) if kind == "full" else 0
-        return Fault(kind, path, job.name if is_of_job else None, skip, after_request, percent)
+        return Fault(kind, path, target["name"] if is_of_job else None, skip, after_request, percent)
 
     def _name(self, prefix: str) -> str:
         return f"{prefix}{next(self._numbers)}"
@@ -215,7 +262,9 @@ class _Generator:
     def _operation(self, kind: str, **fields: Any) -> Operation:
         return {"op": kind, "name": self._name(kind), **{name: value for name, value in fields.items() if value}}
 
-    def _program(self, depth: int = 0, *, locks: bool = True, pauses: bool = True, batches: bool = True) -> Program:
+    def _program(
+        self, depth: int = 0, *, locks: bool = True, pauses: bool = True, batches: bool = True, sagas: bool = False
+    ) -> Program:
         """Inside a lock or a step only one lock is taken, around a single step. So no program deadlocks."""
         weights = {
             "step": 6,
@@ -226,9 +275,10 @@ class _Generator:
             "group": (5, 1, 0)[min(depth, 2)] * self._has("group"),
             "nested": 1 * (depth < 2),
             "batch": 0.7 * (batches and pauses and depth < 2 and self._has("batch")),
+            "saga": 10 * (sagas and pauses),
         }
         program: Program = []
-        inner = {"depth": depth + 1, "locks": locks, "pauses": pauses, "batches": batches}
+        inner = {"depth": depth + 1, "locks": locks, "pauses": pauses, "batches": batches, "sagas": sagas}
         length = self.random.randint(1, 2 if depth else 3)
         for kind in self.random.choices(list(weights), list(weights.values()), k=length):
             match kind:
@@ -249,6 +299,8 @@ class _Generator:
                     program.append(self._step(body=self._program(**inner | {"locks": False})))
                 case "batch":
                     program += self._fan_out()
+                case "saga":
+                    program.append(self._saga_operation())
         return program
 
     def _has(self, feature: str) -> bool:
@@ -258,6 +310,42 @@ class _Generator:
         failures = self.random.choices(([], ["fail"], ["fail", "fail"], ["reject"]), (14, 4, 1, 1))[0]
         slow = is_concurrent and not failures and self.chance(0.4)
         return self._operation("step", failures=failures, slow=slow, padding=self.random.choice((0, 0, 1500)), **fields)
+
+    def _saga_operation(self, generation: int = 0) -> Operation:
+        if self.chance(0.15):
+            return self._on_failure()
+        if generation < 2 and self.chance(0.4):
+            programs = [
+                [self._saga_operation(generation + 1)] * self.chance(0.3) + [self._spawned_step()]
+                for _ in range(self.random.choice((1, 1, 2, 3)))
+            ]
+            operation = self._children(programs)
+        else:
+            operation = self._retrying()
+        if self.chance(0.5):
+            return operation
+        return self._operation("catch", body=[operation], undo=[self._step()], is_saga=self.chance(0.7))
+
+    def _retrying(self) -> Operation:
+        """A backoff above a second suspends the job."""
+        attempts, backoff_ms = self.random.choice(((1, 1), (2, 1), (2, 1), (3, 1), (3, 30), (2, 1300)))
+        failures = self.random.choice((["fail"], ["fail"], ["fail"] * attempts, ["fail", "reject"], ["reject"]))
+        body = [self._step()] * self.chance(0.2)
+        return self._operation("step", attempts=attempts, backoff_ms=backoff_ms, failures=failures, body=body)
+
+    def _spawned_step(self) -> Operation:
+        return self._step(is_concurrent=True) | ({"failures": ["reject"]} if self.chance(0.15) else {})
+
+    def _children(self, programs: list[Program]) -> Operation:
+        """The driver redrives dead children after their parent has got the failure, or at once if `redrive_early`."""
+        jobs = [{"name": self._name("child"), "program": program} for program in programs]
+        options = {name: self.chance(0.3) for name in ("elsewhere", "return_failures", "redrive_early")}
+        return self._operation(
+            "children", jobs=jobs, single=len(jobs) == 1 and not options["return_failures"], **options
+        )
+
+    def _on_failure(self) -> Operation:
+        return self._operation("on_failure", jobs=[{"name": self._name("cleanup"), "program": [self._spawned_step()]}])
 
     def _wait(self) -> Operation:
         ms = self.random.choice((None, None, None, 50))

@@ -1,4 +1,4 @@
-"""Generated job programs keep their guarantees under faults, and the model finds the known bugs of release 0.5.0."""
+"""Generated job programs keep their guarantees under faults, and the model finds known bugs."""
 
 import itertools
 from collections.abc import Callable, Iterator
@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.job_programs import trial
-from tests.job_programs.scenario import FAULTS, RELEASE, STEP, Scenario, generate, replay_command
+from tests.job_programs import model, trial
+from tests.job_programs.scenario import FAULTS, OF_SAGAS, RELEASE, STEP, Job, Scenario, Worker, generate, replay_command
 
 pytestmark = pytest.mark.timeout(600)  # a trial has its own deadline, after which its history is printed
 
@@ -25,6 +25,14 @@ def test_seeds_cover_every_worker_fault_and_outbox() -> None:
     assert {worker.kind for scenario in scenarios for worker in scenario.workers} == trial.COMMANDS.keys()
     assert {fault.kind for scenario in scenarios for fault in scenario.faults} == FAULTS.keys()
     assert {scenario.outbox for scenario in scenarios if scenario.has_fault("flush")} == {None, "django", "sqlalchemy"}
+    assert {fault.path for scenario in scenarios for fault in scenario.faults} >= set(OF_SAGAS.values())
+
+
+@pytest.mark.parametrize("kind", ["async", "threads", "typescript"])
+def test_seeds_cover_sagas_children_and_cleanups_on_each_interpreter(kind: str) -> None:
+    scenarios = [scenario for scenario in map(generate, SEEDS) if Worker(kind) in scenario.workers]
+    used = {name for scenario in scenarios for found in scenario.operations() for name in (found["op"], *found)}
+    assert used >= {*OF_SAGAS, "is_saga", "single", "return_failures"}
 
 
 @pytest.mark.slow
@@ -33,6 +41,37 @@ def test_job_programs_keep_their_guarantees(seed: int, shared: trial.Servers, tm
     violations, history = trial.run(generate(seed), shared, tmp_path)
     print(history.timeline())
     assert not violations, f"The logs are in {tmp_path}. Replay: {replay_command(seed)}"
+
+
+def _step(name: str, *failures: str) -> dict[str, object]:
+    return {"op": "step", "name": name, "failures": failures}
+
+
+@pytest.mark.slow
+def test_model_finds_that_a_saga_of_plain_steps_compensates_and_completes(
+    shared: trial.Servers, tmp_path: Path
+) -> None:
+    saga = {"op": "catch", "name": "saga", "body": [_step("ship", "fail")], "undo": [_step("refund")]}
+    job = Job("job", [saga | {"is_saga": True, "any_error": True}])
+    violations, _ = trial.run(Scenario(0, [job], [Worker("typescript")], []), shared, tmp_path)
+    assert violations == [
+        ("no_job_compensates_and_completes", "job#1 has compensated with refund, and its job is done")
+    ]
+
+
+@pytest.mark.slow
+def test_model_finds_a_missing_and_a_needless_cleanup(shared: trial.Servers, tmp_path: Path) -> None:
+    """The job dies, is restarted and completes. With swapped ids, the cleanup that has run is that of the success."""
+    cleanup = {"op": "on_failure", "name": "undo", "jobs": [{"name": "cleanup", "program": [_step("refund")]}]}
+    scenario = Scenario(0, [Job("job", [cleanup, _step("ship", "reject")])], [Worker("async")], [])
+    violations, history = trial.run(scenario, shared, tmp_path)
+    assert not violations
+    released, discarded = history.find("registered")
+    released.id, discarded.id = discarded.id, released.id
+    assert set(model.check(scenario, history)) >= {
+        ("cleanups_run_if_their_job_failed", "undo of job#1 did not run to its end, although its job has failed"),
+        ("cleanups_run_only_if_their_job_failed", "undo of job#2 has run, although its job is done"),
+    }
 
 
 def _has_no_faults(scenario: Scenario) -> bool:

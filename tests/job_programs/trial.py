@@ -32,6 +32,7 @@ _FAIL_FAST_S = 5.0
 _ABOVE_MAXMEMORY_S = 1.0
 """For how long Redis stays there. Jobs need not make progress meanwhile."""
 _POLL_S = 0.05
+_QUIET_S = 1.0
 _FILLER = "job-programs-filler"
 _PACKAGE = "tests.job_programs.workers"
 _SIMPUL_WORKER = (sys.executable, "-P", "-m", "simpul", "worker")
@@ -85,7 +86,7 @@ class Trial:
         self._scenario, self._servers, self._history, self._sp = scenario, shared, history, sp
         self._redis = shared.redis.kept_client()
         self._database = history.path.with_name("outbox.sqlite3")
-        self._driver = Driver(scenario, history, sp, f"programs-{time.time_ns()}:default", self._database)
+        self._driver = Driver(scenario, history, sp, shared.node, self._database)
         self._topic = self._driver.topic
         self._proxy = Proxy(scenario, history, shared.node.url, self._inject)
         self._workers: dict[int, tuple[Worker, subprocess.Popen[bytes]]] = {}
@@ -106,7 +107,8 @@ class Trial:
                 process.kill()
                 process.wait()
             await self._wait_for_room()
-            self._servers.node.post("/queue/delete", {"topic": self._topic.name, "force": True})
+            for topic in self._driver.topics:
+                self._servers.node.post("/queue/delete", {"topic": topic.name, "force": True})
 
     async def _drive(self) -> None:
         progress, progress_at = self._progress(), time.monotonic()
@@ -119,8 +121,10 @@ class Trial:
             self._record_ended_processes()
             async with self._proxy.exclusive:
                 await self._driver.advance()
+                if self._is_stuck_after_import():
+                    await self._driver.catch_up_after_import()
                 if await self._driver.is_drained() and not model.unreleased_locks(self._history):
-                    return None
+                    return await self._driver.record_final_states()
             if self._needs_room():
                 self._make_room()
             if progress != (progress := self._progress()):
@@ -130,6 +134,11 @@ class Trial:
             elif time.monotonic() - progress_at > _FAIL_FAST_S and model.check(self._scenario, self._history):
                 return None
             await self._until_next_event()
+
+    def _is_stuck_after_import(self) -> bool:
+        if not self._history.find("fault", name="export_import") or self._driver.redis_percent >= 100:
+            return False
+        return time.time() - self._history.events()[-1].at > _QUIET_S
 
     def _progress(self) -> tuple[int, int]:
         """Counts the different events since the last fault. A job that is retried forever only repeats its events."""
@@ -162,6 +171,7 @@ class Trial:
             "kind": worker.kind,
             "time_limit_s": self._scenario.time_limit_s,
             "topic": self._topic.name,
+            "topics": [topic.name for topic in self._driver.topics],
             "task": TASK,
             "lease_s": self._scenario.lease_s,
             "timeout_s": 2 * HANG_S,
@@ -233,7 +243,7 @@ class Trial:
     async def _cancel(self, fault: Fault, _port: int, run: Event) -> None:
         async with self._proxy.exclusive:
             self._record(fault, run, id=run.id)
-            await self._sp.job(self._topic, run.id).cancel()
+            await self._sp.job(run.topic, run.id).cancel()
 
     async def _export_import(self, fault: Fault, _port: int, run: Event | None) -> None:
         """Moves the topic to its own name, without waiting for the workers."""
@@ -271,6 +281,7 @@ class Trial:
             return False
         (full,) = self._history.find("fault", name="full")
         refused = self._history.find("refused", path="/queue/publish")  # only a relay publishes outside of a step
+        refused += self._history.find("refused", path="/queue/children")
         return not self._driver.pending or any(event.index > full.index for event in refused)
 
     def _make_room(self) -> None:

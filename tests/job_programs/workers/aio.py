@@ -7,20 +7,25 @@ from urllib.parse import urlencode, urlsplit
 
 from simpul import AsyncSimpul
 
-from tests.job_programs.workers.reporting import SETTINGS, Run, Values, merged, seconds_of, step_result
+from tests.job_programs.workers.reporting import SETTINGS, Run, Values, caught_by, merged, seconds_of, step_result
 
 sp = AsyncSimpul(SETTINGS["url"], timeout=SETTINGS["timeout_s"])
-topic = sp.topic(SETTINGS["topic"], visibility=SETTINGS["lease_s"])
 if SETTINGS["outbox"] == "sqlalchemy":
     from tests.job_programs.workers.with_sqlalchemy import add_outbox
 
     add_outbox(sp)
 
 
-@sp.task(topic, name=SETTINGS["task"], keep=3600, time_limit=SETTINGS["time_limit_s"], concurrency=3)
-async def interpret(argument: dict[str, Any]) -> Values:
+async def _interpret(argument: dict[str, Any]) -> Values:
     run = Run(argument)
     return run.returned(await sequence(run, argument["program"]))
+
+
+_options = {"name": SETTINGS["task"], "keep": 3600, "time_limit": SETTINGS["time_limit_s"], "concurrency": 3}
+TASKS = {
+    name: sp.task(sp.topic(name, visibility=SETTINGS["lease_s"]), **_options)(_interpret) for name in SETTINGS["topics"]
+}
+interpret = TASKS[SETTINGS["topic"]]
 
 
 async def sequence(run: Run, program: list[dict[str, Any]]) -> Values:
@@ -33,12 +38,13 @@ async def step(run: Run, operation: dict[str, Any]) -> Values:
         if "batch" in operation:
             await sp.batch(**run.batch_arguments(interpret, operation))
         if signal := operation.get("signal"):
-            await sp.job(topic, run.argument["parent"]).signal(signal, f"data of {signal}")
+            await sp.job(run.job.topic, run.argument["parent"]).signal(signal, f"data of {signal}")
         with run.effect(operation["name"]) as outcomes:
             outcomes.append(await _get(f"/step?{urlencode(run.step_query(operation['name']))}"))
         return step_result(operation, values)
 
-    return (await run.job.astep(operation["name"], work))["values"]
+    with run.reporting_outcome(operation):
+        return (await run.steps_for(operation).astep(operation["name"], work))["values"]
 
 
 async def _get(path: str) -> str:
@@ -86,4 +92,30 @@ async def group(run: Run, operation: dict[str, Any]) -> Values:
     return merged([task.result() for task in started])
 
 
+async def children(run: Run, operation: dict[str, Any]) -> Values:
+    name, calls = operation["name"], run.calls(TASKS, operation)
+    with run.reporting_outcome(operation) as results:
+        if "single" in operation:
+            results.append(await run.job.achild(name, *calls))
+        else:
+            results.extend(await run.job.achildren(name, calls, return_failures="return_failures" in operation))
+    return {}
+
+
+async def on_failure(run: Run, operation: dict[str, Any]) -> Values:
+    await run.job.aon_failure(operation["name"], *run.calls(TASKS, operation))
+    return {}
+
+
+async def catch(run: Run, operation: dict[str, Any]) -> Values:
+    try:
+        await sequence(run, operation["body"])
+    except caught_by(operation):
+        await sequence(run, operation["undo"])
+        if "is_saga" in operation:
+            raise
+    return {}
+
+
 OPERATIONS = {"step": step, "sleep": sleep, "wait": wait_for, "lock": lock, "group": group}
+OPERATIONS |= {"children": children, "on_failure": on_failure, "catch": catch}

@@ -8,20 +8,25 @@ from urllib.request import urlopen
 
 from simpul import Simpul
 
-from tests.job_programs.workers.reporting import SETTINGS, Run, Values, merged, seconds_of, step_result
+from tests.job_programs.workers.reporting import SETTINGS, Run, Values, caught_by, merged, seconds_of, step_result
 
 sp = Simpul(SETTINGS["url"], timeout=SETTINGS["timeout_s"])
-topic = sp.topic(SETTINGS["topic"], visibility=SETTINGS["lease_s"])
 if SETTINGS["outbox"] == "sqlalchemy":
     from tests.job_programs.workers.with_sqlalchemy import add_outbox
 
     add_outbox(sp)
 
 
-@sp.task(topic, name=SETTINGS["task"], keep=3600, time_limit=SETTINGS["time_limit_s"], concurrency=3)
-def interpret(argument: dict[str, Any]) -> Values:
+def _interpret(argument: dict[str, Any]) -> Values:
     run = Run(argument)
     return run.returned(sequence(run, argument["program"]))
+
+
+_options = {"name": SETTINGS["task"], "keep": 3600, "time_limit": SETTINGS["time_limit_s"], "concurrency": 3}
+TASKS = {
+    name: sp.task(sp.topic(name, visibility=SETTINGS["lease_s"]), **_options)(_interpret) for name in SETTINGS["topics"]
+}
+interpret = TASKS[SETTINGS["topic"]]
 
 
 def sequence(run: Run, program: list[dict[str, Any]]) -> Values:
@@ -34,13 +39,14 @@ def step(run: Run, operation: dict[str, Any]) -> Values:
         if "batch" in operation:
             sp.batch(**run.batch_arguments(interpret, operation))
         if signal := operation.get("signal"):
-            sp.job(topic, run.argument["parent"]).signal(signal, f"data of {signal}")
+            sp.job(run.job.topic, run.argument["parent"]).signal(signal, f"data of {signal}")
         url = f"{SETTINGS['url']}/step?{urlencode(run.step_query(operation['name']))}"
         with run.effect(operation["name"]) as outcomes, urlopen(url) as response:  # noqa: S310
             outcomes.append(response.read().decode())
         return step_result(operation, values)
 
-    return run.job.step(operation["name"], work)["values"]
+    with run.reporting_outcome(operation):
+        return run.steps_for(operation).step(operation["name"], work)["values"]
 
 
 def sleep(run: Run, operation: dict[str, Any]) -> Values:
@@ -76,4 +82,30 @@ def group(run: Run, operation: dict[str, Any]) -> Values:
     return merged([future.result() for future in as_completed(futures)])
 
 
+def children(run: Run, operation: dict[str, Any]) -> Values:
+    name, calls = operation["name"], run.calls(TASKS, operation)
+    with run.reporting_outcome(operation) as results:
+        if "single" in operation:
+            results.append(run.job.child(name, *calls))
+        else:
+            results.extend(run.job.children(name, calls, return_failures="return_failures" in operation))
+    return {}
+
+
+def on_failure(run: Run, operation: dict[str, Any]) -> Values:
+    run.job.on_failure(operation["name"], *run.calls(TASKS, operation))
+    return {}
+
+
+def catch(run: Run, operation: dict[str, Any]) -> Values:
+    try:
+        sequence(run, operation["body"])
+    except caught_by(operation):
+        sequence(run, operation["undo"])
+        if "is_saga" in operation:
+            raise
+    return {}
+
+
 OPERATIONS = {"step": step, "sleep": sleep, "wait": wait_for, "lock": lock, "group": group}
+OPERATIONS |= {"children": children, "on_failure": on_failure, "catch": catch}

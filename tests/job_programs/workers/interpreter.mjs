@@ -2,10 +2,10 @@
 
 import { appendFileSync } from "node:fs";
 
-import { currentJob, Reject, Simpul } from "../../../client/js/dist/index.mjs";
+import { currentJob, JobFailed, Reject, Simpul, StepFailed } from "../../../client/js/dist/index.mjs";
 
 const settings = JSON.parse(process.env.JOB_PROGRAMS);
-const { topic, task, url, worker } = settings;
+const { topic, topics, task, url, worker } = settings;
 const leaseMs = settings.lease_s * 1000;
 const sp = new Simpul({ urls: url, timeoutMs: settings.timeout_s * 1000, log: { warn } });
 
@@ -22,7 +22,7 @@ function report({ job }, kind, fields) {
 async function interpret(argument) {
   const job = currentJob();
   const run = { job, argument };
-  const place = { pid: process.pid, worker, pool: settings.kind };
+  const place = { pid: process.pid, worker, pool: settings.kind, topic: job.topic, parent: argument.parent ?? null };
   report(run, "run", { job: argument.name, id: job.id, key: job.key ?? null, ...place });
   const values = await sequence(run, argument.program);
   report(run, "returned");
@@ -59,16 +59,59 @@ function createBatch(run, id, { members, then }) {
   return sp.call("/queue/batch", { topic, id, messages: members.map(message), then: message(then) });
 }
 
+function callsOf({ job }, { jobs, elsewhere }) {
+  const tasks = sp.tasks(elsewhere ? topics[1] : job.topic, { keepMs: 3_600_000 });
+  return jobs.map((argument) => tasks.call(task, [{ ...argument, parent: job.id }]));
+}
+
+async function reportOutcome(run, name, results) {
+  const ofChild = (result) => (result instanceof JobFailed ? { id: result.id, reason: result.reason } : { result });
+  try {
+    report(run, "outcome", { name, value: (await results).map(ofChild) });
+  } catch (failed) {
+    const { errorType, error, attempts } = failed;
+    if (failed instanceof StepFailed) report(run, "failure", { name, value: [errorType, error, attempts] });
+    if (failed instanceof JobFailed) report(run, "failure", { name, value: [ofChild(failed)] });
+    throw failed;
+  }
+}
+
 const operations = {
-  async step(run, { name, body = [], batch, signal, padding = 0 }) {
-    const stored = await run.job.step(name, async () => {
+  async step(run, { name, body = [], batch, signal, padding = 0, attempts, backoff_ms: backoffMs }) {
+    const stored = (attempts ? run.job.retrying({ attempts, backoffMs }) : run.job).step(name, async () => {
       const values = await sequence(run, body);
       if (batch) await createBatch(run, name, batch);
       if (signal) await sp.job(topic, run.argument.parent).signal(signal, `data of ${signal}`);
       await effect(run, name);
       return { values: { ...values, [name]: `result of ${name}` }, padding: "x".repeat(padding) };
     });
-    return stored.values;
+    if (attempts)
+      await reportOutcome(
+        run,
+        name,
+        stored.then(() => []),
+      );
+    return (await stored).values;
+  },
+
+  children(run, { name, single, return_failures: returnFailures, ...operation }) {
+    const calls = callsOf(run, operation);
+    const results = single
+      ? Promise.all([run.job.child(name, ...calls)])
+      : run.job.children(name, calls, { returnFailures });
+    return reportOutcome(run, name, results);
+  },
+
+  on_failure: (run, operation) => run.job.onFailure(operation.name, ...callsOf(run, operation)),
+
+  async catch(run, { body, undo, is_saga, any_error }) {
+    try {
+      await sequence(run, body);
+    } catch (error) {
+      if (!(any_error || error instanceof StepFailed || error instanceof JobFailed)) throw error;
+      await sequence(run, undo);
+      if (is_saga) throw error;
+    }
   },
 
   sleep: (run, { name, ms }) => run.job.sleep(name, ms),
@@ -111,5 +154,6 @@ const operations = {
 };
 
 const timeLimitMs = settings.time_limit_s ? settings.time_limit_s * 1000 : undefined;
-sp.tasks(topic).worker({ [task]: interpret }, { concurrency: 3, visibilityMs: leaseMs, timeLimitMs });
+for (const name of topics)
+  sp.tasks(name).worker({ [task]: interpret }, { concurrency: 3, visibilityMs: leaseMs, timeLimitMs });
 await sp.runWorkers();

@@ -8,6 +8,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any
 
+import simpul
 from simpul import JobCancelled, LockLost, Reject, TimeLimitExceeded, current_job
 
 from tests.job_programs.history import History
@@ -38,6 +39,7 @@ class Run:
     def __init__(self, argument: dict[str, Any]) -> None:
         self.job, self.argument = current_job(), argument
         place = {"pid": os.getpid(), "worker": SETTINGS["worker"], "pool": SETTINGS["kind"]}
+        place |= {"topic": self.job.topic, "parent": argument.get("parent")}
         self.report("run", job=argument["name"], id=self.job.id, key=self.job.key, **place)
 
     def report(self, kind: str, **fields: object) -> None:
@@ -94,6 +96,32 @@ class Run:
         batch = operation["batch"]
         return {"calls": [*map(call, batch["members"])], "then": call(batch["then"]), "id": operation["name"]}
 
+    def steps_for(self, operation: dict[str, Any]) -> Any:
+        if "attempts" not in operation:
+            return self.job
+        return self.job.retrying(attempts=operation["attempts"], backoff=operation["backoff_ms"] / 1000)
+
+    def calls(self, tasks: dict[str, Any], operation: dict[str, Any]) -> list[Any]:
+        task = tasks[SETTINGS["topics"][1] if "elsewhere" in operation else self.job.topic]
+        return [task.call(job | {"parent": self.job.id}) for job in operation["jobs"]]
+
+    @contextmanager
+    def reporting_outcome(self, operation: dict[str, Any]) -> Iterator[list[Any]]:
+        """Around a step or children. The block adds the results of the children."""
+        name, results = operation["name"], []
+        if operation["op"] == "step" and "attempts" not in operation:
+            yield results
+            return
+        try:
+            yield results
+        except simpul.StepFailed as failed:
+            self.report("failure", name=name, value=[failed.error_type, failed.error, failed.attempts])
+            raise
+        except simpul.JobFailed as failed:
+            self.report("failure", name=name, value=[_outcome_of_child(failed)])
+            raise
+        self.report("outcome", name=name, value=[*map(_outcome_of_child, results)])
+
     def woke(self, name: str, value: str) -> Values:
         self.report("woke", name=name, value=value)
         return {name: value}
@@ -101,6 +129,15 @@ class Run:
     def returned(self, values: Values) -> Values:
         self.report("returned")
         return values | {"job": self.argument["name"]}
+
+
+def _outcome_of_child(result: Any) -> dict[str, Any]:
+    return {"id": result.id, "reason": result.reason} if isinstance(result, simpul.JobFailed) else {"result": result}
+
+
+def caught_by(operation: dict[str, Any]) -> tuple[type[Exception], ...]:
+    """The client of a release lacks `StepFailed`, so it is not imported by name."""
+    return (PlannedFailure,) if "any_error" in operation else (simpul.StepFailed, simpul.JobFailed)
 
 
 def step_result(operation: dict[str, Any], values: Values) -> dict[str, Any]:
