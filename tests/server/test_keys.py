@@ -47,6 +47,7 @@ def test_kinds_that_take_names_end_in_a_colon_so_that_no_name_meets_another_kind
         partition.lock_events,
         partition.ended_holds,
         partition.reserving,
+        partition.failing_queues,
         partition.findings,
         partition.absent,
         partition.workers,
