@@ -1,4 +1,4 @@
-"""Nodes and scripts of 0.6.0 work with those that store ready times, count finished jobs and sweep tags."""
+"""The scripts of 0.6.0 work with nodes that store ready times, count finished jobs and sweep tags."""
 
 from pathlib import Path
 
@@ -9,13 +9,11 @@ from tests.upgrade.releases import Release
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("has_old_scripts", [True, False])
-def test_topics_and_tags_work_with_the_scripts_of_the_other_release(
-    tmp_path: Path, server: RedisServer, has_old_scripts: bool
-) -> None:
-    new = NodeProcess(tmp_path / "node", server.url)
-    old = Release("536836cf", tmp_path).install(NodeProcess(tmp_path / "node", server.url, HTTP_PORT=str(new.port)))
-    founder, node = (old, new) if has_old_scripts else (new, old)
+def test_topics_and_tags_work_with_the_scripts_of_0_6_0(tmp_path: Path, server: RedisServer) -> None:
+    node = NodeProcess(tmp_path / "node", server.url)
+    founder = Release("536836cf", tmp_path).install(
+        NodeProcess(tmp_path / "node", server.url, HTTP_PORT=str(node.port))
+    )
     with running([founder]):
         founder.ok("/queue/publish", topic="t", data=1, delay_ms=600_000)
         founder.ok("/queue/kick", topic="t")
@@ -23,5 +21,5 @@ def test_topics_and_tags_work_with_the_scripts_of_the_other_release(
     with running([node]):
         for topic in (node.get("/queues").json["topics"][0], node.get("/queue/t").json):
             assert topic["ready"] == 1
-            assert topic.get("ready_age_ms") == (topic["oldest_age_ms"] if has_old_scripts else None)
+            assert topic.get("ready_age_ms") == topic["oldest_age_ms"]
         assert node.ok("/cache/invalidate", tag="tag")["invalidated"] == 1

@@ -285,7 +285,7 @@ async def test_a_topic_is_deleted_with_all_that_is_in_it(node: DirectNode) -> No
     assert (refused.code, "in flight" in refused.detail) == ("topic_in_use", True)
     node.scripts.calls.clear()
     assert await node.ask("/queue/delete", topic="t", force=True) == {"deleted": True, "purged": 3}
-    assert node.scripts.calls == ["queue.purge"]
+    assert node.scripts.calls == ["queue.purge", "queue.drop_task_counts"]
     assert (await node.refusal("/queue/delete", topic="t")).code == "topic_unknown"
 
 
