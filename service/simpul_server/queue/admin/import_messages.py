@@ -21,6 +21,7 @@ from simpul_server.error_registry import (
 )
 from simpul_server.limits import HEADERS_BYTES_MAX, PROGRESS_BYTES_MAX
 from simpul_server.queue.admin.export import EXAMPLE, ExportedMessage
+from simpul_server.queue.admin.import_parents import link_children, open_children
 from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT
@@ -125,6 +126,9 @@ async def import_messages(queues: QueueContext, request: ImportRequest, caller: 
         while rest := messages[len(stored) :]:  # the script stopped at its read budget
             packed = msgspec.msgpack.encode(rest)
             stored += (await queues.call(IMPORT, request, identities.next(), messages=packed, reserves=reserves)).stored
+        for message, outcome in zip(request.messages, stored, strict=True):
+            if outcome in (_STORED, _PRESENT):
+                await link_children(queues, topic, message.id, message.journal, caller.access)
     outcomes = list(zip(messages, stored, strict=True))
     taken = [message["id"] for message, outcome in outcomes if outcome == _TAKEN]
     if is_short:
@@ -143,6 +147,8 @@ def _as_stored(prefix: str, message: ImportedMessage) -> dict[str, Any]:
     if message.cancelling or message.follows_batch:
         state, at_ms, reason = "dead", int(wall_s() * 1000), _CANCELLED if message.cancelling else _WITHOUT_BATCH
     job: dict[str, Any] = {} if message.keep_finished_ms is None else {"keep_ms": message.keep_finished_ms}
+    if awaited := open_children(message.journal):
+        job["children"] = {f"\0{children.stem}{children.topic}": True for children in awaited.values()}
     result = None
     if state == "finished":
         job |= {"state": message.ended, "finished_ms": message.finished_ms}

@@ -75,3 +75,29 @@ async def test_redriven_parent_keeps_its_results_and_gets_that_of_its_redriven_c
     assert await job.resumes()
     step = (await job.children(2))["step"]
     assert (step["result"], "failures" in step["children"]) == ([0, 1], False)
+
+
+@pytest.mark.parametrize("order", ["tc", "ct"])
+async def test_cancel_of_an_imported_parent_reaches_its_children_before_its_next_run(job: Parent, order: str) -> None:
+    await job.start()
+    await job.await_children(2)
+    exports = {topic: (await job.ask("/queue/export", topic=topic))["messages"] for topic in order}
+    for topic in order:
+        await job.ask("/queue/delete", topic=topic)
+    for topic in order:
+        assert (await job.ask("/queue/import", topic=topic, messages=exports[topic]))["stored"]
+    await job.ask("/queue/cancel", topic="t", id="j")
+    await job.advance(0)
+    assert await job.run_children() == []
+    await job.advance(HOUR_MS)
+    assert await job.leaves_nothing()
+
+
+async def test_cancel_of_an_imported_copy_leaves_the_children_to_the_original(job: Parent) -> None:
+    await job.start()
+    await job.await_children(2)
+    await job.ask("/queue/import", topic="other", messages=(await job.ask("/queue/export", topic="t"))["messages"])
+    await job.ask("/queue/cancel", topic="other", id="j")
+    await job.advance(0)
+    assert await job.run_children() == [0, 1]
+    assert await job.resumes()
