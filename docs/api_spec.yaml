@@ -12809,7 +12809,7 @@ components:
             type: string
             maxLength: 512
             minLength: 1
-          maxItems: 32
+          maxItems: 1000
           description: 'As in /queue/fail-step. Default: `[]`.'
         topic:
           pattern: ^[^\x00-\x1f\x7f-\x9f]+$
@@ -13013,7 +13013,7 @@ components:
             type: string
             maxLength: 512
             minLength: 1
-          maxItems: 32
+          maxItems: 1000
           description: 'Names of the other steps that are running. For a redrive they do not count as having followed the
             failure. Default: `[]`.'
         topic:
@@ -13558,9 +13558,9 @@ components:
           description: The jobs that it has started.
         beside:
           type: string
-          maxLength: 288
+          maxLength: 9000
           pattern: ^[0-9a-f ]*$
-          description: Identifies the steps that were running when this one failed.
+          description: Identifies the steps that were running when this one failed, if it was the first to fail.
       required:
       - name
       - state
@@ -14728,7 +14728,7 @@ components:
           maximum: 31622400000
           format: int64
           description: 'Milliseconds of the sleep, or until the wait times out, from the first request with this name. Without
-            it, a wait has no timeout. For children: the `check_in_ms` of /queue/children.'
+            it, a wait has no timeout. For children: the `check_in_ms` of /queue/children, if any.'
         topic:
           pattern: ^[^\x00-\x1f\x7f-\x9f]+$
           type: string
@@ -16506,9 +16506,9 @@ components:
           description: The jobs that the step has started.
         beside:
           type: string
-          maxLength: 288
+          maxLength: 9000
           pattern: ^[0-9a-f ]*$
-          description: Identifies the steps that were running when this one failed.
+          description: Identifies the steps that were running when this one failed, if it was the first to fail.
       required:
       - name
       - state
@@ -17888,9 +17888,9 @@ components:
           description: The jobs that the step has started.
         beside:
           type: string
-          maxLength: 288
+          maxLength: 9000
           pattern: ^[0-9a-f ]*$
-          description: Identifies the steps that were running when this one failed.
+          description: Identifies the steps that were running when this one failed, if it was the first to fail.
         following:
           type: array
           items:
@@ -17933,6 +17933,11 @@ components:
           type: integer
           format: int64
           description: 'Given if a step waits for its next attempt: the time, in milliseconds since 1970 by the clock of Redis.'
+        still_waiting:
+          type: array
+          items:
+            type: string
+          description: Steps whose children have not ended. This run may suspend for them without /queue/children.
       required:
       - steps
       - signals

@@ -1145,6 +1145,7 @@ class RunJournal(Struct, kw_only=True):
     cleanups: list[Cleanup] | None = None
     postpone_ms: int | None = None
     now_ms: int | None = None
+    still_waiting: list[str] | None = None
 
 
 class SubscribeRequest(Request):

@@ -150,8 +150,6 @@ JOURNAL_ERRORS_MAX = 20
 """How many errors of its last attempts a job with steps keeps."""
 JOURNAL_ERROR_BYTES_MAX = 300
 """How much of each of these errors is kept."""
-STEPS_BESIDE_MAX = 32
-"""Steps that a failure names as running beside it."""
 CHILDREN_MAX = 10_000
 """Children of one step."""
 CHILD_ERRORS_MAX = 100

@@ -109,6 +109,30 @@ test("a replay with other calls warns, and returns the stored outcomes", async (
   assert.deepEqual([await job.result(), warningsOf(log, /other calls/).length], [1, 1]);
 });
 
+test("a failure among many concurrent children does not prevent a plain redrive", async (t) => {
+  const run = async ({ step, child }) => {
+    const photos = await step("list", () => range(40));
+    await Promise.all(photos.map((photo) => child(`scan ${photo}`, tasks.call("scan", [photo]))));
+  };
+  const { job, tasks, events } = await durable(t, run, {
+    scan: (photo) => (events.push(photo) === 1 ? fail(new Reject("blurred")) : photo),
+  });
+  await assert.rejects(job.result(), /blurred/);
+  await tasks.topic.redrive();
+  await job.result();
+  assert.equal(events.length, 41);
+});
+
+test("a parent that is woken for one child still gets the result of another", async (t) => {
+  const run = ({ child }) => Promise.all(["fast", "slow"].map((name) => child(name, tasks.call(name, []))));
+  const slow = () => (events.push(currentJob().id), currentJob().waitFor("go"));
+  const { sp, job, tasks, events, steps } = await durable(t, run, { fast: () => 1, slow });
+  await until(async () => events.length > 0 && (await steps()).fast === "done");
+  await isDelayed(job);
+  await sp.job(job.topic, events[0]).signal("go", 2);
+  assert.deepEqual(await job.result(), [1, 2]);
+});
+
 test("results of children that do not fit the journal make a dead letter", async (t) => {
   const run = ({ children }) => children("large", Array(6).fill(tasks.call("large", [])));
   const { job, tasks } = await durable(t, run, { large: () => "x".repeat(200_000) });

@@ -64,6 +64,8 @@ class ChildCalls:
         if (stored := (yield from self._journal.begin(step))) is not None:
             return self._outcomes(stored)
         with self._journal.running(step):
+            if step.name in self._journal.still_waiting:
+                yield from self._journal.await_children(step, None)
             while is_open((progress := (yield from self._advance(step))).step):
                 yield from self._journal.await_children(step, progress.check_in_ms)
         yield from self._journal.conclude(step)
@@ -90,7 +92,6 @@ class ChildCalls:
                 offset=offset or 0,
                 messages=[] if offset is None else next(in_requests(self._messages[offset:count]), []),
                 return_failures=self._return_failures,
-                beside=self._journal.run.names_beside(step) or None,
                 **self._journal.delivery,
             )
             problem = f"children {step.name} cannot be stored"

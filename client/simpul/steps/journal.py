@@ -12,7 +12,7 @@ from typing import Any, NamedTuple, cast
 import msgspec
 
 from simpul import api_types
-from simpul.api_types import DELAY_S_MAX, STEPS_MAX, Request, Step, StepsRequest, SuspendRequest
+from simpul.api_types import DELAY_S_MAX, STEPS_MAX, Step, StepsRequest, SuspendRequest
 from simpul.common.clock import steady_s
 from simpul.common.payload import decode
 from simpul.common.require_list import require_list
@@ -51,6 +51,8 @@ class Journal:
         """Those of earlier runs."""
         self.open_steps: dict[str, Step] = {}
         """Those that wait for their next attempt or their children."""
+        self.still_waiting: set[str] = set()
+        """Those whose children this run need not check."""
         self._cleanups: dict[str, api_types.Cleanup] = {}
         self._used_cleanups: dict[str, object] = {}
         self._redis_ahead_s = 0.0
@@ -112,7 +114,7 @@ class Journal:
     def update(
         self,
         step: Activity,
-        request: Request,
+        request: api_types.FailStepRequest | api_types.ChildrenRequest,
         problem: str,
         parse: Callable[[bytes], Result],
         entry_of: Callable[[Result], Step],
@@ -120,6 +122,7 @@ class Journal:
         """Sends a request that stores a failure or children, and so may leave the step open."""
 
         def send() -> Flow[Result]:
+            request.beside = self.run.names_beside(step) or None  # by now, the rest of a gather has started
             response = parse((yield from self.writer.write(call(request), problem)))
             if is_open(entry := entry_of(response)):
                 self.open_steps[step.name] = entry
@@ -239,6 +242,7 @@ class Journal:
         self._steps = {step.name: step for step in stored.steps}
         self._signals = {signal.name: signal.data for signal in stored.signals}
         self.open_steps = {step.name: step for step in stored.steps if is_open(step)}
+        self.still_waiting = set(stored.still_waiting or ())
         self._cleanups = {cleanup.name: cleanup for cleanup in stored.cleanups or ()}
         self._redis_ahead_s = (stored.now_ms or 0) / 1000 - steady_s()
         placed = (name for name in self._steps if name not in self.open_steps)

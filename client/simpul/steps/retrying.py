@@ -134,6 +134,5 @@ def _failure_request(
         type=type(error).__name__[:_TYPE_CHARS_MAX],
         error=encodable(text or "")[:_ERROR_CHARS_MAX],
         retry_in_ms=None if delay_s is None else to_ms(delay_s),
-        beside=journal.run.names_beside(step) or None,
         **journal.delivery,
     )

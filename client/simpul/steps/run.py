@@ -15,6 +15,7 @@ from types import TracebackType
 from typing import Any, cast
 from weakref import ref
 
+from simpul.api_types import STEPS_MAX
 from simpul.common.clock import steady_s
 from simpul.common.tracebacks import free_locals
 from simpul.error import SimpulError
@@ -40,7 +41,6 @@ _THREAD_CONTINUE_S = 0.05
 """How long a sleep or a wait lets a thread whose step has ended start the next one, or pass on its error."""
 _STEP_KINDS = ("step", CHILDREN, "cleanup")
 _STEP_PAUSE_KINDS = ("retry", "children")
-_BESIDE_MAX = 32
 _log = logging.getLogger("simpul")
 
 
@@ -141,7 +141,7 @@ class Run:
     def names_beside(self, step: Activity) -> list[str]:
         """The other running steps. A redrive does not take them for a reaction to a failure of this one."""
         names = (other.name for other in self._steps.copy() if other is not step and other.kind != "cleanup")
-        return list(islice(names, _BESIDE_MAX))
+        return list(islice(names, STEPS_MAX))
 
     def retain(self, step: Activity) -> None:
         """The step counts as running until one more `end`."""
@@ -166,7 +166,7 @@ class Run:
         the time is left for a step that needs a lock which this task holds.
         """
         if task is not None:
-            task.add_done_callback(_retrieve_refusal)
+            task.add_done_callback(_retrieve_unwinding)
         with self._blocking(refused := Activity("", "refusal", task)):
             yield from self._wait_for_steps(refused, self.patience_s / 2, lambda: self.phase is Phase.ENDED)
 
@@ -265,6 +265,10 @@ class Run:
                     yield LetOthersRun(_THREAD_CONTINUE_S if has_waited else _THREAD_START_S)
                     if (result := (yield from self.exclusively(requests, unless=must_wait))) is not None:
                         return result
+            except Suspended:
+                if pause.task is not None:
+                    pause.task.add_done_callback(_retrieve_unwinding)
+                raise
             finally:
                 queue.remove(pause)
 
@@ -444,8 +448,8 @@ class Run:
             await asyncio.wait(tasks, timeout=max(min(_UNWIND_S, left_s - margin_s / 2), 0))
 
 
-def _retrieve_refusal(task: asyncio.Task[Any]) -> None:
-    """Nobody awaits a leftover task, so asyncio would log its error."""
+def _retrieve_unwinding(task: asyncio.Task[Any]) -> None:
+    """Nobody awaits a leftover task or the loser of a race, so asyncio would log its error."""
     if not task.cancelled() and isinstance(error := task.exception(), RunEnded):
         free_locals(error)
 

@@ -1,23 +1,30 @@
 -- What a redrive does with the stored failures in a journal.
 --- @use queue/lib/child_checks, queue/lib/journal, queue/lib/record
 
+local function has_failure(text)
+  return string.find(text, "\1gave_up ", 1, true) or string.find(text, "\1child_failed ", 1, true)
+end
+
+-- The entry of a failure as it is added to this text. Only the first failure needs the steps beside it: a step that began before
+-- that one also began before the later ones.
+local function failure_entry(text, entry)
+  return has_failure(text) and string.gsub(entry, "\2[^\2]*", "\2", 1) or entry
+end
+
 -- The text of a journal in which failed steps run again, and failed children are read again. Returns nothing if a step has
 -- followed a failure, because the job may have undone its work. Steps that were running beside the failed one do not count.
 local function without_failures(text)
-  if not string.find(text, "\1gave_up ", 1, true) and not string.find(text, "\1child_failed ", 1, true) then
+  if not has_failure(text) then
     return text
   end
-  local entries, besides = entries_in(text, "\0"), {}
+  local entries, beside = entries_in(text, "\0"), nil
   for number, entry in ipairs(entries) do
     if string.sub(entry, 1, 2) == step_section then
       local name, state = parse_entry(entry)
-      for _, beside in ipairs(besides) do
-        if not string.find(beside, string.sub(redis.sha1hex(name), 1, 8), 1, true) then
-          return
-        end
-      end
-      if state == "gave_up" or state == "child_failed" then
-        besides[#besides + 1] = string.match(entry, "\2([^\2]*)")
+      if beside and not string.find(beside, string.sub(redis.sha1hex(name), 1, 8), 1, true) then
+        return
+      elseif state == "gave_up" or state == "child_failed" then
+        beside = beside or string.match(entry, "\2([^\2]*)")
         entries[number] = state == "gave_up" and "" or with_step_state(entry, name, "children")
       end
     end

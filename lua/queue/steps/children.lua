@@ -14,8 +14,8 @@
 --     ordering key; 1 if its cancellation was requested
 -- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
 -- Retry: always safe
---- @use lib/memory, queue/lib/child_checks, queue/lib/journal, queue/lib/journal_pages, queue/lib/queue, queue/lib/receipt
---- @use queue/lib/record
+--- @use lib/memory, queue/lib/child_checks, queue/lib/journal, queue/lib/journal_failures, queue/lib/journal_pages
+--- @use queue/lib/queue, queue/lib/receipt, queue/lib/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -35,6 +35,8 @@ if stored and head_of(stored) ~= head_of(entry) then
   entry = with_until(stored, 0) -- the caller checks the children next, so an earlier wake-up is used up
 elseif stored and ARGV.state == "children" then
   entry = with_until(entry, (select(3, parse_entry(stored))))
+elseif ARGV.state == "child_failed" then
+  entry = failure_entry(text_of(journal), entry)
 end
 local check, is_open = "\0" .. head_of(entry), state_of(entry) == "children"
 refusal = put_step(journal, stored, entry, not is_open)

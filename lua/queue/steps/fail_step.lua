@@ -13,7 +13,7 @@
 --   OK entry:bytes: the step as it is stored, which may be an earlier one
 -- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
 -- Retry: always safe
---- @use lib/memory, queue/lib/journal, queue/lib/journal_pages, queue/lib/queue, queue/lib/receipt
+--- @use lib/memory, queue/lib/journal, queue/lib/journal_failures, queue/lib/journal_pages, queue/lib/queue, queue/lib/receipt
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -28,6 +28,8 @@ local entry = journal_entry(step_section, ARGV.name, is_final and "gave_up" or "
 local stored = find_step(journal, ARGV.name)
 if stored and (state_of(stored) ~= "retrying" or head_of(entry) - head_of(stored) < (is_final and 0 or 1)) then
   return { OK, stored }
+elseif is_final then
+  entry = failure_entry(text_of(journal), entry)
 end
 refusal = put_step(journal, stored, entry, is_final)
 if refusal then

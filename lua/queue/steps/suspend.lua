@@ -56,7 +56,7 @@ end
 
 ignore_maxmemory(queue.messages)
 if state == "children" then
-  until_ms = now_ms + ARGV.duration_ms
+  until_ms = now_ms + (tonumber(ARGV.duration_ms) or children_check_ms_max)
 elseif signal or until_ms > 0 and until_ms <= now_ms then
   state = signal and "received" or state == "waiting" and "timed_out" or "slept"
   entry = set_step_state(journal, entry, state)

@@ -1,6 +1,7 @@
 """Step retries, children and cleanups in the Python clients, run by `drain` on a server whose time moves."""
 
 import asyncio
+import gc
 import pickle
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -8,9 +9,11 @@ from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from simpul import AsyncSimpul, Job, JobFailed, Reject, Retry, RunningJob, StepFailed, TaskCall, current_job
+from simpul.api_types import ChildrenRequest
 from simpul.errors import NotFound, ScriptAbsent
 from simpul.queue.message import cancelled
 from simpul.sqlalchemy import Outbox
@@ -282,6 +285,81 @@ def test_children_that_do_not_fit_their_topic_are_enqueued_later(sp: SimpulFixtu
         sp.advance(3600)
     assert job.result(0) == [0, 1, 2]
     assert "photos takes no more now: topic_full" in caplog.text
+
+
+@pytest.mark.parametrize(("count", "undoes"), [(2, False), (2, True), (40, False)])
+@pytest.mark.parametrize("kind", ["child", "retrying"])
+def test_gather_with_failures_is_redriven_unless_a_step_has_handled_them(
+    sp: SimpulFixture, asp: AsyncSimpul, kind: str, count: int, undoes: bool
+) -> None:
+    task = sp.task("photos")(scan)
+
+    async def ascan(photo: int) -> Scan:
+        return scan(photo)
+
+    async def body(job: RunningJob) -> None:
+        def branch(name: str, photo: int) -> Any:
+            return job.achild(name, task.call(photo)) if kind == "child" else job.retrying().astep(name, ascan, photo)
+
+        photos = await job.astep("list", asyncio.sleep, 0, [-1, *range(count - 2), -2])
+        try:
+            await asyncio.gather(*(branch(f"scan {photo}", photo) for photo in photos))
+        except (JobFailed, StepFailed):
+            if undoes:
+                await job.astep("undo", asyncio.sleep, 0)
+            raise
+
+    job = start(sp, body, asp)
+    sp.drain(retry=True)
+    assert job.status().state == "dead"
+    assert sp.topic("jobs").redrive() == (0 if undoes else 1)
+
+
+def test_gathered_children_that_end_one_by_one_cost_two_requests_each(
+    sp: SimpulFixture, asp: AsyncSimpul, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    @sp.task("photos")
+    def approve() -> Any:
+        return current_job().wait_for("go")
+
+    monkeypatch.setattr("simpul.steps.children.ChildrenRequest", requests := Mock(wraps=ChildrenRequest))
+    job = start(sp, lambda job: asyncio.gather(*(job.achild(name, approve.call()) for name in "abc")), asp)
+    sp.drain()
+    for child in sp.topic("photos").peek("delayed"):
+        sp.job("photos", child.id).signal("go", 1)
+        sp.drain()
+    assert (job.result(0), requests.call_count) == ([1, 1, 1], 6)
+
+
+def test_race_of_children_cancels_the_loser_and_logs_nothing(sp: SimpulFixture, asp: AsyncSimpul, caplog: Log) -> None:
+    task = sp.task("photos")(scan)
+
+    async def body(job: RunningJob) -> int:
+        calls = {"slow": task.options(delay=1000).call(1), "fast": task.call(2)}
+        tasks = [asyncio.create_task(job.achild(*call)) for call in calls.items()]
+        done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+        return done.pop().result().photo
+
+    job = start(sp, body, asp)
+    sp.drain()
+    gc.collect()
+    assert (job.result(0), sp.topic("photos").peek("delayed"), caplog.text) == (2, [], "")
+
+
+def test_drain_without_movable_time_warns_once_and_only_of_its_own_children(
+    sp: SimpulFixture, monkeypatch: pytest.MonkeyPatch, caplog: Log
+) -> None:
+    def call_plain_node(call: Call, *, timeout_s: float | None = None) -> Reply:
+        if call.path == "/test/advance":
+            raise NotFound
+        return SimpulFixture._call(sp, call, timeout_s=timeout_s)
+
+    monkeypatch.setattr(sp, "_call", call_plain_node)
+    task = sp.task("photos")(scan)
+    start(sp, lambda job: job.child("scan", task.options(delay=1000).call(1)))
+    for _ in range(2):
+        sp.drain()
+        assert caplog.text.count("SIMPUL_MOVABLE_TIME=1") == 1
 
 
 def test_purged_child_has_vanished(sp: SimpulFixture) -> None:

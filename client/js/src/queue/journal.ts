@@ -25,7 +25,7 @@ interface PendingResult {
   reject: (error: unknown) => void;
 }
 
-const STEPS_MAX = 1_000;
+export const STEPS_MAX = 1_000;
 const BATCH_STEPS_MAX = 101;
 const BATCH_BYTES_MAX = 256 * 1024;
 const RETRY_DELAY_MS = 500;
@@ -46,6 +46,8 @@ export class Journal {
    * step, and undo its work while another worker continues the job.
    */
   failure: SimpulError | undefined;
+  /** The steps whose children this run need not check. */
+  stillWaiting = new Set<string>();
   private readonly steps = new Map<string, StoredStep>();
   private readonly signals = new Map<string, unknown>();
   /** The names of the stored steps, and of those that this run has begun. */
@@ -227,6 +229,7 @@ export class Journal {
       const response = await this.requests.post("/queue/steps", { receipt });
       const { steps, signals, cleanups = [], postpone_ms, now_ms = 0 } = response;
       this.cleanups = cleanups;
+      this.stillWaiting = new Set(response.still_waiting);
       const clockOffset = now() - now_ms;
       steps.forEach((step, position) =>
         this.steps.set(step.name, Object.assign(step, { position, dueAt: (step.until_ms ?? 0) + clockOffset })),

@@ -11,7 +11,7 @@ import type { Scope, ScopeKind } from "../scope";
 import type { WorkerRequests } from "./worker-requests";
 import { Children } from "./children";
 import { encodeCleanup } from "./cleanup";
-import { isConcluded, Journal, type Pause, type Step, type StepKind, type StoredStep } from "./journal";
+import { isConcluded, Journal, type Pause, type Step, type StepKind, STEPS_MAX, type StoredStep } from "./journal";
 import type { ReceivedSignal } from "./message";
 import type { EncodingContext } from "./outgoing";
 import { Pitfalls } from "./pitfalls";
@@ -21,7 +21,6 @@ import type { TaskCall } from "./task-call";
 
 const NAME_BYTES_MAX = 512;
 const SIGNALS_MAX = 100;
-const BESIDE_MAX = 32;
 /** A step keeps its worker for backoffs of this length in total. For longer ones, the job is suspended. */
 export const SHORT_BACKOFFS_MS = 1_000;
 
@@ -87,6 +86,7 @@ export class Steps {
     const children = new Children(this.context, this.run.owner, name, calls, options.returnFailures ?? false);
     const concluded = await this.openStep("call of children", name, async (scope, stored) => {
       await this.begin(scope);
+      if (this.journal.stillWaiting.has(name)) return (await this.pauseIn(scope, { name, kind: "children" }))!;
       const { step, check_in_ms } = await this.stored(scope, () =>
         children.advance(this.journal, stored, () => stepsBeside(scope)),
       );
@@ -324,7 +324,7 @@ function isSleepOrWait({ kind }: Pause): boolean {
 /** The names of the other open steps. For a redrive, they do not count as having followed a failure of this one. */
 function stepsBeside(step: Scope): string[] {
   const others = [...step.open].filter((scope) => scope.kind === "step" && scope !== step);
-  return others.slice(0, BESIDE_MAX).map(({ name }) => name);
+  return others.slice(0, STEPS_MAX).map(({ name }) => name);
 }
 
 /** A node would refuse the name of a step only after the step has run. */

@@ -11,7 +11,7 @@ from msgspec import UNSET, Meta, UnsetType
 from msgspec.structs import replace
 
 from simpul_server.api.memory_classes import BEGUN
-from simpul_server.api.names import Name, encode_name
+from simpul_server.api.names import Name, encode_name, encode_names
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
@@ -102,7 +102,7 @@ async def children(queues: QueueContext, request: ChildrenRequest) -> ChildrenPr
 
     A retry needs no request id. Children that are unfinished when the job is cancelled or gone are cancelled.
     """
-    job_id, beside = receipt_format.parse("receipt", request.receipt).id, hashes_of(request.beside)
+    job_id, beside = receipt_format.parse("receipt", request.receipt).id, encode_names("beside", request.beside)
     messages = await _packed_messages(request, job_id)
     proposed = Children(request.children_topic, new_stem(), request.count, 0, request.digest)
     step, job = await _store(queues, request, proposed, b"" if request.count else b"[]", is_open=request.count > 0)
@@ -120,7 +120,8 @@ async def children(queues: QueueContext, request: ChildrenRequest) -> ChildrenPr
         results, failures = outcomes
         tolerates = request.return_failures or UNSET
         ended = replace(stored, published=stored.count, failures=failures or UNSET, return_failures=tolerates)
-        step, _ = await _store(queues, request, ended, results, beside if failures else "", is_open=False)
+        hashes = hashes_of(beside) if failures and not tolerates else ""
+        step, _ = await _store(queues, request, ended, results, hashes, is_open=False)
         return ChildrenProgress(step)
     if batch.published != stored.published:
         step, _ = await _store(queues, request, replace(stored, published=batch.published))

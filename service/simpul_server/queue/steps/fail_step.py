@@ -3,7 +3,7 @@
 import msgspec
 
 from simpul_server.api.memory_classes import BEGUN
-from simpul_server.api.names import Name, encode_name
+from simpul_server.api.names import Name, encode_name, encode_names
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
@@ -71,12 +71,13 @@ async def fail_step(queues: QueueContext, request: FailStepRequest) -> Step:
     All attempts of a step count as one step, and use no attempt of the job. /queue/suspend waits for the next one. A
     result, a final failure or a later attempt stays and is returned, so a retry needs no request id.
     """
-    failure, beside = StepFailure(request.type, request.error, request.retry_in_ms is None), hashes_of(request.beside)
+    failure = StepFailure(request.type, request.error, request.retry_in_ms is None)
+    beside = encode_names("beside", request.beside)
     reply = await queues.call_on_delivery(
         FAIL_STEP,
         request,
         name=encode_name("name", request.name),
-        value=encode_attempts(request.attempt, failure, beside if failure.final else ""),
+        value=encode_attempts(request.attempt, failure, hashes_of(beside) if failure.final else ""),
         retry_in_ms=b"" if failure.final else request.retry_in_ms,
     )
     return decode_journal(reply.entry).steps[0]

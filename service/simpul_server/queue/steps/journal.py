@@ -1,5 +1,6 @@
 """The journal of a durable job, as the API shows it and as scripts store it (lua/queue/lib/journal.lua)."""
 
+import re
 from collections.abc import Sequence
 from typing import Annotated, Literal, cast
 
@@ -35,6 +36,7 @@ _BETWEEN_SIGNALS = _BETWEEN_PARTS = b"\2"
 _ATTEMPT_STATES: dict[str, StepState] = {"retrying": "sleeping", "gave_up": "timed_out", "recovered": "done"}
 _CHILDREN_STATES: dict[str, StepState] = {"children": "waiting", "collected": "done", "child_failed": "done"}
 """How the API shows these stored states. Released clients refuse a response with any other StepState."""
+_OPEN_CHILDREN = re.compile(rb"\x00s([^\x01]+)\x01children \d+ (\d+)")
 _IMPORTED_BYTES_MAX = JOURNAL_BYTES_MAX + 2 * STEPS_MAX
 """The state of a step may get longer after the step was admitted."""
 
@@ -64,7 +66,7 @@ class Step(msgspec.Struct, omit_defaults=True):
     children: Children | UnsetType = UNSET
     """The jobs that the step has started."""
     beside: StepHashes | UnsetType = UNSET
-    """Identifies the steps that were running when this one failed."""
+    """Identifies the steps that were running when this one failed, if it was the first to fail."""
 
 
 class Signal(msgspec.Struct):
@@ -157,6 +159,11 @@ def decode_journal(stored: bytes) -> Journal:
         if step.signals and step.state == "received" and (winner := _first_awaited(step, journal.signals)):
             step.signal = winner.name
     return journal
+
+
+def wake_times(stored: bytes) -> dict[str, int]:
+    """For each step that waits for children: when the job was woken for them, or 0."""
+    return {name.decode(): int(woken_ms) for name, woken_ms in _OPEN_CHILDREN.findall(stored)}
 
 
 def _decode_parts(step: Step, value: bytes) -> None:

@@ -7,8 +7,8 @@ from typing import Annotated, Literal
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
-from simpul_server.api.names import Name, encode_names
-from simpul_server.limits import CHILDREN_MAX, JOURNAL_ERROR_BYTES_MAX, NACK_ERROR_LENGTH_MAX, STEPS_BESIDE_MAX
+from simpul_server.api.names import Name
+from simpul_server.limits import CHILDREN_MAX, JOURNAL_ERROR_BYTES_MAX, NACK_ERROR_LENGTH_MAX, STEPS_MAX
 from simpul_server.runtime import system_calls
 
 _STEM = "child-[0-9a-f]{20}"
@@ -20,8 +20,8 @@ ErrorType = Annotated[str, Meta(max_length=200)]
 ErrorText = Annotated[str, Meta(max_length=NACK_ERROR_LENGTH_MAX)]
 ChildCount = Annotated[int, Meta(ge=0, le=CHILDREN_MAX)]
 Digest = Annotated[str, Meta(max_length=64)]
-StepsBeside = Annotated[list[Name], Meta(max_length=STEPS_BESIDE_MAX)]
-StepHashes = Annotated[str, Meta(pattern="^[0-9a-f ]*$", max_length=9 * STEPS_BESIDE_MAX)]
+StepsBeside = Annotated[list[Name], Meta(max_length=STEPS_MAX)]
+StepHashes = Annotated[str, Meta(pattern="^[0-9a-f ]*$", max_length=9 * STEPS_MAX)]
 _ChildError = Annotated[str, Meta(max_length=JOURNAL_ERROR_BYTES_MAX)]
 
 
@@ -88,6 +88,6 @@ def new_stem() -> str:
     return f"child-{system_calls.random_bytes(10).hex()}"
 
 
-def hashes_of(beside: list[str]) -> str:
-    """The names of steps as lua/queue/lib/journal_failures.lua compares them. Raises FieldInvalid."""
-    return " ".join(sha1(name, usedforsecurity=False).hexdigest()[:8] for name in encode_names("beside", beside))
+def hashes_of(beside: list[bytes]) -> str:
+    """The names of steps as lua/queue/lib/journal_failures.lua compares them."""
+    return " ".join(sha1(name, usedforsecurity=False).hexdigest()[:8] for name in beside)

@@ -8,11 +8,13 @@ from simpul_server.api.names import Name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
+from simpul_server.limits import CHILDREN_CHECK_MS_MIN
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.delivery.admit import postpone_ms
+from simpul_server.queue.delivery.receipt_format import parse
 from simpul_server.queue.fields import TOPIC_DEFAULT, Receipt
 from simpul_server.queue.refusals import DELIVERY_ERRORS
-from simpul_server.queue.steps.journal import Journal, Step, decode_journal
+from simpul_server.queue.steps.journal import Journal, Step, decode_journal, wake_times
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
 
@@ -36,6 +38,8 @@ class RunJournal(Journal):
     delivery with this `delay_ms` and `count_attempt: false`."""
     now_ms: int | UnsetType = UNSET
     """Given if a step waits for its next attempt: the time, in milliseconds since 1970 by the clock of Redis."""
+    still_waiting: list[str] | UnsetType = UNSET
+    """Steps whose children have not ended. This run may suspend for them without /queue/children."""
 
 
 @operation(
@@ -56,4 +60,16 @@ async def steps(queues: QueueContext, request: StepsRequest) -> RunJournal:
     reply = await queues.call_on_delivery(STEPS, request)
     stored = decode_journal(reply.journal)
     is_retrying = any(step.failure and not step.failure.final for step in stored.steps)
-    return RunJournal(**msgspec.structs.asdict(stored), now_ms=reply.now_ms if is_retrying else UNSET)
+    journal = RunJournal(**msgspec.structs.asdict(stored), now_ms=reply.now_ms if is_retrying else UNSET)
+    # A failed attempt may have used up a wake-up without storing the outcomes.
+    if any(step.children for step in stored.steps) and parse("receipt", request.receipt).delivery.startswith("1."):
+        journal.still_waiting = _still_waiting(stored, wake_times(reply.journal), reply.now_ms) or UNSET
+    return journal
+
+
+def _still_waiting(journal: Journal, woken_ms: dict[str, int], now_ms: int) -> list[str]:
+    """A job that was just woken for some children need not check the others. Any other run checks all."""
+    if now_ms - max(woken_ms.values(), default=0) >= CHILDREN_CHECK_MS_MIN:
+        return []
+    others = ((step.name, step.children) for step in journal.steps if step.children and woken_ms.get(step.name) == 0)
+    return [name for name, children in others if children.published == children.count and not children.failures]

@@ -36,7 +36,7 @@ class SuspendRequest(msgspec.Struct, forbid_unknown_fields=True):
     """`sleep`; `wait` for a signal; `retry` after /queue/fail-step; `children` after /queue/children."""
     duration_ms: DelayMs | None = None
     """Milliseconds of the sleep, or until the wait times out, from the first request with this name. Without it, a wait
-    has no timeout. For children: the `check_in_ms` of /queue/children."""
+    has no timeout. For children: the `check_in_ms` of /queue/children, if any."""
     topic: Name = TOPIC_DEFAULT
     subscription: Name | None = None
     request_id: RequestId | None = None
@@ -75,7 +75,7 @@ async def suspend(queues: QueueContext, request: SuspendRequest) -> Suspension:
     The job is `delayed` meanwhile. It keeps its ordering key, and the delivery does not count as an attempt. It
     also wakes for the retries and children of its other steps.
     """
-    if request.kind in ("sleep", "children") and request.duration_ms is None:
+    if request.kind == "sleep" and request.duration_ms is None:
         raise FieldMissing(field="duration_ms")
     if request.kind != "wait" and request.signals:
         raise FieldInvalid(field="signals", reason="is possible only for a wait")

@@ -69,3 +69,13 @@ async def test_redrive_forgets_a_failure_unless_a_later_step_began_after_it(job:
     assert (await job.ask("/queue/redrive", topic="t"))["redriven"] == len(beside)
     found = await job.ask("/queue/find", topic="t", id="j")
     assert found["journal"]["steps"] == (steps[::2] if beside else steps)
+
+
+async def test_only_the_first_failure_stores_the_steps_beside_it(job: Parent) -> None:
+    await job.start()
+    await job.children(1, name="2")
+    await job.run_children(fails=True)
+    beside = [str(number) for number in range(STEPS_MAX)]
+    steps = [await fail(job, name=name, beside=beside) for name in "01"]
+    steps.append((await job.children(1, name="2", beside=beside))["step"])
+    assert ["beside" in step for step in steps] == [True, False, False]
