@@ -15,7 +15,7 @@ if count <= 0 then
   return { OK, {}, {}, total }
 end
 local first = redis.call("ZCOUNT", KEYS.expiring, cancelling_band, "+inf") + ARGV.offset
-local ids, fields = redis.call("ZREVRANGE", KEYS.expiring, first, first + count - 1), {}
+local ids, fields = redis.call("ZRANGE", KEYS.expiring, first, first + count - 1, "REV"), {}
 for at, id in ipairs(ids) do
   fields[at] = job_field .. id
 end

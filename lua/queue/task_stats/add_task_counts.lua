@@ -49,7 +49,7 @@ redis.call("PEXPIRE", KEYS.task_counts, 25 * hour_ms)
 if ARGV.failing ~= "" then
   local outdated = redis.call("ZCOUNT", KEYS.failing_queues, "-inf", now_ms - hour_ms)
   if outdated > 0 then
-    redis.call("ZREMRANGEBYRANK", KEYS.failing_queues, 0, math.min(outdated, 100) - 1)
+    redis.call("ZPOPMIN", KEYS.failing_queues, math.min(outdated, 100))
   end
   redis.call("ZADD", KEYS.failing_queues, now_ms, ARGV.failing)
   redis.call("PEXPIRE", KEYS.failing_queues, hour_ms)
