@@ -20,6 +20,8 @@ class Pitfalls:
     def __init__(self, attempt: Attempt) -> None:
         self._attempt = attempt
         self.has_cleanup = False
+        self.has_polled_cancel = False
+        """Whether `is_cancelled` has returned true."""
         self._errors: dict[str, BaseException] = {}
         """The errors that are not stored, by the names of their steps."""
         self._handlers: dict[str, str] = {}

@@ -1,0 +1,39 @@
+"""Carries cleanups, failed steps and children through the export of a client before 0.7.0.
+
+Such a client drops the fields of a journal that it does not know, but keeps all headers. So an exported message repeats
+these fields in a header, and an import takes them from there.
+"""
+
+import msgspec
+from msgspec import UNSET, UnsetType
+from msgspec.structs import replace
+
+from simpul_server.error_registry import FieldInvalid
+from simpul_server.queue.steps.journal import ImportedJournal, Journal
+
+_HEADER = "simpul-journal"
+
+
+def with_journal_header(headers: dict[str, str] | None, journal: Journal | UnsetType) -> dict[str, str] | None:
+    if journal is UNSET:
+        return headers
+    steps = [replace(step, result=UNSET) for step in journal.steps if step.failed_attempts or step.children]
+    if not steps and not journal.cleanups:
+        return headers
+    return {**(headers or {}), _HEADER: msgspec.json.encode(Journal(steps, [], [], journal.cleanups)).decode()}
+
+
+def restore_from_header(prefix: str, headers: dict[str, str] | None, journal: ImportedJournal) -> None:
+    """Removes the header, and adds what the journal lacks. Raises FieldInvalid."""
+    if not headers or _HEADER not in headers:
+        return
+    try:
+        carried = msgspec.json.decode(headers.pop(_HEADER), type=ImportedJournal)
+    except (ValueError, RecursionError) as error:
+        raise FieldInvalid(field=f"{prefix}headers.{_HEADER}", reason=f"is damaged: {error}") from None
+    if journal.cleanups is UNSET:
+        journal.cleanups = carried.cleanups
+    by_name = {step.name: step for step in carried.steps}
+    for position, step in enumerate(journal.steps):
+        if step.name in by_name and not (step.failed_attempts or step.children):
+            journal.steps[position] = replace(by_name[step.name], result=step.result)
