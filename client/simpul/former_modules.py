@@ -22,6 +22,7 @@ _MOVED = {
     "simpul.batching": "simpul.queue.publishing",
     "simpul.blocking.background_workers": "simpul.blocking.workers",
     "simpul.blocking.crew": "simpul.blocking.workers",
+    "simpul.blocking.wire": "simpul.transport.blocking_connection",
     "simpul.cache_calls": "simpul.cache.cache_calls",
     "simpul.message": "simpul.queue.failure",
     "simpul.queue.argument_loss": "simpul.tasks.argument_loss",

@@ -10,7 +10,7 @@ from time import monotonic
 from weakref import finalize
 
 from simpul.blocking.silent_nodes import SilentNodes
-from simpul.blocking.wire import Connection
+from simpul.transport.blocking_connection import Connection
 from simpul.transport.call import Call
 from simpul.transport.lost_waits import CHECK_TIMEOUT_S, FIRST_CHECK_S, WaitCheck, WaitLost
 from simpul.transport.nodes import Headers

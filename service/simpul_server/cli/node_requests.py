@@ -18,6 +18,7 @@ from simpul.common.saved_text import trimmed
 from simpul.transport.api_key import find_key, headers_with
 from simpul.transport.nodes import addresses
 
+from simpul_server import __version__
 from simpul_server.access.credential import Credential
 from simpul_server.cli.common import DATA_DEFAULT, Failure, Misuse, data_option, note
 from simpul_server.settings import cluster_secret, config
@@ -29,6 +30,8 @@ LIVES_S = 2.0
 _CONCURRENCY_MAX = 8
 _REDIRECTS_MAX = 10
 """Only reads follow redirects, such as that of a proxy from http to https."""
+_HEADERS = {"Content-Type": "application/json", "User-Agent": f"simpul/{__version__}"}
+"""Some firewalls refuse a request without a User-Agent."""
 _NAME_MISMATCH = (62, 64)
 """OpenSSL's verification codes for a certificate that lacks the host name or the IP address."""
 
@@ -100,12 +103,12 @@ class Node:
         # These are imported only when they are needed, because the import takes longer than most commands.
         from http.client import HTTPException  # noqa: PLC0415
 
-        from simpul.blocking.wire import Connection  # noqa: PLC0415
+        from simpul.transport.blocking_connection import Connection  # noqa: PLC0415
         from simpul.transport.call import Call  # noqa: PLC0415
         from simpul.transport.response_errors import why_failed  # noqa: PLC0415
 
         url, target, data = self.url, path, b"" if body is None else json.dumps(body).encode()
-        headers = {"Content-Type": "application/json", **headers_with(key or None)}
+        headers = _HEADERS | headers_with(key)
         try:
             for _ in range(_REDIRECTS_MAX + 1):
                 with closing(Connection(url, headers, _tls(url, tls_name), timeout_s)) as connection:
@@ -114,8 +117,10 @@ class Node:
                 if data or response.redirects_to is None:
                     break
                 moved = urlsplit(urljoin(url + target, response.redirects_to))
+                if moved.scheme not in ("http", "https"):
+                    break
                 url, target = f"{moved.scheme}://{moved.netloc}", urlunsplit(("", "", moved.path, moved.query, ""))
-            if response.status != HTTPStatus.OK:
+            if response.status >= HTTPStatus.MULTIPLE_CHOICES:
                 raise _refusal(self.url, response.status, response.content)
             return json.loads(response.content)
         except (OSError, HTTPException, ValueError) as error:

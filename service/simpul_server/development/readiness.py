@@ -122,6 +122,10 @@ async def _request(url: str, path: str, fields: dict[str, Any] | None = None) ->
         with closing(await Connector(endpoint, None, WeakSet()).connect(PATIENCE_S)) as connection:
             response = await connection.request(endpoint.encode(call, {}), monotonic() + PATIENCE_S)
         found = json.loads(response.content)
+    except json.JSONDecodeError:
+        return 0, {"detail": f"it responds with status {response.status}, but not with JSON"}
+    except ConnectionResetError:
+        return 0, {"detail": "it closed the connection"}
     except (OSError, ValueError) as error:
         return 0, {"detail": f"it does not respond ({why_failed(error, url)})"}
     return response.status, found if isinstance(found, dict) else {}

@@ -1,34 +1,56 @@
-"""How commands reach nodes: through redirects, and at addresses that are in no certificate, as on Kubernetes."""
+"""How commands reach nodes: through proxies, and at addresses that are in no certificate, as on Kubernetes."""
 
 import socket
+import subprocess
+import sys
+from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from threading import Thread
 
 import pytest
 
+from simpul_server.cli.common import Failure
 from simpul_server.cli.node_requests import Node, from_each
 from tests.harness.certificates import make_certificates, settings_of, trusting
 from tests.harness.support import DEADLINE_S
 from tests.server.http.loop_node import shared_loop_node
 
 
-class RedirectingProxy(BaseHTTPRequestHandler):
+class Proxy(BaseHTTPRequestHandler):
+    """Responds to /STATUS/LOCATION. Like some firewalls, it refuses a request without a User-Agent."""
+
     def do_GET(self) -> None:
-        self.send_response(200 if self.path.startswith("/new/") else 301)
-        self.send_header("Location", f"/new{self.path}")
+        _, status, location = self.path.split("/", 2)
+        self.send_response(int(status) if self.headers["User-Agent"] else 403)
+        self.send_header("Location", location)
         self.end_headers()
-        self.wfile.write(f'"{self.path}"'.encode())
+        self.wfile.write(f'"{location}"'.encode())
 
 
-def test_read_follows_a_redirect() -> None:
-    with HTTPServer(("127.0.0.1", 0), RedirectingProxy) as proxy:
-        Thread(target=proxy.serve_forever, args=(0.01,)).start()
-        try:
-            node = Node(f"http://127.0.0.1:{proxy.server_port}")
-            assert node.get("/locks?prefix=a%2Fb", DEADLINE_S) == "/new/locks?prefix=a%2Fb"
-        finally:
-            proxy.shutdown()
+@pytest.fixture(scope="module")
+def proxy() -> Iterator[Node]:
+    with HTTPServer(("127.0.0.1", 0), Proxy) as server:
+        Thread(target=server.serve_forever, args=(0.01,)).start()
+        yield Node(f"http://127.0.0.1:{server.server_port}")
+        server.shutdown()
+
+
+@pytest.mark.parametrize("status", [200, 203])
+def test_read_follows_a_redirect_and_accepts_any_success(proxy: Node, status: int) -> None:
+    assert proxy.get(f"/301//{status}/locks?prefix=a%2Fb", DEADLINE_S) == "locks?prefix=a%2Fb"
+
+
+def test_redirect_to_another_protocol_is_not_followed(proxy: Node) -> None:
+    with pytest.raises(Failure, match="status 301"):
+        proxy.get(f"/301/{proxy.url.replace('http', 'wss')}/200/locks", DEADLINE_S)
+
+
+@pytest.mark.slow
+def test_request_does_not_import_the_whole_client(proxy: Node) -> None:
+    request = f"from {Node.__module__} import Node; Node({proxy.url!r}).get('/200/', {DEADLINE_S})"
+    code = f"import sys; {request}; assert 'simpul.blocking' not in sys.modules"
+    subprocess.run([sys.executable, "-c", code], check=True)
 
 
 @pytest.mark.slow

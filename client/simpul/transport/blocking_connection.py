@@ -1,4 +1,4 @@
-"""One connection of the blocking client to a node."""
+"""One blocking connection to a node. The operator's commands use it too, without the cost of importing blocking/."""
 
 from __future__ import annotations
 
