@@ -26,22 +26,22 @@ def test_every_new_place_exists() -> None:
         assert heading in {"", *page(f"docs/{name}").anchors}, old
 
 
-def test_every_heading_of_the_last_release_exists_or_has_moved() -> None:
+def test_every_heading_of_the_last_release_keeps_its_anchor() -> None:
+    """GitHub does not read moved.json, so a heading that has moved leaves an `<a id>` beside a link."""
     require_commit(LAST_RELEASE)
     lost = []
     for name in _pages_of(LAST_RELEASE):
         before = Page(ROOT / "docs" / name, _git("show", f"{LAST_RELEASE}:docs/{name}"))
         if name in documents():
             removed = before.anchors - page(f"docs/{name}").anchors
-            lost += [f"{name}#{heading}" for heading in removed if f"{name}#{heading}" not in moved()]
-    assert not lost
+            lost += [f"{name}#{heading}" for heading in removed]
+    assert lost == []
 
 
 def test_the_split_page_forwards_each_old_heading_on_github_and_in_the_viewer() -> None:
     require_commit("536836cf")
     now = page("docs/operate/change.md")
     for heading in Page(now.path, _git("show", f"536836cf:{now.name}")).anchors - {"change-a-running-cluster"}:
-        assert heading in now.anchors
         assert moved()[f"operate/change.md#{heading}"].removeprefix("operate/") in now.links
 
 

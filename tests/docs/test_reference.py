@@ -66,7 +66,7 @@ OTHER_WORDS = {
     # options of the integrations, and error codes of the TypeScript client
     *("evict_without_timeout", "table_name", "signal_timeout", "job_suspended"),
     # fixtures of the tests
-    *("DEADLINE_S", "shared_cluster", "shared_loop_node"),
+    *("DEADLINE_S", "shared_cluster", "shared_loop_node", "needs_memory"),
     # variables of the client, and its setting for pytest
     *("SIMPUL_KEY", "SIMPUL_KEY_FILE", "SIMPUL_TEST_URL", "SIMPUL_URL", "SIMPUL_MOVABLE_TIME", "simpul_real"),
     "SIMPUL_ONLY_WITH_FIXTURE",
