@@ -822,7 +822,7 @@ class Runner:
     def peek(self, state: str, *, topic: str = "topic", offset: int = 0, limit: int = 100) -> list[tuple[bytes, ...]]:
         """Groups of id, time, delivered, record and reason."""
         fields = self.call("queue.peek", topic, state=state, offset=offset, limit=limit).fields
-        return [row[:5] for row in zip(*[iter(fields[1])] * 9, strict=True)]
+        return [row[:5] for row in zip(*[iter(fields[1])] * 7, strict=True)]
 
     def peek_ids(self, state: str, **args: Any) -> list[str]:
         return [row[0].decode() for row in self.peek(state, **args)]

@@ -6,12 +6,12 @@
 --   offset: number of messages to skip
 --   limit: maximum number of messages to show, at most 100
 --   ids?: the ids, with a <nul> between them; `state` is then ignored
---   with_journals?: 1 = also read the journals of delayed messages
+--   with_journals?: 1 = also reply with the states, and the journals of delayed messages
 -- Replies:
---   OK next messages[id:text at_ms:digits delivered:bytes record:bytes reason:text traceback?:text job?:bytes state?:text
---     journal?:bytes] now_ms: next is the offset of the following page, -1 at the end; at_ms is the end of the delay or of the
---     visibility timeout, the time at which it became a dead letter, or until which it is kept; delivered and job are described
---     in queue/lib/record; each may be empty; now_ms is Redis time
+--   OK next messages[id:text at_ms:digits delivered:bytes record:bytes reason:text traceback?:text job?:bytes] now_ms
+--     states?:array journals?:array: next is the offset of the following page, -1 at the end; at_ms is the end of the delay or of
+--     the visibility timeout, the time at which it became a dead letter, or until which it is kept; delivered and job are
+--     described in queue/lib/record; each may be empty; now_ms is Redis time; states and journals have one item for each message
 -- Complexity: O(log m + n) with m messages in the state and n = limit; O(offset) in a list. Beyond the first 10 000 of a list,
 --   a message that was removed and published again may be shown twice
 -- Retry: read-only
@@ -84,6 +84,7 @@ local function page()
 end
 
 local found, out, bytes, next_offset = page(), {}, 0, -1
+local states, journals = {}, {}
 if #found == 2 * limit then
   next_offset = offset + limit
 end
@@ -118,8 +119,10 @@ for at = 1, #found, 2 do
     out[#out + 1] = without_claim(reason)
     out[#out + 1] = traceback or ""
     out[#out + 1] = job or ""
-    out[#out + 1] = state
-    out[#out + 1] = journal
+    states[#states + 1], journals[#journals + 1] = state, journal
   end
+end
+if ARGV.with_journals == "1" then
+  return { OK, next_offset, out, redis_now_ms(), states, journals }
 end
 return { OK, next_offset, out, redis_now_ms() }

@@ -6,15 +6,28 @@
 --   cursor: of HSCAN, 0 = from the beginning
 --   after?: in the first step of HSCAN, only the ids that sort after this one are read
 -- Replies:
---   OK cursor:text after:text total messages[id:text record:bytes error:text reason:text]: the arguments for the next page, 0 and
---     empty at the end; total is the number of messages in the queue; record is described in queue/lib/record
+--   OK cursor:text after:text total messages[id:text record:bytes error:text reason:text retries:bytes]: the arguments for the
+--     next page, 0 and empty at the end; total is the number of messages in the queue; record is described in queue/lib/record;
+--     retries are the journal's entries of the steps that a delayed job will retry
 -- Complexity: O(1): about 200 fields, 50 messages or 256 KiB, and then the rest of one step of HSCAN, which returns all of
 --   a hash in its compact encoding
 -- Retry: read-only
---- @use queue/lib/count, queue/lib/record
+--- @use queue/lib/count, queue/lib/journal, queue/lib/record
 local steps_max, messages_max, bytes_max = 50, 50, 262144
 -- HSCAN returns the values too, and each may have 1 MiB.
 local fields_per_step = "4"
+
+local function retries_in(journal)
+  local retries = {}
+  if string.find(journal, "\1retrying ", 1, true) then
+    for _, step in ipairs(entries_in(journal, step_section)) do
+      if state_of(step) == "retrying" then
+        retries[#retries + 1] = step
+      end
+    end
+  end
+  return table.concat(retries)
+end
 
 local total = redis.call("LLEN", KEYS.ready) - (redis.call("HGET", KEYS.removed, "") or 0) + count_finished(KEYS.expiring)
 for _, set in ipairs({ KEYS.delayed, KEYS.inflight, KEYS.urgent, KEYS.ordering_queue, KEYS.dead }) do
@@ -40,11 +53,14 @@ for _ = 1, steps_max do
     table.sort(ids)
   end
   for _, id in ipairs(ids) do
-    local delivered, reason = unpack(redis.call("HMGET", KEYS.messages, delivery_field .. id, reason_field .. id))
+    local delivered, reason, has_journal =
+      unpack(redis.call("HMGET", KEYS.messages, delivery_field .. id, reason_field .. id, journal_field .. id))
+    local journal = has_journal and redis.call("ZSCORE", KEYS.delayed, id) and read_journal(KEYS.messages, id) or ""
     local payload = KEYS.shared and (redis.call("HGET", KEYS.shared, id) or "null") or ""
-    count, bytes = count + 1, bytes + #payload + #(delivered or "")
-    reply[4 * count + 1], reply[4 * count + 2] = id, records[id] .. payload
-    reply[4 * count + 3], reply[4 * count + 4] = error_of(delivered or ""), without_claim(reason)
+    count, bytes = count + 1, bytes + #payload + #(delivered or "") + 4 * #journal -- as in queue.peek
+    reply[5 * count], reply[5 * count + 1] = id, records[id] .. payload
+    reply[5 * count + 2], reply[5 * count + 3] = error_of(delivered or ""), without_claim(reason)
+    reply[5 * count + 4] = retries_in(journal)
     if can_split and bytes > bytes_max then
       reply[3] = id
       return reply

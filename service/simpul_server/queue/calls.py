@@ -6,6 +6,8 @@ Arguments stay JSON text, because decoding would round numbers and be slow for l
 import json
 import re
 from base64 import b64decode
+from collections.abc import Iterator
+from itertools import chain
 from typing import NamedTuple
 
 import msgspec
@@ -21,8 +23,8 @@ _decode_string = json.JSONDecoder(strict=False).decode
 class Call(NamedTuple):
     text: str
     """For people: `fulfil(4711, express=True)`. A long one is cut."""
-    parts: list[str]
-    """The task and all arguments, without the escapes of JSON; for Celery also the task's id."""
+    parts: Iterator[str]
+    """The task and all arguments, without the escapes of JSON; for Celery also the task's id. Computed lazily."""
 
 
 class _CeleryHeaders(msgspec.Struct):
@@ -91,7 +93,7 @@ def unescaped(text: str) -> str:
 
 def _task_call(call: _TaskCall, *other_parts: str) -> Call:
     args, kwargs = spaced(call.args), spaced(call.kwargs)
-    return Call(_format(call.task, args, kwargs), [call.task, unescaped(args), unescaped(kwargs), *other_parts])
+    return Call(_format(call.task, args, kwargs), chain((call.task, *other_parts), map(unescaped, (args, kwargs))))
 
 
 def _celery_call(envelope: _Envelope) -> Call:
@@ -107,7 +109,7 @@ def _celery_call(envelope: _Envelope) -> Call:
     except ValueError:  # compressed, or of another serializer
         args = kwargs = ""
     shown = headers.argsrepr or args, headers.kwargsrepr or kwargs
-    parts = [headers.task, headers.id or "", unescaped(args), unescaped(kwargs), *shown]
+    parts = chain((headers.task, headers.id or "", *shown), map(unescaped, (args, kwargs)))
     return Call(_format(headers.task, *shown), parts)
 
 

@@ -1,5 +1,6 @@
 """/queue/search and the descriptions of /queue/peek, through the operations and the real scripts."""
 
+import asyncio
 import json
 from base64 import b64encode
 from typing import Any
@@ -8,7 +9,8 @@ import pytest
 from msgspec import Raw
 
 from simpul_server.queue.admin import peek, search
-from simpul_server.queue.calls import call_of
+from simpul_server.queue.calls import Call, call_of
+from simpul_server.runtime.time_slices import TimeSlice
 from tests.harness.direct_node import DirectNode
 from tests.server.queue.jobs.test_steps import HOUR_MS, deliver, start
 
@@ -151,3 +153,38 @@ async def test_peek_describes_what_a_job_waits_for_only_if_asked(node: DirectNod
     (described,) = (await node.ask("/queue/peek", topic="t", ids=["unknown", "j"], describe=True))["messages"]
     assert [step["name"] for step in described.pop("waits")] == ["approved"]
     assert (await node.ask("/queue/peek", topic="t", state="delayed"))["messages"] == [described]
+
+
+async def test_search_finds_a_job_by_the_error_of_the_step_that_it_retries(node: DirectNode) -> None:
+    delivery = await start(node)
+    failure = {"attempt": 1, "type": "OSError", "error": 'no "label"' + "." * 600, "retry_in_ms": HOUR_MS}
+    await node.ask("/queue/fail-step", **delivery, name="ship", **failure)
+    await node.ask("/queue/step", **delivery, name="charge", result="paid")
+    await node.ask("/queue/suspend", **delivery, name="ship", kind="retry")
+    assert await found(node, 'OSError: no "label"') == {"j": "delayed"}
+    assert await found(node, "paid") == {}
+
+
+async def test_matches_in_other_states_do_not_end_a_search_page(node: DirectNode) -> None:
+    await node.ask("/queue/publish", topic="t", messages=[{"data": job()}] * 600)
+    page = await node.ask("/queue/search", topic="t", text="fulfil", state="dead")
+    assert (page["messages"], page["cursor"]) == ([], None)
+
+
+async def test_search_and_describe_yield_to_the_event_loop_between_payloads(
+    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    events = list[str]()
+
+    def record(data: Raw) -> Call | None:
+        events.append("payload")
+        asyncio.get_running_loop().call_soon(events.append, "other request")
+        return call_of(data)
+
+    await node.ask("/queue/publish", topic="t", messages=[{"data": job()}] * 3)
+    monkeypatch.setattr(TimeSlice, "is_over", True)
+    for module in (peek, search):
+        monkeypatch.setattr(module, "call_of", record)
+    await node.ask("/queue/peek", topic="t", describe=True)
+    await found(node, "fulfil")
+    assert events == ["payload", "other request"] * 9

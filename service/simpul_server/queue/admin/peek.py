@@ -20,6 +20,7 @@ from simpul_server.queue.publishing.message import Message
 from simpul_server.queue.records import FinishedState, expiry_of, job_of, last_delivery, message_of
 from simpul_server.queue.steps.journal import Step, decode_journal
 from simpul_server.queue.topics import Topic
+from simpul_server.runtime.time_slices import TimeSlice
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Record, Reply
@@ -156,8 +157,10 @@ async def peek(queues: QueueContext, request: PeekRequest) -> PeekedPage:
         next_offset = reply.next
     if not reply.messages:
         await check_known(queues, topic)
-    fields_of = described_fields if request.describe else stored_fields
-    messages = [Peeked(**fields_of(stored.id, stored)) for stored in reply.messages]
+    if request.describe:
+        messages = [Peeked(**fields) for _, fields in await described_fields(reply)]
+    else:
+        messages = [Peeked(**stored_fields(stored.id, stored)) for stored in reply.messages]
     return PeekedPage(messages, next_offset if next_offset >= 0 else None, reply.now_ms)
 
 
@@ -185,12 +188,18 @@ async def _newest_finished(queues: QueueContext, topic: Topic, offset: int, limi
     return reply, next_offset if next_offset < times.total else -1
 
 
-def described_fields(message_id: str, found: Record) -> dict[str, Any]:
-    """The fields of Peeked."""
-    fields = stored_fields(message_id, found)
-    call = call_of(fields["message"].data)
-    waits = [step for step in decode_journal(found.journal).steps if step.state in ("sleeping", "waiting")]
-    return fields | {"call": call and call.text, "waits": waits or None}
+async def described_fields(page: Reply, only_state: MessageState | None = None) -> list[tuple[str, dict[str, Any]]]:
+    """The state and the fields of Peeked for each message of a page that was read with its journals."""
+    described, time_slice = [], TimeSlice()
+    for stored, state, journal in zip(page.messages, map(bytes.decode, page.states), page.journals, strict=True):
+        if only_state in (None, state):
+            fields = stored_fields(stored.id, stored)
+            call = call_of(fields["message"].data)
+            waits = [step for step in decode_journal(journal).steps if step.state in ("sleeping", "waiting")]
+            described.append((state, fields | {"call": call and call.text, "waits": waits or None}))
+            if time_slice.is_over:
+                await time_slice.yield_to_loop()
+    return described
 
 
 def stored_fields(message_id: str, found: Record | Reply) -> dict[str, Any]:

@@ -25,7 +25,9 @@ from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT
 from simpul_server.queue.publishing.message import Message
 from simpul_server.queue.records import message_of
+from simpul_server.queue.steps.journal import decode_journal
 from simpul_server.queue.topics import Topic
+from simpul_server.runtime.time_slices import TimeSlice
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Record
@@ -104,20 +106,21 @@ async def search(queues: QueueContext, request: SearchRequest) -> SearchPage:
     spellings = _spellings(request.text)
     # Other fields of the hash begin with a control character, and <nul> separates ids.
     ids = [request.text] if not request.cursor and min(request.text) >= " " else []
-    scanned = bytes_read = 0
-    for _ in range(_CALLS_MAX):
+    matches, scanned, bytes_read = list[SearchMatch](), 0, 0
+    for calls in range(1, _CALLS_MAX + 1):
         page = await queues.scripts.call(SEARCH, topic, cursor=str(cursor.position), after=cursor.after)
         cursor = _Cursor(int(page.cursor), page.after)
-        for stored in page.messages:
-            scanned, bytes_read = scanned + 1, bytes_read + len(stored.record)
-            content = _SEPARATOR.join(map(str.casefold, _searched_texts(stored)))
-            if stored.id != request.text and any(spelling in content for spelling in spellings):
-                ids.append(stored.id)
-        if cursor == _Cursor() or len(ids) >= PEEK_MAX or bytes_read > SCRIPT_READ_BYTES_MAX:
-            break
+        scanned += len(page.messages)
+        bytes_read += sum(len(stored.record) + len(stored.retries) for stored in page.messages)
+        ids += [found for found in await _matching_ids(page.messages, spellings) if found != request.text]
+        is_last = cursor == _Cursor() or calls == _CALLS_MAX or bytes_read > SCRIPT_READ_BYTES_MAX
+        if is_last or len(matches) + len(ids) >= PEEK_MAX:
+            in_state, now_ms = await _read_matches(queues, topic, ids, request.state)
+            matches, ids = matches + in_state, []
+            if is_last or len(matches) >= PEEK_MAX:
+                break
     if not page.total:
         await check_known(queues, topic)
-    matches, now_ms = await _read_matches(queues, topic, ids, request.state)
     next_cursor = None if cursor == _Cursor() else urlsafe_b64encode(msgspec.msgpack.encode(cursor)).decode()
     return SearchPage(matches, next_cursor, scanned, page.total, now_ms)
 
@@ -134,6 +137,17 @@ def _spellings(text: str) -> set[str]:
     return {form.casefold() for form in (text, unicodedata.normalize("NFC", text), unicodedata.normalize("NFD", text))}
 
 
+async def _matching_ids(messages: list[Record], spellings: set[str]) -> list[str]:
+    ids, time_slice = [], TimeSlice()
+    for stored in messages:
+        content = _SEPARATOR.join(map(str.casefold, _searched_texts(stored)))
+        if any(spelling in content for spelling in spellings):
+            ids.append(stored.id)
+        if time_slice.is_over:
+            await time_slice.yield_to_loop()
+    return ids
+
+
 def _searched_texts(stored: Record) -> Iterator[str]:
     message = message_of(stored.record)
     yield from (stored.id, message.key or "", stored.error, stored.reason)
@@ -141,6 +155,9 @@ def _searched_texts(stored: Record) -> Iterator[str]:
         yield from (call.text, *call.parts)
     else:
         yield from (bytes(message.data).decode(errors="replace"), unescaped(spaced(message.data)))
+    if stored.retries:
+        failures = (step.failure for step in decode_journal(stored.retries).steps)
+        yield from (f"{failure.type}: {failure.error}" for failure in failures if failure)
     if message.headers is not None:
         headers = msgspec.json.decode(message.headers)
         yield from (headers[name] for name in _DEAD_LETTER_HEADERS if name in headers)
@@ -153,10 +170,9 @@ async def _read_matches(
     matches = []
     while True:
         page = await peek_ids(queues, topic, ids)
-        for stored in page.messages:
-            if state in (None, stored.state):
-                fields = described_fields(stored.id, stored)
-                matches.append(SearchMatch(**fields | {"state": fields["state"] or stored.state}))
+        for listed_state, fields in await described_fields(page, state):
+            fields["state"] = fields["state"] or listed_state
+            matches.append(SearchMatch(**fields))
         if page.next < 0:
             return matches, page.now_ms
         ids = ids[page.next :]

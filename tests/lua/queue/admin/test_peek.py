@@ -38,7 +38,7 @@ def test_paging_covers_ready_messages_with_and_without_priority(run: Runner) -> 
     while offset >= 0 and len(seen) < 20:
         reply = run.call("queue.peek", "topic", state="ready", offset=offset, limit=3)
         offset = reply.fields[0]
-        seen += [message_id.decode() for message_id in reply.fields[1][::9]]
+        seen += [message_id.decode() for message_id in reply.fields[1][::7]]
     assert seen == [f"h{number}" for number in range(5)] + [f"m{number}" for number in range(5)]
 
 

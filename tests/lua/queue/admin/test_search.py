@@ -8,6 +8,6 @@ def test_large_records_are_split_over_calls_and_each_is_read(run: Runner) -> Non
     pages, cursor = list[list[bytes]](), b"0"
     while not pages or cursor != b"0":
         cursor, _, total, *fields = run.call("queue.search", "topic", cursor=cursor).fields
-        pages.append(fields[::4])
+        pages.append(fields[::5])
     assert len(pages) > 1
     assert len(set().union(*pages)) == total == 60
