@@ -35,6 +35,8 @@ def test_search_shows_calls_in_all_states_and_acts_only_on_selected_matches(page
     page.get_by_label("Search in").select_option("dead")
     search(page, "<b>zoë/%")
     expect(page.get_by_role("status")).to_contain_text("found 1.")
+    expect(page.locator("pre")).to_have_count(0)  # large payloads are rendered only when they are opened
+    page.set_viewport_size({"width": 375, "height": 800})
     page.get_by_label("Select all of this page").check()
     confirm(page, "Redrive selected")
     expect(page.get_by_text("No message contains this text.")).to_be_visible()
@@ -84,6 +86,7 @@ def test_delayed_jobs_say_what_they_wait_for_and_the_page_sends_a_signal(page: P
     open_page(page, "topics", "waits", "delayed")
     for name, wait in (("asks", "signals “yes” or “no”"), ("naps", "sleeps"), ("ships", "retries the step “ship”")):
         expect(page.get_by_role("row", name=name)).to_contain_text(wait)
+    expect(page.get_by_role("row", name="ships")).to_contain_text("OSError: down")
     page.get_by_role("link", name="ships").click()
     expect(page.get_by_role("row", name="ship retrying 1 failed")).to_contain_text("OSError: down")
     open_page(page, "topics", "waits", "job", "asks")
@@ -106,6 +109,18 @@ def test_parent_and_children_link_each_other(page: Page, node: NodeProcess) -> N
     page.get_by_role("link", name="album", exact=True).click()
     page.get_by_role("link", name="List with states").click()
     expect(page.get_by_role("status")).to_contain_text("found 12.")
+
+
+def test_parent_shows_why_its_child_failed(page: Page, node: NodeProcess) -> None:
+    step = {"name": "scan", "children_topic": "pages", "count": 1, "digest": "d"}
+    delivery = start(node, "books", "book")
+    node.ok("/queue/children", **delivery, **step, messages=[{"data": 0}])
+    child = node.ok("/queue/consume", topic="pages")
+    node.ok("/queue/bury", topic="pages", receipt=child["receipt"], reason="blurred")
+    node.ok("/queue/children", **delivery, **step)
+    open_page(page, "topics", "books", "job", "book")
+    expect(page.get_by_role("region", name="Child jobs")).to_contain_text("dead: blurred")
+    expect(page.get_by_role("region", name="Stored results")).to_contain_text("1 child failed")
 
 
 def test_job_with_a_released_cleanup_links_it_is_skipped_by_redrive_and_restarts(page: Page, node: NodeProcess) -> None:

@@ -4,7 +4,7 @@ import { html, useState } from "./vendor/htm-preact.js";
 import { parse, post, stringify } from "./api.js";
 import { Cancel, ForSome, RESTART_EFFECT, describe, failureOf, listOf, redrive } from "./messages.js";
 import { Action, JobLink, Json, Link, Name, Problem, Table, Whole, duration, moment, pathOf, plural, titleOf, useLive } from "./parts.js";
-import { anyOf, childCount, signalsOf, waitsOf } from "./waits.js";
+import { anyOf, childCount, errorOfStep, signalsOf, waitsOf } from "./waits.js";
 
 const UNFINISHED = ["ready", "delayed", "waiting", "inflight"];
 const NOT_SIGNALLED = { duplicate: "it has an earlier signal of this name", late: "its wait has timed out", ended: "it has ended" };
@@ -16,6 +16,7 @@ const CALL_EVERY_MS = 30_000;
 function stateOfStep({ state, signals, signal, failure, children }) {
   if (failure) return failure.final ? "failed" : "retrying";
   if (children && state === "waiting") return `waiting for ${childCount(children.count)}`;
+  if (children?.failures?.length) return `${childCount(children.failures.length)} failed`;
   if (signal) return `received “${signal}”`;
   return state === "waiting" && signals ? `waiting for ${anyOf(signals)}` : state.replace("_", " ");
 }
@@ -107,7 +108,7 @@ function Steps({ steps }) {
     steps.some(attemptsOf) && ["Attempts", (step) => attemptsOf(step) || ""],
     ["Stored", (step) => moment(step.at_ms)],
     ["Until", (step) => step.until_ms && moment(step.until_ms)],
-    ["Result", ({ failure, state, result }) => (failure ? code(`${failure.type}: ${failure.error}`) : state === "done" && json(result))],
+    ["Result", (step) => (step.failure ? code(errorOfStep(step)) : step.state === "done" && json(step.result))],
   ];
   return html`<${Table} label="Stored results" rows=${steps} idOf=${(step) => step.name} columns=${columns.filter(Boolean)} />`;
 }
@@ -117,7 +118,7 @@ function Children({ step: { state, children: { topic, stem, published, failures 
   const [shown, setShown] = useState(CHILDREN_SHOWN);
   const failed = new Map(state === "done" ? failures.map((failure) => [failure.index, failure]) : []);
   const indexes = [...new Set([...failed.keys(), ...Array(published).keys()])];
-  const outcomeOf = (failure) => failure && ` ${failure.state}${failure.error ? `: ${failure.error}` : ""}`;
+  const outcomeOf = (failure) => failure && ` ${[failure.state, failure.error || failure.reason].filter(Boolean).join(": ")}`;
   return html`${indexes.slice(0, shown).map((index) => html`<div><${JobLink} topic=${{ topic }} id=${`${stem}-${index}`} />${outcomeOf(failed.get(index))}</div>`)}
     <div class="actions">${indexes.length > shown && html`<button onClick=${() => setShown(shown * 10)}>Show more</button>`}
       <${Link} class="button" to=${pathOf({ topic }, "search", `${stem}-`)}>List with states<//></div>`;

@@ -1,9 +1,9 @@
 // The messages of a topic in one state, and what can be done to them.
 
-import { html, useState } from "./vendor/htm-preact.js";
+import { html, useMemo, useState } from "./vendor/htm-preact.js";
 import { post, stringify } from "./api.js";
 import { Action, Excerpt, JobLink, Json, Name, Problem, Table, duration, moment, plural, titleOf, useCursor, useLive } from "./parts.js";
-import { waitsOf } from "./waits.js";
+import { errorOfStep, waitsOf } from "./waits.js";
 
 export const STATE_TITLES = { ready: "Ready", delayed: "Delayed", inflight: "In flight", waiting: "Behind an ordering key", dead: "Dead letters", finished: "Finished" };
 const NO_MESSAGES = {
@@ -34,12 +34,17 @@ export async function describe(about, { newest_first, ...which }) {
   }
 }
 
+/** The beginning of a value as JSON in one line, with spaces at which it can wrap. */
+const previewOf = (data) => stringify(data).slice(0, PAYLOAD_SHOWN + 1)
+  .replace(/"(?:[^"\\]|\\.)*"?|\[]|{}|([[{,:])|([\]}])/g, (token, opening, closing) => (opening ? `${token} ` : closing ? ` ${token}` : token));
+
 /** A job's call, or a message's data in one line or wrapped over several. It opens to the whole message. */
 function Payload({ row: { call, message }, isWrapped }) {
-  const text = call ?? stringify(message.data, 1).replace(/\n */g, " ");
+  const [isOpen, setOpen] = useState(false);
+  const text = useMemo(() => call ?? previewOf(message.data), [message]);
   const isCut = call ? call.endsWith("…") : text.length > PAYLOAD_SHOWN;
-  return html`<details><summary class=${`payload${call ? " call" : ""}${call || isWrapped ? " wrapped" : ""}`}>${isCut ? html`${text.slice(0, PAYLOAD_SHOWN - 1)}… <u>Show all</u>` : text}</summary>
-    <${Json} value=${message} /></details>`;
+  return html`<details onToggle=${(event) => setOpen(event.target.open)}><summary class=${`payload${call ? " call" : ""}${call || isWrapped ? " wrapped" : ""}`}>${isCut ? html`${text.slice(0, PAYLOAD_SHOWN - 1)}… <u>Show all</u>` : text}</summary>
+    ${isOpen && html`<${Json} value=${message} />`}</details>`;
 }
 
 /** Redrives up to `most` dead letters. It stops there, because they may die again meanwhile. */
@@ -76,9 +81,9 @@ export async function purge(which, most = Infinity) {
 const kick = async (which) => `${plural((await post("/queue/kick", which)).kicked, "message")} can be delivered now.`;
 
 /** Why it failed. A dead letter that another topic sent here has that in its headers. */
-export const failureOf = ({ reason, error, traceback, message: { headers = {} } }) => ({
+export const failureOf = ({ reason, error, traceback, waits, message: { headers = {} } }) => ({
   reason: reason ?? headers["dead-reason"],
-  error: error ?? headers["dead-error"],
+  error: waits?.map(errorOfStep).findLast(Boolean) ?? error ?? headers["dead-error"],
   traceback: traceback ?? headers["dead-traceback"],
 });
 

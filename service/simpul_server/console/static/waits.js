@@ -7,6 +7,8 @@ export const isOpen = ({ state }) => state === "sleeping" || state === "waiting"
 /** The signals that would end a step. */
 export const signalsOf = (step) => (step.state === "waiting" && !step.children ? (step.signals ?? [step.name]) : []);
 
+export const errorOfStep = ({ failure }) => failure && `${failure.type}: ${failure.error}`;
+
 export const anyOf = (names) => new Intl.ListFormat("en", { type: "disjunction" }).format(names.map((name) => `“${name}”`));
 
 export const childCount = (number) => `${count(number)} ${number === 1 ? "child" : "children"}`;
