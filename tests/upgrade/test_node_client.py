@@ -49,7 +49,11 @@ def test_durable_jobs_work_with_a_node_of_release_0_5_0_and_new_features_say_wha
             const together = await Promise.all(["a", "b"].map((name) => step(name, () => name)));
             return [count, ...together, await waitForAny(["approved"]).catch(needed)];
           },
+          child: () => currentJob().child("a", tasks.call("fulfil", [])).catch(needed),
+          retry: () => currentJob().retrying().step("a", () => Promise.reject(new Error("down"))).catch(needed),
+          cleanup: () => currentJob().onFailure("a", tasks.call("fulfil", [])).catch(needed),
         });
+        for (const name of ["child", "retry", "cleanup"]) console.log(await (await tasks.enqueue(name, [])).result());
         const job = await tasks.enqueue("fulfil", []);
         console.log(...(await job.result()), await sp.rateLimit("a", { limit: 1, perMs: 1 }).catch(needed));
         await sp.close();
@@ -58,4 +62,4 @@ def test_durable_jobs_work_with_a_node_of_release_0_5_0_and_new_features_say_wha
         node = Release("3c2a413c", tmp_path).install(NodeProcess(tmp_path / "node", redis.url))
         with running([node]):
             printed = run("node", "old-node.js", cwd=folder, env={"PATH": os.environ["PATH"], "SIMPUL_URL": node.url})
-    assert printed.split() == ["1", "a", "b", "0.6.0", "0.6.0"]
+    assert printed.split() == ["0.7.0"] * 3 + ["1", "a", "b", "0.6.0", "0.6.0"]
