@@ -78,18 +78,6 @@ class Driver:
                 return False
         return True
 
-    async def catch_up_after_import(self) -> None:
-        """An import separates parents from their children until their periodic check, which takes a minute or more.
-        This brings that check forward. Children that have missed their parent's cancel meanwhile get their own."""
-        programs = self._scenario.programs()
-        for run in {run.id: run for run in self._history.find("run")}.values():
-            if any(operation["op"] == "children" for operation in walk(programs[run.job])):
-                self._node.ok("/queue/kick", topic=run.topic, ids=[run.id])
-            is_endless = programs[run.job][-1]["name"] in {job.cancel_at for job in self._scenario.jobs}
-            if is_endless and run.parent and not self.pending:
-                with suppress(MessageUnknown):
-                    await self._sp.job(run.topic, run.id).cancel()
-
     async def record_final_states(self) -> None:
         for topic, job_id in {(run.topic, run.id) for run in self._history.find("run")}:
             state = "unknown"

@@ -32,7 +32,6 @@ _FAIL_FAST_S = 5.0
 _ABOVE_MAXMEMORY_S = 1.0
 """For how long Redis stays there. Jobs need not make progress meanwhile."""
 _POLL_S = 0.05
-_QUIET_S = 1.0
 _FILLER = "job-programs-filler"
 _PACKAGE = "tests.job_programs.workers"
 _SIMPUL_WORKER = (sys.executable, "-P", "-m", "simpul", "worker")
@@ -121,8 +120,6 @@ class Trial:
             self._record_ended_processes()
             async with self._proxy.exclusive:
                 await self._driver.advance()
-                if self._is_stuck_after_import():
-                    await self._driver.catch_up_after_import()
                 if await self._driver.is_drained() and not model.unreleased_locks(self._history):
                     return await self._driver.record_final_states()
             if self._needs_room():
@@ -134,11 +131,6 @@ class Trial:
             elif time.monotonic() - progress_at > _FAIL_FAST_S and model.check(self._scenario, self._history):
                 return None
             await self._until_next_event()
-
-    def _is_stuck_after_import(self) -> bool:
-        if not self._history.find("fault", name="export_import") or self._driver.redis_percent >= 100:
-            return False
-        return time.time() - self._history.events()[-1].at > _QUIET_S
 
     def _progress(self) -> tuple[int, int]:
         """Counts the different events since the last fault. A job that is retried forever only repeats its events."""

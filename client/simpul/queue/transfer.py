@@ -442,18 +442,25 @@ def _at_line(number: int, error: SimpulError) -> SimpulError:
     return error
 
 
-def _lines(file: IO[bytes]) -> Iterator[tuple[int, _Line, int]]:
-    """Each line after the first, with its number and size. Raises ValueError unless the file is one whole export."""
+def _lines(file: IO[bytes], topic: str = "") -> Iterator[tuple[int, _Line, int]]:
+    """Each line after the first, with its number and size. Raises ValueError unless the file is one whole export.
+
+    Children of the exported topic move to `topic` with their parents.
+    """
     lines = _numbered(file)
     number, text = next(lines, (0, ""))
     if not text:
         raise ValueError("the file is empty")
     _check_format(number, text)
+    exported_topic = msgspec.json.decode(text).get("topic")
     for number, text in lines:
         line = _read(number, text)
         if line.simpul_export is not None:
             _check_format(number, text)
             continue
+        for step in line.message.journal.steps if line.message and line.message.journal else ():
+            if step.children and step.children.topic == exported_topic:
+                step.children.topic = topic
         yield number, line, len(text.encode()) * (_JOURNAL_WEIGHT if line.message and line.message.journal else 1)
         if line.end is not None:
             if (more := next(lines, None)) is not None:
@@ -482,7 +489,7 @@ def importing(topic: Source, file: IO[bytes], progress: Progress | None) -> Flow
     _require_whole(topic)
     run = _Import(topic.name, progress)
     try:
-        for number, line, size_bytes in _lines(file):
+        for number, line, size_bytes in _lines(file, topic.name):
             yield from run.take(number, line, size_bytes)
     except ValueError as error:
         raise ValueError(f"{error}. {(yield from run.abort())}") from None

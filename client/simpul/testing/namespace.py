@@ -151,6 +151,8 @@ class Namespace:
         if not call.body:
             return msgspec.structs.replace(call, path=self._in_path(call.path))
         fields = msgspec.json.decode(call.body, type=_Fields)
+        if call.path == "/queue/import":
+            fields = self._with_topic_at(fields, "messages", "journal", "steps", "children")
         named = self._named(fields, is_cache=call.path.startswith("/cache/"))
         return msgspec.structs.replace(call, body=msgspec.json.encode(named))
 
@@ -202,6 +204,16 @@ class Namespace:
             elif name in _ITEMS:
                 fields[name] = _changed(value, list[_Fields], self._named_items)
         return fields
+
+    def _with_topic_at(self, value: Any, *path: str) -> Any:
+        """Adds the prefix to the `topic` of the objects that this path leads to, through any lists."""
+        if isinstance(value, list):
+            return [self._with_topic_at(item, *path) for item in value]
+        if not path:
+            return self._named(value, is_cache=False)
+        if (inner := value.get(path[0], _NULL)) != _NULL:
+            value[path[0]] = _changed(inner, _Fields | list[_Fields], lambda part: self._with_topic_at(part, *path[1:]))
+        return value
 
     def _named_items(self, items: list[_Fields]) -> list[Mapping[str, msgspec.Raw]]:
         return [self._named(item, is_cache="topic" not in item) for item in items]

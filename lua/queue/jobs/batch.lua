@@ -38,7 +38,7 @@ local then_id = ARGV.closes == "1" and messages[#messages - 2] or nil
 local count, members = #messages / 3, #messages / 3 - (then_id and 1 or 0)
 if queue.config.subscriptions then
   return { FIELD_INVALID, "topic" }
-elseif batch.parent then
+elseif batch.parents then
   return { BATCH_CLOSED } -- see queue/lib/children
 end
 local repeated = stem and (batch.then_id and members or math.min((batch.positions or 0) - ARGV.offset, members)) or 0

@@ -1,6 +1,6 @@
 -- The children of a step, in their own queue. They are a batch that is named after the stem of their ids, and has also:
 --   check      see queue/lib/child_checks; missing once all children are released
---   parent     the parent's queue, id and step, between <nul>
+--   parents    a set with the parent's queue, id and step, between <nul>. An import into another topic adds a copy of the parent
 --   positions  how many children have been published
 --   stem       when the batch was opened, which distinguishes it from an earlier one of the same children
 --   has_ended  set when the last pending child ends, until the parent has been woken
@@ -15,8 +15,8 @@ end
 -- The batch of these children. An export or the deletion of the topic loses it; the parent then knows how many were `published`.
 local function read_children(queue, stem, published)
   local batch = read_packed(queue.messages, batch_field .. stem)
-  if not batch.parent then
-    batch = { total = 0, pending = 0, failed = 0, positions = 0, stem = queue.now_ms .. "" }
+  if not batch.parents then
+    batch = { parents = {}, total = 0, pending = 0, failed = 0, positions = 0, stem = queue.now_ms .. "" }
   end
   batch.positions = math.max(batch.positions, published)
   return batch
@@ -25,7 +25,7 @@ end
 -- Writes the batch, for a parent that waits for it.
 local function save_children(queue, batch, stem, topic, parent)
   local is_checked = batch.check
-  batch.check, batch.parent, batch.released, batch.total = "\0" .. stem .. topic, parent, 0, batch.positions
+  batch.check, batch.parents[parent], batch.released, batch.total = "\0" .. stem .. topic, true, 0, batch.positions
   redis.call("HSET", queue.messages, batch_field .. stem, cmsgpack.pack(batch))
   list_queue(queue)
   mark_jobs(queue)

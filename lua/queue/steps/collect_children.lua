@@ -5,7 +5,7 @@
 -- ARGV:
 --   stem: of the children's ids
 --   topic: name of this topic
---   parent: see queue/lib/children
+--   parent?: see queue/lib/children; empty = only make the child at `offset` pending, if a parent waits for it
 --   published: how many children the parent knows to be published
 --   count: of all children
 --   offset: the number of children before this page
@@ -41,7 +41,13 @@ local function outcome_of(id)
 end
 
 local reply = { OK, batch.positions }
-if offset > 0 or batch.pending == 0 and batch.positions >= count then
+if ARGV.parent == "" then
+  if batch.check and offset < batch.positions then
+    outcome_of(child_id(stem, offset))
+    redis.call("HSET", messages, batch_field .. stem, cmsgpack.pack(batch))
+  end
+  return reply
+elseif offset > 0 or batch.pending == 0 and batch.positions >= count then
   for index = offset, math.min(offset + jobs_at_once_max, count) - 1 do
     for _, value in ipairs(has_read_budget(queue) and outcome_of(child_id(stem, index)) or {}) do
       reply[#reply + 1] = value

@@ -13,6 +13,7 @@ import msgspec
 from simpul_server.errors import SimpulError
 from simpul_server.limits import JOBS_AT_ONCE_MAX
 from simpul_server.queue.jobs.cancel import CANCEL
+from simpul_server.queue.steps.child_batch import CHECK_PARENT
 from simpul_server.queue.steps.outcomes import STEM_LENGTH
 from simpul_server.queue.topics import Topic, Topics
 from simpul_server.store.scripts.script_call import Script
@@ -20,7 +21,6 @@ from simpul_server.store.scripts.scripts import Scripts
 
 log = logging.getLogger("simpul.duties")
 
-CHECK_PARENT = Script("queue.check_parent")
 RELEASE_CHILDREN = Script("queue.release_children")
 SCHEDULE_CHECK = Script("queue.schedule_check")
 _CANCELS_AT_ONCE_MAX = 25
@@ -30,7 +30,7 @@ class _Batch(msgspec.Struct):
     """See lua/queue/lib/children.lua."""
 
     check: str = ""
-    parent: str = ""
+    parents: dict[str, bool] = {}
     positions: int = 0
     released: int = 0
     has_ended: bool = False
@@ -52,14 +52,14 @@ class ChildSupervisor:
         try:
             if batch.check != check:  # this is the parent's queue
                 await self._scripts.call(SCHEDULE_CHECK, self._topics.get(children_topic), check=check)
-            elif (state := await self._check_parent(batch)) != "waiting":
-                released = await self._release(topic, stem, batch, is_orphaned=state == "gone")
+            elif "waiting" not in (states := [await self._check_parent(batch, parent) for parent in batch.parents]):
+                released = await self._release(topic, stem, batch, is_orphaned="collected" not in states)
             await self._scripts.call(SCHEDULE_CHECK, topic, check=check, claimed_until=claimed_until, released=released)
         except SimpulError as error:
             log.debug("children %s of %s were not checked: %s", stem, children_topic, error.detail)
 
-    async def _check_parent(self, batch: _Batch) -> str:
-        queue, job_id, step = batch.parent.rsplit("\0", 2)
+    async def _check_parent(self, batch: _Batch, parent: str) -> str:
+        queue, job_id, step = parent.rsplit("\0", 2)
         wakes = 1 if batch.has_ended else b""
         reply = await self._scripts.call(
             CHECK_PARENT, self._topics.stored_as(queue), id=job_id, name=step, check=batch.check, wakes=wakes

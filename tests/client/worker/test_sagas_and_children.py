@@ -2,6 +2,7 @@
 
 import asyncio
 import gc
+import io
 import pickle
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -360,6 +361,20 @@ def test_drain_without_movable_time_warns_once_and_only_of_its_own_children(
     for _ in range(2):
         sp.drain()
         assert caplog.text.count("SIMPUL_MOVABLE_TIME=1") == 1
+
+
+def test_family_of_one_topic_continues_after_an_import_under_another_name(sp: SimpulFixture) -> None:
+    for topic in ("jobs", "renamed"):
+        child = sp.task(topic)(scan).options(delay=10)
+        sp.task(topic, name="main")(lambda child=child: current_job().child("scan", child.call(7)).photo)
+    job = sp.enqueue("jobs", "main", keep=10**6)
+    sp.drain()
+    sp.topic("jobs").export_to(file := io.BytesIO())
+    sp.topic("renamed").import_from(io.BytesIO(file.getvalue()))
+    sp.topic("jobs").purge("delayed")
+    sp.advance(10)
+    sp.drain()
+    assert sp.job("renamed", job.id).result(0) == 7
 
 
 def test_purged_child_has_vanished(sp: SimpulFixture) -> None:

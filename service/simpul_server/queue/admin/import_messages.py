@@ -21,7 +21,7 @@ from simpul_server.error_registry import (
 )
 from simpul_server.limits import HEADERS_BYTES_MAX, PROGRESS_BYTES_MAX
 from simpul_server.queue.admin.export import EXAMPLE, ExportedMessage
-from simpul_server.queue.admin.import_parents import link_children, open_children
+from simpul_server.queue.admin.import_families import link_family, open_children, require_access_to_children
 from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT
@@ -109,6 +109,7 @@ async def import_messages(queues: QueueContext, request: ImportRequest, caller: 
                 queues.scripts.require_argument(SUSPEND, "signals")
             if message.journal.cleanups or any(step.failed_attempts or step.children for step in message.journal.steps):
                 queues.scripts.require(ON_FAILURE, f"messages[{position}].journal")  # all three came with layout 7
+            require_access_to_children(caller.access, request.topic, message.journal)
         # Whoever redrives such a letter publishes it there.
         if message.headers and "dead-topic" in message.headers:
             caller.access.require("queue:publish", message.headers["dead-topic"])
@@ -127,8 +128,8 @@ async def import_messages(queues: QueueContext, request: ImportRequest, caller: 
             packed = msgspec.msgpack.encode(rest)
             stored += (await queues.call(IMPORT, request, identities.next(), messages=packed, reserves=reserves)).stored
         for message, outcome in zip(request.messages, stored, strict=True):
-            if outcome in (_STORED, _PRESENT):
-                await link_children(queues, topic, message.id, message.journal, caller.access)
+            if outcome in (_STORED, _PRESENT) and message.state != "finished":
+                await link_family(queues, topic, message.id, message.journal)
     outcomes = list(zip(messages, stored, strict=True))
     taken = [message["id"] for message, outcome in outcomes if outcome == _TAKEN]
     if is_short:

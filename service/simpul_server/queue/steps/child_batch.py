@@ -1,5 +1,6 @@
 """The children of one step in their own topic (lua/queue/lib/children.lua)."""
 
+from contextlib import suppress
 from typing import Any
 
 import msgspec
@@ -18,6 +19,7 @@ from simpul_server.store.scripts.script_reply import Record, Reply
 
 PUBLISH_CHILDREN = Script("queue.publish_children", needs_memory=True, rank=Rank.ENDING)
 COLLECT_CHILDREN = Script("queue.collect_children", rank=Rank.ENDING)
+CHECK_PARENT = Script("queue.check_parent")
 NEARLY_FULL_PENDING_MAX = 10
 """Unfinished children of one step while Redis is nearly full. A parent frees its memory only after all have run."""
 
@@ -27,7 +29,7 @@ class ChildBatch:
 
     def __init__(self, queues: QueueContext, parent_topic: Topic, parent_id: str, step: str, stored: Children) -> None:
         self._queues = queues
-        self._parent_topic, self._parent_id = parent_topic, parent_id
+        self._parent_topic, self._parent_id, self._step = parent_topic, parent_id, step
         self._parent = b"\0".join((parent_topic.name_in_keys, parent_id.encode(), step.encode()))
         self._stored = stored
         self._topic = queues.topics.get(stored.topic)
@@ -93,6 +95,17 @@ class ChildBatch:
                     topic=self._parent_topic.name, id=self._parent_id, limit=JOURNAL_BYTES_MAX, unit="bytes"
                 )
         return None if self._has_pending else (b"[%b]" % b",".join(results), failures)
+
+    async def link(self) -> None:
+        """Add an imported parent, and wake it if its children have ended. Missing ones may be imported later."""
+        with suppress(JournalFull):  # the parent gets this error when it runs
+            outcomes = await self.collect(UNSET)
+            if outcomes is None or any(failure.state == "vanished" for failure in outcomes[1]):
+                return
+        check = f"\0{self._stored.stem}{self._stored.topic}"
+        await self._queues.scripts.call(
+            CHECK_PARENT, self._parent_topic, id=self._parent_id, name=self._step, check=check, wakes=1
+        )
 
     async def _call(self, script: Script, **arguments: Any) -> Reply:
         stored = self._stored

@@ -13,7 +13,7 @@ from simpul_server.runtime import system_calls
 
 _STEM = "child-[0-9a-f]{20}"
 STEM_LENGTH = 26
-is_child_id = re.compile(rf"{_STEM}-\d+").fullmatch
+is_child_id = re.compile(rf"{_STEM}-[0-9]{{1,4}}").fullmatch
 
 AttemptNumber = Annotated[int, Meta(ge=1, le=10**9)]
 ErrorType = Annotated[str, Meta(max_length=200)]

@@ -82,14 +82,16 @@ class Parent:
         except MessageUnknown:
             return None
 
-    async def export_and_import(self, topic: str) -> None:
-        pages = [await self.ask("/queue/export", topic=topic)]
-        while pages[-1]["cursor"]:
-            pages.append(await self.ask("/queue/export", topic=topic, cursor=pages[-1]["cursor"]))
-        await self.ask("/queue/delete", topic=topic, force=True)
-        await self.ask(
-            "/queue/import", topic=topic, messages=[message for page in pages for message in page["messages"]]
-        )
+    async def export_and_import(self, *topics: str) -> None:
+        exports = {}
+        for topic in topics:
+            pages = [await self.ask("/queue/export", topic=topic)]
+            while pages[-1]["cursor"]:
+                pages.append(await self.ask("/queue/export", topic=topic, cursor=pages[-1]["cursor"]))
+            exports[topic] = [message for page in pages for message in page["messages"]]
+            await self.ask("/queue/delete", topic=topic, force=True)
+        for topic, messages in exports.items():
+            await self.ask("/queue/import", topic=topic, messages=messages)
 
     async def leaves_nothing(self) -> bool:
         await self.advance()

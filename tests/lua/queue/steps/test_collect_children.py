@@ -2,6 +2,8 @@
 
 import pytest
 
+from simpul_server.api.caller import Caller
+from simpul_server.api.scope import Access, parse_scopes
 from tests.lua.queue.steps.parent import HOUR_MS, MINUTE_MS, Parent
 
 
@@ -33,17 +35,17 @@ async def test_children_of_a_deleted_topic_have_vanished_at_the_periodic_check(j
     assert (await job.children(1))["step"]["children"]["failures"] == [{"index": 0, "state": "vanished"}]
 
 
-async def test_imported_children_wake_their_imported_parent_and_are_released(job: Parent) -> None:
+@pytest.mark.parametrize("order", ["tc", "ct"])
+async def test_imported_children_wake_their_imported_parent_and_are_released(job: Parent, order: str) -> None:
     await job.start()
-    await job.await_children(2)
+    await job.await_children(3)
     await job.run_children(1)
-    for topic in ("t", "c"):
-        await job.export_and_import(topic)
-    assert await job.resumes(MINUTE_MS + 1)
-    await job.await_children(2)
-    assert await job.run_children() == [1]
+    await job.export_and_import(*order)
+    for child in (1, 2):
+        assert not await job.resumes()
+        assert await job.run_children(1) == [child]
     assert await job.resumes()
-    assert (await job.children(2))["step"]["result"] == [0, 1]
+    assert (await job.children(3))["step"]["result"] == [0, 1, 2]
     await job.send("ack")
     await job.advance(HOUR_MS)
     assert await job.leaves_nothing()
@@ -81,11 +83,7 @@ async def test_redriven_parent_keeps_its_results_and_gets_that_of_its_redriven_c
 async def test_cancel_of_an_imported_parent_reaches_its_children_before_its_next_run(job: Parent, order: str) -> None:
     await job.start()
     await job.await_children(2)
-    exports = {topic: (await job.ask("/queue/export", topic=topic))["messages"] for topic in order}
-    for topic in order:
-        await job.ask("/queue/delete", topic=topic)
-    for topic in order:
-        assert (await job.ask("/queue/import", topic=topic, messages=exports[topic]))["stored"]
+    await job.export_and_import(*order)
     await job.ask("/queue/cancel", topic="t", id="j")
     await job.advance(0)
     assert await job.run_children() == []
@@ -101,3 +99,34 @@ async def test_cancel_of_an_imported_copy_leaves_the_children_to_the_original(jo
     await job.advance(0)
     assert await job.run_children() == [0, 1]
     assert await job.resumes()
+
+
+@pytest.mark.parametrize("ends_before_import", [False, True])
+async def test_parent_that_is_moved_within_a_cluster_keeps_its_children(job: Parent, ends_before_import: bool) -> None:
+    await job.start()
+    await job.await_children(2)
+    exported = (await job.ask("/queue/export", topic="t"))["messages"]
+    if ends_before_import:
+        await job.run_children()
+        await job.advance()
+    await job.ask("/queue/import", topic="other", messages=exported)
+    await job.ask("/queue/delete", topic="t")
+    if not ends_before_import:
+        await job.advance(MINUTE_MS)
+        assert await job.run_children() == [0, 1]
+    assert await job.resumes(topic="other")
+    assert (await job.children(2))["step"]["result"] == [0, 1]
+
+
+@pytest.mark.parametrize(("granted", "missing"), [("queue:read", "queue:manage"), ("queue:manage", "queue:read")])
+async def test_import_of_a_parent_needs_the_scopes_to_read_and_cancel_its_children(
+    job: Parent, granted: str, missing: str
+) -> None:
+    class Importer(Caller):
+        access = Access("key", parse_scopes(["queue:manage:other", "queue:publish:", f"{granted}:c"]))
+
+    await job.start()
+    await job.await_children(1)
+    exported = (await job.ask("/queue/export", topic="t"))["messages"]
+    refusal = await job.node.refusal("/queue/import", Importer(), topic="other", messages=exported)
+    assert (refusal.code, missing in refusal.detail, await job.state("j", "other")) == ("scope_missing", True, None)
