@@ -193,6 +193,8 @@ def _export_queue(
                 if summary.format < (needed := _format_of(message)):
                     summary.format = needed
                     file.write(_line(simpul_export=summary.format))
+                if needed == LATEST_FORMAT and message.headers and message.headers.pop("simpul-journal", None):
+                    message.headers = message.headers or None  # that header repeats the journal for older clients
                 is_new = message.state == "delayed" and message.delivered_ms is None
                 (waiting if message.state == "waiting" else delayed if is_new else file).write(_line(message=message))
                 summary.inflight += message.state == "inflight" and not message.cancelling

@@ -81,7 +81,10 @@ class RunningJob:
     @property
     def is_cancelled(self) -> bool:
         """Whether somebody has cancelled the job. The worker is notified within a second."""
-        return isinstance(self._attempt.poll_interruption(), JobCancelled)
+        is_cancelled = isinstance(self._attempt.poll_interruption(), JobCancelled)
+        if is_cancelled:
+            self._run.pitfalls.has_polled_cancel = True
+        return is_cancelled
 
     def check(self) -> None:
         """Raises JobCancelled once the job is cancelled, and TimeLimitExceeded once its time limit has passed."""

@@ -22,6 +22,7 @@ from simpul_server.error_registry import (
 from simpul_server.limits import HEADERS_BYTES_MAX, PROGRESS_BYTES_MAX
 from simpul_server.queue.admin.export import EXAMPLE, ExportedMessage
 from simpul_server.queue.admin.import_families import link_family, open_children, require_access_to_children
+from simpul_server.queue.admin.journal_header import restore_from_header
 from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT
@@ -143,6 +144,8 @@ async def import_messages(queues: QueueContext, request: ImportRequest, caller: 
 def _as_stored(prefix: str, message: ImportedMessage) -> dict[str, Any]:
     """The message as the script takes it. `prefix` is put before the field name in an error."""
     _check(prefix, message)
+    if isinstance(message.journal, ImportedJournal):
+        restore_from_header(prefix, message.headers, message.journal)
     state = "ready" if message.state in ("waiting", "inflight") else message.state
     at_ms, reason = message.until_ms, message.reason or "imported"
     if message.cancelling or message.follows_batch:
