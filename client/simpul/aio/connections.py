@@ -20,6 +20,7 @@ from simpul.transport.lost_waits import CHECK_TIMEOUT_S, FIRST_CHECK_S, WaitChec
 from simpul.transport.nodes import Headers
 from simpul.transport.response_errors import ConnectionFailed
 from simpul.transport.silent_nodes import LIVENESS_PROBE, PROBE_TIMEOUT_S, is_watched
+from simpul.transport.verdict import refusal_of
 from simpul.transport.wire import Endpoint, Response
 
 IDLE_S = 15.0
@@ -120,11 +121,14 @@ class Connections:
         else:
             connection.expire_at(monotonic() + IDLE_S)
             idle.append(connection)
-        if response.redirects_to is not None and (redirected := _redirected(address, call, response)):
-            redirect, left_s = _Redirect(redirected[0], redirect.number + 1 if redirect else 1), deadline - monotonic()
-            if redirect.number <= _REDIRECTS_MAX:
-                connect_timeout_s = min(connect_timeout_s, left_s)
-                return await self.send(url, redirected[1], headers, connect_timeout_s, left_s, redirect=redirect)
+        number = redirect.number + 1 if redirect else 1
+        may_follow = response.redirects_to is not None and number <= _REDIRECTS_MAX
+        if may_follow and (redirected := _redirected(address, call, response)):
+            redirect, left_s = _Redirect(redirected[0], number), deadline - monotonic()
+            connect_timeout_s = min(connect_timeout_s, left_s)
+            result = await self.send(url, redirected[1], headers, connect_timeout_s, left_s, redirect=redirect)
+            if not _has_missed_operation(call, redirected[1], result[0], result[2]):
+                return result
         return response.status, response.retry_after, response.content
 
     async def close(self) -> None:
@@ -207,6 +211,15 @@ def _redirected(address: str, call: Call, response: Response) -> tuple[str, Call
     path = (target.path or "/") + (f"?{target.query}" if target.query else "")
     redirected = msgspec.structs.replace(call, path=path, body=b"" if response.status == 303 else call.body)
     return f"{target.scheme}://{target.netloc.rpartition('@')[2]}", redirected
+
+
+def _has_missed_operation(call: Call, redirected: Call, status: int, body: bytes) -> bool:
+    """Whether a redirect, such as one to a login page, has led to a path that the node does not serve. That refusal
+    says nothing about a lock or a delivery, so the redirect counts as the response."""
+    if status not in (404, 405) or redirected.path.partition("?")[0].endswith(call.path.partition("?")[0]):
+        return False
+    refusal = refusal_of(status, body)
+    return refusal is not None and refusal.code in ("not_found", "method_not_allowed")
 
 
 def _origin_of(url: str) -> tuple[str, str | None, int]:

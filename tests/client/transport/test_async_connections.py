@@ -355,6 +355,17 @@ async def test_endless_or_invalid_redirect_is_an_error(serve: Serve, location: s
             await sp._call(ONCE)
 
 
+@pytest.mark.parametrize(("status", "code"), [(404, "not_found"), (405, "method_not_allowed")])
+async def test_redirect_to_a_page_that_the_node_lacks_refuses_no_ack(serve: Serve, status: int, code: str) -> None:
+    refusal = response(b'{"code":"%b","retry":"no"}' % code.encode(), status=f"{status} Refused")
+    responses = [redirect(302, "/login"), refusal, response(b'{"ack":true}'), redirect(302, "/v2/queue/ack"), refusal]
+    async with client(serve(lambda _: responses.pop(0)).url) as sp:
+        assert (await sp._call(Call("/queue/ack", b"{}"))).body == b'{"ack":true}'
+        with pytest.raises(SimpulError) as refused:  # the node has received the operation itself
+            await sp._call(Call("/queue/ack", b"{}"))
+    assert refused.value.code == code
+
+
 # -- cancellation
 
 
