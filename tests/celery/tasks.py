@@ -6,12 +6,14 @@ import os
 import time
 from pathlib import Path
 
-import simpul.celery  # noqa: F401
+import simpul.celery.deliveries
 from celery import Celery, shared_task
 from celery.exceptions import Reject
 
 app = Celery(set_as_current=False)
 app.conf.update(json.loads(os.environ.get("CELERY_SETTINGS", "{}")))
+if fraction := os.environ.get("EXTEND_AFTER"):
+    simpul.celery.deliveries._EXTEND_AFTER = float(fraction)
 
 
 def note(name):

@@ -12,7 +12,26 @@ from uuid import uuid4
 from celery import Celery
 
 from tests.celery import tasks  # noqa: F401 - its tasks belong to every app
+from tests.harness.client_clock import LEASE_S
+from tests.harness.leases import SOON
 from tests.harness.support import ROOT, wait_until
+
+LONG_VISIBILITY = {"broker_transport_options": {"visibility_timeout": LEASE_S}}
+EXTENDS_EARLY = {"EXTEND_AFTER": str(SOON)}
+"""The environment of a worker that extends that visibility timeout twice a second."""
+
+
+def wait_for_extensions(node, topic):
+    """Until the node has twice moved the end of each delivery in flight."""
+    ids = [message["id"] for message in node.ok("/queue/peek", topic=topic, state="inflight")["messages"]]
+    ends_ms = {message_id: set() for message_id in ids}
+
+    def fewest_extensions():
+        for message_id, seen in ends_ms.items():
+            seen.add(node.ok("/queue/find", topic=topic, id=message_id)["until_ms"])
+        return min(map(len, ends_ms.values())) - 1
+
+    wait_until(lambda: fewest_extensions() >= 2, "extensions")
 
 
 def url_of(nodes):

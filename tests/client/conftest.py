@@ -1,5 +1,6 @@
 """Three real nodes for all tests of the client in a process; names are unique, so nothing is emptied."""
 
+import inspect
 import itertools
 import signal
 from collections.abc import AsyncIterator, Callable, Iterator
@@ -30,10 +31,19 @@ def urls(nodes: list[NodeProcess]) -> list[str]:
 
 @pytest.fixture(autouse=True)
 def _patient_clients(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> None:
-    """In quick tests, a slow node causes no repeated request, and no cached function to run without the cache."""
-    if "nodes" in request.fixturenames and not request.node.get_closest_marker("slow"):
+    """A slow node causes no error, no repeated request, and no cached function to run without the cache."""
+    # A test with a full or dead Redis of its own waits for the end of the whole timeout.
+    if shares_nodes := "nodes" in request.fixturenames:
+        for client in (Simpul, AsyncSimpul):
+            monkeypatch.setitem(inspect.unwrap(client.__init__).__kwdefaults__, "timeout", DEADLINE_S)
+    if (shares_nodes or request.node.get_closest_marker("slow")) and "real_timeouts" not in request.fixturenames:
         for name in ("RESPONSE_TIMEOUT_S", "_CONNECT_S"):
             monkeypatch.setattr(retry_policy, name, DEADLINE_S / 2)
+
+
+@pytest.fixture
+def real_timeouts() -> None:
+    """For a test that waits until the client gives up an attempt. It must tolerate further repeats."""
 
 
 @pytest.fixture

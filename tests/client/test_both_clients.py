@@ -21,9 +21,10 @@ from simpul import AsyncSimpul, NoAnswer, Simpul, SimpulError
 from simpul.common import clock
 from simpul.errors import BY_CODE
 from simpul.transport.nodes import FIRST_REFRESH_S
-from simpul.transport.retry_policy import Exchange
 
 from tests.client.transport.scripted_server import no_timeouts  # noqa: F401 - a fixture
+from tests.harness.client_clock import LEASE_S
+from tests.harness.leases import renew_early
 from tests.harness.support import DEADLINE_S, eventually, wait_until
 
 pytestmark = pytest.mark.usefixtures("no_timeouts")
@@ -264,10 +265,11 @@ def test_no_extension_of_a_delivery_waits_for_another_one(front, kind, monkeypat
         await eventually(others_go_on.is_set, "extensions")
         handle(message)
 
-    # No request ends by a time-out, which would free those that wait for it.
-    monkeypatch.setattr("simpul.aio.base_client.Exchange", lambda nodes, call, *_, **__: Exchange(nodes, call, 60))
+    # No request ends by a timeout, which would free those that wait for it.
+    monkeypatch.setattr("simpul.transport.retry_policy.RESPONSE_TIMEOUT_S", LEASE_S)
+    renew_early(monkeypatch.setattr)
     results, sp = [], kind(front(answer).url)
-    sp.topic("a").worker(concurrency=len(receipts), visibility=0.3)(handle if kind is Simpul else handle_async)
+    sp.topic("a").worker(concurrency=len(receipts), visibility=LEASE_S)(handle if kind is Simpul else handle_async)
     sp.run_workers() if kind is Simpul else asyncio.run(sp.run_workers())
     assert set(results) == {True}
 

@@ -14,7 +14,7 @@ from simpul import Simpul
 from tests.django.guide_project import WORKER, create_project, environment, manage
 from tests.docs.pages import page
 from tests.harness.postgres import postgres_server
-from tests.harness.support import START_MOST_S, cluster, redis_server
+from tests.harness.support import START_MOST_S, redis_server, shared_cluster
 
 pytestmark = pytest.mark.slow
 DJANGO_WORKER = shlex.split(WORKER)[1:]
@@ -23,7 +23,7 @@ DJANGO_WORKER = shlex.split(WORKER)[1:]
 @pytest.fixture(scope="module")
 def nodes(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
     folder = tmp_path_factory.mktemp("cluster")
-    with redis_server(folder / "redis") as redis, cluster(folder, redis.url) as running:
+    with redis_server(folder / "redis") as redis, shared_cluster(folder, redis.url) as running:
         yield ",".join(node.url.removeprefix("http://") for node in running)
 
 

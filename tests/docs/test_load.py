@@ -16,7 +16,7 @@ from pathlib import Path
 import pytest
 
 from tests.docs.pages import page
-from tests.harness.support import DEADLINE_S, ROOT, cluster, free_port, redis_server, wait_until
+from tests.harness.support import DEADLINE_S, ROOT, free_port, redis_server, shared_cluster, wait_until
 
 LAST_CALLS = ("/lock/release", "/queue/ack", "/cache/get")
 CALL_EACH_HOST = """
@@ -66,7 +66,11 @@ def test_make_load_uses_locks_queues_and_caches_without_a_failure(tmp_path: Path
     # With this environment as it is: make must not install into it while other tests run.
     make += [f"VENV={sys.prefix}", f"--assume-old={sys.prefix}/.load"]
     log = tmp_path / "locust.log"
-    with redis_server(tmp_path / "redis") as redis, cluster(tmp_path, redis.url) as nodes, log.open("w") as output:
+    with (
+        redis_server(tmp_path / "redis") as redis,
+        shared_cluster(tmp_path, redis.url) as nodes,
+        log.open("w") as output,
+    ):
         command = [*make, f"{arguments} --host {','.join(node.url for node in nodes)}"]
         with subprocess.Popen(
             command, cwd=ROOT, stdin=subprocess.DEVNULL, stdout=output, stderr=output, start_new_session=True

@@ -3,6 +3,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import { EventEmitter, once } from "node:events";
 import { createInterface } from "node:readline";
 
+import { advanced } from "../../client/js/dist/clock.js";
 import { currentJob, Reject, Simpul, SimpulError } from "../../client/js/dist/index.js";
 import timeouts from "../../client/js/dist/transport/attempt.js";
 
@@ -29,7 +30,7 @@ async function act(how, value) {
 
 const orders = {
   hold: (name, ttlMs) =>
-    sp.withLock(name, { ttlMs, waitMs: 60_000 }, async ({ token, signal }) => {
+    sp.withLock(name, { ttlMs, waitMs: 300_000 }, async ({ token, signal }) => {
       report("held", token);
       await once(gates, name, { signal });
     }),
@@ -44,6 +45,7 @@ const orders = {
   schedule: async (topic) => void (await sp.topic(topic).schedule("yearly", 1, { cron: "@yearly" })),
   configure: async (topic, settings) => void (await sp.topic(topic).configure(settings)),
   cached: async (key, length) => (await sp.cache.getOrPut(key, { ttlMs: 60_000 }, () => "x".repeat(length))).length,
+  advance: (ms) => void (advanced.ms += ms),
   open: (name) => void gates.emit(name),
   increment: (key) => sp.cache.increment(key),
   result: (topic, id) => sp.job(topic, id).result(),

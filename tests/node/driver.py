@@ -8,9 +8,12 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 
 from simpul import AsyncSimpul, Reject, SimpulError, current_job
+from simpul.common import clock
 from simpul.transport import silent_nodes
+from simpul.worker import leases
 
 silent_nodes.CHECKED_EVERY_S = 0.5
+leases._CHECK_EVERY = 1 / 3000  # so that it soon notices a moved clock
 sp = AsyncSimpul(timeout=60)
 gates = defaultdict(asyncio.Event)
 tenant = ContextVar("tenant")
@@ -33,7 +36,7 @@ def report(event, value=None):
 
 
 async def hold(name, ttl_ms):
-    async with sp.lock(name, ttl=ttl_ms / 1000, wait=60) as held:
+    async with sp.lock(name, ttl=ttl_ms / 1000, wait=300) as held:
         report("held", held.token)
         await gates[name].wait()
 
@@ -81,6 +84,10 @@ async def cached(key, length):
     return len(await compute())
 
 
+async def advance(ms):
+    clock.moved_s += ms / 1000
+
+
 async def open_gate(name):
     gates[name].set()
 
@@ -93,6 +100,7 @@ ORDERS = {
     "schedule": schedule,
     "configure": configure,
     "cached": cached,
+    "advance": advance,
     "open": open_gate,
     "increment": sp.increment,
     "result": lambda topic, job: sp.job(topic, job).result(),

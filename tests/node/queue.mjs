@@ -1,6 +1,7 @@
 // Publishing and workers. test_package.py runs this beside the installed package, with a real node.
 import assert from "node:assert/strict";
 import { AsyncLocalStorage } from "node:async_hooks";
+import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { test } from "node:test";
@@ -12,6 +13,7 @@ import {
   block,
   client,
   gate,
+  HANG_MS,
   internals,
   KEEP,
   listen,
@@ -173,20 +175,46 @@ test("methods are tasks, also inherited ones, but constructors and getters are n
   }
 });
 
+/** Reads a message while the event loop stays blocked. */
+function findSync(topic, id) {
+  const { SIMPUL_URL, SSL_CERT_FILE } = process.env;
+  const request = ["-d", JSON.stringify({ topic, id }), `${SIMPUL_URL}/queue/find`];
+  return JSON.parse(execFileSync("curl", ["-fsS", "--cacert", SSL_CERT_FILE, ...request]));
+}
+
 for (const when of ["at their start", "after they have all started"]) {
   test(`jobs that block ${when}, for longer than their visibility in total, each run once`, async (t) => {
-    const topic = client(t).sp.topic(`blocking ${when}`);
-    await topic.publishMany(range(8).map((data) => ({ data })));
-    const [runs, completed, started] = [[], [], gate()];
+    const visibilityMs = 600_000;
+    const name = `blocking ${when}`;
+    const topic = client(t, { timeoutMs: 10 * visibilityMs }).sp.topic(name);
+    shorten(t, "queue/settler", "TIMEOUT_MS", 10 * visibilityMs);
+    await topic.publishMany(range(8).map((data) => ({ id: `${data}`, data })));
+    const [runs, completed, ends, started] = [[], [], [], gate()];
+    // Each block takes a quarter of the visibility on the client's clock.
+    const now = performance.now.bind(performance);
+    performance.now = () => now() + (ends.length * visibilityMs) / 4;
+    t.after(() => delete performance.now);
+    const deadline = now() + HANG_MS;
+    const blockUntilExtended = () => {
+      let end;
+      while ((end = findSync(name, "7").until_ms) === ends.at(-2) && now() < deadline) block(50);
+      ends.push(end);
+    };
+    const resumed = started.opened.then(() => sleep(1));
     const handle = async ({ data, attempt }) => {
       if (runs.push([data, attempt]) === 8) started.open();
-      if (when === "at their start") return block(750);
-      await started.opened.then(() => sleep(1));
-      block(750);
+      if (when === "at their start") return blockUntilExtended();
+      await resumed;
+      blockUntilExtended();
       await sleep(1); // so no job ends between two blocks
     };
-    topic.worker(handle, { concurrency: 8, visibilityMs: 3000 }).on("completed", ({ data }) => completed.push(data));
-    await until(async () => runs.length > 8 || completed.length === 8);
+    topic.worker(handle, { concurrency: 8, visibilityMs }).on("completed", ({ data }) => completed.push(data));
+    await resumed.then(() => sleep(1));
+    await until(() => runs.length > 8 || completed.length === 8);
+    assert.ok(
+      range(6).every((index) => ends[index + 2] > ends[index]),
+      "the last job is extended within each half of its visibility",
+    );
     assert.deepEqual(
       runs,
       range(8).map((data) => [data, 1]),
@@ -198,7 +226,7 @@ test("after a job that blocked, the next one starts when the ack is confirmed", 
   const topic = client(t).sp.topic("acks-between-starts");
   await topic.publishMany(range(3).map((data) => ({ data })));
   const events = [];
-  const worker = topic.worker(() => (events.push("start"), block(150)), { concurrency: 3 });
+  const worker = topic.worker(() => (events.push("start"), block(150)), { concurrency: 3, visibilityMs: 600_000 });
   worker.on("completed", () => events.push("ack"));
   await until(() => events.length === 6);
   assert.deepEqual(events, ["start", "ack", "start", "ack", "start", "ack"]);
@@ -223,11 +251,12 @@ test("after a job that blocked, the next one does not wait for the acks of jobs 
 });
 
 test("an ack that timed out only because the event loop was blocked is sent again", async (t) => {
-  shorten(t, "queue/settler", "TIMEOUT_MS", 1500);
+  shorten(t, "queue/settler", "TIMEOUT_MS", HANG_MS);
+  const { now } = internals("clock");
   const deliveries = [[200, { id: "a", receipt: "r", attempt: 1, message: { data: 1 } }]];
   let acks = 0;
   const { address } = await mockNode(t, ({ path, body }) => {
-    if (path === "/queue/ack" && ++acks === 1) block(2200);
+    if (path === "/queue/ack" && ++acks === 1) shorten(t, "clock", "now", () => now() + HANG_MS + 1000);
     else if (path === "/queue/consume" && deliveries.length > 0) return deliveries.pop();
     else if (!body.wait_ms) return [200, { refused: [] }];
     return new Promise(() => {});

@@ -2,6 +2,7 @@
 
 import signal
 import threading
+import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing
@@ -9,11 +10,11 @@ from contextlib import ExitStack, closing
 import pytest
 
 from tests.cluster.raft_cluster import kill
+from tests.harness.leases import expire_deliveries
 from tests.harness.support import (
     DEADLINE_S,
     NodeProcess,
     RedisServer,
-    cluster,
     redis_server,
     shared_cluster,
     wait_until,
@@ -23,8 +24,8 @@ from tests.node.programs import COMMANDS, Program, program
 from tests.node.ways import Ways
 
 LONG_MS = 600_000
-SHORT_MS = 3_000
-"""A lease or a visibility timeout that a scenario outlasts."""
+"""Each lease and visibility timeout. A scenario moves the clock of the client, or ends a delivery in Redis."""
+RENEWAL_DUE_MS, UNSAFE_MS = LONG_MS // 3, LONG_MS * 4 // 5
 
 
 class Stage:
@@ -41,9 +42,9 @@ class Stage:
     def start(self, language: str = "") -> Program:
         return self.stack.enter_context(program(language or self.language, self.ways.urls))
 
-    def worker(self, visibility_ms: int = LONG_MS, concurrency: int = 1) -> Program:
+    def worker(self, concurrency: int = 1) -> Program:
         started = self.start()
-        started.send("work", self.name, visibility_ms, concurrency)
+        started.send("work", self.name, LONG_MS, concurrency)
         return started
 
     def once_for_both(self, fault: Callable[[], object]) -> None:
@@ -71,6 +72,18 @@ class Stage:
     def workers(self) -> list[dict]:
         return self.other.get(f"/workers?topic={self.name}").json["workers"]
 
+    def wait_for_extension(self, job: str, before: dict) -> None:
+        wait_until(lambda: self.job(job)["until_ms"] > before["until_ms"], f"an extension of {job}")
+
+    def wait_for_renewal(self, lock: str, since: float) -> None:
+        """Until the lease ends later than one that began at `since`, by `time.monotonic`."""
+
+        def is_renewed() -> bool:
+            passed_ms = (time.monotonic() - since) * 1000
+            return passed_ms + self.other.get(f"/lock/{lock}").json["holders"][0]["expires_in_ms"] > LONG_MS + 2
+
+        wait_until(is_renewed, f"a renewal of {lock}")
+
     def wait_for_requests(self, path: str, times: int) -> None:
         wait_until(lambda: self.ways.requests.count(path) >= times, f"{times} times {path}")
 
@@ -96,16 +109,20 @@ def a_request_whose_response_is_lost_is_repeated_and_executed_once(stage: Stage)
         stage.wait_for_requests(path, 2)
 
 
-def a_lock_and_a_job_outlast_their_time_and_the_death_of_their_node(stage: Stage) -> None:
+def a_lock_and_a_job_are_renewed_after_the_death_of_their_node(stage: Stage) -> None:
     stage.publish("j", "wait")
     client = stage.start()
     client.do("increment", stage.name)
-    client.send("work", stage.name, SHORT_MS)
-    client.send("hold", stage.name, SHORT_MS)
+    client.send("work", stage.name, LONG_MS)
+    client.send("hold", stage.name, LONG_MS)
     token, _ = client.expect("held"), client.expect("began")
-    first_ends_ms = stage.job("j")["now_ms"] + SHORT_MS
+    held_at = time.monotonic()
+    wait_until(lambda: stage.job("j").get("progress"), "the extension that carries its progress")
     stage.once_for_both(lambda: kill(stage.first))
-    wait_until(lambda: stage.job("j")["now_ms"] > first_ends_ms, "the end of the first lease")
+    delivered = stage.job("j")
+    client.do("advance", RENEWAL_DUE_MS)
+    stage.wait_for_extension("j", delivered)
+    stage.wait_for_renewal(stage.name, held_at)
     assert [holder["token"] for holder in stage.lock()["holders"]] == [token]
     client.send("open", stage.name)
     client.send("open", "j")
@@ -115,15 +132,17 @@ def a_lock_and_a_job_outlast_their_time_and_the_death_of_their_node(stage: Stage
 
 def a_node_that_hangs_costs_no_lock_and_no_wait_for_one(stage: Stage) -> None:
     before = {"resource": stage.name, "owner": "before"}
-    stage.other.ok("/lock/acquire", **before)
+    stage.other.ok("/lock/acquire", **before, ttl_ms=LONG_MS)
     client = stage.start()
-    client.send("hold", kept := f"{stage.name}-kept", SHORT_MS)
+    client.send("hold", kept := f"{stage.name}-kept", LONG_MS)
     client.expect("held")
+    held_at = time.monotonic()
     client.send("hold", stage.name, LONG_MS)
     wait_until(lambda: stage.lock()["waiters"], "the client to wait")
     stage.once_for_both(lambda: stage.first.signal(signal.SIGSTOP))
+    client.do("advance", RENEWAL_DUE_MS)
     stage.other.ok("/lock/release", **before)
-    # To find out that a node hangs takes longer than the short lease.
+    stage.wait_for_renewal(kept, held_at)
     assert [client.expect("held")] == [holder["token"] for holder in stage.lock()["holders"]]
     client.send("open", kept)
     assert client.expect("hold") is None
@@ -142,27 +161,32 @@ def a_request_outlasts_a_redis_that_is_away_and_is_executed_once(stage: Stage) -
 
 def a_holder_that_cannot_renew_stops_before_its_lease_ends(stage: Stage) -> None:
     client = stage.start()
-    client.send("hold", stage.name, 5_000)  # a fifth of it is the time that this test has to look
+    client.send("hold", stage.name, LONG_MS)
     token = client.expect("held")
     stage.ways.is_cut = True
+    client.do("advance", RENEWAL_DUE_MS)
+    stage.wait_for_requests("/lock/renew", 1)
+    client.do("advance", UNSAFE_MS - RENEWAL_DUE_MS)
     assert client.expect("hold") == {"error": "lock_lost"}
     assert [holder["token"] for holder in stage.lock()["holders"]] == [token]
 
 
 def a_holder_whose_lock_is_taken_away_stops(stage: Stage) -> None:
     client = stage.start()
-    client.send("hold", stage.name, SHORT_MS)
+    client.send("hold", stage.name, LONG_MS)
     client.expect("held")
     stage.other.ok("/lock/force-release", resource=stage.name, reason="it hangs")
-    assert client.expect("hold") == {"error": "lock_lost"}
-    assert stage.ways.requests.count("/lock/renew") <= 2, "it believes the first refusal"
+    client.do("advance", RENEWAL_DUE_MS)
+    assert client.expect("hold") == {"error": "lock_lost"}, "it believes the first refusal: no second renewal is due"
 
 
 def the_job_of_a_killed_worker_runs_again(stage: Stage) -> None:
     stage.publish("j", "wait")
-    killed = stage.worker(1000)
+    killed = stage.worker()
     assert killed.expect("began") == ["j", 1]
+    wait_until(lambda: stage.job("j").get("progress"), "the extension that carries its progress")
     killed.process.kill()
+    expire_deliveries(stage.redis, stage.name, LONG_MS / 1000)
     assert stage.worker().expect("began") == ["j", 2]
 
 
@@ -240,10 +264,12 @@ def a_last_attempt_that_waits_for_a_long_job_does_not_lapse(stage: Stage) -> Non
     stage.other.ok("/queue/consume", topic=stage.name, visibility_ms=50)
     wait_until(lambda: stage.job("last")["state"] == "ready", "its first delivery to lapse")
     stage.publish("j", "wait", priority=9)
-    worker = stage.worker(SHORT_MS, concurrency=2)
+    worker = stage.worker(concurrency=2)
     assert worker.expect("began") == ["j", 1]
-    lapses_ms = wait_until(lambda: stage.job("last").get("until_ms"), "its last delivery")
-    wait_until(lambda: stage.job("last")["now_ms"] > lapses_ms + 500, "the end of its first visibility")
+    wait_until(lambda: stage.job("last").get("until_ms"), "its last delivery")
+    delivered = stage.job("last")
+    worker.do("advance", RENEWAL_DUE_MS)
+    stage.wait_for_extension("last", delivered)
     assert (stage.job("last")["state"], worker.events["began"]) == ("inflight", [])
     worker.send("open", "j")
     assert stage.end_of("last") == ("done", 2)
@@ -279,12 +305,10 @@ def settings_and_schedules_are_declared_again_after_redis_was_emptied(stage: Sta
     wait_until(are_settings_restored, "the settings")
 
 
-QUICK = (
+SCENARIOS = (
     a_request_whose_response_is_lost_is_repeated_and_executed_once,
     the_other_language_enqueues_follows_and_cancels_jobs,
     concurrent_publishes_share_requests_and_keep_their_order,
-)
-SLOW = (
     a_holder_that_cannot_renew_stops_before_its_lease_ends,
     a_holder_whose_lock_is_taken_away_stops,
     the_job_of_a_killed_worker_runs_again,
@@ -296,7 +320,7 @@ SLOW = (
     a_value_is_computed_if_it_is_too_large_or_no_node_responds,
     a_request_outlasts_a_redis_that_is_away_and_is_executed_once,
     a_node_that_hangs_costs_no_lock_and_no_wait_for_one,
-    a_lock_and_a_job_outlast_their_time_and_the_death_of_their_node,
+    a_lock_and_a_job_are_renewed_after_the_death_of_their_node,
     # Last, because no lock is granted for a while afterwards.
     settings_and_schedules_are_declared_again_after_redis_was_emptied,
 )
@@ -306,16 +330,8 @@ SLOW = (
 def world(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[list[NodeProcess], RedisServer]]:
     built()
     folder = tmp_path_factory.mktemp("faults")
-    with redis_server(folder / "redis") as redis, cluster(folder, redis.url) as nodes:
+    with redis_server(folder / "redis") as redis, shared_cluster(folder, redis.url) as nodes:
         yield nodes, redis
-
-
-@pytest.fixture(scope="module")
-def healthy_node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[NodeProcess, RedisServer]]:
-    built()
-    folder = tmp_path_factory.mktemp("healthy")
-    with redis_server(folder / "redis") as redis, shared_cluster(folder, redis.url, 1) as (node,):
-        yield node, redis
 
 
 def play_in_both_clients(scenario: Callable[[Stage], None], nodes: list[NodeProcess], redis: RedisServer) -> None:
@@ -332,15 +348,8 @@ def play_in_both_clients(scenario: Callable[[Stage], None], nodes: list[NodeProc
         raise ExceptionGroup(f"with {' and '.join(failed)}", [*failed.values()])
 
 
-@pytest.mark.parametrize("scenario", QUICK)
 @pytest.mark.slow
-def test_with_a_healthy_node(scenario: Callable[[Stage], None], healthy_node) -> None:
-    node, redis = healthy_node
-    play_in_both_clients(scenario, [node] * 3, redis)
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("scenario", SLOW)
+@pytest.mark.parametrize("scenario", SCENARIOS)
 def test_with_three_nodes(scenario: Callable[[Stage], None], world) -> None:
     nodes, redis = world
     for node in nodes:

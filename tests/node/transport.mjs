@@ -10,6 +10,7 @@ import { inspect } from "node:util";
 import { Simpul } from "simpul";
 
 import {
+  advanceLeases,
   block,
   client,
   gate,
@@ -44,7 +45,7 @@ test("no object of the client shows the key or a password", async (t) => {
     body.wait_ms ? NEVER : [200, { ...GRANT, id: "j", message: null }],
   );
   for (const options of [{ urls: address, key: "simpul_hunter2" }, { urls: `me:hunter2@${address}` }]) {
-    const sp = new Simpul({ ...options, log });
+    const sp = new Simpul({ ...options, timeoutMs: HANG_MS, log });
     t.after(() => sp.close());
     const tasks = sp.tasks("t");
     const job = await tasks.enqueue("send", []);
@@ -90,7 +91,7 @@ test("time in the queue does not count while responses arrive", async (t) => {
 test("waits for locks are not limited once they really wait", async (t) => {
   const grants = gate();
   const { address, requests } = await mockNode(t, () => grants.opened);
-  const sp = new Simpul({ urls: address, maxConnections: 2, log });
+  const sp = new Simpul({ urls: address, maxConnections: 2, timeoutMs: HANG_MS, log });
   const all = Promise.all(range(5).map(() => sp.withLock("a", { waitMs: 60_000 }, () => {})));
   await until(() => requests.length === 5);
   grants.open([200, GRANT]);
@@ -102,7 +103,7 @@ test("waits for many results share connections, and a finished job is not stuck 
     if (body.id === "finished") return [200, { state: "done", result: 7 }];
     return sleep(body.wait_ms, [200, { state: "ready" }], { ref: false });
   });
-  const sp = new Simpul({ urls: address, log });
+  const sp = new Simpul({ urls: address, timeoutMs: HANG_MS, log });
   const pending = Promise.allSettled(range(400).map((id) => sp.job("t", `${id}`).result()));
   assert.equal(await sp.job("t", "finished").result(), 7);
   assert.ok(new Set(requests.map(({ port }) => port)).size < 400);
@@ -113,7 +114,7 @@ test("waits for many results share connections, and a finished job is not stuck 
 test("a program that blocks before its request is written does not blame the node", async (t) => {
   withRealTimeouts(t);
   const { address, requests } = await mockNode(t, () => [200, { version: 1 }]);
-  const put = new Simpul({ urls: address, timeoutMs: 20_000, log }).cache.put("a", 1);
+  const put = new Simpul({ urls: address, timeoutMs: HANG_MS, log }).cache.put("a", 1);
   block(3100);
   assert.deepEqual([await put, requests.length], [1, 1]);
 });
@@ -132,7 +133,7 @@ test("a slow upload or download is not inactivity, but timeoutMs still ends it",
     socket.end();
   });
   const urls = await listen(t, server);
-  const { cache } = new Simpul({ urls, timeoutMs: 20_000, log });
+  const { cache } = new Simpul({ urls, timeoutMs: HANG_MS, log });
   const tooSlow = assert.rejects(new Simpul({ urls, timeoutMs: 2000, log }).cache.get("a"), { code: "no_answer" });
   assert.deepEqual(await Promise.all([cache.put("a", "x".repeat(900_000)), cache.get("a")]), [1, 2]);
   await tooSlow;
@@ -156,7 +157,7 @@ test("a request that may have been executed is not repeated when its id may be f
 test("an idle connection is closed", async (t) => {
   shorten(t, "transport/pool", "IDLE_MS_MAX", 90);
   const { address, requests } = await mockNode(t, () => [200, {}]);
-  await new Simpul(address).cache.get("a");
+  await client(t, { urls: address }).sp.cache.get("a");
   await until(() => requests[0].socket.destroyed);
 });
 
@@ -172,7 +173,7 @@ test("a proxy may have a path, and send interim, split and chunked responses", a
     for (const byte of response) socket.write(await sleep(1, Buffer.of(byte)));
   });
   const address = await listen(t, server);
-  assert.equal(await new Simpul(`${address}/simpul/`).cache.get("a"), "é😀");
+  assert.equal(await client(t, { urls: `${address}/simpul/` }).sp.cache.get("a"), "é😀");
   const other = client(t, { urls: address });
   await other.sp.cache.getOrPut("a", {}, () => 1);
   assert.match(other.log.warnings.join(), /not valid HTTP/);
@@ -180,7 +181,7 @@ test("a proxy may have a path, and send interim, split and chunked responses", a
 
 test("a program that intercepts node:https, for a proxy or for tracing, sees the requests", async (t) => {
   const request = t.mock.method(https, "request");
-  const sp = new Simpul({ log });
+  const sp = new Simpul({ timeoutMs: HANG_MS, log });
   assert.equal(await sp.cache.get("intercepted"), undefined);
   assert.equal(await sp.cache.increment("intercepted"), 1);
   assert.ok(request.mock.callCount() >= 2);
@@ -188,18 +189,38 @@ test("a program that intercepts node:https, for a proxy or for tracing, sees the
 });
 
 test("a publish fails at its own timeout, also if it shares a later request", async (t) => {
-  const { address } = await mockNode(t, () => NEVER);
+  let time = 0;
+  shorten(t, "clock", "now", () => time);
+  const { address, requests } = await mockNode(t, () => NEVER);
   const topic = new Simpul({ urls: address, timeoutMs: 2000, log }).topic("t");
   const failed = [];
   const publish = (name) => topic.publish(name).catch(({ code }) => failed.push([name, code]));
-  const calls = [publish("first")];
-  await sleep(100);
-  calls.push(publish("second"));
-  await sleep(1500);
+  publish("first");
+  await until(() => requests.length === 1);
+  time = 100;
+  publish("second");
+  time = 1600;
   const last = publish("third");
-  await Promise.all(calls);
+  time = 2000;
+  await until(() => failed.length >= 2);
   assert.deepEqual(failed.flat(), ["first", "no_answer", "second", "no_answer"]);
+  time = 3600;
   await last;
+});
+
+test("a renewal or an extension that times out leaves time for other nodes", async (t) => {
+  const leaseMs = 600_000;
+  const sent = t.mock.method(internals("transport/transport").Transport.prototype, "postTimed").mock;
+  const { sp } = client(t, { timeoutMs: leaseMs });
+  const [held, checked] = [gate(), gate()];
+  const handle = () => sp.withLock("renewed", { ttlMs: leaseMs }, () => (held.open(), checked.opened));
+  await sp.topic("extended").publish(1);
+  sp.topic("extended").worker(handle, { visibilityMs: leaseMs });
+  await held.opened;
+  advanceLeases(leaseMs / 3);
+  const timeoutOf = (path) => sent.calls.find((call) => call.arguments[0] === path)?.arguments[2].timeoutMs;
+  await until(() => timeoutOf("/lock/renew") && timeoutOf("/queue/extend")).finally(checked.open);
+  assert.ok(Math.max(timeoutOf("/lock/renew"), timeoutOf("/queue/extend")) <= leaseMs / 5);
 });
 
 test("after close() the process exits, with fake timers and pending waits, and no publish is lost", async () => {
@@ -207,7 +228,7 @@ test("after close() the process exits, with fake timers and pending waits, and n
     for (const name of ["setTimeout", "setInterval", "setImmediate", "queueMicrotask"]) globalThis[name] = () => ({});
     const { Simpul } = require("simpul");
     (async () => {
-      const sp = new Simpul();
+      const sp = new Simpul({ timeoutMs: ${HANG_MS} });
       const tasks = sp.tasks("closing", { keepMs: 60_000 });
       await tasks.schedule("yearly", "never", [], { cron: "@yearly" });
       sp.topic("idle").worker(() => {});

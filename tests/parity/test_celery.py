@@ -5,7 +5,6 @@ A test that expects different outcomes names its row in the guide's table of dif
 
 import gc
 import itertools
-import time
 from contextlib import ExitStack
 from datetime import UTC, datetime, timedelta
 
@@ -17,8 +16,8 @@ from kombu import Exchange, Queue
 from kombu.exceptions import EncodeError
 from simpul import Simpul
 
-from tests.celery.workers import Project, url_of
-from tests.harness.support import DEFAULT_FLAVOUR, ROOT, cluster, redis_server, wait_until
+from tests.celery.workers import EXTENDS_EARLY, LONG_VISIBILITY, Project, url_of, wait_for_extensions
+from tests.harness.support import DEFAULT_FLAVOUR, ROOT, redis_server, shared_cluster, wait_until
 
 WITHIN_S = 60
 LEAN = ("--without-mingle", "--without-gossip")
@@ -49,9 +48,9 @@ def broker(request, tmp_path_factory):
         if request.param == "redis":
             broker = Broker("redis", lambda: f"redis://127.0.0.1:{redis.port}/{next(databases)}", tmp_path_factory)
         else:
-            nodes = stack.enter_context(cluster(folder, redis.url, nodes=1))
+            nodes = stack.enter_context(shared_cluster(folder, redis.url, nodes=1))
             broker = Broker("simpul", lambda: url_of(nodes), tmp_path_factory)
-            broker.client = stack.enter_context(Simpul(nodes[0].url))
+            broker.node, broker.client = nodes[0], stack.enter_context(Simpul(nodes[0].url, timeout=WITHIN_S))
         yield broker
         for project in broker.projects:
             if broker.name == "redis":  # or results that are collected later try to unsubscribe from a dead server
@@ -253,16 +252,17 @@ def test_a_task_with_an_eta_that_was_revoked_before_the_worker_started(broker):
 
 @pytest.mark.slow
 def test_a_task_that_runs_longer_than_the_visibility_timeout(broker, tmp_path):
-    project, gate = broker.project(broker_transport_options={"visibility_timeout": 3}), tmp_path / "gate"
+    project, gate = broker.project(**LONG_VISIBILITY), tmp_path / "gate"
     runs = broker.differs("a task or a countdown longer than", redis=2, simpul=1)
-    with project.worker(*ONE_AT_A_TIME):
+    with project.worker(*ONE_AT_A_TIME, **EXTENDS_EARLY):
         result = project.task("gated", "long", str(gate)).delay()
         wait_until(lambda: project.runs()["long"], "the task to begin")
-        lapses_at = time.monotonic() + 3
-        wait_until(lambda: time.monotonic() > lapses_at, "the visibility timeout to pass")
         if broker.name == "redis":  # what each worker does every 100 s, if no other has done so in the last 5 minutes
             with project.app.connection() as connection:
+                connection.default_channel.qos.visibility_timeout = 0  # as if it had passed
                 connection.default_channel.qos.restore_visible(interval=1)
+        else:
+            wait_for_extensions(broker.node, project.prefix + "celery")
         gate.touch()
         result.get(WITHIN_S)
         project.task("noted", "after").delay().get(WITHIN_S)

@@ -9,6 +9,7 @@ import os
 import secrets
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
 from datetime import UTC, datetime, timedelta
 from decimal import Decimal
 from typing import Any
@@ -19,7 +20,7 @@ from simpul.testing.server import server
 
 from tests.django.in_process import django_settings
 from tests.docs.pages import page
-from tests.harness.support import DEADLINE_S, redis_server
+from tests.harness.support import DEADLINE_S, call, redis_server
 
 pytestmark = pytest.mark.filterwarnings("ignore::django.core.cache.CacheKeyWarning")
 BACKENDS = {
@@ -35,7 +36,9 @@ YEAR_S = 365 * 24 * 3600
 
 @pytest.fixture(scope="module")
 def observe(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Callable[[Scenario, str], Any]]:
-    """Runs a scenario on an empty cache. `cache.another(**settings)` is a cache on the same server."""
+    """Runs a scenario on an empty cache. `cache.another(**settings)` is a cache on the same server, and
+    `cache.later(ms)` a block in which that server's time has moved.
+    """
     with (
         django_settings(),
         redis_server(tmp_path_factory.mktemp("redis")) as redis,
@@ -46,7 +49,24 @@ def observe(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Callable[[Scen
             location = node if backend == "Simpul" else redis.url
             cache = import_string(BACKENDS[backend])(location, {"KEY_PREFIX": secrets.token_hex(4), **params})
             cache.another = lambda **params: cache_of(backend, **params)
+            cache.later = later_in_simpul if backend == "Simpul" else later_in_redis
             return cache
+
+        @contextmanager
+        def later_in_simpul(ms: int) -> Iterator[None]:
+            assert call(f"{node}/test/advance", "POST", {"ms": ms}).status == 200
+            try:
+                yield
+            finally:
+                assert call(f"{node}/test/advance", "POST", {"ms": -ms}).status == 200
+
+        @contextmanager
+        def later_in_redis(ms: int) -> Iterator[None]:
+            with redis.client() as client:
+                for key in client.scan_iter(count=1000):
+                    if (left_ms := client.pttl(key)) > 0:
+                        client.pexpire(key, left_ms - ms)
+            yield
 
         yield lambda scenario, backend: scenario(cache_of(backend))
 
@@ -256,10 +276,11 @@ def locks_exclude_each_other(cache: Any) -> Any:
 
 @IN_DJANGO_REDIS.append
 def a_lock_expires_unless_it_is_extended(cache: Any) -> Any:
-    extended, expiring = cache.lock("extended", timeout=2), cache.lock("expiring", timeout=2)
+    extended, expiring = cache.lock("extended", timeout=600), cache.lock("expiring", timeout=600)
     results = [extended.acquire(), extended.extend(600), expiring.acquire()]
-    results.append(cache.lock("expiring", timeout=60, blocking_timeout=DEADLINE_S).acquire())
-    return results, extended.owned(), expiring.owned(), outcome(expiring.extend, 1), outcome(expiring.release)
+    with cache.later(900_000):
+        results.append(cache.lock("expiring", timeout=60, blocking_timeout=DEADLINE_S).acquire())
+        return results, extended.owned(), expiring.owned(), outcome(expiring.extend, 1), outcome(expiring.release)
 
 
 @IN_DJANGO_REDIS.append
@@ -280,11 +301,7 @@ def test_all_three_backends_agree(observe: Callable[[Scenario, str], Any], scena
     assert observe(scenario, "Simpul") == observe(scenario, "RedisCache") == observe(scenario, "django-redis")
 
 
-@pytest.mark.parametrize(
-    "scenario",
-    [pytest.param(each, marks=[pytest.mark.slow] * ("expires" in each.__name__)) for each in IN_DJANGO_REDIS],
-    ids=lambda scenario: scenario.__name__,
-)
+@pytest.mark.parametrize("scenario", IN_DJANGO_REDIS, ids=lambda scenario: scenario.__name__)
 def test_simpul_agrees_with_django_redis(observe: Callable[[Scenario, str], Any], scenario: Scenario) -> None:
     assert observe(scenario, "Simpul") == observe(scenario, "django-redis")
 

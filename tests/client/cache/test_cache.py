@@ -127,17 +127,23 @@ def test_others_get_the_old_value_at_once_while_one_computes(
 
 
 @pytest.mark.slow
-def test_hot_value_is_recomputed_before_it_expires(programs: list[Program], sp: Simpul, name: Name) -> None:
+def test_hot_value_is_recomputed_before_it_expires(
+    programs: list[Program], sp: Simpul, redis: RedisServer, name: Name
+) -> None:
+    """The longer the computation took, the sooner it is repeated. So the stored duration is multiplied."""
     key, were_there = name(), list[bool]()
 
-    @programs[0](key, ttl=4, compute=WORKS_S)
     def slow() -> int:
         were_there.append(sp.get(key, strong=True) is not None)
-        time.sleep(0.8)  # the work itself: the longer it takes, the sooner it is done anew
+        time.sleep(0.002)  # so that the duration is not 0 ms
         return len(were_there)
 
-    assert slow() == 1
-    wait_until(lambda: slow() == 2, "another value")
+    first, second = (program(key, ttl=3600, compute=WORKS_S)(slow) for program in programs[:2])
+    assert first() == 1
+    with redis.client() as client:
+        (entry,) = client.keys(f"simpul:*:{key}")
+        client.set(entry, re.sub(rb"^\d+~\d+\.\d+", rb"\g<0>0000000", client.get(entry)), keepttl=True)
+    wait_until(lambda: second() == 2, "another value")
     assert were_there == [False, True]
 
 
@@ -382,6 +388,7 @@ def test_a_result_is_never_that_of_other_arguments(programs: list[Program], sp: 
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("real_timeouts")
 def test_a_function_works_without_the_cluster(begin: Callable[[str], Program], name: Name, monkeypatch) -> None:
     """One node refuses connections. Another takes none, as a host that is switched off."""
     monkeypatch.setattr("simpul.cache.caching.BYPASS_S", DEADLINE_S)
@@ -415,6 +422,7 @@ def test_values_are_read_from_the_cache_while_redis_refuses_to_store_new_ones(
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("real_timeouts")
 def test_late_invalidation_by_a_hung_node_removes_nothing_newer(
     sp: Simpul, nodes: list[NodeProcess], name: Name
 ) -> None:

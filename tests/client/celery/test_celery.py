@@ -24,7 +24,7 @@ from simpul.blocking.connections import Connections
 from simpul.celery.address import Address, address_of
 from simpul.celery.revocations import KEPT_S
 
-from tests.celery.workers import Project, url_of
+from tests.celery.workers import EXTENDS_EARLY, LONG_VISIBILITY, Project, url_of, wait_for_extensions
 from tests.harness.support import free_port, wait_until
 
 WITHIN_S = 60
@@ -106,17 +106,15 @@ def test_a_task_that_is_not_due_stays_with_the_cluster(project, sp):
 
 @pytest.mark.slow
 def test_a_thread_worker_extends_its_task_and_requeues_the_others_when_it_stops(nodes, tmp_path, sp):
-    project = Project(tmp_path, url_of(nodes), broker_transport_options={"visibility_timeout": 6})
+    project = Project(tmp_path, url_of(nodes), **LONG_VISIBILITY)
     topic, gate = sp.topic(project.prefix + "celery"), tmp_path / "gate"
     topic.publish("not of Celery")
     first = project.task("gated", "first", str(gate)).delay()
-    with project.worker("-P", "threads", "-c", "1", "--without-mingle") as worker:
+    with project.worker("-P", "threads", "-c", "1", "--without-mingle", **EXTENDS_EARLY) as worker:
         wait_until(lambda: project.runs()["first"], "the task to begin")
-        held = {"topic": topic.name, "id": topic.peek("inflight")[0].id}
-        until_ms = nodes[0].ok("/queue/find", **held)["until_ms"]
         project.task("noted", "later").apply_async(countdown=9)
         wait_until(lambda: topic.status().inflight == 2, "the worker to take the next task")
-        wait_until(lambda: nodes[0].ok("/queue/find", **held)["until_ms"] > until_ms, "an extension")
+        wait_for_extensions(nodes[0], topic.name)
         gate.touch()
         assert first.get(WITHIN_S) == "first"
         worker.send_signal(signal.SIGTERM)
@@ -354,10 +352,17 @@ def test_a_chord_whose_nested_header_is_over_1_mib_calls_its_body(project, sp):
     assert sp.invalidate(prefix=project.prefix + "chunk:") == 0
 
 
-def test_retry_false_tries_only_once_after_an_outage_has_outlasted_the_timeout(tmp_path, monkeypatch):
+def test_retry_false_tries_only_once_after_an_outage_has_outlasted_the_timeout(tmp_path, monkeypatch, client_clock):
     attempts, send = [], Connections.send
-    monkeypatch.setattr("simpul.celery.address.Simpul", partial(Simpul, timeout=0.3))
-    monkeypatch.setattr(Connections, "send", lambda *arguments: attempts.append(arguments[1]) or send(*arguments))
+    monkeypatch.setattr("simpul.celery.address.Simpul", partial(Simpul, timeout=3600))
+
+    def send_slowly(connections, node, call, *rest):
+        if node == f"http://127.0.0.1:{port}" and not call.is_background:
+            attempts.append(call)
+            client_clock.advance(1800)
+        return send(connections, node, call, *rest)
+
+    monkeypatch.setattr(Connections, "send", send_slowly)
     port = free_port()
     url = f"simpul://127.0.0.1:{port}/{uuid4().hex}"
     project = Project(tmp_path, url)
@@ -366,7 +371,7 @@ def test_retry_false_tries_only_once_after_an_outage_has_outlasted_the_timeout(t
         attempts.clear()
         with pytest.raises((OperationalError, NoAnswer)):
             call()
-        return attempts.count(f"http://127.0.0.1:{port}")
+        return len(attempts)
 
     without_retry = partial(project.task("add", 1, 2).apply_async, retry=False)
     assert attempts_of(without_retry) > 1

@@ -8,7 +8,7 @@ import sys
 import pytest
 from celery import chord, group
 
-from tests.celery.workers import Project, url_of
+from tests.celery.workers import EXTENDS_EARLY, LONG_VISIBILITY, Project, url_of, wait_for_extensions
 from tests.harness.support import ROOT, wait_until
 from tests.upgrade.releases import Release
 
@@ -25,20 +25,14 @@ def python(*arguments, cwd=ROOT, **variables):
 
 
 def test_a_gevent_worker_that_blocks_in_c_keeps_its_tasks_also_those_that_arrive_meanwhile(nodes, tmp_path, sp):
-    project = Project(tmp_path, url_of(nodes), broker_transport_options={"visibility_timeout": 3})
+    project = Project(tmp_path, url_of(nodes), **LONG_VISIBILITY)
     topic, gate = sp.topic(project.prefix + "celery"), tmp_path / "gate"
-
-    def deadlines_ms():
-        found = [nodes[0].ok("/queue/find", topic=topic.name, id=message.id) for message in topic.peek("inflight")]
-        return [message["until_ms"] for message in found]
-
-    with project.worker("-P", "gevent", *LEAN) as worker:
+    with project.worker("-P", "gevent", *LEAN, **EXTENDS_EARLY) as worker:
         results = [project.task("blocking", "first", str(gate)).delay()]
         wait_until(lambda: project.runs()["first"], "the task to begin")
         results.append(project.task("noted", "second").delay())
         wait_until(lambda: topic.status().inflight == 2, "the blocked worker to fetch the next task")
-        first_ms = max(deadlines_ms())
-        wait_until(lambda: min(deadlines_ms()) > first_ms + 3000, "both to be extended beyond the visibility timeout")
+        wait_for_extensions(nodes[0], topic.name)
         gate.touch()
         assert [result.get(WITHIN_S) for result in results] == ["first", "second"]
         assert project.app.control.ping(timeout=WITHIN_S, limit=1)

@@ -1,7 +1,7 @@
 """How a channel settles its messages."""
 
 from collections.abc import Callable
-from unittest.mock import patch
+from unittest.mock import Mock, patch
 
 from msgspec import Raw
 from simpul import Simpul
@@ -23,3 +23,16 @@ def test_messages_of_separate_fetches_share_one_ack_request(sp: Simpul, name: Ca
     assert [(status.ready, status.inflight) for status in (sp.topic(topic).status() for topic in topics)] == [
         (0, 0)
     ] * 2
+
+
+def test_delivery_is_extended_after_each_third_of_its_visibility() -> None:
+    deliveries, message = Deliveries(30), Mock()
+    with patch("simpul.celery.deliveries.time") as clock, patch.object(deliveries, "_start"):
+        clock.monotonic.return_value = 0
+        assert deliveries._extension_in_s() == 10
+        deliveries.hold("tag", Delivery(Mock(), message))
+        for _ in range(4):
+            assert deliveries._extension_in_s() == 10
+            clock.monotonic.return_value += 10
+            assert deliveries._extend()
+    assert [call.args for call in message.extend.call_args_list] == [(30,)] * 4

@@ -5,7 +5,6 @@ import concurrent.futures
 import contextvars
 import gc
 import os
-import re
 import socket
 import sys
 import threading
@@ -16,24 +15,9 @@ import pytest
 from simpul import AlreadyDone, AsyncSimpul, Deadlock, LockHeld, LockLost, NoAnswer, Simpul, SimpulError
 from simpul.transport.call import Call, Reply
 
-from tests.harness.support import DEADLINE_S, NodeProcess
+from tests.harness.support import NodeProcess
 
 Name = Callable[[], str]
-
-
-@pytest.mark.slow
-def test_renewals_near_the_end_of_max_hold_come_at_a_slow_pace(
-    sp: Simpul, nodes: list[NodeProcess], name: Name
-) -> None:
-    def renewals() -> int:
-        pages = (node.get("/metrics").body.decode() for node in nodes)
-        return sum(int(count) for page in pages for count in re.findall(r'"/lock/renew",status="200"} (\d+)', page))
-
-    with pytest.raises(LockLost), sp.lock(name(), ttl=1, max_hold=1.5) as held:
-        before = renewals()
-        assert held.lost.wait(DEADLINE_S)
-        assert renewals() - before < 30
-        held.check()
 
 
 def test_lock_held_error_names_the_holder(sp: Simpul, name: Name) -> None:
@@ -302,6 +286,7 @@ def test_a_decorated_function_holds_the_lock_that_its_arguments_name(
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("real_timeouts")
 async def test_a_request_that_may_wait_long_passes_over_a_host_that_is_switched_off(
     urls: list[str], name: Name
 ) -> None:

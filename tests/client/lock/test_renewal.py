@@ -53,6 +53,7 @@ def test_lock_is_renewed_for_longer_than_its_lease_despite_errors_in_the_backgro
     assert nodes[0].get(f"/lock/{lock}").json["holder_count"] == 0
 
 
+@pytest.mark.usefixtures("real_timeouts")
 def test_lock_is_renewed_through_another_node_if_its_node_hangs(sp, nodes, name, client_clock):
     sp._nodes._current = nodes[1].url
     with sp.lock(name(), ttl=LEASE_S) as held:
@@ -62,6 +63,20 @@ def test_lock_is_renewed_through_another_node_if_its_node_hangs(sp, nodes, name,
             wait_for_renewal(held, client_clock)
         finally:
             nodes[1].signal(signal.SIGCONT)
+
+
+def test_renewals_near_the_end_of_max_hold_come_at_a_slow_pace(sp, name, client_clock, monkeypatch):
+    """Each renewal leaves the end of the lease where it is, so the next one is overdue at once."""
+    held = sp.lock(name(), ttl=LEASE_S, max_hold=1.5 * LEASE_S).acquire()
+    times = []
+    monkeypatch.setattr(type(held), "_extend_lease", lambda _, sent_at, _ttl_ms: times.append(sent_at))
+    for seconds in (RENEWAL_DUE_S, PAUSE_S):
+        timer = held._renewal_timer
+        client_clock.advance(seconds)
+        wait_until(lambda timer=timer: held._renewal_timer is not timer, "a renewal")
+    client_clock.advance(UNSAFE_S - RENEWAL_DUE_S - PAUSE_S)
+    assert held.lost.wait(DEADLINE_S)
+    assert len(times) == 2
 
 
 def test_forked_child_renews_its_own_locks(sp, name, client_clock):

@@ -472,14 +472,17 @@ def test_a_program_that_may_only_publish_may_name_its_schedule_after_the_end(
 def test_the_last_message_is_published_late_although_the_program_names_its_schedule_again(
     sp: Simpul, name: Name
 ) -> None:
-    topic, end = sp.topic(name()), datetime.now(UTC) + timedelta(seconds=1.5)
+    topic = sp.topic(name())
     topic.pause()
-    (*_, last) = topic.schedule("pulse", "check", every=1, ends_at=end)
+    for lead_s in (1.5, 3, 6, 12, 24, 48):  # on a busy machine, the request may arrive after the last tick
+        end = datetime.now(UTC) + timedelta(seconds=lead_s)
+        if ticks := topic.schedule("pulse", "check", every=1, ends_at=end):
+            break
     wait_until(lambda: datetime.now(UTC) > end, "the schedule to end")
     assert topic.schedule("pulse", "check", every=1, ends_at=end) == []
     topic.resume()
     (message,) = topic.consume(wait=DEADLINE_S)
-    assert message.scheduled_at == last
+    assert message.scheduled_at == ticks[-1]
     wait_until(lambda: not topic.schedules(), "the cluster to remove the schedule")
 
 

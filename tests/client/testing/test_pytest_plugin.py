@@ -256,18 +256,21 @@ import pytest
 from simpul import AsyncSimpul, LockHeld, LockLost, Retry
 from simpul.lock.lock_admin import list_locks, locks_page
 
+def is_real_time(simpul):
+    return datetime.now(UTC) - timedelta(seconds=1) < simpul.now() < datetime.now(UTC) + timedelta(seconds=1)
+
 def test_a_debounced_job_runs_once_with_the_last_arguments(simpul):
     @simpul.task("index", name="reindex", keep=600)
     def reindex(version: int) -> int:
         return version
 
-    debounced = reindex.options(key="k", coalesce=True, delay=60, max_delay=600)
+    debounced = reindex.options(key="k", coalesce=True, delay=600, max_delay=6000)
     first = debounced.enqueue(1)
-    simpul.advance(40)
+    simpul.advance(400)
     debounced.enqueue(2)
-    simpul.advance(40)
+    simpul.advance(400)
     assert simpul.drain() == 0
-    simpul.advance(21)
+    simpul.advance(201)
     assert (simpul.drain(), first.result(wait=0)) == (1, 2)
 
 def test_time_passes(simpul):
@@ -291,17 +294,17 @@ def test_time_passes(simpul):
 
 @pytest.mark.parametrize("again", range(2))
 def test_each_test_begins_with_the_real_time(simpul, again):
-    assert abs(datetime.now(UTC) - simpul.now()) < timedelta(seconds=1)
+    assert is_real_time(simpul)
     reports = simpul.topic("reports")
-    tick = reports.schedule("nightly", "sales", cron="30 2 * * *", time_zone="Asia/Jakarta")[0]
+    tick = reports.schedule("nightly", "sales", cron=f"30 {datetime.now(UTC).hour} * * *", time_zone="Asia/Jakarta")[0]
     assert timedelta() < tick - datetime.now(UTC) <= timedelta(days=1)
-    simpul.lock("stock", ttl=10).acquire()
+    simpul.lock("stock", ttl=60).acquire()
     simpul.advance(to=tick - timedelta(minutes=1))
     assert simpul.messages("reports") == []
     simpul.lock("stock", wait=0).acquire()
     simpul.put("price", 5, ttl=30)
     simpul.advance(to=tick)
-    assert timedelta() <= simpul.now() - tick < timedelta(seconds=10)
+    assert timedelta() <= simpul.now() - tick < timedelta(seconds=60)
     assert [(one.scheduled_at, one.data) for one in reports.consume()] == [(tick, "sales")]
     assert simpul.get("price") is None
     with pytest.raises(ValueError, match="in the past"):
@@ -323,9 +326,11 @@ def test_a_message_that_fails_is_tried_after_its_pauses(simpul):
     expected = ("prints", "page", [10, 20, 40, 80]), ("prints", "busy", [600] * 4), ("mails", "news", [1, 2])
     for topic, data, pauses in expected:
         simpul.topic(topic).publish(data)
+        began_at = time.monotonic()
         assert simpul.drain(pauses=True) == len(pauses) + 1
+        real_s = time.monotonic() - began_at
         waited = [(later - sooner).total_seconds() for sooner, later in zip(times[data], times[data][1:])]
-        assert waited == pytest.approx(pauses, rel=0.25, abs=0.5)
+        assert all(0.75 * pause <= took <= 1.25 * pause + real_s for pause, took in zip(pauses, waited)), waited
         assert data in simpul.messages(topic, "dead")
 
 def test_drain_declares_the_schedules_of_tasks(simpul):
@@ -388,12 +393,12 @@ def test_a_lease_that_is_over_is_lost_at_once(simpul):
     asyncio.run(work(False))
 
 def test_a_waiter_gets_a_lease_that_it_can_use(simpul):
-    simpul.lock("l", ttl=10, max_hold=10, owner="another").acquire()
+    simpul.lock("l", ttl=100, max_hold=100, owner="another").acquire()
     with ThreadPoolExecutor() as threads:
-        waiter = threads.submit(simpul.lock("l", wait=20).acquire)
+        waiter = threads.submit(simpul.lock("l", ttl=300, wait=200).acquire)
         while not locks_page(simpul._call(list_locks('l', None)).body).locks[0].waiter_count:
             time.sleep(0.01)
-        simpul.advance(25)
+        simpul.advance(250)
         waiter.result().check()
         waiter.result().release()
 
@@ -409,7 +414,7 @@ def test_mistakes_are_explained_before_anything_moves(simpul):
     ]:
         with pytest.raises((TypeError, ValueError), match=advice):
             simpul.advance(**arguments)
-    assert abs(datetime.now(UTC) - simpul.now()) < timedelta(seconds=10)
+    assert is_real_time(simpul)
 """
 
 

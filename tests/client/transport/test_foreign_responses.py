@@ -1,7 +1,6 @@
 """A response that is not from a node says nothing about a lock or a delivery, in every client."""
 
 import json
-import sys
 import threading
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator
@@ -19,9 +18,10 @@ from simpul.transport.retry_policy import Exchange
 from simpul.transport.verdict import is_success
 
 from simpul_server.catalog import OPERATIONS
-from tests.celery.workers import Project, url_of
-from tests.client.transport.programs import LEASE_S, command_of, started
+from tests.celery.workers import EXTENDS_EARLY, LONG_VISIBILITY, Project, url_of
+from tests.client.transport.programs import command_of, started
 from tests.client.transport.scripted_server import Request, ScriptedServer, response
+from tests.harness.client_clock import LEASE_S
 from tests.harness.support import DEADLINE_S, NodeProcess, wait_until
 
 PAGES = {
@@ -181,6 +181,7 @@ def test_jobs_and_locks_survive_foreign_responses(
 ) -> None:
     topic = name()
     with started(command_of(client, "work", topic, str(JOBS)), tmp_path, gateway.url) as worker:
+        worker.wait_until(lambda: worker.output.count("held\n") == JOBS, "all jobs to hold their locks")
         worker.wait_until(lambda: min(gateway.passed["/lock/renew"], gateway.passed["/queue/extend"]) >= JOBS, "upkeep")
         (tmp_path / "gate").touch()
         for job in (f"{topic}-{number}" for number in range(JOBS)):
@@ -194,9 +195,9 @@ def test_jobs_and_locks_survive_foreign_responses(
 
 @pytest.mark.slow
 def test_celery_survives_foreign_responses(gateway: Gateway, tmp_path: Path) -> None:
-    project = Project(tmp_path, url_of([gateway]), broker_transport_options={"visibility_timeout": LEASE_S})
+    project = Project(tmp_path, url_of([gateway]), **LONG_VISIBILITY)
     gateway.pages = []  # until both programs have made their first calls
-    with project.app, project.worker("-P", "threads", "-c", str(JOBS), "--without-mingle") as worker:
+    with project.app, project.worker("-P", "threads", "-c", str(JOBS), "--without-mingle", **EXTENDS_EARLY) as worker:
         assert project.task("add", 1, 2).delay().get(DEADLINE_S) == 3
         gateway.pages = [*PAGES.values()]
         results = [project.task("gated", number, str(tmp_path / "gate")).delay() for number in range(JOBS)]
@@ -208,10 +209,15 @@ def test_celery_survives_foreign_responses(gateway: Gateway, tmp_path: Path) -> 
 
 
 @pytest.mark.slow
-def test_lock_command_survives_foreign_responses(gateway: Gateway, tmp_path: Path, name: Callable[[], str]) -> None:
+def test_lock_command_survives_foreign_responses(
+    gateway: Gateway, tmp_path: Path, name: Callable[[], str], client_clock
+) -> None:
     gateway.pages, lock = [PAGES["gateway with one of our codes"]], name()
-    command = [str(Path(sys.executable).with_name("simpul")), "lock", lock, "--ttl", str(LEASE_S), "--"]
-    with started([*command, "sh", "-c", "until [ -e gate ]; do sleep 0.1; done"], tmp_path, gateway.url) as program:
+    command = [*client_clock.program, "lock", lock, "--ttl", str(LEASE_S), "--"]
+    script = "echo held; until [ -e gate ]; do sleep 0.1; done"
+    with started([*command, "sh", "-c", script], tmp_path, gateway.url) as program:
+        program.wait_until(lambda: "held" in program.output, "the command to start")
+        client_clock.advance(LEASE_S / 3)
         program.wait_until(lambda: gateway.passed["/lock/renew"], "a renewal")
         (tmp_path / "gate").touch()
         assert program.process.wait(DEADLINE_S) == 0
@@ -227,6 +233,14 @@ def test_check_of_a_queued_wait_aborts_nothing(
     """The first check gets a foreign response, and the second finds the request in the queue."""
     gateway.passed["/livez"], gateway.pages, lock = 1, [PAGES["maintenance as JSON"]], name()
     gateway.node.ok("/lock/acquire", resource=lock, owner="other", ttl_ms=600_000)
+    forward = gateway._forward
+
+    def check_only_when_queued(request: Request) -> tuple[int, bytes]:
+        if request.path == f"/lock/{lock}" and not gateway.passed[request.path]:
+            wait_until(lambda: gateway.node.get(request.path).json["waiters"], "the request to wait")
+        return forward(request)
+
+    gateway._forward = check_only_when_queued
     with started(command_of(client, "lock", lock), tmp_path, gateway.url) as program:
         program.wait_until(lambda: gateway.passed[f"/lock/{lock}"], "two checks")
         gateway.node.ok("/lock/release", resource=lock, owner="other")

@@ -1,4 +1,4 @@
-"""A job that outlasts its visibility timeout while Redis fails over to a replica."""
+"""A job whose delivery is extended while Redis fails over to a replica."""
 
 import asyncio
 import contextlib
@@ -8,8 +8,16 @@ from pathlib import Path
 from simpul import AsyncSimpul
 from simpul.aio.topic import AsyncMessage
 
+from tests.harness.client_clock import LEASE_S
 from tests.harness.proxy import Proxy, ProxyThread
-from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, cluster, redis_server, wait_until
+from tests.harness.support import (
+    DEFAULT_FLAVOUR,
+    HttpNode,
+    RedisServer,
+    cluster,
+    redis_server,
+    wait_until,
+)
 
 
 @contextlib.asynccontextmanager
@@ -53,28 +61,38 @@ def _is_in_step(replica: RedisServer) -> bool:
         return bool(client.info("replication").get("master_link_status") == "up")
 
 
-async def attempts(url: str, fail_over: Callable[[], None], visibility_s: float, job_s: float) -> list[int]:
-    """Which deliveries of one message began. Redis fails over as its job begins, which goes on for `job_s`."""
+async def attempts(node: HttpNode, fail_over: Callable[[], None]) -> list[int]:
+    """Which deliveries of one message began. Redis fails over as its job begins, which runs until an extension."""
     begun: list[int] = []
-    async with AsyncSimpul(url) as sp:
+
+    def fail_over_and_await_extension() -> None:
+        def until_ms() -> int:
+            return int(node.post("/queue/find", {"topic": "jobs", "id": "long"}).json.get("until_ms", 0))
+
+        fail_over()
+        first_ms = wait_until(until_ms, "the node to use the new primary")
+        wait_until(lambda: until_ms() > first_ms, "an extension")
+
+    async with AsyncSimpul(node.url) as sp:
         topic, has_begun, is_over = sp.topic("jobs"), asyncio.Event(), asyncio.Event()
 
-        @topic.worker(concurrency=2, visibility=visibility_s)
+        @topic.worker(concurrency=2, visibility=LEASE_S)
         async def handle(message: AsyncMessage) -> None:
             begun.append(message.attempt)
             has_begun.set()
             await is_over.wait()
 
-        await topic.publish("long")
+        await topic.publish("long", id="long")
         async with working(sp):
             await has_begun.wait()
-            await asyncio.to_thread(fail_over)
-            await asyncio.sleep(job_s)
-            is_over.set()
+            try:
+                await asyncio.to_thread(fail_over_and_await_extension)
+            finally:
+                is_over.set()
         assert await topic.peek("ready") == await topic.peek("inflight") == []
     return begun
 
 
-def run(folder: Path, visibility_s: float, job_s: float) -> list[int]:
+def run(folder: Path) -> list[int]:
     with redis_that_fails_over(folder) as (redis_url, fail_over), cluster(folder, redis_url, nodes=1) as nodes:
-        return asyncio.run(attempts(nodes[0].url, fail_over, visibility_s, job_s))
+        return asyncio.run(attempts(nodes[0], fail_over))

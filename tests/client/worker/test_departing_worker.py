@@ -11,7 +11,10 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
 from simpul import Message, Retry, Simpul
+from simpul.worker.pace import Pace
 
+from tests.harness.client_clock import LEASE_S
+from tests.harness.leases import renew_early
 from tests.harness.support import NodeProcess, call
 
 Name = Callable[[], str]
@@ -22,7 +25,9 @@ ABOUT_HALF = 40
 
 @contextmanager
 def relay(node: NodeProcess, path: str, moment: Callable[[], None]) -> Iterator[str]:
-    """Passes requests on to a node. The node has answered a request to `path` when the `moment` is called."""
+    """Passes requests on to a node. The node has answered a request to `path` when the `moment` is called.
+    If that raises an error, the response is lost.
+    """
 
     class Relay(BaseHTTPRequestHandler):
         protocol_version = "HTTP/1.1"
@@ -44,18 +49,27 @@ def relay(node: NodeProcess, path: str, moment: Callable[[], None]) -> Iterator[
             """The client has left."""
 
     with Server(("127.0.0.1", 0), Relay) as server:
-        threading.Thread(target=server.serve_forever, daemon=True).start()
+        threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         yield f"http://127.0.0.1:{server.server_port}"
         server.shutdown()
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("path", ["/queue/consume", "/queue/ack", "/queue/nack", "/queue/extend", "/queue/undeliver"])
-@pytest.mark.parametrize("late_s", [0, 1, 4], ids=["in time", "late", "too late"])
+@pytest.mark.parametrize("response", ["in time", "late", "lost"])
 def test_worker_can_stop_at_any_moment_without_losing_or_repeating_messages(
-    nodes: list[NodeProcess], sp: Simpul, name: Name, path: str, late_s: float
+    nodes: list[NodeProcess], sp: Simpul, name: Name, monkeypatch: pytest.MonkeyPatch, *, path: str, response: str
 ) -> None:
-    topic, begun, delays, has_ended = sp.topic(name()), Counter[int](), [late_s], threading.Event()
+    renew_early(monkeypatch.setattr)
+    # However slow the machine is, the worker has prefetched some messages, and keeps them until it stops.
+    monkeypatch.setattr(Pace, "add", lambda pace, _: setattr(pace, "per_s", 100))
+    monkeypatch.setattr("simpul.worker.dispatcher.STUCK_S", LEASE_S)
+    topic, begun, delays, has_ended = (
+        sp.topic(name()),
+        Counter[int](),
+        [0 if response == "in time" else 1],
+        threading.Event(),
+    )
     topic.publish_many(range(MESSAGES))
 
     def end() -> None:
@@ -66,20 +80,22 @@ def test_worker_can_stop_at_any_moment_without_losing_or_repeating_messages(
     def moment() -> None:
         if len(begun) >= ABOUT_HALF and delays:
             end()
-            time.sleep(delays.pop())
+            time.sleep(delays.pop())  # longer than a stopping worker waits for its last fetch
+            if response == "lost":
+                raise ConnectionAbortedError
 
     with relay(nodes[0], path, moment) as url, Simpul(url) as own:
 
-        @own.topic(topic.name).worker(concurrency=2, visibility=4 if path == "/queue/extend" else 60)
+        @own.topic(topic.name).worker(concurrency=2, visibility=LEASE_S)
         def handle(message: Message) -> None:
             begun[message.data] += 1
             time.sleep(0.01)
-            if len(begun) >= ABOUT_HALF and path == "/queue/extend":
+            if len(begun) >= (ABOUT_HALF if path == "/queue/extend" else ABOUT_HALF + 30):
                 has_ended.wait()
             if len(begun) >= ABOUT_HALF and path == "/queue/undeliver":
                 end()
             if path == "/queue/nack":
-                raise Retry(60)
+                raise Retry(LEASE_S)
 
         own.run_workers()
     left = topic.consume(MESSAGES)

@@ -16,6 +16,8 @@ from simpul.steps import run, writer
 from simpul.transport.call import Call, Reply
 
 from tests.client.worker.running import result_of, until, until_waiting, warnings_of, workers_of
+from tests.harness.client_clock import LEASE_S
+from tests.harness.leases import renew_early
 from tests.harness.support import DEADLINE_S
 
 Client = Simpul | AsyncSimpul
@@ -129,14 +131,15 @@ async def test_delivery_is_extended_for_a_leftover_step(
 
     async def pay() -> None:
         made.append(1)
-        await extended.acquire()
+        await asyncio.wait_for(extended.acquire(), DEADLINE_S)
 
     async def fulfil() -> None:
         job = current_job()
         await asyncio.gather(job.astep("mail", afail_once, job), job.astep("pay", pay))
 
     monkeypatch.setattr(asp, "_send", counting)
-    job = enqueue(asp, fulfil, visibility=10)
+    renew_early(monkeypatch.setattr)
+    job = enqueue(asp, fulfil, visibility=LEASE_S)
     async with workers_of(asp):
         await result_of(job)
     assert made == [1]

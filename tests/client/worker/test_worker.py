@@ -16,7 +16,8 @@ from simpul.aio.topic import AsyncMessage, AsyncTopic
 from tests.client.worker import long_job_runs_once
 from tests.client.worker.long_job_runs_once import working
 from tests.client.worker.worker_process import Trial, kill, terminate
-from tests.harness.support import DEADLINE_S, NodeProcess, eventually, wait_until
+from tests.harness.leases import expire_deliveries, renew_early
+from tests.harness.support import DEADLINE_S, NodeProcess, RedisServer, eventually, wait_until
 
 Name = Callable[[], str]
 
@@ -165,9 +166,9 @@ async def has_handled_all(topic: AsyncTopic) -> bool:
 
 
 @pytest.mark.slow
-def test_a_job_runs_once_though_it_outlasts_its_visibility_and_redis_fails_over(tmp_path: Path) -> None:
-    visibility_s = 4.0
-    assert long_job_runs_once.run(tmp_path, visibility_s, job_s=1.5 * visibility_s) == [1]
+def test_job_is_extended_and_runs_once_though_redis_fails_over(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    renew_early(monkeypatch.setattr)
+    assert long_job_runs_once.run(tmp_path) == [1]
 
 
 @pytest.mark.slow
@@ -181,9 +182,9 @@ def test_a_busy_process_that_is_asked_to_end_loses_and_repeats_nothing(
 
 @pytest.mark.slow
 def test_a_killed_process_repeats_only_what_it_had_not_acknowledged(
-    nodes: list[NodeProcess], name: Name, tmp_path: Path
+    nodes: list[NodeProcess], redis: RedisServer, name: Name, tmp_path: Path
 ) -> None:
-    kill(Trial(nodes, name(), tmp_path, seed=0, visibility=3))
+    kill(Trial(nodes, name(), tmp_path, seed=0), redis)
 
 
 BOMBED = """
@@ -192,24 +193,30 @@ from simpul import Simpul
 
 sp = Simpul(sys.argv[1])
 
-@sp.topic(sys.argv[2], max_deliveries=2).worker(concurrency=4, visibility=1)
+@sp.topic(sys.argv[2], max_deliveries=2).worker(concurrency=4, visibility=600)
 def handle(message):
     if message.data == "bomb":
         time.sleep(0.2)  # the work itself, during which others are handled
         os._exit(7)
-    time.sleep(0.5)  # the work itself
+    time.sleep(int(sys.argv[3]))
 
 sp.run_workers()
 """
 
 
 @pytest.mark.slow
-def test_message_that_kills_its_process_does_not_fail_other_messages(sp: Simpul, urls: list[str], name: Name) -> None:
+def test_message_that_kills_its_process_does_not_fail_other_messages(
+    sp: Simpul, urls: list[str], redis: RedisServer, name: Name
+) -> None:
     topic = sp.topic(name())
-    topic.publish_many(["bomb", *range(6)])
+    topic.publish("bomb", priority=9)
+    topic.publish_many(range(6))
     program = [sys.executable, "-c", BOMBED, ",".join(urls), topic.name]
-    assert [subprocess.run(program, timeout=60, check=False).returncode for _ in range(2)] == [7, 7]
-    with subprocess.Popen(program) as worker:
+    for _ in range(2):
+        assert subprocess.run([*program, "600"], timeout=DEADLINE_S, check=False).returncode == 7
+        expire_deliveries(redis, topic.name, 600)
+        wait_until(lambda: not topic.status().inflight, "the deliveries to lapse")
+    with subprocess.Popen([*program, "0"]) as worker:
         try:
             wait_until(lambda: topic.status()[:5] == (0, 0, 0, 0, 1), "all others are handled")
         finally:

@@ -22,8 +22,9 @@ from simpul import AsyncSimpul, Simpul, current_job
 from simpul.worker_program import processes
 
 processes.CANCELLED_WITHIN_S = 0.5
-sp, asp, name = Simpul(), AsyncSimpul(), os.environ["TOPIC"]
-topic = sp.topic(name, keep=60, max_deliveries=1)
+processes._CRASH_EXIT_TIMEOUT_S = 60
+sp, asp, name = Simpul(timeout=60), AsyncSimpul(timeout=60), os.environ["TOPIC"]
+topic = sp.topic(name, keep=600, max_deliveries=1)
 
 @sp.task(topic)
 def pid():
@@ -33,7 +34,7 @@ def pid():
 def die():
     os.kill(os.getpid(), signal.SIGKILL)
 
-@sp.task(sp.topic(name + "-durable", keep=60, max_deliveries=2, backoff=0.01))
+@sp.task(sp.topic(name + "-durable", keep=600, max_deliveries=2, backoff=0.01))
 def durable():
     job = current_job()
     first = job.step("pid", os.getpid)
@@ -65,7 +66,7 @@ def leave_thread(path):
     assert job.attempt == 2
     thread.join()
 
-@asp.task(asp.topic(name + "-gather", keep=60, backoff=0.01))
+@asp.task(asp.topic(name + "-gather", keep=600, backoff=0.01))
 async def gather(path):
     async def mail():
         assert job.attempt == 2
@@ -96,7 +97,7 @@ def wait_for(path):
         current_job().progress(os.getpid())
         time.sleep(0.01)
 
-@asp.topic(name + "-async", keep=60).worker
+@asp.topic(name + "-async", keep=600).worker
 async def handle(message):
     await message.ack(os.getpid())
 """
@@ -115,7 +116,7 @@ class Worker:
         self.process = subprocess.Popen(command, cwd=self.folder, env=env, start_new_session=True)
 
     def enqueue(self, task: str, *args: object) -> Job:
-        return self.sp.enqueue(self.topic, task, args, keep=60)
+        return self.sp.enqueue(self.topic, task, args, keep=600)
 
 
 @pytest.fixture
@@ -142,7 +143,7 @@ def test_a_child_that_hangs_or_dies_costs_one_attempt_of_one_job(worker: Worker)
     jobs = [worker.enqueue(one) for one in names]
     failing = worker.enqueue("wait_for", None)
     other = worker.sp.topic(worker.topic + "-async")
-    other.publish(1, id="x", keep=60)
+    other.publish(1, id="x", keep=600)
     worker.start("--processes", "1")
     with pytest.raises(JobFailed, match=r"TimeLimitExceeded: .* 0\.3 s\. Its process was killed"):
         jobs[50].result(DEADLINE_S)
@@ -210,7 +211,7 @@ def test_a_wrong_command_is_explained(arguments: str, expected: str, monkeypatch
 @pytest.mark.slow
 def test_durable_job_resumes_after_its_process_is_killed(worker: Worker) -> None:
     worker.start("--processes", "1")
-    job = worker.sp.enqueue(worker.topic + "-durable", "durable", keep=60)
+    job = worker.sp.enqueue(worker.topic + "-durable", "durable", keep=600)
     wait_until(lambda: job.status().steps.get("go") == "waiting", "the job to wait for its signal")
     assert job.signal("go", "now")
     assert job.result(DEADLINE_S) == [True, 2, "now"]
@@ -221,7 +222,7 @@ def test_child_stores_a_leftover_step_before_its_job_is_retried(worker: Worker) 
     worker.start("--processes", "1")
     for topic, task in (("-durable", "leave_thread"), ("-gather", "gather")):
         payments = worker.folder / task
-        job = worker.sp.enqueue(worker.topic + topic, task, [str(payments)], keep=60)
+        job = worker.sp.enqueue(worker.topic + topic, task, [str(payments)], keep=600)
         job.result(DEADLINE_S)
         assert (payments.read_text(), job.status().attempts) == ("paid ", 2)
 
@@ -230,7 +231,7 @@ def test_child_stores_a_leftover_step_before_its_job_is_retried(worker: Worker) 
 def test_task_that_a_job_leaves_behind_releases_its_lock_in_an_idle_child(worker: Worker) -> None:
     worker.start("--processes", "1")
     proceed = worker.folder / "proceed"
-    worker.sp.enqueue(worker.topic + "-gather", "leave_task", [worker.topic, str(proceed)], keep=60).result(DEADLINE_S)
+    worker.sp.enqueue(worker.topic + "-gather", "leave_task", [worker.topic, str(proceed)], keep=600).result(DEADLINE_S)
     proceed.touch()
     with worker.sp.lock(worker.topic, wait=DEADLINE_S):
         assert worker.enqueue("pid").result(DEADLINE_S)

@@ -25,8 +25,11 @@ from pathlib import Path
 from rich.console import Console
 from rich.progress import track
 from simpul import Simpul
+from simpul.transport import retry_policy
 
-from tests.harness.support import NodeProcess, cluster, redis_server, wait_until
+from tests.harness.client_clock import LEASE_S
+from tests.harness.leases import expire_deliveries
+from tests.harness.support import NodeProcess, RedisServer, cluster, redis_server, wait_until
 
 _processes = multiprocessing.get_context("forkserver")
 _processes.set_forkserver_preload(["simpul.blocking.workers", "tests.harness.support"])
@@ -38,7 +41,8 @@ END_MOST_S = 60.0
 
 def work(urls: Sequence[str], topic: str, notes: str, visibility: float, seed: int) -> None:
     """What a program with a worker does. It notes each message when its work begins and when it ends."""
-    sp, chance = Simpul(urls), random.Random(seed)
+    retry_policy.RESPONSE_TIMEOUT_S = retry_policy._CONNECT_S = END_MOST_S / 2
+    sp, chance = Simpul(urls, timeout=END_MOST_S), random.Random(seed)
     file = os.open(notes, os.O_WRONLY | os.O_APPEND | os.O_CREAT)
 
     @sp.topic(topic).worker(concurrency=4, visibility=visibility)
@@ -53,26 +57,23 @@ def work(urls: Sequence[str], topic: str, notes: str, visibility: float, seed: i
 class Trial:
     """A topic with messages, the processes that work on it one after the other, and what they noted."""
 
-    def __init__(
-        self, nodes: Sequence[NodeProcess], topic: str, folder: Path, seed: int, visibility: float = 60.0
-    ) -> None:
+    def __init__(self, nodes: Sequence[NodeProcess], topic: str, folder: Path, seed: int) -> None:
         self.chance = random.Random(seed)
         self._nodes = nodes
-        self._topic = topic
+        self.topic = topic
         self._seed = seed
-        self._visibility = visibility
         self._notes = folder / f"{topic}.txt"
         self._notes.touch()
         self._processes: list[BaseProcess] = []
         self.publish(*(f"m{number}" for number in range(MESSAGES)))
 
     def publish(self, *ids: str) -> None:
-        request = {"topic": self._topic, "messages": [{"id": one, "data": one} for one in ids]}
+        request = {"topic": self.topic, "messages": [{"id": one, "data": one} for one in ids]}
         wait_until(lambda: self._nodes[0].post("/queue/publish", request).status == 200, "a publish", END_MOST_S)
 
-    def begin(self) -> BaseProcess:
+    def begin(self, visibility: float = LEASE_S) -> BaseProcess:
         urls = [node.url for node in self._nodes]
-        work_args = (urls, self._topic, str(self._notes), self._visibility, self._seed)
+        work_args = (urls, self.topic, str(self._notes), visibility, self._seed)
         process = _processes.Process(target=work, args=work_args)
         process.start()
         self._processes.append(process)
@@ -100,12 +101,12 @@ class Trial:
 
     def ids(self, state: str) -> set[str]:
         """Of the messages in this state."""
-        page = {"topic": self._topic, "state": state, "max": MESSAGES}
+        page = {"topic": self.topic, "state": state, "max": MESSAGES}
         return {one["id"] for one in self._nodes[0].post("/queue/peek", page).json["messages"]}
 
     def left(self) -> dict[str, int]:
         """How many messages are in each state."""
-        state = self._nodes[0].get(f"/queue/{self._topic}").json
+        state = self._nodes[0].get(f"/queue/{self.topic}").json
         return {name: state[name] for name in ("ready", "delayed", "inflight", "dead")}
 
 
@@ -134,26 +135,31 @@ def terminate(trial: Trial) -> int:
     return len(kept - given_back)
 
 
-def kill(trial: Trial) -> int:
+def kill(trial: Trial, redis: RedisServer) -> int:
     """A busy process is killed, and another one goes on. Returns how many messages were handled again."""
     end(trial.begin_busy(), signal.SIGKILL)
     unacknowledged = trial.ids("inflight")
-    process = trial.begin()
+    process = trial.begin(2 * LEASE_S)
     trial.publish(f"m{MESSAGES}")  # The first process may have handled all others.
-    wait_until(
-        lambda: len(trial.noted("end")) == MESSAGES + 1 and not any(trial.left().values()), "all of them", END_MOST_S
-    )
+
+    def has_handled_all() -> bool:
+        expire_deliveries(redis, trial.topic, LEASE_S)  # only those of the killed process
+        return len(trial.noted("end")) == MESSAGES + 1 and not any(trial.left().values())
+
+    wait_until(has_handled_all, "all of them", END_MOST_S)
     assert end(process, signal.SIGTERM) == 0, process
     repeated = {one for one, times in trial.noted("begin").items() if times > 1}
     assert repeated <= unacknowledged, f"{repeated - unacknowledged} were acknowledged and came again"
     return len(repeated)
 
 
-def outcome(nodes: Sequence[NodeProcess], folder: Path, is_kill: bool, seed: int) -> int | AssertionError:
+def outcome(
+    nodes: Sequence[NodeProcess], redis: RedisServer, folder: Path, is_kill: bool, seed: int
+) -> int | AssertionError:
     """Of one trial: the count that `terminate` or `kill` returns, or what was wrong."""
-    trial = Trial(nodes, f"jobs-{seed}", folder, seed, visibility=3 if is_kill else 60)
+    trial = Trial(nodes, f"jobs-{seed}", folder, seed)
     try:
-        return kill(trial) if is_kill else terminate(trial)
+        return kill(trial, redis) if is_kill else terminate(trial)
     except AssertionError as error:
         return error
     finally:
@@ -172,7 +178,7 @@ def main() -> int:
     with tempfile.TemporaryDirectory() as name, redis_server(Path(name) / "redis") as server:
         folder = Path(name)
         with cluster(folder, server.url) as nodes, ThreadPoolExecutor(AT_ONCE) as pool:
-            outcomes = pool.map(partial(outcome, nodes, folder, options.kill), seeds)
+            outcomes = pool.map(partial(outcome, nodes, server, folder, options.kill), seeds)
             for seed, one in zip(seeds, track(outcomes, "trials", total=len(seeds), console=console), strict=True):
                 if isinstance(one, AssertionError):
                     failed += 1

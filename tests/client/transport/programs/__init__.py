@@ -1,5 +1,6 @@
 """The same program for each client. `lock NAME` waits for a lock. `work TOPIC COUNT` runs that many jobs at once, each
-of which holds a lock until the file `gate` exists, stores a step, sleeps, and is retried once.
+of which holds a lock until the file `gate` exists, stores each kind of step, sleeps, and is retried once. Leases are
+long, and renewed early.
 """
 
 import os
@@ -10,10 +11,9 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import NamedTuple
 
-from tests.harness.support import DEADLINE_S, wait_until
+from tests.harness.client_clock import LEASE_S
+from tests.harness.support import DEADLINE_S, ROOT, wait_until
 from tests.node.package import built
-
-LEASE_S = 9
 
 
 def command_of(client: str, *arguments: str) -> list[str]:
@@ -42,7 +42,8 @@ class Program(NamedTuple):
 
 @contextmanager
 def started(command: Sequence[str], folder: Path, url: str, **variables: str) -> Iterator[Program]:
-    env, log = {**os.environ, "SIMPUL_URL": url, "LEASE_S": str(LEASE_S), **variables}, folder / "output"
+    env = {**os.environ, "PYTHONPATH": str(ROOT), "SIMPUL_URL": url, "LEASE_S": str(LEASE_S), **variables}
+    log = folder / "output"
     with log.open("w") as file, subprocess.Popen(command, cwd=folder, env=env, stdout=file, stderr=file) as process:
         try:
             yield Program(process, log)

@@ -3,11 +3,15 @@
 import asyncio
 import os
 import sys
+from contextlib import suppress
 
-from simpul import AsyncSimpul, Retry, current_job
+from simpul import AsyncSimpul, Retry, StepFailed, current_job
+
+from tests.harness.client_clock import LEASE_S
+from tests.harness.leases import renew_early
 
 sp = AsyncSimpul(timeout=60)
-LEASE_S = int(os.environ["LEASE_S"])
+renew_early()
 
 
 async def lock(name):
@@ -22,14 +26,25 @@ async def hold(name):
             await asyncio.sleep(0.2)
 
 
+async def fail():
+    raise ConnectionError
+
+
 async def work(topic, count):
     @sp.task(sp.topic(topic, visibility=LEASE_S), concurrency=int(count), keep=600)
     async def act():
         job = current_job()
         await job.astep("hold", hold, job.id)
+        await job.aon_failure("undo", nothing.call())
+        await job.achild("child", nothing.call())
+        with suppress(StepFailed):
+            await job.retrying(1).astep("fail", fail)
         await job.asleep("nap", 0.5)
         if job.attempt == 1:
             raise Retry(delay=0)
+
+    @sp.task(topic)
+    async def nothing(): ...
 
     await sp.get("first")
     for number in range(int(count)):

@@ -3,11 +3,15 @@
 import os
 import sys
 import time
+from contextlib import suppress
 
-from simpul import Retry, Simpul, current_job
+from simpul import Retry, Simpul, StepFailed, current_job
+
+from tests.harness.client_clock import LEASE_S
+from tests.harness.leases import renew_early
 
 sp = Simpul(timeout=60)
-LEASE_S = int(os.environ["LEASE_S"])
+renew_early()
 
 
 def lock(name):
@@ -22,14 +26,25 @@ def hold(name):
             time.sleep(0.2)
 
 
+def fail():
+    raise ConnectionError
+
+
 def work(topic, count):
     @sp.task(sp.topic(topic, visibility=LEASE_S), concurrency=int(count), keep=600)
     def act():
         job = current_job()
         job.step("hold", hold, job.id)
+        job.on_failure("undo", nothing.call())
+        job.child("child", nothing.call())
+        with suppress(StepFailed):
+            job.retrying(1).step("fail", fail)
         job.sleep("nap", 0.5)
         if job.attempt == 1:
             raise Retry(delay=0)
+
+    @sp.task(topic)
+    def nothing(): ...
 
     sp.get("first")
     for number in range(int(count)):

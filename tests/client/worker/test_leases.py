@@ -1,0 +1,45 @@
+"""When a worker extends its deliveries, on virtual time."""
+
+import asyncio
+from itertools import pairwise
+from types import SimpleNamespace
+from unittest.mock import Mock
+
+import pytest
+from simpul import NoAnswer
+from simpul.transport.call import Reply
+from simpul.worker import leases
+from simpul.worker.delivery import Delivery
+
+from tests.harness.virtual_time import VirtualTime
+
+VISIBILITY_S = 30
+
+
+@pytest.mark.parametrize("hung_nodes", [0, 2])
+def test_delivery_is_extended_before_its_visibility_ends(monkeypatch: pytest.MonkeyPatch, hung_nodes: int) -> None:
+    async def times_of_extensions() -> list[float]:
+        now = asyncio.get_running_loop().time
+        monkeypatch.setattr(leases, "steady_s", now)
+        monkeypatch.setattr(leases.settling, "extend", Mock())
+        times, requests = [now()], []
+
+        async def send(request: object, timeout_s: float) -> Reply:
+            requests.append(request)
+            if len(requests) % (hung_nodes + 1):
+                await asyncio.sleep(timeout_s)
+                raise NoAnswer("The node hangs.", "")
+            times.append(now())
+            return Reply(b'{"extended":true}', now(), False)
+
+        delivery = Delivery(Mock(is_settled=False), "worker")
+        delivery.hidden_until = now() + VISIBILITY_S
+        deliveries = Mock(held={delivery}, spawn=asyncio.create_task, client=SimpleNamespace(_call=send))
+        deliveries.worker.options.visibility = VISIBILITY_S
+        with pytest.raises(TimeoutError):
+            await asyncio.wait_for(leases.Leases(deliveries, Mock()).renew(), 10 * VISIBILITY_S)
+        return [*times, now()]
+
+    with asyncio.Runner(loop_factory=VirtualTime) as runner:
+        times = runner.run(times_of_extensions())
+    assert max(later - earlier for earlier, later in pairwise(times)) < VISIBILITY_S
