@@ -2,15 +2,15 @@
 
 import { html, useState } from "./vendor/htm-preact.js";
 import { get, post } from "./api.js";
-import { Action, JobLink, Json, Name, Problem, Table, TopicLink, duration, moment, useCursor, useLive } from "./parts.js";
+import { Action, JobLink, Json, Name, Problem, Table, TopicLink, duration, moment, useLive } from "./parts.js";
 
 const ofAll = async () => {
   const { schedules, more } = await get("/schedules/next");
   return { more, schedules: schedules.map(({ topic, schedule }) => ({ topic, ...schedule })) };
 };
-const ofOne = async (topic, after) => {
-  const { schedules, next } = await get("/schedules", { topic, after });
-  return { next, schedules: schedules.map((row) => ({ topic, ...row })) };
+const ofOne = async (topic) => {
+  const { schedules, next } = await get("/schedules", { topic });
+  return { more: next != null, schedules: schedules.map((row) => ({ topic, ...row })) };
 };
 
 function Actions({ row: { topic, name }, onDone }) {
@@ -28,8 +28,7 @@ function Actions({ row: { topic, name }, onDone }) {
 export function Schedules({ names: [chosen = ""] }) {
   const [topic, setTopic] = useState(chosen);
   const topics = useLive(() => get("/queues", { limit: 100 }), [], 30_000);
-  const [after, pager] = useCursor([topic]);
-  const { value, error, reload } = useLive(() => (topic ? ofOne(topic, after) : ofAll()), [topic, after]);
+  const { value, error, reload } = useLive(() => (topic ? ofOne(topic) : ofAll()), [topic]);
   return html`<form class="filters" onSubmit=${(event) => event.preventDefault()}>
       <label>Topic <input list="topics" placeholder="all" value=${topic} onChange=${(event) => setTopic(event.target.value)} /></label>
       <datalist id="topics">${topics.value?.topics.map((row) => html`<option value=${row.topic} />`)}</datalist>
@@ -42,6 +41,5 @@ export function Schedules({ names: [chosen = ""] }) {
       ["When", (row) => html`<details><summary class="name">${row.cron ?? `every ${duration(row.every_ms)}`}</summary><${Json} value=${row} /></details>`],
       ["", (row) => html`<${Actions} row=${row} onDone=${reload} />`],
     ]} />
-    ${(after || value?.next) && pager(value?.next)}
     ${value?.more && html`<p class="quiet">There are more. Choose a topic to see all of its own.</p>`}`;
 }
