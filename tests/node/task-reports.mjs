@@ -32,6 +32,16 @@ test("a worker that stops has reported its runs by task", async (t) => {
   );
 });
 
+test("the field `task` of a message that is no job is not reported", async (t) => {
+  const [{ sp }, handled] = [client(t), gate()];
+  await sp.topic("to-do").publish({ task: "call the doctor", user: 7 });
+  const worker = sp.topic("to-do").worker(() => handled.open());
+  await handled.opened;
+  await worker.stop();
+  const [{ task, done }] = (await sp.context.transport.get("/tasks", { topic: "to-do" })).tasks;
+  assert.deepEqual([task, done], ["", 1]);
+});
+
 test("a report is repeated unchanged, and left out for a node that does not know it", async (t) => {
   const [reports, fallback] = [[], gate()];
   const heartbeat = ({ task_reports }) => {

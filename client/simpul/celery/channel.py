@@ -293,7 +293,8 @@ class Channel(virtual.Channel):  # type: ignore[misc]
             self.connection._deliver(received.message, fetcher.queue)
 
     def _on_message(self, queue: str, callback: Callable[[Any], object], message: Any) -> None:
-        message.simpul_source = self.connection.address, queue
+        subscription = declared.subscription if (declared := self._queues.get(queue)) else None
+        message.simpul_source = self.connection.address, subscription[0] if subscription else self._prefix + queue
         callback(message)  # first, because the consumer sets the content types that may be decoded
         if is_control_exchange(message.delivery_info.get("exchange")) and RECORDED_HEADER not in message.headers:
             self._revocations.record(message)

@@ -14,6 +14,8 @@ from simpul import SimpulError
 from simpul.celery.address import Address, client_at
 from simpul.worker.task_reports import REPORT_EVERY_S, Ending, TaskReports, send_unlisted
 
+_LAST_REPORT_S = 1.0
+"""How long a worker that stops waits for its last report."""
 _log = logging.getLogger("simpul.celery")
 
 
@@ -28,13 +30,13 @@ class _Reporter:
         self._thread = threading.Thread(target=self._run, name="simpul-task-stats", daemon=True)
         self._thread.start()
 
-    def add(self, queue: str, task: str, ending: Ending, run_s: float) -> None:
+    def add(self, topic: str, task: str, ending: Ending, run_s: float) -> None:
         with self._counting:
-            self._reports.add(self._address.prefix + queue, task, ending, run_s)
+            self._reports.add(topic, task, ending, run_s)
 
     def close(self) -> None:
         self._stopping.set()
-        self._thread.join()
+        self._thread.join(_LAST_REPORT_S)
 
     def _run(self) -> None:
         is_last = False
@@ -55,7 +57,7 @@ _reporters: dict[Address, _Reporter] = {}
 
 
 def observe_tasks() -> None:
-    """Counts the tasks whose messages have a `simpul_source`: the address and the queue from which they came."""
+    """Counts the tasks whose messages have a `simpul_source`: the address and the topic from which they came."""
     task_received.connect(_on_received)
     worker_shutdown.connect(_on_shutdown)
 
@@ -63,8 +65,8 @@ def observe_tasks() -> None:
 def _on_received(request: Any, **_: Any) -> None:
     if (source := getattr(request.message, "simpul_source", None)) is None:
         return
-    address, queue = source
-    request.simpul_stats = _reporters.get(address) or _reporters.setdefault(address, _Reporter(address)), queue
+    address, topic = source
+    request.simpul_stats = _reporters.get(address) or _reporters.setdefault(address, _Reporter(address)), topic
     # Celery's signals about a task's end are sent in the pool's child, which may be killed.
     base = type(request)
     if "simpul_observed" not in vars(base):
@@ -103,7 +105,7 @@ def _count(request: Any, ending: Ending, run_s: float | None = None) -> None:
     """Counts a request once. A time limit may end it twice."""
     stats, request.simpul_stats = request.simpul_stats, None
     if stats is not None:
-        reporter, queue = stats
+        reporter, topic = stats
         if run_s is None:
             run_s = max(time.time() - (request.time_start or time.time()), 0.0)
-        reporter.add(queue, request.type, ending, run_s)
+        reporter.add(topic, request.type, ending, run_s)

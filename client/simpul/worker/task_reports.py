@@ -13,7 +13,7 @@ from simpul.api_types import HEARTBEAT_TOPICS_MAX, HeartbeatRequest, RunTimes, T
 from simpul.error import SimpulError
 from simpul.queue.failure import encodable
 from simpul.queue.message import Ending as Ending  # noqa: PLC0414 - for the integration with Celery
-from simpul.transport.call import RELEASE_TIMEOUT_S, call
+from simpul.transport.call import call
 
 REPORT_EVERY_S = 5.0
 _TASKS_MAX = 100
@@ -90,9 +90,10 @@ def send_unlisted(client: Any, reports: list[TaskReport]) -> None:
         batch = reports[start : start + HEARTBEAT_TOPICS_MAX]
         topics = [report.topic for report in batch]
         request = HeartbeatRequest(consumer=batch[0].reporter, topics=topics, leaving=True, task_reports=batch)
-        client._call(call(request, is_optional=True), timeout_s=RELEASE_TIMEOUT_S)
+        # With a shorter timeout, the client would log an outage and avoid a node that is only slow.
+        client._call(call(request, is_optional=True))
 
 
 def is_content_refused(error: SimpulError) -> bool:
     """Whether a heartbeat may pass with fewer fields: a node is older, or a proxy or firewall refuses the body."""
-    return error.status in (400, 403, 413, 422)
+    return 400 <= error.status < 500 and error.status not in (401, 404, 408, 429)

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from simpul import AsyncSimpul, Reject, Retry, Simpul, SimpulError, current_job
 from simpul.error import NoAnswer
-from simpul.errors import BodyTooLarge, FieldUnknown
+from simpul.errors import FieldUnknown
 from simpul.transport.call import Call, Reply
 from simpul.worker import heartbeat
 from simpul.worker.task_reports import TaskReports
@@ -81,7 +81,11 @@ def test_child_processes_report_each_outcome(sp: Simpul, nodes: list[NodeProcess
     assert table(nodes[0], topic) == OUTCOMES
 
 
-@pytest.mark.parametrize("error", [NoAnswer, FieldUnknown, BodyTooLarge])
+class FirewallRefusal(NoAnswer):
+    status = 406
+
+
+@pytest.mark.parametrize("error", [NoAnswer, FieldUnknown, FirewallRefusal])
 async def test_lost_or_refused_report_costs_no_cancellation_and_counts_at_most_once(
     asp: AsyncSimpul, nodes: list[NodeProcess], name: NewName, monkeypatch: pytest.MonkeyPatch, error: type[SimpulError]
 ) -> None:

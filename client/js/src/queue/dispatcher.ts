@@ -63,9 +63,9 @@ export class Dispatcher {
     this.leases = new Leases(requests, visibilityMs, () => this.changed.notify());
     this.reports = new TaskReports(requests.source.topic);
     this.settler = new Settler(requests, this.leases, (event, ...args) => {
-      const [{ task }, error] = args;
-      if (event === "completed") this.reports.addOutcome(task, "done");
-      else if (!(error instanceof Retry) || error.countAttempt) this.reports.addOutcome(task, "failed");
+      const [message, error] = args;
+      if (event === "completed") this.reports.addOutcome(message, "done");
+      else if (!(error instanceof Retry) || error.countAttempt) this.reports.addOutcome(message, "failed");
       emit(event, ...args);
     });
     this.fetcher = new Fetcher(requests, { consumer: name, visibility_ms: visibilityMs }, this.stopping.signal);
@@ -230,7 +230,7 @@ export class Dispatcher {
     if (startedAt === undefined) return false;
     this.running.delete(delivery);
     const time = now();
-    this.reports.addRun(delivery.message.task, time - startedAt);
+    this.reports.addRun(delivery.message, time - startedAt);
     // Functions that wait overlap, but those that block the event loop run one after the other.
     const exclusiveMs = time - Math.max(startedAt, this.lastFinishedAt);
     this.prefetch.onFinished(Math.max((time - startedAt) / this.settings.concurrency, exclusiveMs));

@@ -17,7 +17,7 @@ const RETRY_DELAY_MS = 500;
 /** The delay after a permanent refusal, such as that of an older node. Extensions report cancels, too. */
 const REFUSED_DELAY_MS = 10_000;
 /** With these statuses, an older node, a proxy or a firewall may have refused only the reports. */
-const CONTENT_REFUSALS = [400, 403, 413, 422];
+const isContentRefused = (status: number) => status >= 400 && status < 500 && ![401, 404, 408, 429].includes(status);
 
 /** Sends heartbeats until the signal is aborted, and then removes the worker from the list. */
 export async function sendHeartbeats(
@@ -34,7 +34,7 @@ export async function sendHeartbeats(
       if (task_reports.length > 0)
         return await transport.post("/queue/heartbeat", { ...request, task_reports }, options);
     } catch (thrown) {
-      if (options.signal?.aborted || !CONTENT_REFUSALS.includes(asSimpulError(thrown).status)) throw thrown;
+      if (options.signal?.aborted || !isContentRefused(asSimpulError(thrown).status)) throw thrown;
     }
     return transport.post("/queue/heartbeat", request, options);
   };

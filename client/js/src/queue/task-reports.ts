@@ -2,6 +2,7 @@
 
 import type { Schemas } from "../api";
 import { newRequestId } from "../names";
+import type { Message } from "./message";
 
 const TASKS_MAX = 100;
 const TASK_CHARS_MAX = 200;
@@ -15,6 +16,13 @@ interface Tally {
   groups: Map<number, { count: number; sumMs: number }>;
 }
 
+/** In data with further fields, `task` may be any text of a user, which must not become the label of a metric. */
+function taskOf({ task, data }: Message): string {
+  if (task === undefined) return "";
+  for (const field in data as object) if (field !== "task" && field !== "args" && field !== "kwargs") return "";
+  return task;
+}
+
 /** A report is sent unchanged until a node has responded, so that its number identifies a repeat. */
 export class TaskReports {
   private readonly reporter = newRequestId();
@@ -24,8 +32,8 @@ export class TaskReports {
 
   constructor(private readonly topic: string) {}
 
-  addRun(task: string | undefined, ms: number): void {
-    const { groups } = this.tallyOf(task);
+  addRun(message: Message, ms: number): void {
+    const { groups } = this.tallyOf(taskOf(message));
     const index = Math.ceil(10 * Math.log10(Math.max(ms, SHORTEST_MS)));
     let group = groups.get(index);
     if (!group) groups.set(index, (group = { count: 0, sumMs: 0 }));
@@ -33,8 +41,8 @@ export class TaskReports {
     group.sumMs += ms;
   }
 
-  addOutcome(task: string | undefined, outcome: "done" | "failed"): void {
-    this.tallyOf(task)[outcome]++;
+  addOutcome(message: Message, outcome: "done" | "failed"): void {
+    this.tallyOf(taskOf(message))[outcome]++;
   }
 
   /** The reports for the next heartbeat. Only the last one has both a repeated and a new report. */
@@ -57,7 +65,7 @@ export class TaskReports {
     this.unconfirmed = [];
   }
 
-  private tallyOf(task = ""): Tally {
+  private tallyOf(task: string): Tally {
     const known = this.tallies.get(task);
     if (known) return known;
     const characters = Array.from(task.slice(0, 2 * TASK_CHARS_MAX).replace(/\p{Surrogate}/gu, "?"));
