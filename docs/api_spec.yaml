@@ -6537,6 +6537,8 @@ paths:
                       median_ms: 212.4
                       p95_ms: 1840.0
                     since_ms: 1763886600000
+                    dead_is_exact: true
+                    dead_letter_topic: null
         '400':
           description: 'Refused: `request_malformed`.'
           content:
@@ -17331,7 +17333,7 @@ components:
           type:
           - string
           - 'null'
-          description: Topic to which dead letters move automatically. Without it, they stay.
+          description: Topic to which the dead letters move; null if they stay.
         retention_ms:
           type:
           - integer
@@ -19339,9 +19341,19 @@ components:
           type: integer
           format: int64
           description: Time at which the counts begin, in milliseconds since 1970 by the clock of Redis.
+        dead_is_exact:
+          type: boolean
+          description: False if a task may have more than `dead`, because not all letters were examined.
+        dead_letter_topic:
+          type:
+          - string
+          - 'null'
+          description: Topic to which the dead letters move; null if they stay.
       required:
       - tasks
       - since_ms
+      - dead_is_exact
+      - dead_letter_topic
     ListedTask:
       type: object
       description: The statistics of a task.
@@ -19360,7 +19372,7 @@ components:
         dead:
           type: integer
           format: int64
-          description: Dead letters that the topic has now, of any age. The newest 1000 are examined, up to 4 MiB.
+          description: Dead letters of any age that are in the topic now, or ready in its `dead_letter_topic`.
         median_ms:
           type:
           - number

@@ -3,9 +3,9 @@
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.console.helpers import add_dead_letters, changed_response, open_page
+from tests.console.helpers import add_dead_letters, changed_response, open_page, ready_count
 from tests.console.test_stuck_list import stuck
-from tests.harness.support import NodeProcess
+from tests.harness.support import NodeProcess, wait_until
 from tests.server.queue.test_task_stats import heartbeat
 
 pytestmark = pytest.mark.slow
@@ -25,6 +25,16 @@ def test_failing_task_is_listed_and_leads_to_the_table_of_its_topic(page: Page, 
     rows.first.get_by_role("link", name="1", exact=True).click()
     expect(page.get_by_text(f"{name}(4711)")).to_be_visible()
     node.ok("/queue/purge", topic="shop", state="dead")
+
+
+def test_task_table_counts_and_links_letters_in_the_dead_letter_topic(page: Page, node: NodeProcess) -> None:
+    node.ok("/queue/settings", topic="moving", dead_letter_topic="graves")
+    add_dead_letters(node, "moving", "no stock", "no van", data={"task": "ship", "args": [4711]})
+    wait_until(lambda: ready_count(node, "graves") == 2, "the letters to move")
+    node.ok("/queue/consume", topic="graves", visibility_ms=3_600_000)
+    open_page(page, "topics", "moving", "tasks")
+    page.get_by_role("link", name="at least 1").click()
+    expect(page.get_by_text("ship(4711)")).to_have_count(2)
 
 
 def test_workers_page_shows_calls_and_the_ids_of_other_messages(page: Page, node: NodeProcess) -> None:

@@ -8,6 +8,7 @@ from simpul_server.cache import tag_sweeper
 from simpul_server.catalog import OPERATIONS
 from simpul_server.duties import index_sweep
 from tests.cluster.ageing.rounds import RETENTION_S, Rounds
+from tests.server.queue.test_task_stats import heartbeat
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 _LENGTH = {b"hash": "HLEN", b"zset": "ZCARD", b"list": "LLEN", b"stream": "XLEN", b"string": "STRLEN"}
@@ -25,11 +26,11 @@ def census(cluster: TimedCluster) -> Counter[str]:
     return found
 
 
-def pass_retentions(cluster: TimedCluster, node: TimedNode) -> None:
+def pass_retentions(cluster: TimedCluster, node: TimedNode, seconds: int = RETENTION_S) -> None:
     """The node is stopped meanwhile, so that the hours cost nothing and no cleanup can rely on its memory."""
     node.stop()
     for machine in (cluster.redis_server.machine, node.node.machine):
-        machine.clocks.set_wall(RETENTION_S)
+        machine.clocks.set_wall(seconds)
     node.start()
     cluster.pass_time(150)
 
@@ -57,6 +58,27 @@ def test_ten_times_the_rounds_leave_the_same_in_redis(cluster: TimedCluster, pol
     assert not (grown := found[1] - found[0]), f"ten more rounds left {dict(grown)}"
     assert node.get("/queue/lasting{p}unconsumed").json["ready"] == 1
     assert rounds.post("/cache/invalidate", tag="lasting")["invalidated"] == 1
+
+
+@on_virtual_time
+@pytest.mark.slow
+def test_task_reports_leave_nothing_after_a_day_while_other_workers_report(cluster: TimedCluster) -> None:
+    node = cluster.replace_with_one_node()
+    rounds, found = Rounds(node), []
+
+    def report(topic: str, task: str) -> None:
+        rounds.post("/queue/heartbeat", **heartbeat({"task": task, "failed": 5}, topic=topic), leaving=True)
+
+    for repeats in (1, 10):
+        for _ in range(repeats):
+            for topic in ("lasting{p}", rounds.name()):
+                report(topic, rounds.name())
+        for _ in range(2):
+            pass_retentions(cluster, node, 13 * 3600)
+            report("lasting{p}", "lasting")
+        found.append(census(cluster))
+    assert found[1]["keys of task_counts"] == 1
+    assert not found[1] - found[0]
 
 
 @on_virtual_time

@@ -137,6 +137,7 @@ _NAMED_IN_QUERY = {
     "/cache-keys": ("prefix",),
     "/events": ("lock", "lock_prefix", "topic"),
     "/schedules": ("topic",),
+    "/tasks": ("topic",),
     "/queues/history": ("topic",),
 }
 
@@ -183,7 +184,6 @@ def test_lists_show_what_the_key_may_see(guarded: Guarded) -> None:
         assert guarded.node.post("/queue/heartbeat", report, **root).status == 200
     failing = call(guarded.node.url + "/tasks/failing", headers=some).json["tasks"]
     assert [task["topic"] for task in failing] == ["mine/1"]
-    assert call(guarded.node.url + "/tasks?topic=theirs/1", headers=some).status == 403
     schedules = call(guarded.node.url + "/schedules/next", headers=some).json["schedules"]
     assert [(one["topic"], one["schedule"]["name"]) for one in schedules] == [("mine/1", "daily")]
     locks = call(guarded.node.url + "/locks", headers=some).json["locks"]

@@ -1,6 +1,7 @@
 """Statistics by task: reports in heartbeats, the tables and the counters."""
 
 from typing import Any
+from unittest.mock import Mock
 from uuid import uuid4
 
 import msgspec
@@ -27,10 +28,10 @@ def attempts(found: counters.TaskCounters) -> dict[str, float]:
     return {sample.labels["task"]: sample.value for sample in samples if sample.labels["outcome"] == "done"}
 
 
-async def bury(node: DirectNode, *payloads: Any) -> None:
+async def bury(node: DirectNode, *payloads: Any, topic: str = "t") -> None:
     for data in payloads:
-        await node.ask("/queue/publish", topic="t", data=data)
-        await node.ask("/queue/bury", topic="t", receipt=(await node.ask("/queue/consume", topic="t"))["receipt"])
+        await node.ask("/queue/publish", topic=topic, data=data)
+        await node.ask("/queue/bury", topic=topic, receipt=(await node.ask("/queue/consume", topic=topic))["receipt"])
 
 
 async def test_reports_of_workers_add_up_and_a_retry_counts_once(node: DirectNode) -> None:
@@ -61,14 +62,46 @@ async def test_report_about_a_topic_outside_the_checked_scopes_is_refused(node: 
     assert (await node.refusal("/queue/heartbeat", **request)).code == "field_invalid"
 
 
+async def is_exact(node: DirectNode) -> bool:
+    return bool((await node.ask("/tasks", topic="t"))["dead_is_exact"])
+
+
 async def test_dead_letters_count_by_task_without_a_report(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
-    await bury(node, {"task": "ship"}, {"args": [], "task": "ship"}, {"headers": {"task": "celery"}}, 1, {"task": 2})
-    assert await table(node, "dead", "median_ms") == {"ship": [2, None], "celery": [1, None], "": [2, None]}
+    celery = {"headers": {"task": "celery"}, "body": "", "properties": {}}
+    no_jobs = 1, {"task": 2}, {"task": "call the doctor", "user": 7}, {"headers": {"task": "private"}}
+    await bury(node, {"task": "ship"}, {"args": [], "task": "ship"}, celery, *no_jobs)
+    assert await table(node, "dead", "median_ms") == {"ship": [2, None], "celery": [1, None], "": [4, None]}
+    assert await is_exact(node)
     monkeypatch.setattr(dead_tasks, "EXAMINED_MAX", 1)
     await bury(node, {"task": "newest"})
-    assert await table(node, "dead") == {"newest": [1], "(other)": [5]}
+    assert (await table(node, "dead"), await is_exact(node)) == ({"newest": [1], "(other)": [7]}, False)
     await node.ask("/queue/purge", topic="t", state="dead")
     assert await table(node) == {}
+
+
+async def test_dead_letters_are_read_again_only_after_a_change(
+    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(dead_tasks, "TRUSTED_S", 0)
+    monkeypatch.setattr(dead_tasks, "_task_of", task_of := Mock(wraps=dead_tasks._task_of))
+    await bury(node, {"task": "first"})
+    assert await table(node) == await table(node) == {"first": []}
+    assert task_of.call_count == 1
+    await node.ask("/queue/purge", topic="t", state="dead")
+    await bury(node, {"task": "second"})
+    assert await table(node) == {"second": []}
+
+
+async def test_letters_in_a_shared_dead_letter_topic_count_where_they_died(node: DirectNode) -> None:
+    for topic in ("other", "t", "t"):
+        await node.ask("/queue/settings", topic=topic, dead_letter_topic="graves")
+        await bury(node, {"task": "ship"}, topic=topic)
+        await node.queues.moves.send_dead(node.queues.topics.get(topic), "graves")
+    assert (await table(node, "dead"), await is_exact(node)) == ({"ship": [2]}, True)
+    hidden = await node.ask("/tasks", Mock(**{"access.allows": lambda _, name: name == "t"}), topic="t")
+    assert (hidden["tasks"], hidden["dead_is_exact"]) == ([], False)
+    await node.ask("/queue/consume", topic="graves", max=2, visibility_ms=3_600_000)
+    assert (await table(node, "dead"), await is_exact(node)) == ({"ship": [1]}, False)
 
 
 async def test_task_is_failing_while_most_attempts_fail(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -32,7 +32,12 @@ export function Tasks({ about }) {
   const { value, error } = useLive(() => get("/tasks", { ...about, minutes }), [minutes], TASKS_EVERY_MS);
   const isNamed = ({ task }) => task && task !== OTHER;
   const name = (row) => (isNamed(row) ? html`<${Link} to=${pathOf(about, "search", row.task)}><${Name}>${row.task}<//><//>` : row.task || "(no task name)");
-  const deadLetters = (row) => html`<${Link} to=${isNamed(row) ? pathOf(about, "search", row.task, "dead") : pathOf(about, "dead")}>${count(row.dead)}<//>`;
+  const deadLetters = (row) => {
+    if (!row.dead) return value.dead_is_exact ? "0" : "none found";
+    const [place, ...state] = value.dead_letter_topic ? [{ topic: value.dead_letter_topic }] : [about, "dead"];
+    const to = isNamed(row) ? pathOf(place, "search", row.task, ...state) : pathOf(place, ...state);
+    return html`<${Link} to=${to}>${!value.dead_is_exact && row.task !== OTHER && "at least "}${count(row.dead)}<//>`;
+  };
   return html`<section><h2>Tasks</h2>
     <div class="filters"><label>In the last <select value=${minutes} onChange=${(event) => setMinutes(Number(event.target.value))}>
       ${PERIODS.map(([length, title]) => html`<option value=${length}>${title}</option>`)}</select></label></div>
@@ -41,9 +46,10 @@ export function Tasks({ about }) {
       ["Task", name],
       ["Done", (row) => count(row.done), true],
       ["Failed attempts", failures, true],
-      ["Dead letters now", (row) => (row.dead ? deadLetters(row) : "0"), true],
+      ["Dead letters now", deadLetters, true],
       ["Median run time", (row) => runTime(row.median_ms), true],
       ["95th percentile", (row) => runTime(row.p95_ms), true],
     ]} />`}
-    ${value?.tasks.length > 0 && html`<p class="quiet">Runs that workers have reported since ${moment(value.since_ms)}.</p>`}</section>`;
+    ${value?.tasks.length > 0 && html`<p class="quiet">Runs that workers have reported since ${moment(value.since_ms)}. A task that kills its worker shows only by its dead letters.
+      ${!value.dead_is_exact && " Not all dead letters were examined."}</p>`}</section>`;
 }

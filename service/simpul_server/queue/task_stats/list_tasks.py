@@ -12,7 +12,7 @@ from simpul_server.api.read import read
 from simpul_server.api.scope import Need, NeedOfList
 from simpul_server.error_registry import SubscriptionUnknown
 from simpul_server.limits import NAME_BYTES_MAX
-from simpul_server.queue.admin.inspect import state_of
+from simpul_server.queue.admin.inspect import TopicState, state_of
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT
 from simpul_server.queue.task_stats.counts import read_counts
@@ -50,7 +50,7 @@ class ListedTask(msgspec.Struct):
     failed: int
     """Failed attempts that workers have reported."""
     dead: int
-    """Dead letters that the topic has now, of any age. The newest 1000 are examined, up to 4 MiB."""
+    """Dead letters of any age that are in the topic now, or ready in its `dead_letter_topic`."""
     median_ms: float | None
     """Median run time in milliseconds, to within 26 %; null without runs."""
     p95_ms: float | None
@@ -64,6 +64,10 @@ class TaskList(msgspec.Struct):
     """Up to 100 tasks, those with the most failures first, and then `(other)`."""
     since_ms: int
     """Time at which the counts begin, in milliseconds since 1970 by the clock of Redis."""
+    dead_is_exact: bool
+    """False if a task may have more than `dead`, because not all letters were examined."""
+    dead_letter_topic: str | None
+    """Topic to which the dead letters move; null if they stay."""
 
 
 class FailingTask(msgspec.Struct):
@@ -94,14 +98,19 @@ class FailingTasks(msgspec.Struct):
     name="listTasks",
     needs=(Need("queue:read", "topic"),),
     errors=(SubscriptionUnknown,),
-    example=TaskList([ListedTask("send_mail", 25, 50, 2, 212.4, 1_840.0)], 1_763_886_600_000),
+    example=TaskList(
+        [ListedTask("send_mail", 25, 50, 2, 212.4, 1_840.0)],
+        1_763_886_600_000,
+        dead_is_exact=True,
+        dead_letter_topic=None,
+    ),
 )
-async def list_tasks(queues: QueueContext, request: ListTasksRequest) -> TaskList:
+async def list_tasks(queues: QueueContext, request: ListTasksRequest, caller: Caller) -> TaskList:
     """The tasks of a topic with their outcomes and run times, as all its workers have reported them."""
     topic = queues.topics.get(request.topic, request.subscription or None)
     state = await state_of(queues, topic.name, topic.subscription)
     since_ms, tasks = await read_counts(queues.topics, topic, request.minutes)
-    dead = Counter(await queues.dead_tasks.count(topic, state.dead))
+    dead, is_exact = await _dead_letters(queues, topic, state, caller)
     names = sorted(
         (tasks.keys() | dead.keys()) - {OTHER},
         key=lambda name: (-tasks[name].failed - dead[name], -tasks[name].done, name),
@@ -114,7 +123,20 @@ async def list_tasks(queues: QueueContext, request: ListTasksRequest) -> TaskLis
         ListedTask(name, tasks[name].done, tasks[name].failed, dead[name], *map(tasks[name].percentile_ms, (50, 95)))
         for name in names
     ]
-    return TaskList(rows, since_ms)
+    return TaskList(rows, since_ms, is_exact, state.settings.dead_letter_topic)
+
+
+async def _dead_letters(
+    queues: QueueContext, topic: Topic, state: TopicState, caller: Caller
+) -> tuple[Counter[str], bool]:
+    """The dead letters by task, and whether all were examined."""
+    dead, name = await queues.dead_tasks.count(topic, state.dead), state.settings.dead_letter_topic
+    if name is None or not caller.access.allows("queue:read", name):
+        return dead, name is None and OTHER not in dead
+    there = await state_of(queues, name)
+    moved, examined = await queues.dead_tasks.count_moved(topic, queues.topics.get(name), there.ready)
+    stored = there.ready + there.delayed + there.inflight + there.waiting + there.dead
+    return dead + moved, OTHER not in dead and examined >= stored and not there.subscriptions
 
 
 @read(
