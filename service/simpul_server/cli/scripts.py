@@ -266,17 +266,19 @@ def _sources(node: Node, version: str, own: "ScriptSet") -> dict[str, Any]:
     return {"version": version, "layout": own.layout, "reads": own.reads, "scripts": scripts}
 
 
-def _unindented(script: Mapping[str, str] | None) -> list[str]:
-    """Only the sets of releases up to 0.6.0 have indentation."""
-    return [line.lstrip() for line in script["source"].splitlines()] if script else []
+def _compacted_lines(script: Mapping[str, str] | None) -> list[str]:
+    """The sets of releases up to 0.6.0 have all their spaces."""
+    from simpul_server.store.lua_build.bundle import compacted  # noqa: PLC0415
+
+    return compacted(script["source"]).splitlines() if script else []
 
 
 def _diff_lines(before: Mapping[str, Any], after: Mapping[str, Any]) -> Iterable[str]:
     for name in sorted({*before["scripts"], *after["scripts"]}):
         old, new = before["scripts"].get(name), after["scripts"].get(name)
         yield from unified_diff(
-            _unindented(old),
-            _unindented(new),
+            _compacted_lines(old),
+            _compacted_lines(new),
             f"{before['version']}/{name}.lua" if old else "/dev/null",
             f"{after['version']}/{name}.lua" if new else "/dev/null",
             lineterm="",

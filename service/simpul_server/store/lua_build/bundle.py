@@ -32,7 +32,8 @@ from simpul_server.store.lua_build.lua_replies import check_replies
 UNPACKED_BYTES_MAX = 4 << 20
 """Maximum size of an unpacked script set. A set that claims to be larger is not one of ours."""
 _TABLES = {"KEYS", "ARGV", "FIRST"}
-_INDENTATION = re.compile(r"^ +", re.MULTILINE)
+_NEEDLESS_SPACE = re.compile(rf"({TEXT_OR_COMMENT.pattern})|^ +| (?=[=~<>{{}}+*/])|(?<=[=<>{{}},+*/]) ", re.MULTILINE)
+"""Spaces beside `-`, `.` and `[` stay, because without them a comment, a number or a long string could begin."""
 _FENCE_CHECK = """--- @use lib/fence
 if redis.call("GET", KEYS.fence) ~= ARGV.fence then
   return refuse_fence(redis.call("GET", KEYS.fence), ARGV.fence)
@@ -86,9 +87,14 @@ def shipped() -> ScriptSet:
 
 
 def readable_sources() -> dict[str, str]:
-    """The shipped scripts with their indentation, for people. Their line numbers are those that Redis reports."""
+    """The shipped scripts with all their spaces, for people. Their line numbers are those that Redis reports."""
     prelude = movable_time.BEGINNING if movable_time.IS_ON else ""
     return {name: prelude + script.source for name, script in build(sources_dir(), indented=True).scripts.items()}
+
+
+def compacted(code: str) -> str:
+    """The same names on the same lines, without indentation and most spaces beside operators."""
+    return "".join(filter(None, _NEEDLESS_SPACE.split(code)))
 
 
 def _with_prelude(lua: str, found: ScriptSet) -> ScriptSet:
@@ -195,7 +201,7 @@ def _script(library: Library, root: Path, path: Path, *, indented: bool) -> LuaS
     check_replies(name, outside, {reply.code: reply for reply in replies})
     code = _NameResolver(header, library.vocabulary).resolve(linked.text)
     if not indented:
-        code = _INDENTATION.sub("", code)
+        code = compacted(code)
     source = f"-- {name}: made from lua/{path.relative_to(root).as_posix()}\n{code}"
     parts = {field.name: getattr(header, field.name) for field in fields(header)}
     parts["replies"] = replies

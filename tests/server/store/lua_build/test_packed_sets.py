@@ -29,11 +29,16 @@ def test_shipped_set_is_small_enough_for_nodes_of_0_6_0() -> None:
     assert len(zlib.decompress(packed)) <= min(UNPACKED_BYTES_MAX, 4 << 20)
 
 
-def test_shipped_scripts_are_the_readable_ones_line_by_line_without_indentation() -> None:
+def test_shipped_scripts_are_the_readable_ones_line_by_line_with_fewer_spaces() -> None:
     readable = readable_sources()
     assert "\n  return " in readable["cache.put"]
     for name, script in shipped().scripts.items():
-        assert script.source.splitlines() == [line.lstrip() for line in readable[name].splitlines()]
+        assert script.source.replace(" ", "") == readable[name].replace(" ", "")
+
+
+def test_compacting_keeps_the_spaces_that_have_a_meaning() -> None:
+    code = """  local a, b = { "x, \\" = ", ' + ' }, 1 .. c - -1 >= 2"""
+    assert bundle.compacted(code) == """local a,b={"x, \\" = ",' + '},1 .. c - -1>=2"""
 
 
 @pytest.mark.parametrize("share", [0.0, 0.01, 0.5, 0.99])
