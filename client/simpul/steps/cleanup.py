@@ -1,11 +1,17 @@
-"""Stores the call that the cluster enqueues if the job fails."""
+"""Stores the call that the cluster enqueues if the job fails, and keeps a caught cancel from discarding it."""
 
 from __future__ import annotations
 
-from simpul.api_types import OnFailureRequest
+from contextlib import suppress
+
+import msgspec
+
+from simpul.api_types import OnFailureRequest, RunJournal, StepsRequest
+from simpul.error import JobCancelled, SimpulError
 from simpul.queue.failure import Reject
+from simpul.queue.settling import delivery_of
 from simpul.steps.journal import Journal
-from simpul.steps.run import Activity
+from simpul.steps.run import Activity, Run
 from simpul.tasks.functions import TaskCall
 from simpul.tasks.origin import message_of, origin_of
 from simpul.transport.call import Flow, call
@@ -29,3 +35,21 @@ def store_cleanup(journal: Journal, cleanup: Activity, task_call: TaskCall) -> F
         run.pitfalls.has_cleanup = True
     finally:
         run.end(cleanup)
+
+
+def raise_caught_cancel(run: Run, *, is_async: bool) -> Flow[None]:
+    """Call this when a function has returned. One that has noticed its cancel may have skipped work, and an ack would
+    discard its cleanups. A coroutine always notices it.
+    """
+    cancel, has_cleanup = run.attempt.interruption, run.pitfalls.has_cleanup
+    if not isinstance(cancel, JobCancelled) or run.attempt.message.is_settled:
+        return
+    was_raised = is_async or cancel.__traceback__ is not None
+    if not was_raised and not run.pitfalls.has_polled_cancel:
+        return
+    if not has_cleanup:  # an earlier run may have stored one
+        with suppress(SimpulError):  # the ack reports a lost delivery or an outage
+            reply = yield call(StepsRequest(**delivery_of(run.attempt.message)))
+            has_cleanup = bool(msgspec.json.decode(reply.body, type=RunJournal).cleanups)
+    if has_cleanup:
+        raise cancel

@@ -18,10 +18,12 @@ from simpul.common.tracebacks import free_locals
 from simpul.error import AlreadyDone, JobCancelled
 from simpul.queue.failure import Failure, Reject, Retry, UnknownTask, failure_of, why_to_retry
 from simpul.queue.message import Attempt, in_job_context
+from simpul.steps.cleanup import raise_caught_cancel
 from simpul.steps.run import Run, Suspended
 from simpul.steps.running_job import RunningJob, make_current
 from simpul.tasks.functions import Invocation
 from simpul.transport import tracing
+from simpul.transport.flow_driver import run_flow, run_flow_async
 from simpul.worker.registration import RegisteredWorker
 
 Outcome = bytes | Failure | None
@@ -67,7 +69,10 @@ def _call(worker: RegisteredWorker, run: Run) -> bytes | None:
     function, args, kwargs, encode_result = _invocation(worker, run.attempt)
     try:
         with run:
-            return encode_result(finished(function, function(*args, **kwargs)))
+            result = finished(function, function(*args, **kwargs))
+            if run.attempt.interruption is not None:
+                run_flow(run.client, raise_caught_cancel(run, is_async=False))
+            return encode_result(result)
     except* Suspended as suspension:
         _on_early_end(run.attempt, suspension)
     return None
@@ -109,7 +114,10 @@ async def _call_async(worker: RegisteredWorker, run: Run) -> bytes | None:
     function, args, kwargs, encode_result = _invocation(worker, run.attempt)
     try:
         async with run:
-            return encode_result(await function(*args, **kwargs))
+            result = await function(*args, **kwargs)
+            if run.attempt.interruption is not None:
+                await run_flow_async(run.client, raise_caught_cancel(run, is_async=True))
+            return encode_result(result)
     except* Suspended as suspension:  # a task group wraps it
         _on_early_end(run.attempt, suspension)
     return None

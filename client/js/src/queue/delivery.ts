@@ -19,6 +19,7 @@ export class Delivery {
   readonly mustRunAlone: boolean;
   /** Why its function should stop, or not start. */
   interruption: SimpulError | undefined;
+  hasNoticedCancel = false;
   /** As JSON. */
   unsentProgress: string | undefined;
   private run: Run | undefined;
@@ -92,6 +93,13 @@ export class Delivery {
     return sent && waitAtMost(CLEANUP_TIMEOUT_MS, sent);
   }
 
+  hasStoredCleanup(): Promise<boolean> {
+    return this.requests.post("/queue/steps", { receipt: this.message.receipt }).then(
+      ({ cleanups }) => cleanups !== undefined,
+      () => false, // the ack reports a lost delivery or an outage
+    );
+  }
+
   cancel(): void {
     this.interrupt(new SimpulError("job_cancelled", `${this.label} was cancelled.`, "Stop its work."));
   }
@@ -100,7 +108,22 @@ export class Delivery {
     void reason.stack; // until its stack is formatted, an error keeps the functions on it, with their variables
     this.interruption ??= reason;
     this.run?.onInterrupted();
-    this.controller?.abort(reason);
+    this.abortSignal();
+  }
+
+  /** After a cancel, the signal records whether anybody checks it. */
+  private abortSignal(): void {
+    const { controller, interruption } = this;
+    if (!controller || !interruption || Object.hasOwn(controller.signal, "aborted")) return;
+    for (const property of this.isCancelled ? ["aborted", "reason", "throwIfAborted"] : []) {
+      const get = () => {
+        const value: unknown = Reflect.get(AbortSignal.prototype, property, controller.signal);
+        this.hasNoticedCancel ||= Boolean(value);
+        return value;
+      };
+      Object.defineProperty(controller.signal, property, { get, configurable: true });
+    }
+    controller.abort(interruption);
   }
 
   private get steps(): Steps {
@@ -109,11 +132,12 @@ export class Delivery {
 
   private get signal(): AbortSignal {
     this.controller ??= new AbortController();
-    if (this.interruption) this.controller.abort(this.interruption);
+    this.abortSignal();
     return this.controller.signal;
   }
 
   private setProgress(value: unknown): void {
+    this.hasNoticedCancel ||= this.isCancelled;
     if (this.interruption) throw this.interruption;
     const json = toJson(value ?? null, this.requests.log, `The progress of a job of ${this.message.topic}`);
     const bytes = Buffer.byteLength(json);

@@ -35,6 +35,10 @@ export interface RunOwner {
   readonly message: Message;
   readonly label: string;
   readonly interruption: SimpulError | undefined;
+  /** Whether the function has learned of a cancel from its signal or from `progress`. */
+  readonly hasNoticedCancel: boolean;
+  /** Asks the cluster, because an earlier run may have stored one. */
+  hasStoredCleanup(): Promise<boolean>;
   interrupt(reason: SimpulError): void;
   /** Stores the last progress, within a bounded time. Undefined if there is none to wait for. */
   flushProgress(): Promise<void> | undefined;
@@ -98,8 +102,10 @@ export class Run {
     const runHooks = () => hooks.runJob(message, () => runHandler(new Scope("phase", "", this.callerScope)));
     try {
       const result = await (hooks.aroundJob.size > 0 ? this.runPhase(this.root, runHooks) : runHandler(this.root));
-      // An ack would complete the job without its skipped steps, and discard its cleanups.
-      if (this.pitfalls?.hasCleanup && this.pitfalls.cancellation) throw this.pitfalls.cancellation;
+      if (this.owner.hasNoticedCancel || this.pitfalls?.cancellation) {
+        // The function may have skipped work, and an ack would discard its cleanups.
+        if (this.pitfalls?.hasCleanup || (await this.owner.hasStoredCleanup())) throw this.owner.interruption!;
+      }
       return result;
     } catch (error) {
       this.pitfalls?.onJobError(error);
