@@ -5,7 +5,8 @@
 -- simpul_server/queue/jobs/cleanups.py reads and writes the same format.
 --
 -- The released cleanups of a job form a chain. One of them is active, and `chain_field` names it (see queue/lib/record). The
--- others wait in `ordering_queue`, with that field as their ordering key. So does the job itself after a restart.
+-- others wait in `ordering_queue`, with that field as their ordering key. So does the job itself after a restart, and a new one with
+-- its id. A new one that has an ordering key waits for that instead, so that it keeps its place.
 --- @use queue/lib/journal, queue/lib/journal_failures, queue/lib/message, queue/lib/queue
 --- @use queue/lib/read_budget, queue/lib/record
 
@@ -16,8 +17,8 @@ local release_bytes = 8192
 -- Whether a message may become ready now: acquire_key_slot for one that may have to wait in a chain. `cleanup_of`: the id of its
 -- job, if it is a cleanup.
 local function acquire_slots(queue, id, key, cleanup_of)
-  local chain = chain_field .. (cleanup_of or id)
-  if queue.config.has_jobs and redis.call("HEXISTS", queue.messages, chain) == 1 then
+  local chain = queue.config.has_jobs and chain_field .. (cleanup_of or id)
+  if chain and redis.call("HEXISTS", queue.messages, chain) == 1 then
     local place = ordering_member(chain, redis.call("HINCRBY", queue.flow, "places", 1), id)
     redis.call("ZADD", queue.ordering_queue, 0, place)
     redis.call("HSET", queue.messages, place_field .. id, place)

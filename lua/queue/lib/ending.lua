@@ -11,8 +11,8 @@ local function release_payload(queue, id)
 end
 
 -- Ends a message that is in no state any more. `how`: done, cancelled, expired, or dead for a dead letter that has moved to
--- another topic; with these it may be kept as finished. With dropped and removed it never is. All but done and removed release its
--- cleanups. `key`: its ordering key if it holds a slot of that key, else empty.
+-- another topic; with these it may be kept as finished. With removed it never is, and with dropped only if it has cleanups. All but
+-- done and removed release its cleanups. `key`: its ordering key if it holds a slot of that key, else empty.
 --
 -- Acknowledgements also pass the `result`. They come many at once and know the record, so they save commands with two more
 -- values. `expires_at`: the message's expiry. `is_deleted`: the caller has deleted its record, that of its delivery, and

@@ -105,7 +105,9 @@ local function end_job(queue, id, how, result)
   end
   queue.notices = queue.notices or wake_channel_of(queue.due) .. jobs_channel
   redis.pcall("PUBLISH", queue.notices, "e" .. queue.ready .. "\0" .. id)
-  if how == "buried" or how == "removed" or how == "dropped" then
+  if how == "dropped" and job.has_cleanups then
+    how = "expired" -- it stays known, or an outbox would publish the job that was just undone
+  elseif how == "buried" or how == "removed" or how == "dropped" then
     return false
   end
   job.state, job.finished_ms, job.is_cancelled = how, now_ms, nil

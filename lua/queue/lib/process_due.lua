@@ -3,7 +3,7 @@
 -- before the time that it has.
 --- @use lib/memory, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/journal, queue/lib/last_errors
 --- @use queue/lib/message, queue/lib/poison_messages, queue/lib/queue, queue/lib/rate, queue/lib/read_budget, queue/lib/record
---- @use queue/lib/child_checks, queue/lib/subscription, queue/lib/waiting_consumers
+--- @use queue/lib/child_checks, queue/lib/cleanup, queue/lib/subscription, queue/lib/waiting_consumers
 local batch_max, retry_ms = 100, 1000
 
 -- The first members of a sorted set whose time has come.
@@ -68,19 +68,20 @@ local function end_delays(queue)
     if not has_read_budget(queue) then
       return number - 1
     end
-    local priority, key, was_claimed = 0, "", false
+    local priority, key, was_claimed, acquire = 0, "", false, acquire_key_slot
     if queue.packed_settings then
       local record, delivered, claim = unpack(redis.call("HMGET", queue.messages, id, delivery_field .. id, reason_field .. id))
       local _
       priority, _, key = attributes_of(count_read(queue, record))
       was_claimed = claim and redis.call("HDEL", queue.messages, reason_field .. id) == 1
+      acquire = key == "" and not delivered and acquire_slots or acquire
       -- A message that was nacked, or claimed while it was ready, already holds a slot of its ordering key.
       key = delivered and "" or key
     end
     redis.call("ZREM", queue.delayed, id)
     if was_claimed then
       make_ready(queue, id, priority, true)
-    elseif acquire_key_slot(queue, id, key) then
+    elseif acquire(queue, id, key) then
       make_ready_from_now(queue, id, priority)
     end
   end

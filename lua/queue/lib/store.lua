@@ -4,7 +4,7 @@
 --   TOPIC_FULL length: the topic or a subscription has this many messages and is full
 --   BATCH_TOO_LARGE limit: so many messages never fit: one request can publish at most `limit`
 --- @use queue/lib/due, queue/lib/ending, queue/lib/message, queue/lib/queue, queue/lib/read_budget, queue/lib/record
---- @use limits, queue/lib/memory_reserve
+--- @use limits, queue/lib/cleanup, queue/lib/memory_reserve
 
 -- A publish may drop at most this many messages in addition to one for each that it stores, and may skip at most this many
 -- removed ones. It also stops at the read budget. Later publishes drop the rest; until then the queue is longer than its
@@ -186,8 +186,8 @@ local function store(queue, id, delay_ms, data, options, at, is_held)
     redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
   end
   local is_delayed = not is_held and delay_ms ~= "0" and delay(queue, id, delay_ms, at)
-  local length = not (is_held or is_delayed) and (options.acquire or acquire_key_slot)(queue, id, options.key)
-    and make_ready(queue, id, options.priority)
+  local acquire = options.acquire or options.key == "" and acquire_slots or acquire_key_slot
+  local length = not (is_held or is_delayed) and acquire(queue, id, options.key) and make_ready(queue, id, options.priority)
   if queue.reserves and not (length and length <= backlog_min) then -- rare
     reserve_memory(queue.messages, id, options.keep_ms or queue.config.keep_finished_ms)
   end

@@ -163,6 +163,30 @@ def test_rows_of_dead_and_cancelled_jobs_are_deleted(sp: Simpul, orm: Orm, note:
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("database", ["sqlite"], indirect=True)
+def test_dropped_job_with_a_cleanup_is_not_published_again(sp: Simpul, orm: Orm, note: Any, ran: list) -> None:
+    topic = sp.topic(note.topic)
+    topic.configure(max_length=2, overflow="drop_oldest")
+
+    @sp.task(topic)
+    def book() -> None:
+        current_job().on_failure("undo", note.call("undone"))
+        current_job().step("reserve", ran.append, "reserved")
+        current_job().wait_for("paid")
+
+    job = sp.job(note.topic, *orm.commit(book.call()))
+    with sp.running_workers():
+        wait_until(lambda: job.status().state == "delayed", "the wait")
+    job.signal("paid")
+    wait_until(lambda: job.status().state == "ready", "the end of the wait")
+    for number in (1, 2):
+        note.enqueue(number)
+    with sp.running_workers():
+        wait_until(lambda: len(ran) > 4 or (len(ran) == 4 and not orm.ids()), "an empty outbox")
+    assert (ran.count("reserved"), ran.count("undone"), job.status().state) == (1, 1, "expired")
+
+
+@pytest.mark.slow
 def test_stopping_worker_deletes_the_rows_of_its_last_jobs(
     sp: Simpul, orm: Orm, note: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:
