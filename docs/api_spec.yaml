@@ -13374,7 +13374,8 @@ components:
           type: object
           additionalProperties:
             type: string
-          description: 'Headers: strings by name, next to the payload.'
+          description: 'Headers: strings by name, next to the payload. `simpul-journal` repeats parts of `journal` for older
+            clients, and an import removes it.'
         expires_ms:
           type: integer
           minimum: 1
@@ -16764,7 +16765,8 @@ components:
           - 'null'
           additionalProperties:
             type: string
-          description: 'Headers: strings by name, next to the payload.'
+          description: 'Headers: strings by name, next to the payload. `simpul-journal` repeats parts of `journal` for older
+            clients, and an import removes it.'
         expires_ms:
           type:
           - integer

@@ -7,14 +7,14 @@
 --   member?: the last member of the previous page, empty = from the first
 --   place=0: its score; in the list of ready messages, its position from 1
 -- Replies:
---   OK more member:bytes place:text messages[id:text score:text record:bytes expires_at:digits delivered:bytes reason:text
+--   OK more member:bytes place:text now_ms? messages[id:text score:text record:bytes expires_at:digits delivered:bytes reason:text
 --     has_turn follows_batch job:bytes result:bytes progress:bytes traceback:text journal?:bytes]: more = 1 if a page follows,
 --     and the arguments for it. score: the time that belongs to the part. has_turn = 1 if the message is claimed or held back.
 --     The other values are described in queue/lib/record; each may be empty
 -- Complexity: O(n log m) with n messages in a page, at most 100, and m messages of the queue; O(m / 100) to find a place in
 --   the list. Reads up to 1 MiB and one more message
 -- Retry: read-only
---- @use queue/lib/job, queue/lib/journal, queue/lib/record
+--- @use lib/clock, queue/lib/job, queue/lib/journal, queue/lib/record
 local part, last, place = ARGV.part, ARGV.member, ARGV.place
 local page_max, scan_max, bytes_max = 100, 1000, 1048576
 local sets = {
@@ -62,7 +62,7 @@ if sets[part] then
 else
   local start, nearer = start_in_list()
   if not start then
-    return { OK, 1, last, tostring(nearer) }
+    return { OK, 1, last, tostring(nearer), redis_now_ms() }
   end
   for offset, id in ipairs(redis.call("LRANGE", KEYS.ready, start, start + page_max - 1)) do
     found[2 * offset - 1], found[2 * offset] = id, tostring(start + offset)
@@ -82,7 +82,7 @@ local function is_elsewhere(id)
   return is_finished(KEYS.messages, id) or redis.call("HEXISTS", KEYS.messages, place_field .. id) == 1
 end
 
-local reply, bytes = { OK, #found == 2 * page_max and 1 or 0, last, place }, 0
+local reply, bytes = { OK, #found == 2 * page_max and 1 or 0, last, place, redis_now_ms() }, 0
 for at = 1, #found, 2 do
   local member, score = found[at], found[at + 1]
   if bytes > bytes_max or part == "finished" and tonumber(score) >= cancelling_band then

@@ -1,7 +1,8 @@
 --- queue.import: store exported messages in a queue, each with its state and delivery history.
 -- Promises: they are stored in the order given. A message is not stored if its id is in the queue, or if it has expired. A
 --   pause, max_length and dedup_ms do not apply, and no other message is dropped. An expired job that holds cleanups is stored, so
---   that its expiry releases them. A dead letter that holds some releases them at once.
+--   that its expiry releases them. A dead letter that holds some releases them at once. So does a job of the queue
+--   that a message shows to have failed since its export; that outdated copy is removed.
 -- KEYS: fence outcome reserving queue
 -- ARGV:
 --   messages: packed, each by name: id, data, state (ready, delayed, dead or finished), published_ms, priority, expires_at,
@@ -13,6 +14,7 @@
 --     At the read budget only the first ones have a value: call again for the others
 -- Complexity: O(n log m) with n messages, at most 100, and m messages of the queue
 --- @use lib/idempotency, limits, queue/lib/due, queue/lib/job, queue/lib/message, queue/lib/queue, queue/lib/read_budget
+--- @use queue/lib/ending, queue/lib/journal
 --- @use queue/lib/cleanup, queue/lib/import_reserves, queue/lib/record, queue/lib/memory_reserve, queue/lib/waiting_consumers
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
@@ -30,11 +32,25 @@ local function end_of(message)
   return message.state == "finished" and message.at_ms or message.expires_at
 end
 
+-- Removes a job that still holds a cleanup which the exported queue has released. Otherwise it would be both undone and completed.
+local function end_outdated(job_id, cleanup_id, cause)
+  local job = job_id and cleanup_id and read_packed(queue.messages, job_field .. job_id) or {}
+  if not job.has_cleanups or job.state then
+    return
+  end
+  if string.find(count_read(queue, (read_journal(queue.messages, job_id))), " 0 " .. cleanup_id .. "\2", 1, true) then
+    release_cleanups(queue, job_id, cause)
+    discard(queue, job_id, "removed")
+  end
+end
+
 -- Returns the reply for a message that is not to be stored.
 local function skip_code(message)
   local record = read_record(queue, message.id)
   if record ~= "" then
-    return published_ms(record) == message.published_ms and 0 or -1
+    -- Each copy of a job releases the same cleanups, at another time.
+    local is_same = published_ms(record) == message.published_ms or read_packed(queue.messages, job_field .. message.id).cleanup_of
+    return is_same and 0 or -1
   end
   local payload = count_read(queue, queue.shared and redis.call("HGET", queue.shared, message.id))
   if payload ~= "" and payload ~= message.data then
@@ -114,6 +130,10 @@ for at, message in ipairs(cmsgpack.unpack(ARGV.messages)) do
   if not has_read_budget(queue) then
     break
   end
+  local cause = string.match(message.headers, '"cleanup%-cause":"(%l+)"')
+  end_outdated(cause and name_in(message.headers, "cleanup%-of"), message.id, cause)
+  local first_cleanup = entries_in(message.journal or "", cleanup_section)[1] or ""
+  end_outdated(message.id, string.match(first_cleanup, "\1released %d+ 0 (.+)"), message.job and message.job.state or "dead")
   reply[at + 1] = skip_code(message) or 1
   if reply[at + 1] == 1 then
     mark_special(queue)

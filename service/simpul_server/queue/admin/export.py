@@ -14,6 +14,7 @@ from simpul_server.api.scope import Need
 from simpul_server.error_registry import FieldInvalid, SubscriptionUnknown
 from simpul_server.limits import NACK_ERROR_LENGTH_MAX, NAME_BYTES_MAX, TRACEBACK_CHARS_MAX
 from simpul_server.queue.admin.inspect import INSPECT
+from simpul_server.queue.admin.journal_header import with_journal_header
 from simpul_server.queue.admin.peek import MessageState
 from simpul_server.queue.admin.settings import is_subscription
 from simpul_server.queue.context import QueueContext
@@ -28,8 +29,11 @@ from simpul_server.store.scripts.script_reply import Record
 
 EXPORT = Script("queue.export", rank=Rank.BEGINNING)
 
-Part = Literal["inflight", "delayed", "waiting", "urgent", "ready", "dead", "finished"]
-"""In the order of reading. While deliveries are paused, messages move only to later parts, so none is missed."""
+Part = Literal["inflight", "delayed", "waiting", "urgent", "ready", "released", "dead", "finished"]
+"""In the order of reading. While deliveries are paused, messages move only to later parts, so none is missed.
+`released` are the waiting cleanups of the jobs that have failed since the first page."""
+_FIRST_CLEANUP = b"\xff"
+"""Cleanups come last among the waiting messages (`chain_field` in lua/queue/lib/record.lua)."""
 _PARTS: tuple[Part, ...] = get_args(Part)
 _TIME_MS_MAX = 10**13 - 1
 """The record of a delivery has 13 digits for its time."""
@@ -50,7 +54,8 @@ class ExportedMessage(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=
     priority: Priority = 0
     key: Name | None = None
     headers: dict[str, str] | None = None
-    """Headers: strings by name, next to the payload."""
+    """Headers: strings by name, next to the payload. `simpul-journal` repeats parts of `journal` for older clients, and
+    an import removes it."""
     expires_ms: MomentMs | None = None
     """When it is removed and no longer delivered."""
     until_ms: Annotated[float, Meta(ge=1, le=_TIME_MS_MAX)] | None = None
@@ -113,6 +118,8 @@ class _Cursor(msgspec.Struct, array_like=True):
     part: Part
     member: bytes = b""
     place: Annotated[float, Meta(ge=0, le=2**53)] = 0
+    began_ms: int = 0
+    """Redis time of the first page. 0 with older scripts, which have no cleanups."""
 
     def encode(self) -> str:
         return urlsafe_b64encode(msgspec.msgpack.encode(self)).decode()
@@ -151,15 +158,22 @@ async def export(queues: QueueContext, request: ExportRequest) -> ExportedPage:
 
 async def _page_at(queues: QueueContext, topic: Topic, cursor: _Cursor) -> ExportedPage:
     """Empty parts are skipped."""
+    began_ms = cursor.began_ms
     for part in _PARTS[_PARTS.index(cursor.part) :]:
         cursor = cursor if part == cursor.part else _Cursor(part)
         place = str(int(cursor.place)) if part == "ready" else repr(cursor.place)
-        page = await queues.scripts.call(EXPORT, topic, part=part, member=cursor.member, place=place)
+        source, first = ("waiting", _FIRST_CLEANUP) if part == "released" else (part, b"")
+        page = await queues.scripts.call(EXPORT, topic, part=source, member=cursor.member or first, place=place)
+        began_ms = began_ms or page.now_ms
         messages = [_exported(part, stored) for stored in page.messages]
+        if part == "released":
+            messages = [message for message in messages if message.published_ms >= began_ms]
         if page.more:
-            return ExportedPage(messages, _Cursor(part, page.member, float(page.place)).encode())
+            return ExportedPage(messages, _Cursor(part, page.member, float(page.place), began_ms).encode())
         if messages and part != _PARTS[-1]:
-            return ExportedPage(messages, _Cursor(_PARTS[_PARTS.index(part) + 1]).encode())
+            # The next page may come from an older node, which refuses a cursor with `released`.
+            following = next(later for later in _PARTS[_PARTS.index(part) + 1 :] if began_ms or later != "released")
+            return ExportedPage(messages, _Cursor(following, began_ms=began_ms).encode())
     return ExportedPage(messages, None)
 
 
@@ -173,6 +187,8 @@ def _cursor_in(text: str) -> _Cursor:
 def _exported(part: Part, stored: Record) -> ExportedMessage:
     message, last = message_of(stored.record), last_delivery(stored.delivered)
     job = _decode_job(stored.job) if stored.job else _Job()
+    journal = decode_journal(stored.journal) if stored.journal else UNSET
+    part = "waiting" if part == "released" else part
     # A message that is held back by a rate, or claimed for a move, returns to the head of the ready ones.
     state: MessageState = "ready" if part == "urgent" or (part == "delayed" and stored.has_turn) else part
     return ExportedMessage(
@@ -182,7 +198,7 @@ def _exported(part: Part, stored: Record) -> ExportedMessage:
         data=message.data,
         priority=message.priority,
         key=message.key,
-        headers=None if message.headers is None else msgspec.json.decode(message.headers),
+        headers=with_journal_header(None if message.headers is None else msgspec.json.decode(message.headers), journal),
         expires_ms=stored.expires_at or None,
         until_ms=float(stored.score) if state in ("delayed", "dead", "finished") else None,
         keep_finished_ms=job.keep_ms,
@@ -193,7 +209,7 @@ def _exported(part: Part, stored: Record) -> ExportedMessage:
         reason=stored.reason if state in ("dead", "finished") else "",
         traceback=stored.traceback,
         progress=msgspec.Raw(stored.progress) if stored.progress else UNSET,
-        journal=decode_journal(stored.journal) if stored.journal else UNSET,
+        journal=journal,
         ended=job.state,
         finished_ms=job.finished_ms,
         result=UNSET if stored.result in (b"", RESULT_DROPPED) else msgspec.Raw(stored.result),

@@ -15,7 +15,7 @@ def test_export_resumes_after_the_last_page_however_far_the_head_has_moved(run: 
     run.redis.ltrim(run.key("ready", "topic"), taken, -1)
     more, member, place, shown = 1, ids[1_299], 1_300, []
     while more:
-        more, member, place, *values = run.call(
+        more, member, place, _, *values = run.call(
             "queue.export", "topic", part="ready", member=member, place=place
         ).fields
         shown += [message_id.decode() for message_id in values[::VALUES]]

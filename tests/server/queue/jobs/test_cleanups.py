@@ -34,9 +34,9 @@ async def send_dead(node: DirectNode) -> None:
     await node.queues.moves.send_dead(node.queues.topics.get("t"), "grave")
 
 
-async def export(node: DirectNode) -> list[dict[str, Any]]:
-    """The messages in the order of an export file."""
-    messages, cursor = [], ""
+async def export(node: DirectNode, *read: dict[str, Any]) -> list[dict[str, Any]]:
+    """The messages in the order of an export file. It continues after the pages that were `read`."""
+    messages, cursor = [message for page in read for message in page["messages"]], read[-1]["cursor"] if read else ""
     while cursor is not None:
         page = await node.ask("/queue/export", topic="t", cursor=cursor)
         messages, cursor = messages + page["messages"], page["cursor"]
@@ -213,6 +213,21 @@ async def test_drop_oldest_releases_cleanups_and_never_drops_one(node: DirectNod
         await node.ask("/queue/publish", topic="t", data=number, priority=priority)
     await node.ask("/queue/import", topic="copy", messages=await export(node))
     assert await drain(node) == await drain(node, "copy") == [["a", 3]]
+    assert (await find(node))["state"] == "expired"
+    await purge(node, delivery)
+    assert_nothing_is_left(node)
+
+
+@pytest.mark.parametrize("is_delayed", [False, True])
+async def test_new_job_waits_for_the_cleanups_of_an_earlier_one_with_its_id(node: DirectNode, is_delayed: bool) -> None:
+    delivery = await start(node)
+    await hold(node, delivery, "ab")
+    await bury(node, delivery)
+    await purge(node, delivery)
+    await node.ask("/queue/publish", topic="t", id="j", data="again", delay_ms=HOUR_MS * is_delayed)
+    if is_delayed:
+        make_due(node, "delayed")
+    assert await drain(node) == [["b"], ["a"], ["again"]]
     assert_nothing_is_left(node)
 
 
@@ -253,6 +268,29 @@ async def test_held_and_released_cleanups_survive_an_export(node: DirectNode, ev
         await node.ask("/queue/import", topic="copy", messages=await export(node))
     await node.ask("/queue/cancel", topic="copy", id="j")
     assert await drain(node, "copy") == [["c"], ["b"], ["a"]] + [["next"]] * bool(key)
+
+
+@pytest.mark.parametrize("pages", [1, 2, 3])
+@pytest.mark.parametrize("state", ["inflight", "ready"])
+async def test_job_that_fails_during_an_export_is_imported_as_failed_with_all_cleanups(
+    node: DirectNode, state: str, pages: int
+) -> None:
+    delivery = await start(node, key="k", keep_finished_ms=HOUR_MS)
+    await hold(node, delivery)
+    await node.ask("/queue/publish", topic="t", data="next", key="k")
+    await node.ask("/queue/publish", topic="t", id="other", data=0, priority=5)
+    if state == "ready":
+        await undeliver(node, delivery)
+    read: list[dict[str, Any]] = []
+    for _ in range(pages):
+        read.append(await node.ask("/queue/export", topic="t", cursor=read[-1]["cursor"] if read else ""))
+    await (cancel if state == "ready" else bury)(node, delivery)
+    messages = await export(node, *read)
+    for _ in range(2):
+        assert (await node.ask("/queue/import", topic="copy", messages=messages))["taken"] == []
+    await node.ask("/queue/cancel", topic="copy", id="other")
+    assert await drain(node, "copy") == [["c"], ["b"], ["a"], ["next"]]
+    assert (await node.ask("/queue/find", topic="copy", id="j"))["state"] == (await find(node))["state"]
 
 
 async def test_job_that_expired_before_its_import_releases_its_cleanups(node: DirectNode) -> None:
