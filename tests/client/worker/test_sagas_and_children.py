@@ -347,6 +347,16 @@ def test_race_of_children_cancels_the_loser_and_logs_nothing(sp: SimpulFixture, 
     assert (job.result(0), sp.topic("photos").peek("delayed"), caplog.text) == (2, [], "")
 
 
+@pytest.mark.parametrize(("delay", "expected"), [(10, {"photo": 1}), (1000, None)])
+def test_sleep_is_the_timeout_of_a_child(sp: SimpulFixture, asp: AsyncSimpul, delay: int, expected: Any) -> None:
+    call = sp.task("photos")(scan).options(delay=delay).call(1)
+    job = start(sp, lambda job: next(iter(asyncio.as_completed([job.asleep("a", 500), job.achild("b", call)]))), asp)
+    sp.drain()
+    sp.advance(min(delay, 500))
+    sp.drain()
+    assert (job.result(0), sp.topic("photos").peek("delayed")) == (expected, [])
+
+
 def test_drain_without_movable_time_warns_once_and_only_of_its_own_children(
     sp: SimpulFixture, monkeypatch: pytest.MonkeyPatch, caplog: Log
 ) -> None:
