@@ -75,14 +75,14 @@ class Stage:
     def wait_for_extension(self, job: str, before: dict) -> None:
         wait_until(lambda: self.job(job)["until_ms"] > before["until_ms"], f"an extension of {job}")
 
-    def wait_for_renewal(self, lock: str, since: float) -> None:
-        """Until the lease ends later than one that began at `since`, by `time.monotonic`."""
+    def lease_end(self, lock: str) -> tuple[float, float]:
+        """The earliest and the latest time at which the lease may end, by `time.monotonic`."""
+        sent_at = time.monotonic()
+        left_s = self.other.get(f"/lock/{lock}").json["holders"][0]["expires_in_ms"] / 1000
+        return sent_at + left_s - 0.001, time.monotonic() + left_s + 0.001
 
-        def is_renewed() -> bool:
-            passed_ms = (time.monotonic() - since) * 1000
-            return passed_ms + self.other.get(f"/lock/{lock}").json["holders"][0]["expires_in_ms"] > LONG_MS + 2
-
-        wait_until(is_renewed, f"a renewal of {lock}")
+    def wait_for_renewal(self, lock: str, before: tuple[float, float]) -> None:
+        wait_until(lambda: self.lease_end(lock)[0] > before[1], f"a renewal of {lock}")
 
     def wait_for_requests(self, path: str, times: int) -> None:
         wait_until(lambda: self.ways.requests.count(path) >= times, f"{times} times {path}")
@@ -116,13 +116,13 @@ def a_lock_and_a_job_are_renewed_after_the_death_of_their_node(stage: Stage) -> 
     client.send("work", stage.name, LONG_MS)
     client.send("hold", stage.name, LONG_MS)
     token, _ = client.expect("held"), client.expect("began")
-    held_at = time.monotonic()
+    lease_end = stage.lease_end(stage.name)
     wait_until(lambda: stage.job("j").get("progress"), "the extension that carries its progress")
     stage.once_for_both(lambda: kill(stage.first))
     delivered = stage.job("j")
     client.do("advance", RENEWAL_DUE_MS)
     stage.wait_for_extension("j", delivered)
-    stage.wait_for_renewal(stage.name, held_at)
+    stage.wait_for_renewal(stage.name, lease_end)
     assert [holder["token"] for holder in stage.lock()["holders"]] == [token]
     client.send("open", stage.name)
     client.send("open", "j")
@@ -136,13 +136,13 @@ def a_node_that_hangs_costs_no_lock_and_no_wait_for_one(stage: Stage) -> None:
     client = stage.start()
     client.send("hold", kept := f"{stage.name}-kept", LONG_MS)
     client.expect("held")
-    held_at = time.monotonic()
+    lease_end = stage.lease_end(kept)
     client.send("hold", stage.name, LONG_MS)
     wait_until(lambda: stage.lock()["waiters"], "the client to wait")
     stage.once_for_both(lambda: stage.first.signal(signal.SIGSTOP))
     client.do("advance", RENEWAL_DUE_MS)
     stage.other.ok("/lock/release", **before)
-    stage.wait_for_renewal(kept, held_at)
+    stage.wait_for_renewal(kept, lease_end)
     assert [client.expect("held")] == [holder["token"] for holder in stage.lock()["holders"]]
     client.send("open", kept)
     assert client.expect("hold") is None

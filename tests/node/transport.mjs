@@ -121,10 +121,10 @@ test("a program that blocks before its request is written does not blame the nod
 
 test("a slow upload or download is not inactivity, but timeoutMs still ends it", async (t) => {
   withRealTimeouts(t);
-  let connections = 0;
+  let attempts = 0;
   const server = createServer(async (socket) => {
-    connections++;
     const [first] = await once(socket, "data");
+    if (first.includes("POST /patient/")) attempts++;
     socket.pause();
     if (first.includes("/cache/put")) await sleep(3500); // the line is busy with the upload
     socket.resume().write("HTTP/1.1 200 OK\r\nconnection: close\r\n\r\n");
@@ -133,11 +133,11 @@ test("a slow upload or download is not inactivity, but timeoutMs still ends it",
     socket.end();
   });
   const urls = await listen(t, server);
-  const { cache } = new Simpul({ urls, timeoutMs: HANG_MS, log });
+  const { cache } = new Simpul({ urls: `${urls}/patient`, timeoutMs: HANG_MS, log });
   const tooSlow = assert.rejects(new Simpul({ urls, timeoutMs: 2000, log }).cache.get("a"), { code: "no_answer" });
   assert.deepEqual(await Promise.all([cache.put("a", "x".repeat(900_000)), cache.get("a")]), [1, 2]);
   await tooSlow;
-  assert.equal(connections, 3);
+  assert.equal(attempts, 2);
 });
 
 test("a request that may have been executed is not repeated when its id may be forgotten", async (t) => {

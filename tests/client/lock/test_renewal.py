@@ -70,13 +70,13 @@ def test_renewals_near_the_end_of_max_hold_come_at_a_slow_pace(sp, name, client_
     held = sp.lock(name(), ttl=LEASE_S, max_hold=1.5 * LEASE_S).acquire()
     times = []
     monkeypatch.setattr(type(held), "_extend_lease", lambda _, sent_at, _ttl_ms: times.append(sent_at))
-    for seconds in (RENEWAL_DUE_S, PAUSE_S):
-        timer = held._renewal_timer
-        client_clock.advance(seconds)
-        wait_until(lambda timer=timer: held._renewal_timer is not timer, "a renewal")
-    client_clock.advance(UNSAFE_S - RENEWAL_DUE_S - PAUSE_S)
+    timer = held._renewal_timer
+    client_clock.advance(RENEWAL_DUE_S)
+    wait_until(lambda: held._renewal_timer is not timer, "a renewal")
+    assert held._renew_at() >= times[0] + PAUSE_S
+    assert len(times) == 1
+    client_clock.advance(UNSAFE_S - RENEWAL_DUE_S)
     assert held.lost.wait(DEADLINE_S)
-    assert len(times) == 2
 
 
 def test_forked_child_renews_its_own_locks(sp, name, client_clock):

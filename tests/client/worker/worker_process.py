@@ -74,7 +74,7 @@ class Trial:
     def begin(self, visibility: float = LEASE_S) -> BaseProcess:
         urls = [node.url for node in self._nodes]
         work_args = (urls, self.topic, str(self._notes), visibility, self._seed)
-        process = _processes.Process(target=work, args=work_args)
+        process = _processes.Process(target=work, args=work_args, daemon=True)
         process.start()
         self._processes.append(process)
         return process
