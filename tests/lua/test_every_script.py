@@ -31,7 +31,7 @@ from tests.lua.runner import (
 
 Once = Callable[[Runner, str], Reply]
 """A call that would change something in the prepared partition, with a request id."""
-CHILDREN: dict[str, Any] = {"stem": "c", "topic": "topic", "parent": "p", "published": 0, "count": 1, "offset": 0}
+CHILDREN: dict[str, Any] = {"stem": "c", "topic_name": "topic", "parent": "p", "published": 0, "count": 1, "offset": 0}
 OLD_TOKEN = ((GENERATION - 1) << COUNTER_BITS) + 1
 SECOND_TOKEN = (GENERATION << COUNTER_BITS) + 2
 

@@ -4,7 +4,7 @@
 -- KEYS: fence queue
 -- ARGV:
 --   stem: of the children's ids
---   topic: name of this topic
+--   topic_name: of this topic
 --   parent?: see queue/lib/children; empty = only make the child at `offset` pending, if a parent waits for it
 --   published: how many children the parent knows to be published
 --   count: of all children
@@ -54,5 +54,5 @@ elseif offset > 0 or batch.pending == 0 and batch.positions >= count then
     end
   end
 end
-save_children(queue, batch, stem, ARGV.topic, ARGV.parent)
+save_children(queue, batch, stem, ARGV.topic_name, ARGV.parent)
 return reply

@@ -3,7 +3,7 @@
 -- KEYS: fence queue
 -- ARGV:
 --   stem: of the children's ids
---   topic: name of this topic
+--   topic_name: of this topic
 --   parent: see queue/lib/children
 --   published: how many children the parent knows to be published
 --   count: of all children
@@ -44,7 +44,7 @@ if refusal then
 end
 
 queue.reserves = ARGV.reserves == "1"
-save_children(queue, batch, stem, ARGV.topic, ARGV.parent)
+save_children(queue, batch, stem, ARGV.topic_name, ARGV.parent)
 drop_oldest(queue, excess)
 local options, pending_before = unpack_options(ARGV.options), batch.pending
 for number = repeated + 1, repeated + count do
@@ -56,6 +56,6 @@ for number = repeated + 1, repeated + count do
   end
 end
 batch.positions = batch.positions + count
-save_children(queue, batch, stem, ARGV.topic, ARGV.parent)
+save_children(queue, batch, stem, ARGV.topic_name, ARGV.parent)
 wake_consumers(queue)
 return { OK, batch.positions, batch.pending, batch.pending - pending_before }

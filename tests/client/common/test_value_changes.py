@@ -13,7 +13,7 @@ from simpul import Simpul, current_job
 from simpul.common import alias_loss
 from simpul.common.payload import decode, encode
 from simpul.queue.message import Attempt
-from simpul.steps import journal
+from simpul.steps import entries
 from simpul.tasks.functions import TaskFunction
 from simpul.worker.execution import run
 
@@ -56,7 +56,7 @@ class Meeting:
 @pytest.fixture(autouse=True)
 def nothing_warned(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(alias_loss, "_warned", set())
-    monkeypatch.setattr(journal, "_changed_results", set())
+    monkeypatch.setattr(entries, "_changed_results", set())
 
 
 @pytest.mark.parametrize(

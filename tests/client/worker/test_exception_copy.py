@@ -11,7 +11,7 @@ from simpul.worker_program.frames import Ended, Reader
 
 def in_parent(error: BaseException) -> BaseException:
     reader = Reader()
-    attempt: Any = SimpleNamespace(message=SimpleNamespace(is_settled=False), is_finished=False)
+    attempt: Any = SimpleNamespace(message=SimpleNamespace(is_settled=False), is_finished=False, ending="failed")
     reader.add(Ended.of(attempt, failure_of(error)).encoded())
     return reader.next().outcome().exception
 

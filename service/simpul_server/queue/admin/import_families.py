@@ -33,7 +33,7 @@ async def link_family(queues: QueueContext, topic: Topic, job_id: str, journal: 
         stem, index = job_id.rsplit("-", 1)
         with suppress(ScriptAbsent):  # older scripts have no parents
             await queues.topics.call(
-                COLLECT_CHILDREN, topic, stem=stem, topic=topic.name, published=0, count=0, offset=index, parent=""
+                COLLECT_CHILDREN, topic, stem=stem, topic_name=topic.name, published=0, count=0, offset=index, parent=""
             )
     for name, children in open_children(journal).items():
         await ChildBatch(queues, topic, job_id, name, children).link()

@@ -109,7 +109,7 @@ class ChildBatch:
 
     async def _call(self, script: Script, **arguments: Any) -> Reply:
         stored = self._stored
-        arguments |= {"stem": stored.stem, "topic": stored.topic, "count": stored.count, "parent": self._parent}
+        arguments |= {"stem": stored.stem, "topic_name": stored.topic, "count": stored.count, "parent": self._parent}
         reply = await self._queues.topics.call(script, self._topic, published=self.published, **arguments)
         if reply.is_ok:
             self.published = reply.published
