@@ -9,7 +9,7 @@ import hashlib
 import re
 import tomllib
 import zlib
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, fields, replace
 from functools import cache
 from pathlib import Path
@@ -108,9 +108,10 @@ def build(root: Path, *, indented: bool = False) -> ScriptSet:
     Without indentation, a linked function is the same text at every depth, so that its copies pack well.
     """
     scripts, library = {}, Library(root)
+    format_line: Callable[[str], str] = str if indented else cache(compacted)  # most lines are in many scripts
     for path in sorted(root.glob("*/**/*.lua"), key=lambda path: _name_of(root, path)):
         if path.parent.name != "lib":
-            script = _script(library, root, path, indented=indented)
+            script = _script(library, root, path, format_line)
             if script.name in scripts:
                 raise BundleError(f"{script.name}: two files have this name")
             scripts[script.name] = script
@@ -188,7 +189,7 @@ def _name_of(root: Path, path: Path) -> str:
     return f"{path.relative_to(root).parts[0]}.{path.stem}"
 
 
-def _script(library: Library, root: Path, path: Path, *, indented: bool) -> LuaScript:
+def _script(library: Library, root: Path, path: Path, format_line: Callable[[str], str]) -> LuaScript:
     name = _name_of(root, path)
     lines, body = split_header(path)
     if " KEYS: fence" in "\n".join(lines) and not ("KEYS.fence" in body and "ARGV.fence" in body):
@@ -199,9 +200,7 @@ def _script(library: Library, root: Path, path: Path, *, indented: bool) -> LuaS
     # Functions of a script may build parts of a reply.
     outside = "".join(text for text in statements(without_texts(body)) if not re.match(r"\s*(local )?function ", text))
     check_replies(name, outside, {reply.code: reply for reply in replies})
-    code = _NameResolver(header, library.vocabulary).resolve(linked.text)
-    if not indented:
-        code = compacted(code)
+    code = "\n".join(map(format_line, _NameResolver(header, library.vocabulary).resolve(linked.text)))
     source = f"-- {name}: made from lua/{path.relative_to(root).as_posix()}\n{code}"
     parts = {field.name: getattr(header, field.name) for field in fields(header)}
     parts["replies"] = replies
@@ -211,7 +210,8 @@ def _script(library: Library, root: Path, path: Path, *, indented: bool) -> LuaS
 def _all_replies(name: str, declared: tuple[Reply, ...], linked: Linked) -> tuple[Reply, ...]:
     """The replies in the header, and those that the script's modules declare."""
     replies = {reply.code: reply for reply in declared}
-    for word in re.findall(r"\b[A-Z][A-Z_]+\b", without_texts(linked.text)):
+    with_capitals = "\n".join(line for line in linked.text.split("\n") if not line.islower())
+    for word in re.findall(r"\b[A-Z][A-Z_]+\b", without_texts(with_capitals)):
         code = word.lower()
         if word in _TABLES or code in replies:
             continue
@@ -236,9 +236,9 @@ class _NameResolver:
         self._tables = {"KEYS": header.keys, "ARGV": header.args}
         self._used: set[tuple[str, str]] = set()
 
-    def resolve(self, code: str) -> str:
-        """Replace the names in the code. Raises BundleError."""
-        resolved = _NAMED.sub(self._replacement, code)
+    def resolve(self, code: str) -> list[str]:
+        """The lines of the code with the names replaced. Raises BundleError."""
+        resolved = [line if line.islower() else _NAMED.sub(self._replacement, line) for line in code.split("\n")]
         for table, declared in self._tables.items():
             for argument in declared:
                 if not argument.repeats and (table, argument.name) not in self._used:

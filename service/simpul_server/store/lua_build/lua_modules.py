@@ -131,7 +131,7 @@ class Library:
             inner = self._names_in(definition.module)
             if definition not in self._linked:
                 self._linked[definition] = (
-                    words_of(_without_rare(definition.text)),
+                    [name for name in words_of(_without_rare(definition.text)) if name in inner],
                     _with_values(_COMMENT_LINE.sub("", definition.text), inner),
                 )
             inner_words, text = self._linked[definition]
