@@ -191,6 +191,7 @@ def test_stopping_worker_deletes_the_rows_of_its_last_jobs(
     sp: Simpul, orm: Orm, note: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Otherwise a worker that starts days later would run them again."""
+    monkeypatch.setattr(relay, "_STOP_TIMEOUT_S", DEADLINE_S)
     monkeypatch.setattr(relay, "SWEEP_INTERVAL_S", 3600)
     with sp.running_workers():
         for value in range(2):

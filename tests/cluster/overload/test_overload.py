@@ -7,7 +7,7 @@ import hiredis
 
 from tests.cluster.overload.levels import metric
 from tests.harness.proxy import ProxyThread
-from tests.harness.support import DEADLINE_S, RedisServer, cluster, wait_until
+from tests.harness.support import RedisServer, cluster, wait_until
 
 _PING = b"PING\r\n"
 """What the node sends on its connection for publications."""
@@ -83,7 +83,7 @@ def test_load_beyond_the_capacity_of_redis_is_refused_and_the_rest_is_served(
         return (200, "") in responses and len({pause for status, pause in responses if status == 503}) > 1
 
     try:
-        with cluster(tmp_path, slow.url, nodes=1, SIMPUL_STORE_TIMEOUT_MS=str(int(DEADLINE_S * 1000))) as (node,):
+        with cluster(tmp_path, slow.url, nodes=1, SIMPUL_STORE_WAIT_MS="500") as (node,):
             generation = node.get("/raft/state").json["generation"]
             slow.call_s = 0.02
             wait_until(has_shed_load, "some to be served, and others to be refused with different pauses")
