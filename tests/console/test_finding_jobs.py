@@ -2,11 +2,13 @@
 
 from typing import Any
 
+import pytest
 from playwright.sync_api import Page, Route, expect
 
 from tests.console.helpers import BIG, add_dead_letters, confirm, open_page, ready_count
 from tests.harness.support import NodeProcess, wait_until
 
+pytestmark = pytest.mark.slow
 HOUR_MS = 3_600_000
 
 
