@@ -40,6 +40,7 @@ INNER_TYPES = {
 LIMITS = {name for name in vars(limits) if name.isupper()}
 
 OTHER_WORDS = {
+    "task_stats",  # a benchmark
     # what Redis and redis-py call things
     *("REDISCLI_AUTH", "run_id", "master_replid", "used_memory", "evicted_keys"),
     *("CERT_NONE", "socket_timeout", "decode_responses"),
