@@ -105,7 +105,8 @@ def test_continually_renewed_lock_ends_at_max_hold(node: NodeProcess, resource: 
 
     def is_over() -> bool:
         answer = renew(node, resource, "a", token)
-        assert answer.get("left_ms", 1) > 0, "it may finish until then"
+        elapsed_ms = (time.monotonic() - started) * 1000
+        assert answer.get("left_ms", 400) >= max(399 - elapsed_ms, 0), "it may finish until then"
         return bool(answer.get("code") in ("lock_hold_exceeded", "lock_lost"))
 
     wait_until(is_over, "the longest time to be over")
