@@ -16,9 +16,9 @@ from simpul.common.require_list import require_values
 from simpul.error import JobFailed
 from simpul.queue.failure import Reject
 from simpul.queue.publishing import in_requests
+from simpul.steps.activities import Activity
 from simpul.steps.entries import is_open
 from simpul.steps.journal import Journal
-from simpul.steps.run import Activity
 from simpul.tasks.functions import TaskCall
 from simpul.tasks.origin import message_of, origin_of
 from simpul.transport.call import Flow

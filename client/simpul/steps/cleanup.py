@@ -10,8 +10,9 @@ from simpul.api_types import OnFailureRequest, RunJournal, StepsRequest
 from simpul.error import JobCancelled, SimpulError
 from simpul.queue.failure import Reject
 from simpul.queue.settling import delivery_of
+from simpul.steps.activities import Activity
 from simpul.steps.journal import Journal
-from simpul.steps.run import Activity, Run
+from simpul.steps.run import Run
 from simpul.tasks.functions import TaskCall
 from simpul.tasks.origin import message_of, origin_of
 from simpul.transport.call import Flow, call
@@ -34,7 +35,7 @@ def store_cleanup(journal: Journal, cleanup: Activity, task_call: TaskCall) -> F
             raise Reject(f"cleanup {name} was released when the job failed. Redrive the job with restart")
         run.pitfalls.has_cleanup = True
     finally:
-        run.end(cleanup)
+        run.steps.end(cleanup)
 
 
 def raise_caught_cancel(run: Run, *, is_async: bool) -> Flow[None]:

@@ -21,8 +21,10 @@ from simpul.errors import FieldUnknown, ScriptAbsent
 from simpul.former_modules import pickled_by_former_name
 from simpul.queue import settling
 from simpul.queue.failure import Failure, Reject
+from simpul.steps.activities import Activity, enclosing_steps
 from simpul.steps.entries import WAIT_FOR_ANY, is_open, kind_of
-from simpul.steps.run import Activity, Run, enclosing_steps
+from simpul.steps.pauses import Pauses
+from simpul.steps.run import Run
 from simpul.steps.step_order import StepOrder
 from simpul.steps.writer import StepWriter
 from simpul.transport.call import Flow, Result, call, in_step
@@ -66,6 +68,7 @@ class Journal:
         self._returned_signals: dict[str, str] = {}
         """For each signal that this run has received, the first wait that returned it."""
         self.delivery = settling.delivery_of(run.attempt.message)
+        self._pauses = Pauses(run)
         self.writer = StepWriter(run, self._positions)
 
     def begin(self, step: Activity) -> Flow[Step | None]:
@@ -74,10 +77,10 @@ class Journal:
             if (stored := (yield from self._reserve(step))) is not None:
                 yield from self._in_order(step)
         except BaseException:
-            self.run.end(step)
+            self.run.steps.end(step)
             raise
         if stored is not None:
-            self.run.end(step)
+            self.run.steps.end(step)
         return stored
 
     @contextmanager
@@ -109,7 +112,7 @@ class Journal:
             yield from self._in_order(step)
             return stored
         finally:
-            self.run.end(step)
+            self.run.steps.end(step)
 
     def update(
         self,
@@ -122,7 +125,7 @@ class Journal:
         """Sends a request that stores a failure or children, and so may leave the step open."""
 
         def send() -> Flow[Result]:
-            request.beside = self.run.names_beside(step) or None  # by now, the rest of a gather has started
+            request.beside = self.run.steps.names_beside(step) or None  # by now, the rest of a gather has started
             response = parse((yield from self.writer.write(call(request), problem)))
             if is_open(entry := entry_of(response)):
                 self.open_steps[step.name] = entry
@@ -138,7 +141,7 @@ class Journal:
         try:
             yield from self._in_order(step)
         finally:
-            self.run.end(step)
+            self.run.steps.end(step)
 
     def backoff_left_s(self, step: Activity) -> float:
         """Of a backoff that an earlier run has begun."""
@@ -155,14 +158,14 @@ class Journal:
                 yield from self._postpone(0)
             return stored
 
-        if not (yield from self.run.back_off(pause, seconds, is_long=is_long)) or step.has_nested:
-            yield from self.run.pause(pause, suspend())
+        if not (yield from self._pauses.back_off(pause, seconds, is_long=is_long)) or step.has_nested:
+            yield from self._pauses.pause(pause, suspend())
         yield from self.run.resume(step)
 
     def await_children(self, step: Activity, check_in_ms: int | None) -> Flow[None]:
         """Raises Suspended, unless they have ended."""
         pause = Activity(step.name, "children", step.task)
-        yield from self.run.pause(pause, self._suspend(pause, check_in_ms, None))
+        yield from self._pauses.pause(pause, self._suspend(pause, check_in_ms, None))
         yield from self.run.resume(step)
 
     def _in_order(self, step: Activity) -> Flow[None]:
@@ -174,7 +177,7 @@ class Journal:
         duration_ms = None if seconds is None and pause.kind != "sleep" else _duration_ms(seconds)
         step = yield from self._reserve(pause)
         if step is None or step.state in ("sleeping", "waiting"):
-            step = yield from self.run.pause(pause, self._suspend(pause, duration_ms, signals))
+            step = yield from self._pauses.pause(pause, self._suspend(pause, duration_ms, signals))
         else:
             yield from self._in_order(pause)
         if step.state == "timed_out":
@@ -197,12 +200,12 @@ class Journal:
             order = self._orders[activity.task and activity.task.get_loop()]
             order.loading += 1
             try:
-                yield from self.run.until_decided()  # most steps of a gather need no more than this
-                yield from self.run.exclusively(self._load(), unless=lambda: self._is_loaded)
+                yield from self.run.suspension.until_decided()  # most steps of a gather need no more than this
+                yield from self.run.suspension.exclusively(self._load(), unless=lambda: self._is_loaded)
             finally:
                 order.loading -= 1
-        yield from self.run.until_decided()
-        self.run.require_open()
+        yield from self.run.suspension.until_decided()
+        self.run.suspension.require_open()
 
     def reserve_cleanup(self, cleanup: Activity) -> Flow[api_types.Cleanup | None]:
         """Cleanups have their own names, and do not count as steps."""
@@ -252,7 +255,7 @@ class Journal:
     def _postpone(self, seconds: float) -> Flow[None]:
         request = settling.nack(self._message, Failure("", delay=seconds, count_attempt=False)).with_reused_id()
         yield from settling.settle([self._message], self.writer.write(request, "the job cannot be postponed"))
-        raise self.run.suspend()
+        raise self.run.suspension.suspend()
 
     def _suspend(self, pause: Activity, duration_ms: int | None, signals: list[str] | None) -> Flow[Step]:
         request = SuspendRequest(
@@ -271,7 +274,7 @@ class Journal:
                 error.add_note("A wait for one of several signals needs release 0.6.0 on all nodes. Upgrade them.")
             raise
         if (response := _suspension(body)).suspended:
-            raise self.run.suspend()
+            raise self.run.suspension.suspend()
         if response.data is not msgspec.UNSET:
             self._signals[response.step.signal or pause.name] = response.data
         if not is_open(response.step):

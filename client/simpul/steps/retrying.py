@@ -17,9 +17,10 @@ from simpul.common.seconds import require_seconds, to_ms
 from simpul.common.tracebacks import free_locals
 from simpul.error import AlreadyDone
 from simpul.queue.failure import Reject, Retry, encodable, stored_failure_in, text_of, why_to_retry
+from simpul.steps.activities import Activity
 from simpul.steps.entries import failure_of_step, is_open, result_of
 from simpul.steps.journal import Journal
-from simpul.steps.run import Activity, Run, is_lack_of_memory
+from simpul.steps.run import Run, is_lack_of_memory
 from simpul.transport.call import Flow
 
 LONG_BACKOFF_S = 1.0
@@ -115,7 +116,7 @@ def run_with_retries(journal: Journal, step: Activity, policy: RetryPolicy, step
 
 def _concerns_the_job(run: Run, error: Exception) -> bool:
     """Such an error is no failure of the step, and passes as it does from a plain step."""
-    run.require_open()
+    run.suspension.require_open()
     is_uncounted = isinstance(error, AlreadyDone) or (isinstance(error, Retry) and not error.count_attempt)
     return is_uncounted or is_lack_of_memory(error) or run.attempt.poll_interruption() is not None
 

@@ -15,12 +15,13 @@ from simpul.error import JobCancelled, JobFailed
 from simpul.former_modules import pickled_by_former_name
 from simpul.queue.message import cancelled as cancel  # noqa: F401 - was here in 0.6.0
 from simpul.queue.message import task_name_of
+from simpul.steps.activities import Activity
 from simpul.steps.children import ChildCalls
 from simpul.steps.cleanup import store_cleanup
 from simpul.steps.entries import CHILDREN, WAIT_FOR_ANY, result_of
 from simpul.steps.journal import Journal, Signal, name_of_wait, signal_names
 from simpul.steps.retrying import RetryPolicy, StepCall, run_with_retries
-from simpul.steps.run import Activity, Run, RunEnded
+from simpul.steps.run import Run, RunEnded
 from simpul.steps.step_order import current
 from simpul.tasks.functions import TaskCall
 from simpul.transport.call import Flow

@@ -23,7 +23,8 @@ from simpul.common.payload import encode
 from simpul.error import SimpulError
 from simpul.errors import FieldInvalid, JournalFull, NotFound, PayloadTooLarge, ScriptAbsent
 from simpul.queue.settling import delivery_of
-from simpul.steps.run import Activity, Run
+from simpul.steps.activities import Activity
+from simpul.steps.run import Run
 from simpul.steps.waits import Pending, Start
 from simpul.transport.call import Call, Flow, Result, call
 from simpul.transport.flow_driver import Sleep
@@ -68,13 +69,13 @@ class StepWriter:
                 response.set((yield from requests))
             except BaseException as error:
                 response.set(error)
-            self._run.end(step)
+            self._run.steps.end(step)
 
         yield from self._enqueue(step, send())
         return cast(Result, (yield response))
 
     def _enqueue(self, step: Activity, write: _Write | Flow[None]) -> Flow[None]:
-        self._run.retain(step)
+        self._run.steps.retain(step)
         if step.task is None:  # threads send their requests in parallel
             yield from self._send([write]) if isinstance(write, _Write) else write
             return
@@ -131,7 +132,7 @@ class StepWriter:
                 self._positions[step.name] = len(self._positions)
                 write.stored.set(step)
         for write in batch:
-            self._run.end(write.step)
+            self._run.steps.end(write.step)
 
     def write(self, request: Call, problem: str, *, is_shared: bool = False) -> Flow[bytes]:
         """Outlasts the client's timeout in an outage, because giving up would repeat the step."""

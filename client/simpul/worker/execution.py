@@ -19,8 +19,9 @@ from simpul.error import AlreadyDone, JobCancelled
 from simpul.queue.failure import Failure, Reject, Retry, UnknownTask, failure_of, why_to_retry
 from simpul.queue.message import Attempt, in_job_context
 from simpul.steps.cleanup import raise_caught_cancel
-from simpul.steps.run import Run, Suspended
+from simpul.steps.run import Run
 from simpul.steps.running_job import RunningJob, make_current
+from simpul.steps.suspension import Suspended
 from simpul.tasks.functions import Invocation
 from simpul.transport import tracing
 from simpul.transport.flow_driver import run_flow, run_flow_async

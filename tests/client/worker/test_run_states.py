@@ -8,8 +8,10 @@ import pytest
 from simpul import NoAnswer
 from simpul.api_types import Delivery
 from simpul.queue.message import Attempt, Delivered
-from simpul.steps.run import Run, RunEnded, Suspended
+from simpul.steps.pauses import Pauses
+from simpul.steps.run import Run, RunEnded
 from simpul.steps.run_states import TRANSITIONS, Phase, Status, after
+from simpul.steps.suspension import Suspended
 from simpul.transport.call import Flow
 from simpul.transport.flow_driver import run_flow
 
@@ -24,7 +26,7 @@ def run() -> Run:
 
 def admits_step(run: Run) -> bool:
     try:
-        run.end(run.start("pay", "step", None))
+        run.steps.end(run.start("pay", "step", None))
     except (RunEnded, Suspended):
         return False
     return True
@@ -65,10 +67,10 @@ def test_after_the_function_only_the_innermost_open_scope_starts_steps(run: Run)
 def test_response_decides_whether_further_steps_start(run: Run, error: type[BaseException], status: Status) -> None:
     def request() -> Flow[None]:
         yield from ()
-        assert run.status is Status.DECIDING
-        raise run.suspend() if error is Suspended else error
+        assert run.suspension.status is Status.DECIDING
+        raise run.suspension.suspend() if error is Suspended else error
 
     with run:
         with pytest.raises(error):
-            run.client._run(run.pause(run.start("nap", "sleep", None), request()))
-        assert (run.status, admits_step(run)) == (status, status is Status.OPEN)
+            run.client._run(Pauses(run).pause(run.start("nap", "sleep", None), request()))
+        assert (run.suspension.status, admits_step(run)) == (status, status is Status.OPEN)
