@@ -80,7 +80,7 @@ class LuaInjector:
         """Rebuild only the scripts that use the changed file. Building all scripts takes half a second."""
         library, scripts = Library(self._tree), dict(self._scripts.scripts)
         for path in self._dependents[str(changed.relative_to(self._tree).with_suffix(""))]:
-            script = bundle._script(library, self._tree, path, indented=False)
+            script = bundle._script(library, self._tree, path)
             scripts[script.name] = script
         return replace(self._scripts, scripts=scripts)
 
@@ -90,8 +90,8 @@ def _dependents_in(tree: Path) -> dict[str, set[Path]]:
     paths = {str(path.relative_to(tree).with_suffix("")): path for path in tree.rglob("*.lua")}
     uses = {LIMITS: (), **{name: split_uses(path.read_text())[0] for name, path in paths.items()}}
     dependents: dict[str, set[Path]] = defaultdict(set)
-    for script, path in paths.items():
-        waiting = [script] if path.parent.name != "lib" else []
+    for path in bundle.script_files(tree):
+        waiting = [str(path.relative_to(tree).with_suffix(""))]
         while waiting:
             name = waiting.pop()
             if path not in dependents[name]:

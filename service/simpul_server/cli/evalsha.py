@@ -61,7 +61,7 @@ def evalsha(
     Example: simpul evalsha lock.acquire resource=r1 owner=alice
     """
     from simpul_server.development.evalsha import EvalshaError, invocation  # noqa: PLC0415
-    from simpul_server.store.lua_build.bundle import readable_sources, shipped  # noqa: PLC0415
+    from simpul_server.store.lua_build.bundle import shipped  # noqa: PLC0415
     from simpul_server.store.topology import by_hand  # noqa: PLC0415
 
     settings = config.load(_with_redis(redis_url, data))
@@ -81,7 +81,7 @@ def evalsha(
     if ldb is None:
         click.echo(password + call.evalsha_line(redis_cli))
         return
-    write_sources(ldb, {name: readable_sources()[name] if script_set is shipped() else call.script.source})
+    write_sources(ldb, {name: call.script.source})
     click.echo(password + call.debugger_line(redis_cli, ldb))
 
 

@@ -6,7 +6,6 @@ import json
 import textwrap
 import time
 from collections.abc import Callable, Iterable, Mapping
-from difflib import unified_diff
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -120,9 +119,9 @@ def _description(script: "LuaScript") -> Iterable[str]:
 @click.argument("folder", type=click.Path(file_okay=False, path_type=Path))
 def dump(folder: Path) -> None:
     """Write the scripts of this installation into FOLDER, in the form that `redis-cli --ldb --eval` accepts."""
-    from simpul_server.store.lua_build.bundle import readable_sources  # noqa: PLC0415
+    from simpul_server.store.lua_build.bundle import shipped  # noqa: PLC0415
 
-    write_sources(folder, readable_sources())
+    write_sources(folder, {name: script.source for name, script in shipped().scripts.items()})
 
 
 def write_sources(folder: Path, sources: Mapping[str, str]) -> None:
@@ -246,12 +245,13 @@ def _print_result(response: Any, as_json: bool, sentence: str) -> None:
 def diff(*, a: str | None, b: str | None, node: Node) -> None:
     """Show the changes in the scripts from script set A to B. By default, A is the active set, and B is the one of this
     installation."""
+    from simpul_server.cli.script_diff import diff_lines  # noqa: PLC0415
     from simpul_server.store.lua_build.bundle import shipped  # noqa: PLC0415
 
     own = shipped()
     before = _sources(node, a or node.get("/scripts")["version"], own)
     after = _sources(node, b or own.version, own)
-    lines = list(_diff_lines(before, after))
+    lines = list(diff_lines(before, after))
     if not lines:
         note(f"{before['version']} and {after['version']} are the same scripts")
     for line in lines:
@@ -264,25 +264,3 @@ def _sources(node: Node, version: str, own: "ScriptSet") -> dict[str, Any]:
         return page
     scripts = {name: {"source": script.source} for name, script in own.scripts.items()}
     return {"version": version, "layout": own.layout, "reads": own.reads, "scripts": scripts}
-
-
-def _compacted_lines(script: Mapping[str, str] | None) -> list[str]:
-    """The sets of releases up to 0.6.0 have all their spaces."""
-    from simpul_server.store.lua_build.bundle import compacted  # noqa: PLC0415
-
-    return compacted(script["source"]).splitlines() if script else []
-
-
-def _diff_lines(before: Mapping[str, Any], after: Mapping[str, Any]) -> Iterable[str]:
-    for name in sorted({*before["scripts"], *after["scripts"]}):
-        old, new = before["scripts"].get(name), after["scripts"].get(name)
-        yield from unified_diff(
-            _compacted_lines(old),
-            _compacted_lines(new),
-            f"{before['version']}/{name}.lua" if old else "/dev/null",
-            f"{after['version']}/{name}.lua" if new else "/dev/null",
-            lineterm="",
-        )
-    layouts = [f"writes layout {s['layout']}, reads {', '.join(map(str, s['reads']))}" for s in (before, after)]
-    if layouts[0] != layouts[1]:
-        yield from (f"-{before['version']} {layouts[0]}", f"+{after['version']} {layouts[1]}")

@@ -83,7 +83,7 @@ def test_nodes_of_different_releases_run_the_same_scripts_through_a_roll_out(
         assert f"+++ {new}/cache.put.lua" in changed
         assert sum(line.startswith(("---", "+++")) for line in changed) == 2, "nothing else changed"
         assert [line for line in changed if line.startswith("+redis")] == [
-            '+redis.call("INCRBY",KEYS[2],(ARGV[6] or "")=="" and 1 or (ARGV[6] or "") - 1)'
+            '+redis.call("INCRBY", KEYS[2], (ARGV[6] or "") == "" and 1 or (ARGV[6] or "") - 1)'
         ]
 
         assert simpul(ROOT, "scripts", "activate", new, *at).stdout.startswith(f"script set {new} is active")

@@ -21,7 +21,7 @@ from simpul_server.development import evalsha
 from simpul_server.keys import COUNTER_BITS, OF_OTHERS, Keys, key_form
 from simpul_server.settings import config
 from simpul_server.settings.definitions import SETTINGS
-from simpul_server.store.lua_build.bundle import LuaScript, ScriptSet, readable_sources, shipped
+from simpul_server.store.lua_build.bundle import LuaScript, ScriptSet, shipped
 from simpul_server.store.lua_build.lua_header import Argument
 from tests.harness.support import ROOT
 
@@ -339,10 +339,10 @@ def test_adopting_without_saying_for_how_long_locks_are_held_back_is_refused() -
     assert "--quarantine-ms" in result.stderr
 
 
-def test_dump_writes_each_script_flattened(tmp_path: Path) -> None:
+def test_dump_writes_each_script_as_it_runs_in_redis(tmp_path: Path) -> None:
     assert simpul("scripts", "dump", str(tmp_path / "lua")).exit_code == 0
-    for name, source in readable_sources().items():
-        assert (tmp_path / "lua" / f"{name}.lua").read_text() == source
+    for name, script in shipped().scripts.items():
+        assert (tmp_path / "lua" / f"{name}.lua").read_text() == script.source
 
 
 def test_show_describes_the_scripts_that_are_named_or_all() -> None:
@@ -360,7 +360,7 @@ def test_the_debugger_line_names_a_file_that_was_written(tmp_path: Path) -> None
     words = line("lock.inspect", "resource=r1", "--ldb", str(tmp_path))
     assert words[3:6] == ["--ldb", "--eval", str(tmp_path / "lock.inspect.lua")]
     assert words[-3] == ","
-    assert (tmp_path / "lock.inspect.lua").read_text() == readable_sources()["lock.inspect"]
+    assert (tmp_path / "lock.inspect.lua").read_text() == shipped().scripts["lock.inspect"].source
 
 
 def test_config_shows_every_setting_with_its_value_and_no_password() -> None:

@@ -9,7 +9,6 @@ import hashlib
 import re
 import tomllib
 import zlib
-from collections.abc import Callable, Iterable
 from dataclasses import dataclass, fields, replace
 from functools import cache
 from pathlib import Path
@@ -32,8 +31,6 @@ from simpul_server.store.lua_build.lua_replies import check_replies
 UNPACKED_BYTES_MAX = 4 << 20
 """Maximum size of an unpacked script set. A set that claims to be larger is not one of ours."""
 _TABLES = {"KEYS", "ARGV", "FIRST"}
-_NEEDLESS_SPACE = re.compile(rf"({TEXT_OR_COMMENT.pattern})|^ +| (?=[=~<>{{}}+*/])|(?<=[=<>{{}},+*/]) ", re.MULTILINE)
-"""Spaces beside `-`, `.` and `[` stay, because without them a comment, a number or a long string could begin."""
 _FENCE_CHECK = """--- @use lib/fence
 if redis.call("GET", KEYS.fence) ~= ARGV.fence then
   return refuse_fence(redis.call("GET", KEYS.fence), ARGV.fence)
@@ -86,38 +83,28 @@ def shipped() -> ScriptSet:
     return _with_prelude(movable_time.BEGINNING, found) if movable_time.IS_ON else found
 
 
-def readable_sources() -> dict[str, str]:
-    """The shipped scripts with all their spaces, for people. Their line numbers are those that Redis reports."""
-    prelude = movable_time.BEGINNING if movable_time.IS_ON else ""
-    return {name: prelude + script.source for name, script in build(sources_dir(), indented=True).scripts.items()}
-
-
-def compacted(code: str) -> str:
-    """The same names on the same lines, without indentation and most spaces beside operators."""
-    return "".join(filter(None, _NEEDLESS_SPACE.split(code)))
-
-
 def _with_prelude(lua: str, found: ScriptSet) -> ScriptSet:
     scripts = {name: script.with_prelude(lua) for name, script in found.scripts.items()}
     return _set_of(scripts, found.layout, found.reads)
 
 
-def build(root: Path, *, indented: bool = False) -> ScriptSet:
-    """Build all scripts lua/<noun>/[<group>/]<operation>.lua below root. Raises BundleError.
-
-    Without indentation, a linked function is the same text at every depth, so that its copies pack well.
-    """
+def build(root: Path) -> ScriptSet:
+    """Build all scripts lua/<noun>/[<group>/]<operation>.lua below root. Raises BundleError."""
     scripts, library = {}, Library(root)
-    format_line: Callable[[str], str] = str if indented else cache(compacted)  # most lines are in many scripts
-    for path in sorted(root.glob("*/**/*.lua"), key=lambda path: _name_of(root, path)):
-        if path.parent.name != "lib":
-            script = _script(library, root, path, format_line)
-            if script.name in scripts:
-                raise BundleError(f"{script.name}: two files have this name")
-            scripts[script.name] = script
+    for path in script_files(root):
+        script = _script(library, root, path)
+        if script.name in scripts:
+            raise BundleError(f"{script.name}: two files have this name")
+        scripts[script.name] = script
     if not scripts:
         raise BundleError(f"{root}: no scripts found")
     return _set_of(scripts, *_layouts(root / "layout.toml"))
+
+
+def script_files(root: Path) -> list[Path]:
+    """The files of the scripts, in the order of their names. Files anywhere below a folder `lib` are modules."""
+    paths = [path for path in root.glob("*/**/*.lua") if "lib" not in path.relative_to(root).parts]
+    return sorted(paths, key=lambda path: _name_of(root, path))
 
 
 def _set_of(scripts: dict[str, LuaScript], layout: int, reads: tuple[int, ...]) -> ScriptSet:
@@ -143,25 +130,8 @@ class _Packed(msgspec.Struct, array_like=True):
 
 def pack(script_set: ScriptSet) -> bytes:
     """The set in the form for the Raft log, with everything that is needed to run and to call it."""
-    packed = _Packed(script_set.layout, script_set.reads, _by_similarity(script_set.scripts.values()))
-    return zlib.compress(msgspec.msgpack.encode(packed), 9)
-
-
-def _by_similarity(scripts: Iterable[LuaScript]) -> list[LuaScript]:
-    """An order in which each script is followed by the most similar one, because zlib looks back only 32 KB."""
-    left = sorted(scripts, key=lambda script: -len(script.source))
-    lines = {script.name: set(script.source.split("\n")) for script in left}
-
-    def share_of_common_lines(script: LuaScript) -> float:
-        own, previous = lines[script.name], lines[ordered[-1].name]
-        common = len(own & previous)
-        return common / (len(own) + len(previous) - common)
-
-    ordered: list[LuaScript] = []
-    while left:
-        ordered.append(max(left, key=share_of_common_lines) if ordered else left[0])
-        left.remove(ordered[-1])
-    return ordered
+    packed = _Packed(script_set.layout, script_set.reads, list(script_set.scripts.values()))
+    return zlib.compress(msgspec.msgpack.encode(packed))
 
 
 def unpack(data: bytes) -> ScriptSet:
@@ -189,7 +159,7 @@ def _name_of(root: Path, path: Path) -> str:
     return f"{path.relative_to(root).parts[0]}.{path.stem}"
 
 
-def _script(library: Library, root: Path, path: Path, format_line: Callable[[str], str]) -> LuaScript:
+def _script(library: Library, root: Path, path: Path) -> LuaScript:
     name = _name_of(root, path)
     lines, body = split_header(path)
     if " KEYS: fence" in "\n".join(lines) and not ("KEYS.fence" in body and "ARGV.fence" in body):
@@ -200,7 +170,7 @@ def _script(library: Library, root: Path, path: Path, format_line: Callable[[str
     # Functions of a script may build parts of a reply.
     outside = "".join(text for text in statements(without_texts(body)) if not re.match(r"\s*(local )?function ", text))
     check_replies(name, outside, {reply.code: reply for reply in replies})
-    code = "\n".join(map(format_line, _NameResolver(header, library.vocabulary).resolve(linked.text)))
+    code = _NameResolver(header, library.vocabulary).resolve(linked.text)
     source = f"-- {name}: made from lua/{path.relative_to(root).as_posix()}\n{code}"
     parts = {field.name: getattr(header, field.name) for field in fields(header)}
     parts["replies"] = replies
@@ -236,14 +206,14 @@ class _NameResolver:
         self._tables = {"KEYS": header.keys, "ARGV": header.args}
         self._used: set[tuple[str, str]] = set()
 
-    def resolve(self, code: str) -> list[str]:
-        """The lines of the code with the names replaced. Raises BundleError."""
+    def resolve(self, code: str) -> str:
+        """The code with the names replaced. Raises BundleError."""
         resolved = [line if line.islower() else _NAMED.sub(self._replacement, line) for line in code.split("\n")]
         for table, declared in self._tables.items():
             for argument in declared:
                 if not argument.repeats and (table, argument.name) not in self._used:
                     raise BundleError(f"{self._header.name}: never uses {table}.{argument.name}")
-        return resolved
+        return "\n".join(resolved)
 
     def _replacement(self, found: re.Match[str]) -> str:
         text, table, name, by_number, code = found.groups()

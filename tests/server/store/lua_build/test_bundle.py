@@ -98,7 +98,7 @@ def change(root: Path, shipped: str, changed: str, path: str = "noun/act.lua") -
 
 
 def source(root: Path) -> str:
-    return bundle.build(root, indented=True).scripts["noun.act"].source
+    return bundle.build(root).scripts["noun.act"].source
 
 
 def test_a_header_is_read_whole(root: Path) -> None:

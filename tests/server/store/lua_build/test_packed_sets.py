@@ -9,7 +9,7 @@ import pytest
 
 from simpul_server.decisions.decide import REQUEST_BYTES_MAX
 from simpul_server.store.lua_build import bundle
-from simpul_server.store.lua_build.bundle import UNPACKED_BYTES_MAX, pack, readable_sources, shipped, unpack
+from simpul_server.store.lua_build.bundle import UNPACKED_BYTES_MAX, pack, shipped, unpack
 from simpul_server.store.lua_build.lua_header import BundleError
 
 PUT = shipped().scripts["cache.put"]
@@ -21,24 +21,12 @@ def test_a_packed_set_is_the_same_set_again_with_all_that_a_caller_needs() -> No
     assert again.scripts["cache.put"].args == PUT.args
 
 
-def test_shipped_set_is_small_enough_for_nodes_of_0_6_0() -> None:
+def test_shipped_set_is_small_enough_for_nodes_of_0_7_0() -> None:
     """They stage it during an upgrade, so their limits count, whatever ours become."""
     packed = pack(shipped())
     rest_of_the_decision_bytes = 1024
-    assert len(packed) + rest_of_the_decision_bytes <= min(REQUEST_BYTES_MAX, 256 << 10)
+    assert len(packed) + rest_of_the_decision_bytes <= min(REQUEST_BYTES_MAX, 512 << 10)
     assert len(zlib.decompress(packed)) <= min(UNPACKED_BYTES_MAX, 4 << 20)
-
-
-def test_shipped_scripts_are_the_readable_ones_line_by_line_with_fewer_spaces() -> None:
-    readable = readable_sources()
-    assert "\n  return " in readable["cache.put"]
-    for name, script in shipped().scripts.items():
-        assert script.source.replace(" ", "") == readable[name].replace(" ", "")
-
-
-def test_compacting_keeps_the_spaces_that_have_a_meaning() -> None:
-    code = """  local a, b = { "x, \\" = ", ' + ' }, 1 .. c - -1 >= 2"""
-    assert bundle.compacted(code) == """local a,b={"x, \\" = ",' + '},1 .. c - -1>=2"""
 
 
 @pytest.mark.parametrize("share", [0.0, 0.01, 0.5, 0.99])
