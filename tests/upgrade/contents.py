@@ -8,6 +8,7 @@ from typing import Any
 
 from tests.harness.support import HttpNode, call, wait_until
 from tests.upgrade import job_contents as jobs
+from tests.upgrade import saga_contents as sagas
 
 HOUR_MS = 3_600_000
 _SECRET = "5e" * 24
@@ -50,6 +51,8 @@ def fill(node: HttpNode) -> Answers:
     ask = _Asking(node)
     for part in (_fill_log, _fill_locks, _fill_queues, _fill_durable_job, jobs.fill, _fill_cache):
         part(ask)
+    if "/queue/children" in node.get("/openapi.json").json["paths"]:
+        sagas.fill(ask)
     return ask.answers
 
 
@@ -177,6 +180,7 @@ def check(node: HttpNode, answers: Answers) -> None:
     """Everything is there and can be used. This changes the data."""
     for part in (_check_repeats, _check_log, _check_locks, _check_queues, _check_durable_job, jobs.check, _check_cache):
         part(node, answers)
+    sagas.check(node, answers)
 
 
 def _check_repeats(node: HttpNode, answers: Answers) -> None:

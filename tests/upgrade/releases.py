@@ -9,7 +9,7 @@ from pathlib import Path
 
 from tests.harness.support import ROOT, NodeProcess
 
-LATEST = "536836cf"
+LATEST = "a41d4839"
 """The release from which the checkout must be reached node by node."""
 
 

@@ -80,13 +80,13 @@ def _assert_has_all(export: str, earlier_export: str) -> None:
         assert {field: message.get(field) for field in earlier} == earlier
 
 
-@pytest.mark.parametrize(("commit", "version"), [("272d12dd", 1), ("3c2a413c", 2), (LATEST, 3)])
+@pytest.mark.parametrize(("commit", "version"), [("272d12dd", 1), ("3c2a413c", 2), ("536836cf", 3), ("a41d4839", 4)])
 def test_topic_export_of_each_format_is_imported_whole(
     tmp_path: Path, server: RedisServer, commit: str, version: int
 ) -> None:
     release = Release(commit, tmp_path)
     with running([_node_with_fixture(release, tmp_path, server)]) as (old,):
-        if commit == LATEST:
+        if version == 3:
             old.ok("/queue/publish", topic="any", data=1)
             receipt = old.ok("/queue/consume", topic="any")["receipt"]
             old.ok("/queue/suspend", topic="any", receipt=receipt, name="any", kind="wait", signals=["a", "b"])
@@ -99,10 +99,11 @@ def test_topic_export_of_each_format_is_imported_whole(
 
 
 @pytest.mark.needs_server("redis-7")
-def test_backup_of_the_latest_release_is_restored_into_a_new_cluster(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+@pytest.mark.parametrize("commit", ["536836cf", LATEST])
+def test_backup_of_a_release_is_restored_into_a_new_cluster(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, commit: str
 ) -> None:
-    release, backup, redis_cli = Release(LATEST, tmp_path), tmp_path / "backups" / "latest", tmp_path / "redis-cli"
+    release, backup, redis_cli = Release(commit, tmp_path), tmp_path / "backups" / "latest", tmp_path / "redis-cli"
     with (
         redis_server(tmp_path / "lost", "redis-7", "--repl-diskless-sync-delay", "0") as server,
         redis_server(tmp_path / "replica", "redis-7", "--replicaof", "127.0.0.1", str(server.port)),

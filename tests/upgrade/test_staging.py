@@ -1,4 +1,4 @@
-"""A node of the last release can fetch and stage the script set of this checkout, and prevents its activation."""
+"""A node of the last release stages the script set of this checkout, and prevents the activation of a new layout."""
 
 from pathlib import Path
 
@@ -19,4 +19,5 @@ def test_node_of_the_last_release_stages_the_shipped_scripts(tmp_path: Path, ser
         wait_until(lambda: stage(old, own).status == 200, "the old node to stage the set")
         wait_until(lambda: own.version in old.get("/scripts").json["sets"], "the old node to apply the decision")
         assert old.get("/scripts").json["sets"][own.version]["layout"] == own.layout
-        assert activate(new, own).status == 409, "the old nodes cannot read its layout"
+        if old.get("/scripts").json["layout"] != own.layout:
+            assert activate(new, own).status == 409, "the old nodes cannot read its layout"
