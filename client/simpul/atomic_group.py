@@ -21,7 +21,7 @@ from simpul.api_types import (
 from simpul.common.argument_names import explains_arguments
 from simpul.common.payload import encode
 from simpul.common.require_list import require_list
-from simpul.common.seconds import to_ms
+from simpul.common.seconds import Seconds, to_ms
 from simpul.lock.hold import Hold
 from simpul.queue.message import Delivered, Source
 from simpul.queue.publish_options import PublishOptions, outgoing, takes_publish_options
@@ -84,7 +84,7 @@ class Group:
         key: str,
         value: Any,
         *,
-        ttl: float | None = None,
+        ttl: Seconds | None = None,
         if_version: int | None = None,
         tags: Sequence[str] = (),
     ) -> None:
@@ -101,7 +101,7 @@ class Group:
             )
         )
 
-    def increment(self, key: str, by: int = 1, *, ttl: float | None = None, tags: Sequence[str] = ()) -> None:
+    def increment(self, key: str, by: int = 1, *, ttl: Seconds | None = None, tags: Sequence[str] = ()) -> None:
         """Add to an integer, with the arguments of `Simpul.increment`. Additions by other programs never conflict with
         this one.
         """

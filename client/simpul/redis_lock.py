@@ -13,7 +13,7 @@ from typing import Any, Self
 from simpul.api_types import ReleaseRequest, RenewRequest
 from simpul.blocking import Held, Simpul
 from simpul.common.clock import steady_s
-from simpul.common.seconds import to_ms
+from simpul.common.seconds import Seconds, to_ms, to_seconds
 from simpul.errors import LockHeld, LockLost, LockNotHeld, LockQuarantine, OperationRefused, TokenStale
 from simpul.lock.hold import Hold, LockOptions
 from simpul.transport.call import call
@@ -50,18 +50,18 @@ class Lock:
         self,
         client: Simpul,
         name: str,
-        timeout: float | None = None,
-        sleep: float = 0.1,
+        timeout: Seconds | None = None,
+        sleep: Seconds = 0.1,
         blocking: bool = True,
-        blocking_timeout: float | None = None,
+        blocking_timeout: Seconds | None = None,
         thread_local: bool = True,
         raise_on_release_error: bool = True,
     ) -> None:
         self.name = name
-        self.timeout = timeout
-        self.sleep = sleep
+        self.timeout = to_seconds(timeout)
+        self.sleep = to_seconds(sleep)
         self.blocking = blocking
-        self.blocking_timeout = blocking_timeout
+        self.blocking_timeout = to_seconds(blocking_timeout)
         self.raise_on_release_error = raise_on_release_error
         self.local: Any = threading.local() if thread_local else SimpleNamespace()
         """Its `token` is the lock's owner. Set it to release a lock that another process has acquired."""
@@ -72,9 +72,9 @@ class Lock:
 
     def acquire(
         self,
-        sleep: float | None = None,
+        sleep: Seconds | None = None,
         blocking: bool | None = None,
-        blocking_timeout: float | None = None,
+        blocking_timeout: Seconds | None = None,
         token: str | bytes | None = None,
     ) -> bool:
         """Returns whether the lock was acquired.
@@ -82,7 +82,7 @@ class Lock:
         Waiters get it in the order of their arrival, but join the end of the queue again after each `timeout` of the
         client. A node keeps a request waiting while Redis is down, so only a new request can notice an outage.
         """
-        wait = self.blocking_timeout if blocking_timeout is None else blocking_timeout
+        wait = self.blocking_timeout if blocking_timeout is None else to_seconds(blocking_timeout)
         may_wait = self.blocking if blocking is None else blocking
         ends_at = steady_s() + (math.inf if wait is None else wait)
         owner = uuid.uuid4().hex if token is None else _owner(token)
@@ -147,7 +147,7 @@ class Lock:
             if not error.is_repeat:  # otherwise the first attempt has released it
                 raise self._not_owned("release") from error
 
-    def extend(self, additional_time: float, replace_ttl: bool = False) -> bool:
+    def extend(self, additional_time: Seconds, replace_ttl: bool = False) -> bool:
         """Adds seconds to the remaining time. `replace_ttl` replaces that time instead, but never shortens it."""
         hold = self._holds.get(_owner(self._token("extend")))
         if self.timeout is None:
@@ -156,7 +156,7 @@ class Lock:
             return True  # it is renewed anyway
         if hold is None or isinstance(hold, Held):
             raise self._not_owned("extend")
-        ttl_ms = to_ms(_lease_s(additional_time + (0 if replace_ttl else hold.left)))
+        ttl_ms = to_ms(_lease_s(to_seconds(additional_time) + (0 if replace_ttl else hold.left)))
         request = RenewRequest(resource=self.name, owner=hold.owner, token=hold.token, ttl_ms=ttl_ms)
         try:
             hold._apply_renewal(self._client._call(call(request)))

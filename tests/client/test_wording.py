@@ -6,7 +6,6 @@ import socket
 import ssl
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from contextlib import suppress
-from datetime import timedelta
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from threading import Thread
@@ -76,9 +75,9 @@ WITH_TIMES: list[Callable[[Simpul, Any], object]] = [
 
 
 @pytest.mark.parametrize("use", WITH_TIMES)
-def test_a_timedelta_is_refused_with_how_to_get_its_seconds(use: Callable[[Simpul, Any], object]) -> None:
-    with Simpul("http://127.0.0.1:1") as sp, pytest.raises(TypeError, match=r"use seconds: delta\.total_seconds\(\)"):
-        use(sp, timedelta(minutes=1))
+def test_string_as_a_time_is_refused_with_the_accepted_types(use: Callable[[Simpul, Any], object]) -> None:
+    with Simpul("http://127.0.0.1:1") as sp, pytest.raises(TypeError, match="not a number of seconds or a timedelta"):
+        use(sp, "60")
 
 
 def test_settings_and_states_that_do_not_exist_are_refused_with_those_that_do(sp: Simpul) -> None:

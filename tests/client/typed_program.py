@@ -2,6 +2,7 @@
 """What type checkers know of a program that uses the client: mypy by `make types`, pyright by test_typed_program.py."""
 
 from dataclasses import dataclass
+from datetime import timedelta
 from typing import Any, TypeVar, assert_type
 
 from simpul import (
@@ -156,3 +157,9 @@ def outbox_of_either_client(outbox: Outbox[AnyJob], connection: Connection, call
 
 def outbox_with_a_declared_result(outbox: Outbox[Job[int]], connection: Connection, call: TaskCall) -> int:
     return outbox.enqueue(connection, call).result()
+
+
+def durations_are_given_as_timedeltas_and_read_as_seconds(sp: Simpul, time: timedelta) -> bool:
+    topic = sp.topic("orders", visibility=time)
+    sp.enqueue(topic, "ship", delay=time).result(time)
+    return (topic.status().settings.get("visibility") or 0) > 30

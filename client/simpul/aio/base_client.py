@@ -22,7 +22,7 @@ from simpul.cache.reader import CacheReader
 from simpul.cache.writer import CacheWriter
 from simpul.common.argument_names import explains_arguments
 from simpul.common.cancellation import shielded
-from simpul.common.seconds import require_seconds, warn_of_hours
+from simpul.common.seconds import Seconds, require_seconds, warn_of_hours
 from simpul.queue import declarations
 from simpul.queue.declarations import Declarations
 from simpul.queue.message import Source
@@ -95,7 +95,7 @@ class AsyncBaseClient:
         urls: str | Sequence[str] | None = None,
         *,
         key: str | None = None,
-        timeout: float = 10.0,
+        timeout: Seconds = 10.0,
         tls: Authority | None = None,
         fail_fast: bool = False,
         local_cache: int = 0,
@@ -107,7 +107,7 @@ class AsyncBaseClient:
         self._fail_fast = fail_fast
         self._nodes = nodes_at(urls)
         self._timeout_s = require_seconds(timeout)
-        warn_of_hours("timeout", timeout, "A call takes that long if no node responds.")
+        warn_of_hours("timeout", self._timeout_s, "A call takes that long if no node responds.")
         self._tls = context_of(tls)
         self._headers = Headers(self._nodes, find_key(key))
         self._loops: dict[asyncio.AbstractEventLoop, _LoopState] = {}

@@ -20,6 +20,7 @@ from simpul.common.argument_names import explains_arguments
 
 # blocking only: from simpul.lock.hold import LockOptions, OnLost
 from simpul.common.payload import Data
+from simpul.common.seconds import Seconds, to_seconds
 from simpul.lock.hold import LockOptions  # async only
 from simpul.queue import schedules, topic_admin
 from simpul.queue.publish_options import JobOptions, checked, outgoing
@@ -52,12 +53,12 @@ class AsyncSimpul(AsyncCacheClient):
         self,
         name: str,
         *,
-        ttl: float = 30.0,
-        wait: float | None = 5.0,
+        ttl: Seconds = 30.0,
+        wait: Seconds | None = 5.0,
         shared: bool = False,
         reentrant: bool = False,
         owner: str | None = None,
-        max_hold: float | None = None,
+        max_hold: Seconds | None = None,
         metadata: Any = None,
         once: object = None,
         # blocking only: on_lost: OnLost | None = None,
@@ -81,11 +82,11 @@ class AsyncSimpul(AsyncCacheClient):
         options = LockOptions(
             (name,),
             owner=owner,
-            ttl=ttl,
-            wait=wait,
+            ttl=to_seconds(ttl),
+            wait=to_seconds(wait),
             shared=shared,
             reentrant=reentrant,
-            max_hold=max_hold,
+            max_hold=to_seconds(max_hold),
             metadata=metadata,
             once=once,
             # blocking only: on_lost=on_lost,
@@ -95,8 +96,8 @@ class AsyncSimpul(AsyncCacheClient):
     def locks(
         self,
         *names: str,
-        ttl: float = 30.0,
-        wait: float | None = 5.0,
+        ttl: Seconds = 30.0,
+        wait: Seconds | None = 5.0,
         shared: bool = False,
         owner: str | None = None,
         # blocking only: on_lost: OnLost | None = None,
@@ -107,8 +108,8 @@ class AsyncSimpul(AsyncCacheClient):
         options = LockOptions(
             names,
             owner=owner,
-            ttl=ttl,
-            wait=wait,
+            ttl=to_seconds(ttl),
+            wait=to_seconds(wait),
             shared=shared,
             # blocking only: on_lost=on_lost,
         )
@@ -120,10 +121,10 @@ class AsyncSimpul(AsyncCacheClient):
         *,
         limit: int,
         permits: int = 1,
-        ttl: float = 30.0,
-        wait: float | None = 5.0,
+        ttl: Seconds = 30.0,
+        wait: Seconds | None = 5.0,
         owner: str | None = None,
-        max_hold: float | None = None,
+        max_hold: Seconds | None = None,
         # blocking only: on_lost: OnLost | None = None,
     ) -> AsyncLock:
         """A semaphore with `limit` permits, of which this holder takes `permits`.
@@ -134,11 +135,11 @@ class AsyncSimpul(AsyncCacheClient):
         options = LockOptions(
             (name,),
             owner=owner,
-            ttl=ttl,
-            wait=wait,
+            ttl=to_seconds(ttl),
+            wait=to_seconds(wait),
             limit=limit,
             permits=permits,
-            max_hold=max_hold,
+            max_hold=to_seconds(max_hold),
             # blocking only: on_lost=on_lost,
         )
         return AsyncLock(self, options)
@@ -147,8 +148,8 @@ class AsyncSimpul(AsyncCacheClient):
         self,
         name: str,
         *,
-        ttl: float = 30.0,
-        wait: float | None = 5.0,
+        ttl: Seconds = 30.0,
+        wait: Seconds | None = 5.0,
         shared: bool = False,
         reentrant: bool = False,
     ) -> Callable[[Function], Function]:
@@ -157,7 +158,8 @@ class AsyncSimpul(AsyncCacheClient):
 
         With `reentrant`, the function may call itself.
         """
-        return locked(self, name, LockOptions((name,), ttl=ttl, wait=wait, shared=shared, reentrant=reentrant))
+        options = LockOptions((name,), ttl=to_seconds(ttl), wait=to_seconds(wait), shared=shared, reentrant=reentrant)
+        return locked(self, name, options)
 
     @overload
     def topic(
@@ -196,11 +198,11 @@ class AsyncSimpul(AsyncCacheClient):
         topic: str | AsyncTopic[Any] = "tasks",
         *,
         name: str | None = None,
-        time_limit: float | None = None,
-        keep: float | None = None,
+        time_limit: Seconds | None = None,
+        keep: Seconds | None = None,
         concurrency: int | None = None,
         cron: str | None = None,
-        every: float | None = None,
+        every: Seconds | None = None,
         time_zone: str | None = None,
     ) -> Callable[[Callable[Arguments, Awaitable[Result]]], AsyncTask[Arguments, Result]]: ...
     def task(
@@ -208,11 +210,11 @@ class AsyncSimpul(AsyncCacheClient):
         topic: Any = "tasks",
         *,
         name: str | None = None,
-        time_limit: float | None = None,
-        keep: float | None = None,
+        time_limit: Seconds | None = None,
+        keep: Seconds | None = None,
         concurrency: int | None = None,
         cron: str | None = None,
-        every: float | None = None,
+        every: Seconds | None = None,
         time_zone: str | None = None,
     ) -> Any:
         """Decorates an async function that workers run as jobs of `topic`. Several tasks may share a topic.
@@ -228,13 +230,13 @@ class AsyncSimpul(AsyncCacheClient):
         With `cron` and its `time_zone`, or with `every` so many seconds, the cluster enqueues a job without arguments
         at those times. The workers that run the task declare this schedule when they start, under the task's name.
         """
-        schedule = schedules.times_of_task(cron, every, time_zone)
+        schedule = schedules.times_of_task(cron, to_seconds(every), time_zone)
         target = self._topic_of("tasks" if callable(topic) else topic)
         decorate = task(target, name, time_limit=time_limit, keep=keep, concurrency=concurrency, schedule=schedule)
         return decorate(topic) if callable(topic) else decorate
 
     def fallback_task(
-        self, topic: str | AsyncTopic[Any], *, time_limit: float | None = None, concurrency: int | None = None
+        self, topic: str | AsyncTopic[Any], *, time_limit: Seconds | None = None, concurrency: int | None = None
     ) -> Callable[[Function], Function]:
         """Decorates an async function that runs all jobs of `topic` for which there is no task.
 

@@ -11,6 +11,7 @@ from simpul.common.argument_names import explains_arguments
 from simpul.common.cancellation import shielded
 from simpul.common.clock import steady_s
 from simpul.common.owner import current_task
+from simpul.common.seconds import Seconds, to_seconds
 from simpul.error import SimpulError
 from simpul.lock.hold import Hold, LockOptions
 from simpul.transport.call import RELEASE_TIMEOUT_S, Reply
@@ -34,14 +35,14 @@ class AsyncHeld(Hold):
         self._renews_at = self._renew_at()
         self._schedule_check(self._renews_at)
 
-    async def upgrade(self, wait: float | None = 5.0) -> int:
+    async def upgrade(self, wait: Seconds | None = 5.0) -> int:
         """Convert a shared hold into an exclusive one; returns its new token. Waits up to `wait` seconds for the other
         readers.
 
         Raises LockHeld if other readers still hold the lock then, and Deadlock if another reader is already waiting for
         an upgrade.
         """
-        return await self._client._run(self._upgrade(wait))
+        return await self._client._run(self._upgrade(to_seconds(wait)))
 
     async def downgrade(self) -> None:
         """Convert an exclusive hold into a shared one, which lets other readers in."""

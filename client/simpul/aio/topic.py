@@ -15,7 +15,7 @@ from simpul.common.function_checks import require_async, require_handler
 from simpul.common.owner import task_owner
 from simpul.common.payload import Data, encode
 from simpul.common.require_list import require_list, require_values
-from simpul.common.seconds import seconds_to_wait
+from simpul.common.seconds import Seconds, seconds_to_wait, to_seconds
 from simpul.errors import AlreadyAcked
 from simpul.queue import schedules, settling, topic_admin, topic_status, transfer
 from simpul.queue.failure import Failure
@@ -63,7 +63,7 @@ class AsyncMessage(Delivered[Data]):
 
     async def nack(
         self,
-        delay: float | None = None,
+        delay: Seconds | None = None,
         *,
         error: str | None = None,
         count_attempt: bool = True,
@@ -76,17 +76,19 @@ class AsyncMessage(Delivered[Data]):
         count towards the topic's `max_deliveries`.
         """
         await self._fail(
-            Failure(error or "", traceback, delay=delay, count_attempt=count_attempt, exception=sys.exception())
+            Failure(
+                error or "", traceback, delay=to_seconds(delay), count_attempt=count_attempt, exception=sys.exception()
+            )
         )
 
-    async def extend(self, visibility: float, *, progress: Any = None) -> None:
+    async def extend(self, visibility: Seconds, *, progress: Any = None) -> None:
         """Keep the message hidden from other consumers for at least `visibility` seconds from now. Use `nack` to
         requeue it.
 
         `progress` is a value that `find` and the console show. Raises JobCancelled if the message is cancelled: stop
         its work, and call `nack`.
         """
-        request = settling.extend(self, visibility, None if progress is None else encode(progress))
+        request = settling.extend(self, to_seconds(visibility), None if progress is None else encode(progress))
         if settling.is_cancelling((await self._client._call(request)).body):
             raise cancelled(self)
 
@@ -174,7 +176,7 @@ class AsyncTopic(Generic[Data]):
     def worker(self, function: Handler[Data], /) -> Handler[Data]: ...
     @overload
     def worker(
-        self, /, *, concurrency: int | None = None, visibility: float | None = None, time_limit: float | None = None
+        self, /, *, concurrency: int | None = None, visibility: Seconds | None = None, time_limit: Seconds | None = None
     ) -> Callable[[Handler[Data]], Handler[Data]]: ...
     def worker(
         self,
@@ -182,8 +184,8 @@ class AsyncTopic(Generic[Data]):
         /,
         *,
         concurrency: int | None = None,
-        visibility: float | None = None,
-        time_limit: float | None = None,
+        visibility: Seconds | None = None,
+        time_limit: Seconds | None = None,
     ) -> Any:
         """Decorates an async function that handles the messages of this topic.
 
@@ -197,7 +199,7 @@ class AsyncTopic(Generic[Data]):
 
         `time_limit`, cancellation and `current_job` work as for a task.
         """
-        options = options_of(self, concurrency, visibility, time_limit)
+        options = options_of(self, concurrency, to_seconds(visibility), to_seconds(time_limit))
 
         def decorate(function: Handler[Data]) -> Handler[Data]:
             require_handler(function)
@@ -211,7 +213,7 @@ class AsyncTopic(Generic[Data]):
         return AsyncMessage(self._client, self.name, self.subscription, delivery, self._kind)
 
     async def consume(
-        self, max: int = 1, *, wait: float | None = 0, visibility: float | None = None
+        self, max: int = 1, *, wait: Seconds | None = 0, visibility: Seconds | None = None
     ) -> list[AsyncMessage[Data]]:
         """Take up to `max` messages. If there is none, wait up to `wait` seconds for the first, or without a limit if
         `wait` is None.
@@ -224,7 +226,7 @@ class AsyncTopic(Generic[Data]):
         while True:
             wait_s = min(left_s, CONSUME_WAIT_S_MAX)
             left_s -= wait_s
-            found = await self._client._run(fetching(self, task_owner(), max, wait_s, visibility))
+            found = await self._client._run(fetching(self, task_owner(), max, wait_s, to_seconds(visibility)))
             if found or left_s <= 0:
                 return [self._message(delivery) for delivery in found]
 
@@ -261,13 +263,13 @@ class AsyncTopic(Generic[Data]):
         response = await self._client._call(topic_admin.peek(self, state, max, offset))
         return topic_admin.peeked(response.body, self._kind)
 
-    async def find(self, id: str, *, wait: float | None = 0) -> Found:
+    async def find(self, id: str, *, wait: Seconds | None = 0) -> Found:
         """Find one message, and how many messages come before it. A message that is kept is found after its end, too.
 
         Waits up to `wait` seconds for the end of the message, or without a limit if `wait` is None. Raises
         MessageUnknown if there is no such message, for example because it was acknowledged and not kept.
         """
-        response = await self._client._run(jobs.finding(self, id, wait))
+        response = await self._client._run(jobs.finding(self, id, to_seconds(wait)))
         return topic_admin.found(response, self._kind)
 
     async def search(
@@ -351,7 +353,7 @@ class AsyncTopic(Generic[Data]):
         """
         await self._client._run(self._client._declared.configure(self, settings))
 
-    async def subscribe(self, subscription: str, *, idle: float | None = None) -> AsyncTopic[Data]:
+    async def subscribe(self, subscription: str, *, idle: Seconds | None = None) -> AsyncTopic[Data]:
         """Create a subscription if it does not exist. Returns it, so that you can consume from it.
 
         Each subscription is a queue of its own, and gets every message that is published from then on.
@@ -363,7 +365,7 @@ class AsyncTopic(Generic[Data]):
         if idle is None:
             await self._client._run(self._client._declared.subscribe(self.name, subscription))
         else:
-            await self._client._run(topic_admin.subscribe(self.name, subscription, idle))
+            await self._client._run(topic_admin.subscribe(self.name, subscription, to_seconds(idle)))
         return AsyncTopic(self._client, self.name, subscription, self._kind)
 
     async def unsubscribe(self, subscription: str, *, force: bool = False) -> int:
@@ -379,7 +381,7 @@ class AsyncTopic(Generic[Data]):
         data: Data,
         *,
         cron: str | None = None,
-        every: float | None = None,
+        every: Seconds | None = None,
         time_zone: str | None = None,
         starts_at: datetime | float | None = None,
         ends_at: datetime | float | None = None,
@@ -387,7 +389,7 @@ class AsyncTopic(Generic[Data]):
         paused: bool = False,
         key: str | None = None,
         priority: int = 0,
-        ttl: float | None = None,
+        ttl: Seconds | None = None,
         headers: Mapping[str, str] | None = None,
         coalesce: bool = False,
     ) -> list[datetime]:
@@ -406,7 +408,7 @@ class AsyncTopic(Generic[Data]):
             name,
             data,
             cron=cron,
-            every=every,
+            every=to_seconds(every),
             time_zone=time_zone,
             starts_at=starts_at,
             ends_at=ends_at,
@@ -414,7 +416,7 @@ class AsyncTopic(Generic[Data]):
             paused=paused,
             key=key,
             priority=priority,
-            ttl=ttl,
+            ttl=to_seconds(ttl),
             headers=self._client._hooks.publish_headers(self.name, headers),
             coalesce=coalesce,
         )

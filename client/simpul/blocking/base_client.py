@@ -21,7 +21,7 @@ from simpul.cache.reader import CacheReader
 from simpul.cache.writer import CacheWriter
 from simpul.common.argument_names import explains_arguments
 from simpul.common.owner import process_owner
-from simpul.common.seconds import require_seconds, warn_of_hours
+from simpul.common.seconds import Seconds, require_seconds, warn_of_hours
 from simpul.queue import declarations
 from simpul.queue.declarations import Declarations
 from simpul.queue.message import Source
@@ -73,7 +73,7 @@ class BaseClient:
         urls: str | Sequence[str] | None = None,
         *,
         key: str | None = None,
-        timeout: float = 10.0,
+        timeout: Seconds = 10.0,
         tls: Authority | None = None,
         fail_fast: bool = False,
         local_cache: int = 0,
@@ -82,7 +82,7 @@ class BaseClient:
         self._key = find_key(key)
         self._nodes = nodes_at(urls)
         self._timeout_s = require_seconds(timeout)
-        warn_of_hours("timeout", timeout, "A call takes that long if no node responds.")
+        warn_of_hours("timeout", self._timeout_s, "A call takes that long if no node responds.")
         self._headers = Headers(self._nodes, self._key)
         context_of(tls)  # refuses a wrong one now
         self._tls = tls if tls is None or isinstance(tls, ssl.SSLContext) else os.path.abspath(tls)

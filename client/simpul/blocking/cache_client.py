@@ -17,6 +17,7 @@ from simpul.cache.writer import require_ttl
 from simpul.common.argument_names import explains_arguments
 from simpul.common.cancellation import shielded
 from simpul.common.payload import decode
+from simpul.common.seconds import Seconds, to_seconds
 from simpul.errors import KeyAbsent
 
 
@@ -38,7 +39,7 @@ class CacheClient(BaseClient):
         return self._read(key, strong=strong).entry(type)
 
     def changes(
-        self, versions: Mapping[str, int], *, wait: float | None = 0, type: Any = None
+        self, versions: Mapping[str, int], *, wait: Seconds | None = 0, type: Any = None
     ) -> dict[str, Entry | None]:
         """The values whose versions are no longer these, by key; None for one that is gone. Version 0 means no value.
 
@@ -53,7 +54,7 @@ class CacheClient(BaseClient):
         key: str,
         value: Any,
         *,
-        ttl: float | None = None,
+        ttl: Seconds | None = None,
         tags: Sequence[str] = (),
         if_version: int | None = None,
         evictable: bool = False,
@@ -71,7 +72,7 @@ class CacheClient(BaseClient):
         reply = self._run(self._cache_writer.write(request, evictable=evictable))
         return cache_calls.version_of(reply.body)
 
-    def put_many(self, values: Mapping[str, Any], *, ttl: float | None = None, evictable: bool = False) -> None:
+    def put_many(self, values: Mapping[str, Any], *, ttl: Seconds | None = None, evictable: bool = False) -> None:
         """Store several values by key, for `ttl` seconds or without an expiry. After an error, some may be stored.
 
         `evictable` is as for `put`.
@@ -85,8 +86,8 @@ class CacheClient(BaseClient):
         key: str,
         make: Callable[[], Any],
         *,
-        ttl: float | None = None,
-        compute: float = 10.0,
+        ttl: Seconds | None = None,
+        compute: Seconds = 10.0,
         type: Any = None,
         strong: bool = False,
         evictable: bool = False,
@@ -97,7 +98,7 @@ class CacheClient(BaseClient):
         Unlike `cached`, it never replaces a value, and raises the errors of the cache. `evictable` is as for `put`.
         """
         require_ttl(ttl, evictable=evictable)
-        read = self._run(filling.value_or_lease(self._cache_reader, key, compute, strong=strong))
+        read = self._run(filling.value_or_lease(self._cache_reader, key, to_seconds(compute), strong=strong))
         if read.found:
             return decode(read.value, type)
         try:
@@ -110,7 +111,7 @@ class CacheClient(BaseClient):
             raise
 
     def increment(
-        self, key: str, by: int = 1, *, ttl: float | None = None, tags: Sequence[str] = (), must_exist: bool = False
+        self, key: str, by: int = 1, *, ttl: Seconds | None = None, tags: Sequence[str] = (), must_exist: bool = False
     ) -> int:
         """Add to an integer, and return the sum. A missing value counts as 0; the new value then expires after `ttl`
         seconds, or never. With `must_exist`, a missing value raises KeyAbsent instead.
@@ -120,7 +121,7 @@ class CacheClient(BaseClient):
         return cache_calls.sum_of(reply.body)
 
     def rate_limit(
-        self, key: str, *, limit: int, per: float, cost: int = 1, request_id: str | None = None
+        self, key: str, *, limit: int, per: Seconds, cost: int = 1, request_id: str | None = None
     ) -> RateVerdict:
         """Count `cost` towards a limit, if no window of `per` seconds then has more than `limit`, over all nodes.
 
@@ -132,7 +133,7 @@ class CacheClient(BaseClient):
         """
         return self._run(rate_limit(key, limit, per, cost, request_id))
 
-    def touch(self, key: str, ttl: float, *, tags: Sequence[str] = ()) -> bool:
+    def touch(self, key: str, ttl: Seconds, *, tags: Sequence[str] = ()) -> bool:
         """Extend a value's lifetime to at least `ttl` seconds from now. Returns False if there is no value.
 
         Give the same `tags` again. Otherwise `invalidate(tag=...)` may miss the value later.
@@ -143,7 +144,7 @@ class CacheClient(BaseClient):
             return False
         return True
 
-    def expire(self, key: str, ttl: float | None, *, tags: Sequence[str] = ()) -> bool:
+    def expire(self, key: str, ttl: Seconds | None, *, tags: Sequence[str] = ()) -> bool:
         """Let a value expire `ttl` seconds from now, or never if `ttl` is None. Returns False if there is no value.
 
         As with a put, the value gets a new version, and has only these `tags`.
@@ -174,11 +175,11 @@ class CacheClient(BaseClient):
         self,
         key: str,
         *,
-        ttl: float,
-        stale: float = 0,
+        ttl: Seconds,
+        stale: Seconds = 0,
         tags: Sequence[str] = (),
         ignore: Sequence[str] = (),
-        compute: float = 10.0,
+        compute: Seconds = 10.0,
     ) -> Callable[[Callable[Arguments, Result]], Cached[Arguments, Result]]:
         """Decorates a function whose results are kept in the cache for `ttl` seconds.
 
@@ -206,5 +207,7 @@ class CacheClient(BaseClient):
         cache refuses, because it has more than 1 MiB, is returned and logged, and for `ttl` seconds each caller
         computes it.
         """
-        caching = Caching(ttl=ttl, stale=stale, tags=tags, ignore=ignore, compute=compute)
+        caching = Caching(
+            ttl=to_seconds(ttl), stale=to_seconds(stale), tags=tags, ignore=ignore, compute=to_seconds(compute)
+        )
         return cached(self, key, caching)

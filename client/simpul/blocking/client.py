@@ -19,6 +19,7 @@ from simpul.blocking.topic import Topic
 from simpul.common.argument_names import explains_arguments
 
 from simpul.common.payload import Data
+from simpul.common.seconds import Seconds, to_seconds
 from simpul.lock.hold import LockOptions, OnLost
 from simpul.queue import schedules, topic_admin
 from simpul.queue.publish_options import JobOptions, checked, outgoing
@@ -48,12 +49,12 @@ class Simpul(CacheClient):
         self,
         name: str,
         *,
-        ttl: float = 30.0,
-        wait: float | None = 5.0,
+        ttl: Seconds = 30.0,
+        wait: Seconds | None = 5.0,
         shared: bool = False,
         reentrant: bool = False,
         owner: str | None = None,
-        max_hold: float | None = None,
+        max_hold: Seconds | None = None,
         metadata: Any = None,
         once: object = None,
         on_lost: OnLost | None = None,
@@ -76,11 +77,11 @@ class Simpul(CacheClient):
         options = LockOptions(
             (name,),
             owner=owner,
-            ttl=ttl,
-            wait=wait,
+            ttl=to_seconds(ttl),
+            wait=to_seconds(wait),
             shared=shared,
             reentrant=reentrant,
-            max_hold=max_hold,
+            max_hold=to_seconds(max_hold),
             metadata=metadata,
             once=once,
             on_lost=on_lost,
@@ -90,8 +91,8 @@ class Simpul(CacheClient):
     def locks(
         self,
         *names: str,
-        ttl: float = 30.0,
-        wait: float | None = 5.0,
+        ttl: Seconds = 30.0,
+        wait: Seconds | None = 5.0,
         shared: bool = False,
         owner: str | None = None,
         on_lost: OnLost | None = None,
@@ -102,8 +103,8 @@ class Simpul(CacheClient):
         options = LockOptions(
             names,
             owner=owner,
-            ttl=ttl,
-            wait=wait,
+            ttl=to_seconds(ttl),
+            wait=to_seconds(wait),
             shared=shared,
             on_lost=on_lost,
         )
@@ -115,10 +116,10 @@ class Simpul(CacheClient):
         *,
         limit: int,
         permits: int = 1,
-        ttl: float = 30.0,
-        wait: float | None = 5.0,
+        ttl: Seconds = 30.0,
+        wait: Seconds | None = 5.0,
         owner: str | None = None,
-        max_hold: float | None = None,
+        max_hold: Seconds | None = None,
         on_lost: OnLost | None = None,
     ) -> Lock:
         """A semaphore with `limit` permits, of which this holder takes `permits`.
@@ -129,11 +130,11 @@ class Simpul(CacheClient):
         options = LockOptions(
             (name,),
             owner=owner,
-            ttl=ttl,
-            wait=wait,
+            ttl=to_seconds(ttl),
+            wait=to_seconds(wait),
             limit=limit,
             permits=permits,
-            max_hold=max_hold,
+            max_hold=to_seconds(max_hold),
             on_lost=on_lost,
         )
         return Lock(self, options)
@@ -142,8 +143,8 @@ class Simpul(CacheClient):
         self,
         name: str,
         *,
-        ttl: float = 30.0,
-        wait: float | None = 5.0,
+        ttl: Seconds = 30.0,
+        wait: Seconds | None = 5.0,
         shared: bool = False,
         reentrant: bool = False,
     ) -> Callable[[Function], Function]:
@@ -152,7 +153,8 @@ class Simpul(CacheClient):
 
         With `reentrant`, the function may call itself.
         """
-        return locked(self, name, LockOptions((name,), ttl=ttl, wait=wait, shared=shared, reentrant=reentrant))
+        options = LockOptions((name,), ttl=to_seconds(ttl), wait=to_seconds(wait), shared=shared, reentrant=reentrant)
+        return locked(self, name, options)
 
     @overload
     def topic(
@@ -191,11 +193,11 @@ class Simpul(CacheClient):
         topic: str | Topic[Any] = "tasks",
         *,
         name: str | None = None,
-        time_limit: float | None = None,
-        keep: float | None = None,
+        time_limit: Seconds | None = None,
+        keep: Seconds | None = None,
         concurrency: int | None = None,
         cron: str | None = None,
-        every: float | None = None,
+        every: Seconds | None = None,
         time_zone: str | None = None,
     ) -> Callable[[Callable[Arguments, Result]], Task[Arguments, Result]]: ...
     def task(
@@ -203,11 +205,11 @@ class Simpul(CacheClient):
         topic: Any = "tasks",
         *,
         name: str | None = None,
-        time_limit: float | None = None,
-        keep: float | None = None,
+        time_limit: Seconds | None = None,
+        keep: Seconds | None = None,
         concurrency: int | None = None,
         cron: str | None = None,
-        every: float | None = None,
+        every: Seconds | None = None,
         time_zone: str | None = None,
     ) -> Any:
         """Decorates a function that workers run as jobs of `topic`. Several tasks may share a topic.
@@ -223,13 +225,13 @@ class Simpul(CacheClient):
         With `cron` and its `time_zone`, or with `every` so many seconds, the cluster enqueues a job without arguments
         at those times. The workers that run the task declare this schedule when they start, under the task's name.
         """
-        schedule = schedules.times_of_task(cron, every, time_zone)
+        schedule = schedules.times_of_task(cron, to_seconds(every), time_zone)
         target = self._topic_of("tasks" if callable(topic) else topic)
         decorate = task(target, name, time_limit=time_limit, keep=keep, concurrency=concurrency, schedule=schedule)
         return decorate(topic) if callable(topic) else decorate
 
     def fallback_task(
-        self, topic: str | Topic[Any], *, time_limit: float | None = None, concurrency: int | None = None
+        self, topic: str | Topic[Any], *, time_limit: Seconds | None = None, concurrency: int | None = None
     ) -> Callable[[Function], Function]:
         """Decorates a function that runs all jobs of `topic` for which there is no task.
 

@@ -9,6 +9,7 @@ from simpul.blocking.base_client import BaseClient
 from simpul.blocking.threads import Timer
 from simpul.common.argument_names import explains_arguments
 from simpul.common.clock import steady_s
+from simpul.common.seconds import Seconds, to_seconds
 from simpul.error import SimpulError
 from simpul.lock.hold import Hold, LockOptions
 from simpul.transport.call import RELEASE_TIMEOUT_S, Reply
@@ -33,14 +34,14 @@ class Held(Hold):
         else:
             self._end_timer = client._timers.at(self._stop_at, self._stop_if_due)
 
-    def upgrade(self, wait: float | None = 5.0) -> int:
+    def upgrade(self, wait: Seconds | None = 5.0) -> int:
         """Convert a shared hold into an exclusive one; returns its new token. Waits up to `wait` seconds for the other
         readers.
 
         Raises LockHeld if other readers still hold the lock then, and Deadlock if another reader is already waiting for
         an upgrade.
         """
-        return self._client._run(self._upgrade(wait))
+        return self._client._run(self._upgrade(to_seconds(wait)))
 
     def downgrade(self) -> None:
         """Convert an exclusive hold into a shared one, which lets other readers in."""

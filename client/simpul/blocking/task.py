@@ -12,7 +12,7 @@ from simpul.blocking.lock import Function
 from simpul.blocking.topic import Topic
 from simpul.common import function_checks
 from simpul.common.argument_names import explains_arguments
-from simpul.common.seconds import to_ms
+from simpul.common.seconds import Seconds, to_ms, to_seconds
 from simpul.errors import MessageUnknown
 from simpul.queue.publish_options import JobOptions, checked, outgoing
 from simpul.tasks import jobs
@@ -38,14 +38,16 @@ class Job(Generic[Result]):
         self._topic = topic
         self._kind = kind
 
-    def result(self, wait: float | None = None) -> Result:
+    def result(self, wait: Seconds | None = None) -> Result:
         """What the function has returned. Waits up to `wait` seconds for the end of the job, by default without a
         limit. You can ask as often as you like while the job is kept.
 
         Raises JobFailed, JobCancelled, or JobPending if the job is still pending. Raises MessageNotKept or
         MessageUnknown if neither the task nor the topic has a `keep`, or that time is over.
         """
-        result: Result = self._topic._client._run(wait_for_result(self._topic, self.id, wait, self._kind))
+        result: Result = self._topic._client._run(
+            wait_for_result(self._topic, self.id, to_seconds(wait), self._kind)
+        )
         return result
 
     def status(self) -> JobStatus:
@@ -169,17 +171,17 @@ def task(
     topic: Topic[Any],
     name: str | None,
     *,
-    time_limit: float | None,
-    keep: float | None,
+    time_limit: Seconds | None,
+    keep: Seconds | None,
     concurrency: int | None,
     schedule: Mapping[str, Any],
 ) -> Callable[[Callable[Arguments, Result]], Task[Arguments, Result]]:
     if keep is not None and to_ms(keep) < 0:
-        raise ValueError(f"keep: {keep:g} is below 0 seconds")
+        raise ValueError(f"keep: {to_seconds(keep):g} is below 0 seconds")
 
     def decorate(function: Callable[Arguments, Result]) -> Task[Arguments, Result]:
         function_checks.require_blocking(function)
-        task_function = TaskFunction(function, name_of_task(function, name), time_limit, schedule)
+        task_function = TaskFunction(function, name_of_task(function, name), to_seconds(time_limit), schedule)
         tasks_of(topic, concurrency).add(task_function)
         return Task(topic, task_function, {"keep": keep})
 
@@ -187,11 +189,11 @@ def task(
 
 
 def fallback_task(
-    topic: Topic[Any], time_limit: float | None, concurrency: int | None
+    topic: Topic[Any], time_limit: Seconds | None, concurrency: int | None
 ) -> Callable[[Function], Function]:
     def decorate(function: Function) -> Function:
         function_checks.require_blocking(function)
-        tasks_of(topic, concurrency).add_fallback(TaskFunction(function, repr(function), time_limit))
+        tasks_of(topic, concurrency).add_fallback(TaskFunction(function, repr(function), to_seconds(time_limit)))
         return function
 
     return decorate

@@ -16,7 +16,7 @@ from simpul.common.function_checks import require_blocking, require_handler
 from simpul.common.owner import thread_owner
 from simpul.common.payload import Data, encode
 from simpul.common.require_list import require_list, require_values
-from simpul.common.seconds import seconds_to_wait
+from simpul.common.seconds import Seconds, seconds_to_wait, to_seconds
 from simpul.errors import AlreadyAcked
 from simpul.queue import schedules, settling, topic_admin, topic_status, transfer
 from simpul.queue.failure import Failure
@@ -64,7 +64,7 @@ class Message(Delivered[Data]):
 
     def nack(
         self,
-        delay: float | None = None,
+        delay: Seconds | None = None,
         *,
         error: str | None = None,
         count_attempt: bool = True,
@@ -77,17 +77,19 @@ class Message(Delivered[Data]):
         count towards the topic's `max_deliveries`.
         """
         self._fail(
-            Failure(error or "", traceback, delay=delay, count_attempt=count_attempt, exception=sys.exception())
+            Failure(
+                error or "", traceback, delay=to_seconds(delay), count_attempt=count_attempt, exception=sys.exception()
+            )
         )
 
-    def extend(self, visibility: float, *, progress: Any = None) -> None:
+    def extend(self, visibility: Seconds, *, progress: Any = None) -> None:
         """Keep the message hidden from other consumers for at least `visibility` seconds from now. Use `nack` to
         requeue it.
 
         `progress` is a value that `find` and the console show. Raises JobCancelled if the message is cancelled: stop
         its work, and call `nack`.
         """
-        request = settling.extend(self, visibility, None if progress is None else encode(progress))
+        request = settling.extend(self, to_seconds(visibility), None if progress is None else encode(progress))
         if settling.is_cancelling(self._client._call(request).body):
             raise cancelled(self)
 
@@ -175,7 +177,7 @@ class Topic(Generic[Data]):
     def worker(self, function: Handler[Data], /) -> Handler[Data]: ...
     @overload
     def worker(
-        self, /, *, concurrency: int | None = None, visibility: float | None = None, time_limit: float | None = None
+        self, /, *, concurrency: int | None = None, visibility: Seconds | None = None, time_limit: Seconds | None = None
     ) -> Callable[[Handler[Data]], Handler[Data]]: ...
     def worker(
         self,
@@ -183,8 +185,8 @@ class Topic(Generic[Data]):
         /,
         *,
         concurrency: int | None = None,
-        visibility: float | None = None,
-        time_limit: float | None = None,
+        visibility: Seconds | None = None,
+        time_limit: Seconds | None = None,
     ) -> Any:
         """Decorates a function that handles the messages of this topic.
 
@@ -198,7 +200,7 @@ class Topic(Generic[Data]):
 
         `time_limit`, cancellation and `current_job` work as for a task.
         """
-        options = options_of(self, concurrency, visibility, time_limit)
+        options = options_of(self, concurrency, to_seconds(visibility), to_seconds(time_limit))
 
         def decorate(function: Handler[Data]) -> Handler[Data]:
             require_handler(function)
@@ -212,7 +214,7 @@ class Topic(Generic[Data]):
         return Message(self._client, self.name, self.subscription, delivery, self._kind)
 
     def consume(
-        self, max: int = 1, *, wait: float | None = 0, visibility: float | None = None
+        self, max: int = 1, *, wait: Seconds | None = 0, visibility: Seconds | None = None
     ) -> list[Message[Data]]:
         """Take up to `max` messages. If there is none, wait up to `wait` seconds for the first, or without a limit if
         `wait` is None.
@@ -225,7 +227,7 @@ class Topic(Generic[Data]):
         while True:
             wait_s = min(left_s, CONSUME_WAIT_S_MAX)
             left_s -= wait_s
-            found = self._client._run(fetching(self, thread_owner(), max, wait_s, visibility))
+            found = self._client._run(fetching(self, thread_owner(), max, wait_s, to_seconds(visibility)))
             if found or left_s <= 0:
                 return [self._message(delivery) for delivery in found]
 
@@ -262,13 +264,13 @@ class Topic(Generic[Data]):
         response = self._client._call(topic_admin.peek(self, state, max, offset))
         return topic_admin.peeked(response.body, self._kind)
 
-    def find(self, id: str, *, wait: float | None = 0) -> Found:
+    def find(self, id: str, *, wait: Seconds | None = 0) -> Found:
         """Find one message, and how many messages come before it. A message that is kept is found after its end, too.
 
         Waits up to `wait` seconds for the end of the message, or without a limit if `wait` is None. Raises
         MessageUnknown if there is no such message, for example because it was acknowledged and not kept.
         """
-        response = self._client._run(jobs.finding(self, id, wait))
+        response = self._client._run(jobs.finding(self, id, to_seconds(wait)))
         return topic_admin.found(response, self._kind)
 
     def search(
@@ -352,7 +354,7 @@ class Topic(Generic[Data]):
         """
         self._client._run(self._client._declared.configure(self, settings))
 
-    def subscribe(self, subscription: str, *, idle: float | None = None) -> Topic[Data]:
+    def subscribe(self, subscription: str, *, idle: Seconds | None = None) -> Topic[Data]:
         """Create a subscription if it does not exist. Returns it, so that you can consume from it.
 
         Each subscription is a queue of its own, and gets every message that is published from then on.
@@ -364,7 +366,7 @@ class Topic(Generic[Data]):
         if idle is None:
             self._client._run(self._client._declared.subscribe(self.name, subscription))
         else:
-            self._client._run(topic_admin.subscribe(self.name, subscription, idle))
+            self._client._run(topic_admin.subscribe(self.name, subscription, to_seconds(idle)))
         return Topic(self._client, self.name, subscription, self._kind)
 
     def unsubscribe(self, subscription: str, *, force: bool = False) -> int:
@@ -380,7 +382,7 @@ class Topic(Generic[Data]):
         data: Data,
         *,
         cron: str | None = None,
-        every: float | None = None,
+        every: Seconds | None = None,
         time_zone: str | None = None,
         starts_at: datetime | float | None = None,
         ends_at: datetime | float | None = None,
@@ -388,7 +390,7 @@ class Topic(Generic[Data]):
         paused: bool = False,
         key: str | None = None,
         priority: int = 0,
-        ttl: float | None = None,
+        ttl: Seconds | None = None,
         headers: Mapping[str, str] | None = None,
         coalesce: bool = False,
     ) -> list[datetime]:
@@ -407,7 +409,7 @@ class Topic(Generic[Data]):
             name,
             data,
             cron=cron,
-            every=every,
+            every=to_seconds(every),
             time_zone=time_zone,
             starts_at=starts_at,
             ends_at=ends_at,
@@ -415,7 +417,7 @@ class Topic(Generic[Data]):
             paused=paused,
             key=key,
             priority=priority,
-            ttl=ttl,
+            ttl=to_seconds(ttl),
             headers=self._client._hooks.publish_headers(self.name, headers),
             coalesce=coalesce,
         )

@@ -26,7 +26,7 @@ from simpul.api_types import (
 from simpul.common.name_template import fitted
 from simpul.common.payload import decode, encode
 from simpul.common.require_list import require_list
-from simpul.common.seconds import to_ms
+from simpul.common.seconds import Seconds, to_ms
 from simpul.transport.call import Call, Flow, call
 from simpul.transport.request_id import new_request_id
 
@@ -85,7 +85,7 @@ def latest(key: str, kind: Any = None) -> Flow[Entry | None]:
     return msgspec.json.decode(reply.body, type=Read).entry(kind)
 
 
-def put(key: str, value: Any, *, ttl: float | None = None) -> Call:
+def put(key: str, value: Any, *, ttl: Seconds | None = None) -> Call:
     """A put that is not evictable."""
     return call(put_request(key, value, ttl=ttl))
 
@@ -94,7 +94,7 @@ def put_request(
     key: str,
     value: Any,
     *,
-    ttl: float | None = None,
+    ttl: Seconds | None = None,
     stale: float = 0,
     tags: Sequence[str] = (),
     if_version: int | None = None,
@@ -112,7 +112,7 @@ def put_request(
     )
 
 
-def put_many(values: Mapping[str, Any], ttl: float | None) -> list[PutManyRequest]:
+def put_many(values: Mapping[str, Any], ttl: Seconds | None) -> list[PutManyRequest]:
     """Stores values in as few requests as the limits allow. If one has no form in JSON, nothing is sent."""
     ttl_ms = None if ttl is None else to_ms(ttl)
     batches, room_bytes = list[list[PutItem]](), 0
@@ -151,7 +151,7 @@ def remove_version(key: str, version: int) -> Call:
     return call(InvalidateRequest(key=key, if_version=version))
 
 
-def put_absence(key: str, ttl: float, fill_token: str) -> PutRequest:
+def put_absence(key: str, ttl: Seconds, fill_token: str) -> PutRequest:
     """Store that there is no value, so that nobody waits for one. For a caller that holds the fill lease."""
     return PutRequest(key=key, negative_ttl_ms=to_ms(ttl), fill_token=fill_token, request_id=new_request_id())
 
@@ -163,17 +163,17 @@ def release_lease(key: str, fill_token: str) -> Call:
     return call(InvalidateRequest(key=key, fill_token=fill_token))
 
 
-def touch(key: str, ttl: float, tags: Sequence[str]) -> Call:
+def touch(key: str, ttl: Seconds, tags: Sequence[str]) -> Call:
     tags = require_list("tags", tags)
     return call(TouchRequest(key=key, ttl_ms=to_ms(ttl), tags=tags or None, request_id=new_request_id()))
 
 
-def expire(key: str, ttl: float | None, tags: Sequence[str]) -> Call:
+def expire(key: str, ttl: Seconds | None, tags: Sequence[str]) -> Call:
     ttl_ms, tags = None if ttl is None else to_ms(ttl), require_list("tags", tags)
     return call(ExpireRequest(key=key, ttl_ms=ttl_ms, tags=tags or None, request_id=new_request_id()))
 
 
-def increment(key: str, by: int, ttl: float | None, tags: Sequence[str], *, must_exist: bool) -> Call:
+def increment(key: str, by: int, ttl: Seconds | None, tags: Sequence[str], *, must_exist: bool) -> Call:
     return call(
         IncrementRequest(
             key=key,

@@ -11,11 +11,11 @@ from simpul.api_types import FILL_S_MAX, GET_MANY_MAX, ChangedValues, WaitForVal
 from simpul.cache.cache_calls import Entry
 from simpul.common.clock import steady_s
 from simpul.common.payload import decode
-from simpul.common.seconds import seconds_to_wait, to_ms
+from simpul.common.seconds import Seconds, seconds_to_wait, to_ms
 from simpul.transport.call import Call, Flow, call
 
 
-def changes(versions: Mapping[str, int], wait: float | None, kind: Any) -> Flow[dict[str, Entry | None]]:
+def changes(versions: Mapping[str, int], wait: Seconds | None, kind: Any) -> Flow[dict[str, Entry | None]]:
     left_s, keys = seconds_to_wait(wait), list(versions)
     if left_s and len(keys) > GET_MANY_MAX:
         raise ValueError(f"versions: one call waits for at most {GET_MANY_MAX} keys, and these are {len(keys)}")

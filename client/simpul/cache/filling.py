@@ -10,7 +10,7 @@ from simpul.cache import cache_calls
 from simpul.cache.cache_calls import Read
 from simpul.cache.reader import CacheReader
 from simpul.cache.writer import CacheWriter
-from simpul.common.seconds import require_seconds
+from simpul.common.seconds import Seconds, require_seconds
 from simpul.error import SimpulError
 from simpul.errors import VersionMismatch
 from simpul.transport.call import Flow
@@ -33,7 +33,7 @@ def value_or_lease(reader: CacheReader, key: str, compute_s: float, *, strong: b
 
 
 def put_unless_there(
-    writer: CacheWriter, key: str, value: Any, ttl: float | None, kind: Any, *, evictable: bool
+    writer: CacheWriter, key: str, value: Any, ttl: Seconds | None, kind: Any, *, evictable: bool
 ) -> Flow[Any]:
     """Returns the value that won. The put does not name the lease, so a value that took longer is stored, too."""
     try:

@@ -9,7 +9,7 @@ import msgspec
 from simpul import api_types
 from simpul.common.name_template import fitted
 from simpul.common.payload import plain
-from simpul.common.seconds import to_ms
+from simpul.common.seconds import Seconds, to_ms
 from simpul.errors import NotFound, ScriptAbsent
 from simpul.transport.call import Flow, call
 from simpul.transport.request_id import new_request_id
@@ -29,7 +29,7 @@ class RateVerdict:
         return self.allowed
 
 
-def rate_limit(key: str, limit: int, per: float, cost: int, request_id: str | None) -> Flow[RateVerdict]:
+def rate_limit(key: str, limit: int, per: Seconds, cost: int, request_id: str | None) -> Flow[RateVerdict]:
     request = api_types.RateLimitRequest(
         key=_fitted_key(key),
         limit=limit,

@@ -12,6 +12,7 @@ from simpul.api_types import PutManyRequest, PutRequest
 from simpul.cache import cache_calls
 from simpul.cache.local_cache import LocalCache
 from simpul.common.clock import steady_s
+from simpul.common.seconds import Seconds
 from simpul.errors import FieldUnknown
 from simpul.transport.call import Call, Flow, Reply, call
 
@@ -21,7 +22,7 @@ SKIPS_LOGGED_EVERY_S = 60.0
 _log = logging.getLogger("simpul")
 
 
-def require_ttl(ttl: float | None, *, evictable: bool) -> None:
+def require_ttl(ttl: Seconds | None, *, evictable: bool) -> None:
     if evictable and ttl is None:
         raise ValueError("evictable: needs a ttl, because a value without one is never evicted")
 

@@ -29,6 +29,7 @@ from simpul.celery.outages import PAUSE_S, is_transient
 from simpul.celery.read_ahead import ReadAhead
 from simpul.celery.url_parts import with_key
 from simpul.celery.values import Stored, key_part, payload_of, stored
+from simpul.common.seconds import to_seconds
 
 Meta = dict[str, Any]
 Response = TypeVar("Response")
@@ -223,7 +224,7 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
         The first request also reads the results of the tasks `ahead`.
         """
         self._ensure_not_eager()
-        ends_at = math.inf if timeout is None else time.monotonic() + timeout
+        ends_at = math.inf if timeout is None else time.monotonic() + to_seconds(timeout)
         ids, extra = self._by_name(task_ids), self._by_name(ahead)
         on_interval, short_wait_s = _unless_idle(on_interval), _SHORT_WAIT_S
         pending = dict.fromkeys(ids, 0)

@@ -11,6 +11,7 @@ from celery.exceptions import ImproperlyConfigured
 from kombu.utils.scheduling import cycle_by_name
 
 from simpul.celery.revocations import KEPT_S
+from simpul.common.seconds import to_seconds
 
 _VISIBILITY_S_MIN = 0.05
 _VISIBILITY_S_MAX = 6 * 3600.0
@@ -46,7 +47,7 @@ def options_of(given: Mapping[str, Any]) -> Options:
 def _seconds(given: Mapping[str, Any], name: str, default: float, least: float, capped_at: float) -> float:
     option = given.get(name, default)
     try:
-        seconds = float(option)
+        seconds = float(to_seconds(option))
     except (TypeError, ValueError):
         seconds = -1.0
     if not seconds >= least:

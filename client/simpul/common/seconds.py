@@ -1,4 +1,4 @@
-"""Times that callers give in seconds: their checks, and their conversion to the milliseconds of requests."""
+"""Times that callers give, in seconds or as a timedelta: their checks, and their conversion for requests."""
 
 from __future__ import annotations
 
@@ -7,6 +7,11 @@ import math
 import re
 from datetime import timedelta
 from functools import cache
+from typing import TypeAlias, TypeVar
+
+Seconds: TypeAlias = float | timedelta
+"""The type of every public argument that is a duration."""
+Other = TypeVar("Other")
 
 _log = logging.getLogger("simpul")
 _HOUR_S = 3600
@@ -30,25 +35,29 @@ def duration_s(text: str) -> float | None:
     return round(sum(float(number) * _UNITS_S[unit.lower()] for number, unit in parts), 6)
 
 
-def to_ms(seconds: float) -> int:
+def to_seconds(time: timedelta | Other) -> float | Other:
+    """The seconds of a timedelta. Any other value, such as None, is returned unchanged."""
+    return time.total_seconds() if isinstance(time, timedelta) else time
+
+
+def to_ms(seconds: Seconds) -> int:
     """Whole milliseconds, the unit that requests use. Raises TypeError."""
     try:
-        return round(seconds * 1000)
+        return round(to_seconds(seconds) * 1000)
     except (TypeError, ValueError, OverflowError):
         raise TypeError(not_seconds(seconds)) from None
 
 
 def not_seconds(value: object) -> str:
-    """The message that a value is not a time in seconds, and how a timedelta becomes one."""
-    advice = ": use seconds: delta.total_seconds()" if isinstance(value, timedelta) else ""
-    return f"{value!r} is not a number of seconds{advice}"
+    """The message that a value is not a time in seconds."""
+    return f"{value!r} is not a number of seconds or a timedelta"
 
 
-def require_seconds(time: float) -> float:
-    """The same time, which may be infinite. Raises TypeError if it is not a number of seconds."""
+def require_seconds(time: Seconds) -> float:
+    """The time in seconds, which may be infinite. Raises TypeError if it is neither a number nor a timedelta."""
     if time != math.inf:
         to_ms(time)
-    return time
+    return to_seconds(time)
 
 
 @cache
@@ -60,11 +69,12 @@ def warn_of_hours(argument: str, seconds: float, effect: str) -> None:
         _log.warning("%s=%s is in seconds, and more than an hour. %s", argument, seconds, effect)
 
 
-def seconds_to_wait(wait: float | None) -> float:
+def seconds_to_wait(wait: Seconds | None) -> float:
     """A waiting time for a request, in which None means no limit. Raises TypeError or ValueError."""
     if wait is None:
         return math.inf
-    if require_seconds(wait) < 0:
+    wait = require_seconds(wait)
+    if wait < 0:
         raise ValueError(f"wait: {wait:g} is below 0. None waits without a limit, and 0 not at all")
     return wait
 

@@ -14,6 +14,7 @@ from django.core.cache.backends.base import DEFAULT_TIMEOUT, default_key_func
 from django.utils.module_loading import import_string
 
 from simpul import Simpul
+from simpul.common.seconds import Seconds
 from simpul.django.cache_core import CoreCache, on_outage
 from simpul.django.cache_keys import KeyPattern, escape_pattern, is_valid_name, scope_of
 from simpul.django.hashed_keys import HashedKeys, is_hash_or_original, may_begin_hash
@@ -35,10 +36,10 @@ class SimpulCache(CoreCache):
         self,
         key: Any,
         version: int | None = None,
-        timeout: float | None = None,
-        sleep: float = 0.1,
+        timeout: Seconds | None = None,
+        sleep: Seconds = 0.1,
         blocking: bool = True,
-        blocking_timeout: float | None = None,
+        blocking_timeout: Seconds | None = None,
         *,
         thread_local: bool = True,
     ) -> Lock:
@@ -62,10 +63,10 @@ class SimpulCache(CoreCache):
         """Removes the timeout of a key. Returns whether it had one."""
         return self._writer.ttl(self._name(key, version)) not in (None, inf) and self.touch(key, None, version)
 
-    def expire(self, key: Any, timeout: float | timedelta | None, version: int | None = None) -> bool:
+    def expire(self, key: Any, timeout: Seconds | None, version: int | None = None) -> bool:
         return self.touch(key, timeout, version)
 
-    def pexpire(self, key: Any, timeout: float | timedelta, version: int | None = None) -> bool:
+    def pexpire(self, key: Any, timeout: Seconds, version: int | None = None) -> bool:
         is_ms = timeout is not DEFAULT_TIMEOUT and not isinstance(timeout, timedelta)
         return self.touch(key, float(timeout) / 1000 if is_ms else timeout, version)  # type: ignore[arg-type]
 

@@ -7,7 +7,6 @@ import pickle
 import zlib
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
-from datetime import timedelta
 from functools import wraps
 from math import inf
 from typing import Any, TypeVar, cast
@@ -17,6 +16,7 @@ from django.core.cache.backends.base import DEFAULT_TIMEOUT, BaseCache, default_
 from django.core.exceptions import ImproperlyConfigured
 
 from simpul import SimpulError
+from simpul.common.seconds import to_seconds
 from simpul.django.cache_keys import is_session_key, is_valid_name, scope_of
 from simpul.django.connection import client_at, options_of
 from simpul.django.hashed_keys import HashedKeys, is_hash
@@ -73,7 +73,8 @@ class CoreCache(BaseCache):
     """The methods that every cache backend has, with the arguments that django-redis adds to them."""
 
     def __init__(self, location: str | Sequence[str], params: Mapping[str, Any]) -> None:
-        super().__init__(params)
+        # Django would replace a timedelta in TIMEOUT with its default of 300 seconds.
+        super().__init__({name: to_seconds(value) for name, value in params.items()})
         options = options_of(params.get("OPTIONS"), _OPTIONS)
         self._strong, self._compute_s = options["strong"], options["compute"]
         if self._strong and options["local_cache"]:
@@ -265,7 +266,7 @@ class CoreCache(BaseCache):
         if seconds is None:
             return self._unlimited_ttl
         # Django's backend for Redis takes a string, too.
-        seconds = seconds.total_seconds() if isinstance(seconds, timedelta) else float(seconds)
+        seconds = float(to_seconds(seconds))
         return min(max(seconds, _TTL_S_MIN), _TTL_S_MAX) if seconds > 0 else 0
 
     def _is_evictable(self, key: Any, value: Any, ttl: float | None) -> bool:

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from datetime import timedelta
 from functools import cache
 from typing import Any
 
 from django.core.exceptions import ImproperlyConfigured
 
 from simpul import Simpul
+from simpul.common.seconds import to_seconds
 
 _OF_CLIENT = {"key": None, "tls": None, "timeout": 10.0}
 OF_REDIS = {
@@ -43,8 +43,7 @@ def options_of(given: Mapping[str, Any] | None, defaults: Mapping[str, Any]) -> 
 
 def parse_setting(name: str, value: Any, default: Any) -> Any:
     """Settings often come from the environment, as strings. An empty one stands for the default."""
-    if isinstance(value, timedelta):
-        return value.total_seconds()
+    value = to_seconds(value)
     if name == "local_cache" and isinstance(value, str) and re.fullmatch(r"\d*", value.strip()):
         return int(value.strip() or default)
     if not isinstance(value, str) or not (name in _TIMES or isinstance(default, bool)):

@@ -6,14 +6,13 @@ import re
 import secrets
 import time
 from collections.abc import Iterable
-from datetime import timedelta
 from typing import Any, NamedTuple, TypeVar
 
 import msgspec
 
 from simpul.api_types import MESSAGE_HEADERS_MAX, OutgoingMessage
 from simpul.common.payload import encode
-from simpul.common.seconds import to_ms
+from simpul.common.seconds import Seconds, to_ms, to_seconds
 from simpul.queue.publish_options import JobOptions, outgoing
 from simpul.tasks.functions import TaskCall
 
@@ -136,8 +135,8 @@ def new_row(client: Any, topic: str, call: TaskCall, options: JobOptions) -> Row
     return Row(topic, job.id, msgspec.json.encode(job).decode(), time.time(), secrets.token_hex(8))
 
 
-def checked_keep(option: str, keep: float | timedelta) -> float:
-    seconds = keep.total_seconds() if isinstance(keep, timedelta) else keep
+def checked_keep(option: str, keep: Seconds) -> float:
+    seconds = to_seconds(keep)
     if not isinstance(seconds, int | float) or not _KEEP_S_MIN <= seconds <= _YEAR_S:
         raise ValueError(
             f"{option}={keep!r} must be from two hours ({_KEEP_S_MIN} seconds) to 365 days. A job runs again if the "

@@ -10,7 +10,7 @@ from typing import Any
 import msgspec
 
 from simpul.api_types import DELAY_S_MAX
-from simpul.common.seconds import not_seconds, to_ms
+from simpul.common.seconds import Seconds, not_seconds, to_ms, to_seconds
 from simpul.common.tracebacks import free_locals as drop_tracebacks  # noqa: F401 - was here in 0.6.0
 from simpul.error import SimpulError
 
@@ -27,7 +27,8 @@ class Retry(Exception):
     without a limit. This is useful if, for example, another service asks you to wait a minute.
     """
 
-    def __init__(self, delay: float | None = None, error: object = None, *, count_attempt: bool = True) -> None:
+    def __init__(self, delay: Seconds | None = None, error: object = None, *, count_attempt: bool = True) -> None:
+        delay = to_seconds(delay)
         if delay is not None:
             if isinstance(delay, bool) or not isinstance(delay, (int, float)):
                 raise TypeError(f"delay: {not_seconds(delay)}")

@@ -15,7 +15,7 @@ from simpul.api_types import OutgoingMessage
 from simpul.common.argument_names import ARGUMENTS_OF, meant_by
 from simpul.common.moment import moment
 from simpul.common.payload import encode, to_json
-from simpul.common.seconds import to_ms
+from simpul.common.seconds import Seconds, to_ms, to_seconds
 from simpul.transport import tracing
 
 Method = TypeVar("Method", bound=Callable[..., Any])
@@ -29,27 +29,27 @@ class PublishOptions(TypedDict, total=False):
 
     key: str | None
     """Jobs with the same key run in order, one at a time."""
-    delay: float
+    delay: Seconds
     """The job begins after this time, up to a year."""
     priority: int
     """From 0 to 9. Jobs with 9 come first."""
-    ttl: float | None
+    ttl: Seconds | None
     """The job expires after this time."""
     headers: Mapping[str, str] | None
     """Strings that are delivered with the job."""
     at: datetime | float | None
     """The job begins at this moment: a datetime with a time zone, or seconds since 1970. A past one means now."""
-    keep: float | None
+    keep: Seconds | None
     """For how long after its end the job is kept, with its result."""
     coalesce: bool
     """If a job of this task and `key` was enqueued with `coalesce` and never delivered, that job takes the new
     arguments and is returned. Either way, the job that you get begins after your call."""
-    max_delay: float | None
+    max_delay: Seconds | None
     """With `coalesce`, each call postpones the job by `delay`, up to this long after the first call."""
 
 
 class JobOptions(PublishOptions, total=False):
-    """How a job is enqueued, for `Task.options` and `Simpul.enqueue`. Times are in seconds."""
+    """How a job is enqueued, for `Task.options` and `Simpul.enqueue`. Times are seconds or timedeltas."""
 
     id: str | None
     """No job is added while the topic has one with this id, also as a dead letter or kept after its end."""
@@ -89,7 +89,7 @@ def outgoing(topic: str, data: Any, hooks: Hooks | None = None, /, **options: Un
     """A message as it is sent. Every way to publish calls this once for each message, in the caller's context."""
     checked(options)
     ttl, keep, headers = options.get("ttl"), options.get("keep"), options.get("headers")
-    delay_ms, at_ms = _due(options.get("delay", 0), options.get("at"), ttl)
+    delay_ms, at_ms = _due(to_seconds(options.get("delay", 0)), options.get("at"), to_seconds(ttl))
     max_delay = options.get("max_delay")
     if hooks is not None:
         headers = hooks.publish_headers(topic, headers)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Mapping
-from typing import Any, Literal, TypedDict, cast
+from typing import Any, Literal, TypeAlias, TypedDict, cast
 from urllib.parse import quote
 
 import msgspec
@@ -19,34 +19,36 @@ from simpul.transport.error_messages import in_client_name
 from simpul.transport.request_id import new_request_id
 
 _log = logging.getLogger("simpul")
+_Time: TypeAlias = float | Any
+"""Accepts a timedelta. With `Seconds`, type checkers would refuse arithmetic on the floats of a topic's status."""
 
 
 class TopicSettings(TypedDict, total=False):
-    """The settings of a topic, for `configure` or where the topic is named. Times are in seconds."""
+    """The settings of a topic, for `configure` or where the topic is named. Times are seconds or timedeltas."""
 
     max_deliveries: int | None
     """A message becomes a dead letter after this many deliveries without an acknowledgement. The default is 5."""
-    visibility: float | None
+    visibility: _Time | None
     """How long a message is hidden from others after its delivery, unless the consumer sets another time. The default
     is 60."""
     max_length: int | None
     """How many messages the topic can have. By default there is no limit."""
     overflow: Literal["reject", "drop_oldest"] | None
     """What happens when a publish exceeds `max_length`: it is refused, or the oldest messages are removed."""
-    backoff: float | None
+    backoff: _Time | None
     """The delay before a failed message is retried. It doubles with each delivery."""
-    backoff_max: float | None
+    backoff_max: _Time | None
     """The longest such delay."""
     backoff_jitter: int | None
     """By how many percent a delay may be shortened at random, so that messages do not all come back together."""
     dead_letter_topic: str | None
     """The topic to which dead letters are sent. By default they stay in their own topic."""
-    retention: float | None
+    retention: _Time | None
     """Messages that nobody has handled are removed after this time. A change applies to messages that are published
     afterwards."""
-    dead_retention: float | None
+    dead_retention: _Time | None
     """Dead letters are removed after this time. The default is 14 days."""
-    dedup: float | None
+    dedup: _Time | None
     """For how long after its publication an `id` is not stored again, even if its message was handled."""
     concurrency: int | None
     """How many messages may be in flight at a time in the whole cluster. The `concurrency` of `worker` is that of one
@@ -60,9 +62,9 @@ class TopicSettings(TypedDict, total=False):
     """No more than this many messages are delivered in any `per` seconds, in the whole cluster."""
     key_rate: int | None
     """No more than this many messages with the same `key` are delivered in any `per` seconds."""
-    per: float | None
+    per: _Time | None
     """The time to which `rate` and `key_rate` apply. The default is 1."""
-    keep: float | None
+    keep: _Time | None
     """For how long after its end a message is kept, with its result. By default it is not kept."""
 
 

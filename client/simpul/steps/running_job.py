@@ -10,7 +10,7 @@ from typing import Any, Literal, NamedTuple, ParamSpec, TypeVar, cast, overload
 from simpul.api_types import PROGRESS_BYTES_MAX
 from simpul.common.function_checks import finished
 from simpul.common.payload import encode
-from simpul.common.seconds import require_seconds
+from simpul.common.seconds import Seconds, require_seconds, to_seconds
 from simpul.error import JobCancelled, JobFailed
 from simpul.former_modules import pickled_by_former_name
 from simpul.queue.message import cancelled as cancel  # noqa: F401 - was here in 0.6.0
@@ -120,14 +120,14 @@ class RunningJob:
             return cast(Result, result_of(stored, function, result))
         return cast(Result, result_of(stored, function))
 
-    def retrying(self, attempts: int = 5, *, backoff: float = 1, max_backoff: float | None = None) -> RetryingSteps:
+    def retrying(self, attempts: int = 5, *, backoff: Seconds = 1, max_backoff: Seconds | None = None) -> RetryingSteps:
         """Steps with their own attempts, as in `job.retrying(attempts=5, backoff=2).step("ship", ship, order)`.
 
         The delay begins at `backoff` seconds, and doubles up to `max_backoff`: by default an hour, or `backoff` if that
         is longer.
         """
         longest = max(require_seconds(backoff), _MAX_BACKOFF_S) if max_backoff is None else max_backoff
-        return RetryingSteps(self, RetryPolicy(attempts, backoff, longest))
+        return RetryingSteps(self, RetryPolicy(attempts, to_seconds(backoff), to_seconds(longest)))
 
     def child(self, name: str, call: TaskCall[Result]) -> Result:
         """`children` for one call."""
@@ -156,7 +156,7 @@ class RunningJob:
         """
         run_flow(self._run.client, store_cleanup(self._journal, self._start(name, "cleanup"), call))
 
-    def sleep(self, name: str, seconds: float) -> None:
+    def sleep(self, name: str, seconds: Seconds) -> None:
         """Stop here, and run the job again after `seconds`. Then this returns, and the steps before it are skipped.
 
         Meanwhile the job needs no worker and uses no attempt, but it keeps its ordering key. Steps that run beside
@@ -164,14 +164,14 @@ class RunningJob:
         """
         self._pause(name, "sleep", seconds)
 
-    def wait_for(self, name: str, timeout: float | None = None) -> Any:
+    def wait_for(self, name: str, timeout: Seconds | None = None) -> Any:
         """The data of the signal with this name. Until `Job.signal` has sent it, the job stops as in `sleep`.
 
         Raises TimeoutError after `timeout` seconds, and then on every later run, too.
         """
         return self._pause(name, "wait", timeout).data
 
-    def wait_for_any(self, names: Iterable[str], timeout: float | None = None, *, name: str | None = None) -> Signal:
+    def wait_for_any(self, names: Iterable[str], timeout: Seconds | None = None, *, name: str | None = None) -> Signal:
         """Like `wait_for`, for the first of several signals. Returns its `name` and `data`, in every later run too.
 
         A wait consumes no signal, so in a loop put the round into the signals' names. `name` is that of the step.
@@ -219,18 +219,18 @@ class RunningJob:
         cleanup = await self._start_async(name, "cleanup")
         await run_flow_async(self._run.client, store_cleanup(self._journal, cleanup, call))
 
-    async def asleep(self, name: str, seconds: float) -> None:
+    async def asleep(self, name: str, seconds: Seconds) -> None:
         """`sleep` for async code."""
         await self._pause_async(name, "sleep", seconds)
 
-    async def await_signal(self, name: str, timeout: float | None = None) -> Any:  # noqa: ASYNC109 - the node keeps it
+    async def await_signal(self, name: str, timeout: Seconds | None = None) -> Any:  # noqa: ASYNC109 - the node keeps it
         """`wait_for` for async code."""
         return (await self._pause_async(name, "wait", timeout)).data
 
     async def await_any_signal(
         self,
         names: Iterable[str],
-        timeout: float | None = None,  # noqa: ASYNC109 - the node keeps it
+        timeout: Seconds | None = None,  # noqa: ASYNC109 - the node keeps it
         *,
         name: str | None = None,
     ) -> Signal:
@@ -262,12 +262,15 @@ class RunningJob:
             await run_flow_async(self._run.client, self._run.delay_refusal(asyncio.current_task()))
             raise
 
-    def _pause(self, name: str, kind: str, seconds: float | None, signals: list[str] | None = None) -> Signal:
-        return cast(Signal, run_flow(self._run.client, self._journal.pause(self._start(name, kind), seconds, signals)))
+    def _pause(self, name: str, kind: str, seconds: Seconds | None, signals: list[str] | None = None) -> Signal:
+        pause = self._start(name, kind)
+        return cast(Signal, run_flow(self._run.client, self._journal.pause(pause, to_seconds(seconds), signals)))
 
-    async def _pause_async(self, name: str, kind: str, seconds: float | None, names: list[str] | None = None) -> Signal:
+    async def _pause_async(
+        self, name: str, kind: str, seconds: Seconds | None, names: list[str] | None = None
+    ) -> Signal:
         pause = await self._start_async(name, kind)
-        return cast(Signal, await self._run_pausing(self._journal.pause(pause, seconds, names)))
+        return cast(Signal, await self._run_pausing(self._journal.pause(pause, to_seconds(seconds), names)))
 
     async def _run_pausing(self, flow: Flow[Result]) -> Result:
         try:

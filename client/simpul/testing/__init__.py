@@ -14,7 +14,7 @@ from simpul.common import clock
 from simpul.common.argument_names import explains_arguments
 from simpul.common.moment import moment
 from simpul.common.payload import encode
-from simpul.common.seconds import require_seconds, to_ms
+from simpul.common.seconds import Seconds, require_seconds, to_ms
 from simpul.errors import NotFound
 from simpul.lock.hold import holds
 from simpul.lock.lock_admin import ended_holds, force_release
@@ -63,7 +63,7 @@ class SimpulFixture(blocking.Simpul):
         """What time it is for the server, in UTC. `advance` moves it, and `datetime.now()` stays as it is."""
         return datetime.fromtimestamp(self._move(0)["now_ms"] / 1000, UTC)
 
-    def advance(self, seconds: float = 0, *, to: datetime | float | None = None) -> None:
+    def advance(self, seconds: Seconds = 0, *, to: datetime | float | None = None) -> None:
         """Move the time forward at once, by some seconds or `to` a moment: delays end, schedules fire, leases and
         values expire. The next test begins with the real time again.
 
@@ -74,7 +74,8 @@ class SimpulFixture(blocking.Simpul):
             raise TypeError(f"{seconds!r} is not a number of seconds. For a moment, use advance(to=moment).")
         if to is not None:
             seconds = (moment("to", to) - self.now()).total_seconds() + TICK_S
-        if require_seconds(seconds) < 0:
+        seconds = require_seconds(seconds)
+        if seconds < 0:
             raise ValueError(f"The time only moves forward, and that is {-seconds:g} seconds in the past.")
         if self._moved_ms / 1000 + seconds > _ADVANCE_S_MAX:
             raise ValueError(f"A test can move the time by 100 years in all. Give fewer seconds than {seconds:g}.")

@@ -281,9 +281,7 @@ def test_time_passes(simpul):
     with simpul.lock("long", ttl=7200) as long:
         short = simpul.lock("short", ttl=30).acquire()
         assert simpul.messages("orders", "ready") == []
-        with pytest.raises(TypeError, match="use seconds"):
-            simpul.advance(timedelta(hours=1))
-        simpul.advance(3600)
+        simpul.advance(timedelta(hours=1))
         assert (simpul.messages("orders", "ready"), simpul.messages("mails", "ready")) == (["late"], ["news"])
         assert simpul.get("price") is None
         with simpul.lock("short", wait=0, owner="another"), pytest.raises(LockLost, match="not renewed in time"):

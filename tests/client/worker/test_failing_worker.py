@@ -50,7 +50,7 @@ def fail(message: Message | AsyncMessage) -> None:
 FAILURES = ("reject", "retry", "for a moment", "for a cause", "unprintable", "odd")
 ERRORS = {
     "reject": None,
-    "retry": "TypeError: delay: 'soon' is not a number of seconds",
+    "retry": "TypeError: delay: 'soon' is not a number of seconds or a timedelta",
     "for a moment": "its function raised Retry, without an error",
     "for a cause": "ConnectionError: the printer is off",
     "unprintable": "Unprintable: (its text cannot be made)",
