@@ -71,7 +71,8 @@ class Connection:
         except BaseException:
             network.note(node, is_there=False)
             raise
-        network.note(node, is_there=True)
+        # After a refusal the node is asked again who and where it is: it may not have responded in time before.
+        network.note(node, is_there=not response.refusal)
         channel.payload_bytes_max = self._payload_bytes_max
         return channel, response
 

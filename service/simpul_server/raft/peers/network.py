@@ -62,7 +62,7 @@ class _Place:
         self.own_url = ""
         """The URL that the responding node reports as its own."""
         self.is_certain = False
-        """Whether a node of this cluster responded there the last time."""
+        """Whether the node accepted the last connection there."""
         self.asked_at = -ASK_EVERY_S
         self.asking = asyncio.Lock()
 

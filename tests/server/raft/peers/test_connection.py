@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import json
 import os
 import socket
 from collections.abc import AsyncIterator, Awaitable, Callable
@@ -58,8 +59,8 @@ class Node:
 
     def __init__(self, url: str = "") -> None:
         """`url`: how the others know it, if not by where it listens."""
-        self.socket, own_url = bound()
-        self.url = url or own_url
+        self.socket, self.own_url = bound()
+        self.url = url or self.own_url
         self.port = self.socket.getsockname()[1]
         self.asked: list[tuple[str, bytes]] = []
         self.behaviour: Callable[[bytes], Awaitable[bytes]] = self._echo
@@ -162,6 +163,28 @@ async def test_a_node_is_found_where_its_public_url_says_that_it_listens() -> No
             connection = node.connection()
             assert await connection.post(PATH, b"x", DEADLINE_S) == Answer("", b"x")
             connection.close()
+
+
+async def test_joining_node_that_is_refused_under_an_alias_asks_again_for_the_members_url(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr("simpul_server.raft.peers.network.ASK_EVERY_S", 0)
+    monkeypatch.setattr("simpul_server.raft.peers.network.ASK_S", DEADLINE_S)
+    async with Node("http://127.0.0.1:2") as node:
+        public_port = int(node.own_url.rpartition(":")[2])
+        connection = Connection(network(ME), node.own_url, 100)
+        assert "it takes this node for" in (await connection.post(PATH, b"x", DEADLINE_S)).text
+
+        async def send_state(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+            await reader.readuntil(b"\r\n\r\n")
+            state = {"peer_address": f"127.0.0.1:{node.port}", "peers": {node.url: {"self": True}}}
+            writer.write(b"HTTP/1.0 200 OK\r\n\r\n" + json.dumps(state).encode())
+            writer.write_eof()
+            await reader.read()
+
+        async with serving(socket.create_server(("127.0.0.1", public_port)), send_state):
+            assert await connection.post(PATH, b"x", DEADLINE_S) == Answer("", b"x")
+        connection.close()
 
 
 # What strangers can do
