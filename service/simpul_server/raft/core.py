@@ -138,7 +138,7 @@ class Raft(Follower):
         self.flush()
         return (
             bool(self.outbox)
-            or self.has_unwritten()
+            or self.needs_write()
             or bool(self.log.next_committed(0))
             or self.shown != self.soft_state()
         )
@@ -156,14 +156,16 @@ class Raft(Follower):
         messages, reads, events = tuple(outbox.messages), tuple(outbox.read_states), tuple(outbox.events)
         apply_ack = ApplyAck(committed[-1].index) if committed else None
         lost = tuple(outbox.reads_lost)
-        if not self.has_unwritten():
+        if not self.needs_write():
             return Ready(None, None, (), None, messages, committed, apply_ack, reads, lost, changed, events)
-        # This is never more than what is durable: after a crash, this record may remain while the entries written with
-        # it are lost.
-        hard_state = HardState(self.term, self.vote, min(self.log.commit, self.log.durable))
+        hard_state = HardState(self.term, self.vote, self.log.storable_commit)
         snapshot, entries = self.unhanded_snapshot, self.log.unhanded()
         ack = self.hand_to_storage()
         return Ready(hard_state, snapshot, entries, ack, messages, committed, apply_ack, reads, lost, changed, events)
+
+    def needs_write(self) -> bool:
+        """Whether storage lacks something. Entries wait for a new commit index to be stored before they are applied."""
+        return self.has_unwritten() or self.log.handed_commit < self.log.storable_commit
 
     def hand_to_storage(self) -> WriteAck:
         """Puts everything unwritten into one numbered write."""
@@ -171,9 +173,10 @@ class Raft(Follower):
         self.unhanded_snapshot = None
         log = self.log
         log.handed = log.last
+        log.handed_commit = log.storable_commit
         self.write_number += 1
         waiting = log.pending_snapshot.index if log.pending_snapshot else 0
-        ack = WriteAck(self.write_number, self.term, log.last, log.last_term, waiting)
+        ack = WriteAck(self.write_number, self.term, log.last, log.last_term, waiting, log.handed_commit)
         self.writes_out.append(ack)
         self.write_ticks.append(self.ticks)
         return ack
@@ -188,11 +191,13 @@ class Raft(Follower):
     def written(self, ack: WriteAck) -> None:
         """The disk has this write and all earlier ones. Count it, and send the messages that depended on it.
 
-        That the write is finished is true in any term. But what an old one says about the log may no longer be true.
+        That the write is finished, and its commit index, are true in any term. But what an old write says about the
+        rest of the log may no longer be true.
         """
         while self.writes_out and self.writes_out[0].number <= ack.number:
             self.writes_out.popleft()
             self.write_ticks.popleft()
+        self.log.durable_commit = max(self.log.durable_commit, ack.commit)
         if self.is_stale_ack(ack):
             return
         self.written_term = ack.term

@@ -3,7 +3,10 @@
 Invariants, true between any two calls:
 
     base <= applied <= applying <= commit <= last          (a snapshot being installed jumps to its index)
-    durable <= handed <= last                              and nothing above `durable` is ever applied
+    applying <= durable_commit <= handed_commit <= durable <= handed <= last
+
+An entry is applied only when storage has both the entry and a commit index that includes it. So a member that restarts
+applies all that it had applied before, without a leader.
 
 All entries after `base` are in memory. Compaction keeps them few, because the replicated state is small. If the core
 had to wait for a disk to reply to AppendEntries, it would not be a pure function.
@@ -33,7 +36,7 @@ def _term_of(entry: Entry) -> int:
 
 
 class Log:
-    """Entries after a base, the newest snapshot, and the five positions described above."""
+    """Entries after a base, the newest snapshot, and the positions described above."""
 
     def __init__(
         self, snapshot: Snapshot | None, entries: Sequence[Entry], commit: int, founders: Members = _NOBODY
@@ -52,7 +55,7 @@ class Log:
         self.handed = self.durable = self.last
         if commit > self.last:
             raise CorruptState(f"commit index {commit} is stored but the log ends at {self.last}")
-        self.commit = max(commit, self.base)
+        self.commit = self.handed_commit = self.durable_commit = max(commit, self.base)
         self.applied = self.applying = self.base
         self.pending_snapshot: Snapshot | None = None
 
@@ -183,6 +186,12 @@ class Log:
         self.commit = index
         return True
 
+    @property
+    def storable_commit(self) -> int:
+        """The commit index for the next write. It includes only durable entries, because a crash may keep the index
+        and lose the entries that were written with it."""
+        return min(self.commit, self.durable)
+
     def unhanded(self) -> tuple[Entry, ...]:
         """Entries that storage does not have yet. They replace everything stored from their first index on."""
         return tuple(self.entries[self.handed - self.base :])
@@ -215,14 +224,13 @@ class Log:
             self.pending_snapshot = None
             # While it was pending, nothing after the old commit index was durable or applied.
             self.durable = self.applied = self.applying = index
+            self.handed_commit = self.durable_commit = index
 
     def next_committed(self, max_bytes: int) -> tuple[Entry, ...]:
-        """Entries that are committed and durable here, but not yet passed to the state machine."""
-        # If an entry were applied before it is durable here, it could be missing from the log after a restart, although
-        # the state machine already includes it.
+        """Entries that are stored as committed, but not yet passed to the state machine."""
         if self.pending_snapshot is not None:
             return ()
-        return self.slice(self.applying + 1, max_bytes, min(self.commit, self.durable))
+        return self.slice(self.applying + 1, max_bytes, self.durable_commit)
 
     def compact(self, snapshot: Snapshot, trailing: int) -> None:
         """Keep `snapshot` for members that are far behind, and forget entries more than `trailing` before it.

@@ -40,6 +40,8 @@ class WriteAck:
     last_index: int
     last_term: int
     snapshot_index: int
+    commit: int
+    """The commit index that this write stores."""
 
 
 @dataclass(frozen=True, slots=True)

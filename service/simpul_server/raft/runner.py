@@ -112,8 +112,10 @@ class Runner:
     # Start and stop
 
     def start(self, *, waits: bool = False) -> None:
-        """Take inputs from now on. Unless it `waits`, this member also begins to take part."""
+        """Apply the stored decisions, and take inputs from now on. Unless it `waits`, this member also begins to take
+        part."""
         self._loop = asyncio.get_running_loop()
+        self._schedule_iteration()
         if not waits:
             self.begin()
 
@@ -247,6 +249,9 @@ class Runner:
         if self.is_dead:
             return
         self._inputs.append((handler, arguments))
+        self._schedule_iteration()
+
+    def _schedule_iteration(self) -> None:
         if not self._iteration_is_due:
             self._iteration_is_due = True
             self._loop.call_soon(self._iterate)

@@ -203,7 +203,7 @@ class State:
         return isinstance(message, PROMISES) or self.term > self.written_term
 
     def has_unwritten(self) -> bool:
-        """Whether there is something that storage does not have yet."""
+        """Whether storage lacks something that a message may promise. No message promises the commit index."""
         return self.unwritten or self.log.handed < self.log.last or self.unhanded_snapshot is not None
 
     def is_undurable(self, number: int) -> bool:

@@ -96,12 +96,14 @@ def test_a_commit_index_moves_forwards_and_never_past_the_end() -> None:
     assert log.commit == 2
 
 
-def test_only_what_is_durable_here_is_applied() -> None:
+def test_only_durable_entries_are_stored_as_committed_and_only_those_are_applied() -> None:
     log = Log(None, log_of(1), 0)
     log.append((Entry(1, 2), Entry(1, 3)))
     log.commit_to(3)
-    assert [entry.index for entry in log.next_committed(1000)] == [1]
+    assert log.storable_commit == 1
     log.stable_to(2, 1)
+    assert (log.storable_commit, log.next_committed(1000)) == (2, ())
+    log.durable_commit = 2
     assert [entry.index for entry in log.next_committed(1000)] == [1, 2]
     log.applying = 1
     assert [entry.index for entry in log.next_committed(1000)] == [2]

@@ -174,12 +174,12 @@ async def test_a_restarted_member_does_not_disturb_its_leader(three: Three) -> N
     assert three.ones[leader].runner.leads()
 
 
-async def test_proposals_of_one_event_loop_iteration_share_one_write() -> None:
+async def test_proposals_of_one_event_loop_iteration_share_their_writes() -> None:
     one = await leading(alone())
     await one.runner.propose(b"first")
     before = len(one.disk.jobs)
     assert await asyncio.gather(*(one.runner.propose(b"x") for _ in range(50))) == list(range(2, 52))
-    assert len(one.disk.jobs) - before == 1
+    assert len(one.disk.jobs) - before == 2, "one for the entries, and one for the commit index"
     one.runner.stop()
 
 

@@ -62,6 +62,9 @@ def test_two_followers_commit_without_the_leaders_disk() -> None:
     assert world.hosts["n1"].machine == [], "nothing is applied that a restart would not find in the log"
     world.hosts["n1"].write_all()
     world.work("n1")
+    assert world.hosts["n1"].machine == [], "nor what a restart would not know to be committed"
+    world.hosts["n1"].write_all()
+    world.work("n1")
     assert world.hosts["n1"].machine == [b"a"]
 
 
@@ -155,7 +158,8 @@ def test_a_snapshot_is_acknowledged_when_it_is_durable_and_stops_applying_until_
     core.advance(_ack(more))
     done = core.ready()
     assert [message.match for message in done.messages if isinstance(message, AppendReply)] == [9, 10]
-    assert [entry.index for entry in done.committed] == [10]
+    core.advance(_ack(done))
+    assert [entry.index for entry in core.ready().committed] == [10]
 
 
 def test_a_slow_disk_is_not_a_hung_one() -> None:
@@ -223,6 +227,8 @@ def test_the_ack_of_a_terms_first_write_covers_nothing_replaced_since() -> None:
     assert replaced.entries == (Entry(2, 3),)
     core.advance(_ack(adopted))
     assert core.log.durable == 2
-    assert [entry.index for entry in (*replaced.committed, *core.ready().committed)] == [1, 2]
     core.advance(_ack(replaced))
+    stored = core.ready()
+    assert [entry.index for entry in stored.committed] == [1, 2]
+    core.advance(_ack(stored))
     assert [entry.index for entry in core.ready().committed] == [3]

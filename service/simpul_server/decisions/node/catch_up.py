@@ -14,7 +14,8 @@ from simpul_server.raft.peers.connection import request_once
 from simpul_server.raft.peers.network import Network
 
 PATH = "/raft/catch-up"
-DEADLINE_S = 0.5
+DEADLINE_S = 1.0
+"""Long enough for two slow writes: a node stores the entry, and then that it is committed."""
 
 
 class CatchUp:

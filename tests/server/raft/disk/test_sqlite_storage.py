@@ -7,7 +7,7 @@ import subprocess
 import sys
 import threading
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from dataclasses import replace
 from pathlib import Path
 from random import Random
@@ -29,6 +29,7 @@ from simpul_server.raft.disk.storage import (
 from simpul_server.raft.disk.writer import Writer
 from simpul_server.raft.members import Members
 from simpul_server.raft.messages import Entry, EntryKind, HardState, Snapshot
+from tests.harness.small_disk import fill, small_disk
 from tests.harness.support import ROOT, eventually
 
 MEMBERS = ("http://a", "http://b", "http://c")
@@ -416,3 +417,18 @@ def test_compaction_bounds_the_file(path: Path) -> None:
     storage.close()
     assert max(sizes[4:]) <= 1.2 * sizes[3]
     assert loaded(path).stored.entries == entries(5991, 6000, data=b"x" * 200)
+
+
+@pytest.mark.slow
+def test_commit_index_is_stored_on_a_full_disk_also_after_a_restart(tmp_path: Path) -> None:
+    identity = Identity("c", "n1", "n1", ("n1",), "disk")
+    with small_disk(tmp_path / "disk", 2) as disk:
+        with closing(Storage(disk / "raft")) as storage:
+            storage.load(identity)
+            storage.save([Save(HardState(1, None, 0), None, (Entry(1, 1), Entry(1, 2)))])
+            fill(disk)
+            storage.save([Save(HardState(1, None, 1), None, ())])
+        with closing(Storage(disk / "raft")) as storage:
+            assert storage.load(identity).stored.hard_state.commit == 1
+            fill(disk)
+            storage.save([Save(HardState(1, None, 2), None, ())])

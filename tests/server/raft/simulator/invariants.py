@@ -110,11 +110,19 @@ class Checker:
     # Life
 
     def on_start(self, member: Member, core: Raft) -> None:
-        """A member starts: nothing it was known to hold durably may be gone."""
+        """A member starts: nothing it was known to hold durably, or had applied, may be gone."""
         old = self.seen.get(member.id, Seen())
         self.seen[member.id] = Seen(term=core.term, commit=core.log.commit, applied=core.log.applied)
         self._require(core.log.commit <= self.max_committed, "commit", "{} starts past all commits", member.id)
         self._require(old.led_term <= core.term, "durable term", "{} forgot the term it led", member.id)
+        self._require(
+            core.log.commit >= old.applied,
+            "applied survives a restart",
+            "{} had applied {}, and starts with {}",
+            member.id,
+            old.applied,
+            core.log.commit,
+        )
 
     def on_new_disk(self, member: Member) -> None:
         """Its new disk promises nothing of what the old one did."""
@@ -390,6 +398,8 @@ class Checker:
         known = self.digests.setdefault(entry.index, machine.digest)
         self._require(known == machine.digest, "state machine safety", "{} at {}", member.id, entry.index)
         self._require(member.disk.holds(entry.index, entry.term), "applied is durable", "{}: {}", member.id, entry)
+        stored = member.disk.hard_state
+        self._require(stored.commit >= entry.index, "applied survives a restart", "{}: {}", entry, stored)
 
     def on_restore(self, member: Member, machine: Machine) -> None:
         """A state machine was replaced by a snapshot."""
