@@ -167,6 +167,11 @@ class TimedNode(HttpNode):
                 self._cluster.network.cut(self.node.name, other.name)
                 self._cluster.network.cut(other.name, self.node.name)
 
+    def reaches_other_nodes_again(self) -> None:
+        for other in self._cluster.nodes:
+            self._cluster.network.mend(self.node.name, other.name)
+            self._cluster.network.mend(other.name, self.node.name)
+
     def _begin(
         self, method: str, path: str, body: Any = None, headers: dict[str, str] | None = None
     ) -> asyncio.Task[Answer]:

@@ -35,6 +35,10 @@ class Leader(Protocol):
     def last_contact_s(self) -> float:
         """Send time of the last report that a leader acknowledged."""
 
+    @property
+    def has_caught_up(self) -> bool:
+        """Whether this process has applied all that was decided before it started."""
+
 
 class Keyring:
     def __init__(
@@ -131,8 +135,8 @@ class Keyring:
         else:
             key = self._machine.state.access_keys.get(credential.key_id)
             silent_s = steady_s() - self._leader.last_contact_s
-            if key is None and (silent_s > SILENT_S_MAX or not self._machine.state.cluster_id):
-                # This node's log is old or empty. KeyUnknown would keep the client from trying another node.
+            if key is None and (silent_s > SILENT_S_MAX or not self._leader.has_caught_up):
+                # This node's log may lack the key. KeyUnknown would keep the client from trying another node.
                 raise KeysUnconfirmed(silent_s=round(silent_s))
             if key is None or not hmac.compare_digest(credential.digest, key.digest):
                 raise KeyUnknown

@@ -27,6 +27,7 @@ class Cluster:
     def __init__(self, *, is_open: bool = False) -> None:
         self.machine = DecisionMachine()
         self.last_contact_s = steady_s()
+        self.has_caught_up = True
         self.keyring = Keyring(self.machine, [SECRET], is_open=is_open, leader=self)
         self.decide(commands.FoundCluster("c1"))
 
@@ -174,9 +175,10 @@ def test_keys_of_a_tenant_stay_within_its_prefix() -> None:
     assert cluster.decide(SetTenant("shop", "other/", 100, 10)).code == "field_invalid"
 
 
-def test_node_with_an_empty_or_old_log_does_not_call_a_key_unknown() -> None:
-    cut_off = Cluster()
+def test_node_with_a_possibly_old_log_does_not_call_a_key_unknown() -> None:
+    cut_off, restarted = Cluster(), Cluster()
+    restarted.has_caught_up = False
     cut_off.last_contact_s -= SILENT_S_MAX + 1
-    for keyring in (cut_off.keyring, Keyring(DecisionMachine(), [SECRET], is_open=False, leader=Cluster())):
+    for keyring in (cut_off.keyring, restarted.keyring):
         with pytest.raises(KeysUnconfirmed):
             keyring.access_of(header(Credential.make()))

@@ -39,6 +39,8 @@ class Delegation:
         self._steps_ms = (usual_ms, *_STEPS_MS)
         self.last_contact_s = self._started_at = steady_s()
         """Time when the last report was sent that a leader acknowledged."""
+        self.has_caught_up = False
+        """Whether this process has applied all that was decided before it started."""
         self._was_extended = False
         self._lowering: asyncio.Task[None] | None = None
         self._wanted: Counter[int] = Counter()
@@ -49,7 +51,9 @@ class Delegation:
         """Why there will be no further delegation: this node was removed from the cluster."""
 
     def extend(self, sent_at: float, delegation_ms: int) -> None:
-        """Extend the delegation after a leader has acknowledged the report sent at `sent_at`."""
+        """Extend the delegation after a leader has acknowledged the report sent at `sent_at`, and this node has
+        applied that leader's decisions."""
+        self.has_caught_up = True
         self.last_contact_s = max(self.last_contact_s, sent_at)
         self._was_extended = self._was_extended or delegation_ms > 0
         self.ends_at = max(self.ends_at, sent_at + delegation_ms / 1000)
