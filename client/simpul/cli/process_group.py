@@ -23,6 +23,7 @@ assert sys.platform != "win32"  # noqa: S101 - for mypy
 
 _STOP_SIGNALS = (signal.SIGTERM, signal.SIGINT, signal.SIGQUIT)
 FORWARDED = (*_STOP_SIGNALS, signal.SIGHUP, signal.SIGUSR1, signal.SIGUSR2, signal.SIGWINCH)
+_TERMINAL_SIGNALS = (signal.SIGINT, signal.SIGQUIT, signal.SIGHUP)
 _POLL_INTERVAL_S = 0.02
 _BROADCAST_WAIT_S = 0.2
 """How long a SIGTERM is held back, to learn whether its sender has sent it to the command, too."""
@@ -45,6 +46,8 @@ class ProcessGroup:
         self.has_ended = False
         self.stop_signal: int | None = None
         """The last signal that asked the command to stop. SIGHUP and SIGUSR1 may ask for a reload instead."""
+        self._was_lent_terminal = False
+        self._received_signals: set[int] = set()
         self._broadcast_at = -math.inf
         self._signalled_groups: set[int] = set()
         if OWNER_VARIABLE in os.environ:
@@ -85,6 +88,7 @@ class ProcessGroup:
         self._broadcast_at = time.monotonic()
 
     def _forward(self, number: int, _: FrameType | None) -> None:
+        self._received_signals.add(number)
         if number in _STOP_SIGNALS:
             self.stop_signal = number
         if number == signal.SIGTERM and self._is_broadcast():
@@ -109,12 +113,19 @@ class ProcessGroup:
         if self._terminal:
             self._terminal.stop_watching()
         # A wrapper script that a signal has ended leaves its service running.
-        if self.stop_signal or code < 0 or code - 128 in (*FORWARDED, signal.SIGKILL):
+        if self._was_stopped(code):
             self._wait_for_remaining_processes()
         self.has_ended = True
         if self._terminal:
             self._terminal.reclaim(self.id, code)
         return code if code >= 0 else 128 - code
+
+    def _was_stopped(self, code: int) -> bool:
+        """An exit code of 128 + N alone shows nothing: a script may pass on that of any program that it has run."""
+        if self.stop_signal or code < 0 or code - 128 in self._received_signals:
+            return True
+        # A terminal signals only the process group that it was lent to.
+        return self._was_lent_terminal and code - 128 in _TERMINAL_SIGNALS
 
     def _wait_for_remaining_processes(self) -> None:
         report_at = time.monotonic() + _REPORT_AFTER_S
@@ -142,6 +153,7 @@ class ProcessGroup:
                     time.sleep(_POLL_INTERVAL_S)
                 else:
                     wants_terminal = False
+                    self._was_lent_terminal = True
                     command_processes.signal_groups([self.id], signal.SIGCONT)
             elif not os.WIFSTOPPED(status):
                 if child == self.id:

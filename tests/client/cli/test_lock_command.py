@@ -151,6 +151,18 @@ def test_background_process_outlives_the_lock(sp, name, script, number, code):
         os.kill(service, signal.SIGUSR2)
 
 
+@pytest.mark.parametrize("code", [129, 137, 143])
+def test_own_exit_code_above_128_releases_the_lock_beside_a_background_service(sp, name, code):
+    lock = name()
+    with running("lock", lock, "--", "sh", "-c", f"nohup ./service & exit {code}") as process:
+        service, _ = pids(process, 2)
+        try:
+            wait_until(lambda: process.poll() or "is held until" in read_now(process.stderr), "the end of the script")
+            assert (process.poll(), runs(service), sp.lock(lock).locked()) == (code, True, False)
+        finally:
+            os.kill(service, signal.SIGUSR2)
+
+
 def test_zombie_in_the_process_group_does_not_keep_the_lock(name):
     with running("lock", name(), "--", "sh", "-c", "echo $$; exec sleep 600") as process:
         zombie = subprocess.Popen(["true"], process_group=pids(process, 1)[0])
