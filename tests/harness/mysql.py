@@ -31,5 +31,6 @@ def mysql_server() -> Iterator[int]:
             subprocess.run([*command, "--initialize-insecure"], check=True)
             command += ["--mysqlx=OFF"]
         command += [f"--port={port}", "--bind-address=127.0.0.1", f"--socket={folder}/socket"]
+        command += ["--log-bin=binlog", "--server-id=1", "--sync-binlog=0"]
         with serving([*command, f"--pid-file={folder}/pid", "--innodb-flush-log-at-trx-commit=0"], port):
             yield port

@@ -12,11 +12,23 @@ from simpul.outbox.rows import Row
 
 Result = TypeVar("Result")
 
+MYSQL = ("mysql", "mariadb")
 UNSAFE_ISOLATION = {
     "postgresql": ("REPEATABLE READ", "SERIALIZABLE"),
-    **dict.fromkeys(("mysql", "mariadb"), ("READ UNCOMMITTED", "SERIALIZABLE")),
+    **dict.fromkeys(MYSQL, ("READ UNCOMMITTED", "SERIALIZABLE")),
 }
-"""At these levels a relay would see uncommitted rows, or block or abort other transactions. It uses READ COMMITTED."""
+"""At these levels a relay would see uncommitted rows, or block or abort other transactions. It uses READ COMMITTED.
+On MySQL it also writes at that level, because REPEATABLE READ locks the gap of a row that another relay has deleted."""
+SET_READ_COMMITTED = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED"
+_ER_BINLOG_STMT_MODE_AND_ROW_ENGINE = 1665
+
+
+def is_refused_by_statement_log(error: Exception) -> bool:
+    """Whether an ORM's error is MySQL's refusal to write at READ COMMITTED with `binlog_format=STATEMENT`. A relay then
+    writes in autocommit mode, so that no lock outlasts its statement.
+    """
+    driver_error = error.__cause__ or error
+    return _ER_BINLOG_STMT_MODE_AND_ROW_ENGINE in (*driver_error.args[:1], getattr(driver_error, "errno", None))
 
 
 class Postponed(Exception):

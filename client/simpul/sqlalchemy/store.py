@@ -3,16 +3,24 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from contextlib import contextmanager, nullcontext
+from contextlib import closing, contextmanager, nullcontext
 from dataclasses import dataclass
 from typing import Any
 
 from sqlalchemy import Connection, Engine, String, Table, bindparam, case, select, text, type_coerce
+from sqlalchemy.exc import DBAPIError
 from sqlalchemy.util import greenlet_spawn
 
 from simpul.outbox.location import SCHEMA_QUERIES
 from simpul.outbox.rows import Row, grouped
-from simpul.outbox.store import UNSAFE_ISOLATION, Result, in_daemon_thread
+from simpul.outbox.store import (
+    MYSQL,
+    SET_READ_COMMITTED,
+    UNSAFE_ISOLATION,
+    Result,
+    in_daemon_thread,
+    is_refused_by_statement_log,
+)
 from simpul.sqlalchemy.connections import Connect
 
 
@@ -97,10 +105,16 @@ class SqlStore:
             self._text("id") == bindparam("row_id"),
             self.table.c.nonce == bindparam("row_nonce"),
         )
-        with self._transaction() as connection:  # relays lock rows in the same order
-            connection.execute(
-                statement, [values[row] | {"row_id": row.id, "row_nonce": row.nonce} for row in sorted(values)]
-            )
+        # Relays lock rows in the same order.
+        parameters = [values[row] | {"row_id": row.id, "row_nonce": row.nonce} for row in sorted(values)]
+        try:
+            with self._transaction(is_write=True) as connection:
+                connection.execute(statement, parameters)
+        except DBAPIError as error:
+            if not is_refused_by_statement_log(error):
+                raise
+            with self.connect(self.bind.engine) as connection, _mysql_autocommit(connection):
+                connection.execute(statement, parameters)
 
     def _text(self, column: str) -> Any:
         """MySQL takes text for its binary columns too."""
@@ -111,26 +125,45 @@ class SqlStore:
         return query if before is None else query.where(self.table.c.check_at <= before)
 
     @contextmanager
-    def _transaction(self) -> Iterator[Connection]:
-        with self._connection() as connection, nullcontext() if connection.in_transaction() else connection.begin():
-            yield connection
-
-    @contextmanager
-    def _connection(self) -> Iterator[Connection]:
+    def _transaction(self, *, is_write: bool = False) -> Iterator[Connection]:
         if isinstance(self.bind, Connection) and not self.bind.closed:
-            yield self.bind
+            with nullcontext() if self.bind.in_transaction() else self.bind.begin():
+                yield self.bind
             return
         with self.connect(self.bind.engine) as connection:
-            if connection.in_transaction():  # begun by a listener for `engine_connect`
-                yield connection
-                connection.commit()
-                return
-            level = connection.get_execution_options().get("isolation_level") or connection.default_isolation_level
-            is_unsafe = str(level).upper().replace("_", " ") in UNSAFE_ISOLATION.get(connection.dialect.name, ())
-            # The pool restores the level afterwards, but not the driver's autocommit.
-            if is_unsafe and getattr(connection.connection, "autocommit", False) is not True:
-                connection.execution_options(isolation_level="READ COMMITTED")
+            _choose_isolation(connection, is_write=is_write)
             yield connection
+            connection.commit()
+
+
+def _choose_isolation(connection: Connection, *, is_write: bool) -> None:
+    """See UNSAFE_ISOLATION. A listener for `engine_connect` may have begun a transaction."""
+    level = connection.get_execution_options().get("isolation_level") or connection.default_isolation_level
+    is_unsafe = str(level).upper().replace("_", " ") in UNSAFE_ISOLATION.get(connection.dialect.name, ())
+    if connection.dialect.name in MYSQL:
+        if is_unsafe or is_write:
+            # This applies to the next transaction only. The driver's cursor does not begin it.
+            connection.connection.commit()
+            with closing(connection.connection.cursor()) as cursor:
+                cursor.execute(SET_READ_COMMITTED)
+        return
+    # The pool restores the level afterwards, but not the driver's autocommit.
+    has_autocommit = getattr(connection.connection, "autocommit", False) is True
+    if is_unsafe and not has_autocommit and not connection.in_transaction():
+        connection.execution_options(isolation_level="READ COMMITTED")
+
+
+@contextmanager
+def _mysql_autocommit(connection: Connection) -> Iterator[None]:
+    previous = int(connection.exec_driver_sql("SELECT @@autocommit").scalar_one())
+    try:
+        connection.exec_driver_sql("SET autocommit = 1")
+        yield
+        connection.exec_driver_sql(f"SET autocommit = {previous}")
+        connection.commit()
+    except BaseException:
+        connection.invalidate()  # the program must not get it in this mode
+        raise
 
 
 def _decoded(value: str | bytes) -> str:

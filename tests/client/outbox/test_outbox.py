@@ -1,21 +1,27 @@
 """The guarantees of the outbox, for each ORM. The tests that cover the queries of a store run in every set-up."""
 
+import asyncio
 import json
 import logging
+import queue
 import threading
 import time
 from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
+from functools import partial
 from pathlib import Path
 from typing import Any
 from unittest import mock
 
+import pymysql
 import pytest
 import sqlalchemy
 from simpul import MessageUnknown, Reject, Simpul, SimpulError, current_job
 from simpul.aio.base_client import AsyncBaseClient
 from simpul.outbox import relay
+from simpul.outbox.rows import Row
 from simpul.tasks import jobs
 
 from tests.client.outbox.orms import DEFAULTS, AsyncSqlAlchemy, Django, Orm, Setup, SqlAlchemy, opened
@@ -23,6 +29,7 @@ from tests.client.outbox.setups import SERIALIZABLE, in_every_setup
 from tests.harness.support import DEADLINE_S, cluster, eventually, free_port, redis_server, wait_until
 
 DAY_S = 86400
+_SERIALIZABLE_SESSION = "SET SESSION TRANSACTION ISOLATION LEVEL SERIALIZABLE"
 once = pytest.mark.parametrize(("kind", "database"), [(SqlAlchemy, "sqlite")], indirect=True)
 """For what depends on neither the store nor the database."""
 Kind = Callable[..., Orm]
@@ -411,6 +418,76 @@ def test_relay_neither_runs_nor_waits_for_an_uncommitted_row(sp: Simpul, orm: Or
         orm.execute("SELECT 1")
         work_until_empty(sp, orm)
     assert (ran, state_of(sp, note.topic, uncommitted)) == (list(range(20)), None)
+
+
+@pytest.fixture(params=["ROW", "STATEMENT"])
+def _binlog_format(request: pytest.FixtureRequest, mysql: sqlalchemy.Engine) -> Iterator[None]:
+    with mysql.connect() as connection:
+        connection.exec_driver_sql(f"SET GLOBAL binlog_format = {request.param}, GLOBAL innodb_lock_wait_timeout = 1")
+        yield
+        connection.exec_driver_sql("SET GLOBAL binlog_format = DEFAULT, GLOBAL innodb_lock_wait_timeout = DEFAULT")
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("_binlog_format")
+@pytest.mark.parametrize("kind", [Django, SqlAlchemy], indirect=True)
+@pytest.mark.parametrize("database", ["mysql"], indirect=True)
+@pytest.mark.parametrize(
+    "setup",
+    [
+        pytest.param(Setup(engine={"isolation_level": level}, django={"OPTIONS": {"isolation_level": level}}), id=level)
+        for level in (None, "SERIALIZABLE")
+    ],
+)
+def test_enqueue_does_not_wait_for_a_stalled_relay_whose_rows_are_gone(sp: Simpul, orm: Orm, note: Any) -> None:
+    store, send = sp._relays[-1]._store, pymysql.Connection.query
+    ended = store.read(note.topic, orm.commit(note.call(1)), None)
+    gone = [Row(note.topic, id, "", 0) for id in ("!", "zzzz")]  # their gaps surround all other rows
+    stalls, resumes = queue.Queue[bool](), threading.Semaphore(0)
+
+    def send_and_stall(connection: pymysql.Connection, statement: str) -> int:
+        count = send(connection, statement)
+        if statement.startswith(("UPDATE", "DELETE")):
+            stalls.put(True)
+            resumes.acquire()
+        return count
+
+    async def change_rows() -> None:
+        await store.run(partial(store.postpone, note.topic, dict.fromkeys(gone, 1.0)))
+        await store.run(partial(store.delete, note.topic, [*gone, *ended]))
+
+    enqueued = []
+    with mock.patch.object(pymysql.Connection, "query", send_and_stall), ThreadPoolExecutor() as threads:
+        relaying = threads.submit(asyncio.run, change_rows())
+        relaying.add_done_callback(lambda _: stalls.put(False))
+        try:
+            while stalls.get(timeout=DEADLINE_S):
+                enqueued += orm.commit(note.call(2))
+                resumes.release()
+        finally:
+            resumes.release(5)
+        relaying.result()
+    assert (len(enqueued), orm.ids()) == (5, enqueued)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("_binlog_format")
+@pytest.mark.parametrize("kind", [SqlAlchemy], indirect=True)
+@pytest.mark.parametrize("database", ["mysql"], indirect=True)
+@pytest.mark.parametrize(
+    "setup",
+    [
+        Setup(engine={"connect_args": {"autocommit": is_on, "init_command": _SERIALIZABLE_SESSION}})
+        for is_on in (False, True)
+    ],
+    ids=["transactions", "autocommit"],
+)
+def test_relay_returns_a_mysql_connection_with_its_settings(sp: Simpul, orm: Any, note: Any, setup: Setup) -> None:
+    orm.commit_and_die(note.call(1))
+    work_until_empty(sp, orm)
+    with orm.engine.connect() as connection:
+        assert connection.get_isolation_level() == "SERIALIZABLE"
+        assert connection.exec_driver_sql("SELECT @@autocommit").scalar() == setup.engine["connect_args"]["autocommit"]
 
 
 @pytest.mark.slow

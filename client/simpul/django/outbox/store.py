@@ -10,7 +10,7 @@ from typing import Any
 
 from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
-from django.db import connections, transaction
+from django.db import DatabaseError, connections, transaction
 from django.db.models import Case, When
 
 from simpul import JobOptions, Simpul, TaskCall
@@ -20,7 +20,13 @@ from simpul.outbox.location import SCHEMA_QUERIES, LocationCheck
 from simpul.outbox.publishing import RowPublisher, described, warn_unpublished
 from simpul.outbox.relay import Relay, batches, check_blocking
 from simpul.outbox.rows import FIRST_CHECK_S, KEEP_S, Row, checked_keep, grouped, new_row
-from simpul.outbox.store import UNSAFE_ISOLATION, Result, in_daemon_thread
+from simpul.outbox.store import (
+    SET_READ_COMMITTED,
+    UNSAFE_ISOLATION,
+    Result,
+    in_daemon_thread,
+    is_refused_by_statement_log,
+)
 
 _NAME_LENGTH_MAX = 100
 
@@ -103,15 +109,17 @@ class DjangoStore:
                 connection.set_autocommit(True)
             if connection.vendor not in UNSAFE_ISOLATION:
                 return query()
-            with transaction.atomic(self._database):
-                # Django does not know PostgreSQL's default level.
-                if (
-                    connection.vendor == "postgresql"
-                    or str(connection.isolation_level).upper() in UNSAFE_ISOLATION["mysql"]
-                ):
-                    with connection.connection.cursor() as cursor:
-                        cursor.execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED")
-                return query()
+            try:
+                with transaction.atomic(self._database):
+                    # Django does not know the server's default level.
+                    if connection.vendor == "postgresql" or connection.isolation_level != "read committed":
+                        with connection.connection.cursor() as cursor:
+                            cursor.execute(SET_READ_COMMITTED)
+                    return query()
+            except DatabaseError as error:
+                if not is_refused_by_statement_log(error):
+                    raise
+            return query()
         finally:
             connections.close_all()
 
