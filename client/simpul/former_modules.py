@@ -58,7 +58,10 @@ _MOVED = {
 def pickled_by_former_name(kind: Class) -> Class:
     """Makes pickles of a moved class name its former module, so that 0.6.0 loads them during a deploy."""
     module = sys.modules[kind.__module__]
+    first_line = vars(kind).get("__firstlineno__")
     (kind.__module__,) = (former for former, name in _MOVED.items() if name == module.__name__)
+    if first_line is not None:  # `inspect.getsource` needs it since Python 3.13, and the assignment has deleted it
+        kind.__firstlineno__ = first_line  # type: ignore[attr-defined]
     # Annotations are resolved in the module of that name. Importing it here could deadlock with another thread.
     package, _, name = kind.__module__.rpartition(".")
     setattr(import_module(package), name, module)

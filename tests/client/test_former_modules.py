@@ -1,5 +1,6 @@
 """Pickles of earlier releases name the modules of that time."""
 
+import inspect
 import pickle
 from importlib import import_module
 from typing import get_type_hints
@@ -46,6 +47,7 @@ def test_new_pickle_of_a_moved_class_names_the_module_of_0_6_0(path: str) -> Non
     module, name = path.split(".")
     assert pickle.dumps(getattr(simpul, name), 0).startswith(f"csimpul.queue.{module}\n{name}\n".encode())
     assert get_type_hints(getattr(simpul, name))
+    assert f"class {name}" in inspect.getsource(getattr(simpul, name))
 
 
 def test_every_former_module_name_imports() -> None:
