@@ -11,6 +11,7 @@ from collections.abc import Callable
 
 from simpul_server.runtime import background
 from simpul_server.tls import handshake_check
+from simpul_server.tls.protocol import IS_TLS_SUPPORTED
 
 log = logging.getLogger("simpul.tls")
 
@@ -27,6 +28,11 @@ class Certificates:
     def __init__(self, certificate: str, key: str, nodes_ca: str = "") -> None:
         """The arguments are paths of PEM files. `nodes_ca` is the authority that signs the certificates of all nodes.
         Without it, nodes connect to each other without TLS. Raises CertificateError."""
+        if not IS_TLS_SUPPORTED:
+            raise CertificateError(
+                "TLS needs uvloop's SSLProtocol, which the installed uvloop lacks or has changed. Install the tested "
+                "version: pip install -c constraints.txt uvloop"
+            )
         self._files = certificate, key
         self.nodes_ca = nodes_ca
         self._seen = self._state()

@@ -7,10 +7,13 @@ connections that take too long.
 
 import asyncio
 import ssl
-from typing import Protocol, cast
+from typing import Any, Protocol, cast
 
-from uvloop.loop import SSLProtocol  # type: ignore[attr-defined]  # its types leave it out
+import uvloop.loop
 
+# uvloop does not document this class. If a release lacks it, nodes without TLS must still start.
+_SSLProtocol: Any = getattr(uvloop.loop, "SSLProtocol", object)
+IS_TLS_SUPPORTED = hasattr(_SSLProtocol, "_get_app_transport")
 UNLIMITED_S = 1e9
 _NEVER_FULL_BYTES = 1 << 30
 
@@ -32,7 +35,7 @@ class AboveTls(Protocol):
     def resume_writing(self) -> None: ...
 
 
-class TlsProtocol(SSLProtocol):  # type: ignore[misc]
+class TlsProtocol(_SSLProtocol):  # type: ignore[misc]
     """The TLS layer between a connection and the protocol above.
 
     uvloop's own version pauses the protocol above only when the TLS layer has too much data. Data that was passed on to
