@@ -106,7 +106,7 @@ def _celery_call(envelope: _Envelope) -> Call:
     try:
         body = msgspec.json.decode(encoded, type=_CeleryBody)
         args, kwargs = spaced(body.args), spaced(body.kwargs)
-    except ValueError:  # compressed, or of another serializer
+    except (ValueError, RecursionError):  # compressed, too deeply nested, or of another serializer
         args = kwargs = ""
     shown = headers.argsrepr or args, headers.kwargsrepr or kwargs
     parts = chain((headers.task, headers.id or "", *shown), map(unescaped, (args, kwargs)))

@@ -42,7 +42,7 @@ async def found(node: DirectNode, text: str, **more: Any) -> dict[str, str]:
         (celery(b"\x80", task="t", argsrepr="(4711,)", kwargsrepr="{'to': {'a': 1}}"), "t(4711, to={'a': 1})"),
         (celery([["secret"], {}, {}], task="t", argsrepr="<hidden>"), "t(<hidden>)"),
         (celery(job(1, a=2) | {"id": "x", "eta": None}), "fulfil(1, a=2)"),
-        (celery(b"[" * 100_000, task="t"), None),
+        (celery(b"[" * 100_000, task="t"), "t()"),
         (celery(b"not JSON"), None),
         ({"task": "paint", "room": 7}, None),
         ([1], None),
