@@ -4,9 +4,16 @@ VENV := .venv
 BIN := $(VENV)/bin
 LUA_DUMP := build/lua
 JS := client/js
-# PIP_CONSTRAINT, unlike -c, also holds for the build backend that pip fetches by itself.
-PIP_INSTALL := PIP_CONSTRAINT=constraints.txt $(BIN)/python -m pip install -qq --disable-pip-version-check -c constraints.txt
+PIP_INSTALL := tools/pip-install $(VENV) "$(MAKECMDGOALS)"
 SETS := pyproject.toml constraints.txt
+
+# If the command names another version of Python than the environment has, the environment is made again.
+ifeq ($(origin PYTHON),command line)
+version_of = $(shell $(1) -c 'import sys; print(sys.version_info[:2], sys.abiflags)' 2> /dev/null)
+ifneq ($(call version_of,$(PYTHON)),$(call version_of,$(BIN)/python))
+.PHONY: $(BIN)/python $(VENV)/.run $(VENV)/.test $(VENV)/.load
+endif
+endif
 
 # For the Redis that tools/get-redis installs, and what `make node` and `make bun` install.
 export PATH := $(CURDIR)/$(BIN):$(CURDIR)/build/node/bin:$(CURDIR)/build/bun/bin:$(PATH)
@@ -30,19 +37,11 @@ test: $(VENV)/.test redis js  ## The quick tests of every capability; ARGS="test
 test-slow: $(VENV)/.test $(VENV)/.load redis js  ## The other tests: long ones, and repeats on other versions of Redis; takes ARGS, too
 	@$(PYTEST) -n 4 -m slow $(ARGS)
 
-# The client's tests that depend on the interpreter: annotations, frames, contexts and asyncio.
-INTERPRETER_TESTS := deferred_annotations task_arguments payload name_templates decorators end_of_run exception_copy hooks job_context \
-	jobs reentry block_ends async_lock topic wording former_modules
-NEWEST := build/python-3.14
-test-newest-python: redis  ## The client's tests on Python 3.14; needs micromamba
-	@if command -v micromamba > /dev/null; then echo "test-newest-python"; $(MAKE) -s $(NEWEST)/.test \
-	&& $(NEWEST)/bin/python -m pytest -q -n 2 --dist loadfile $(foreach name,$(INTERPRETER_TESTS),$(shell find tests/client -name test_$(name).py)); \
+NEWEST := 3.14
+test-newest-python:  ## All of make test on Python 3.14, with Django 6; needs micromamba
+	@if command -v micromamba > /dev/null; then echo "test-newest-python"; $(MAKE) -s build/python-$(NEWEST) \
+	&& $(MAKE) -s test PYTHON="$(CURDIR)/build/python-$(NEWEST)/bin/python3" VENV=build/venv-$(NEWEST); \
 	else echo "$@: SKIPPED, there is no micromamba"; fi
-
-$(NEWEST)/.test: $(SETS)
-	@micromamba create -y -q -p $(CURDIR)/$(NEWEST) --override-channels -c conda-forge python=3.14 pip > /dev/null
-	@PIP_CONSTRAINT=constraints.txt $(NEWEST)/bin/python -m pip install -qq --disable-pip-version-check -c constraints.txt -e . \
-	pytest pytest-timeout pytest-xdist hypothesis django fastapi httpx2 rich sentry-sdk && touch $@
 
 test-all: test test-slow test-newest-python install-test  ## All tests
 
@@ -52,9 +51,11 @@ redis: | $(BIN)/python
 SERVERS := redis-6.2 redis-8 valkey-9
 servers: $(SERVERS:%=build/servers/%)  ## Install the oldest and the newest Redis and Valkey for the tests; needs micromamba
 
-build/python:
+build/python: PYTHON_VERSION := 3.11
+build/python-$(NEWEST): PYTHON_VERSION := $(NEWEST)
+build/python build/python-$(NEWEST):
 	@echo "installing python"; mkdir -p build
-	@micromamba create -y -q -p $(CURDIR)/$@ --override-channels -c conda-forge python=3.11 > build/python.log 2>&1 \
+	@micromamba create -y -q -p $(CURDIR)/$@ --override-channels -c conda-forge python=$(PYTHON_VERSION) > build/python.log 2>&1 \
 	|| { cat build/python.log; rm -rf $@; exit 1; }
 
 build/servers/%:
@@ -62,9 +63,9 @@ build/servers/%:
 	@micromamba create -y -q -p $@ --override-channels -c conda-forge $(subst -,-server=,$*) > build/servers.log 2>&1 \
 	|| { cat build/servers.log; rm -rf $@; exit 1; }
 
-check: test check-rest  ## What CI runs
+check: test test-newest-python check-rest  ## What CI runs
 
-check-rest: lint imports lua types js-lint test-slow test-newest-python install-test  ## All of that but make test
+check-rest: lint imports lua types js-lint test-slow install-test  ## All of that but the two runs of make test
 
 lint: $(VENV)/.test  ## ruff check and ruff format --check
 	@echo "lint"; $(BIN)/ruff check --quiet --output-format concise . && $(BIN)/ruff format --check --quiet .
@@ -179,8 +180,10 @@ clean:  ## Remove the virtual environment and caches; the data in .simpul stays
 
 # A stamp is newer than the files that decide what is installed, so nothing is installed twice.
 $(VENV)/bin/python:
+	@command -v $(PYTHON) > /dev/null || { echo "There is no $(PYTHON). Install it, or give a path: make $(MAKECMDGOALS) PYTHON=/path/to/python"; exit 1; }
+	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' || { echo "Simpul needs Python 3.11 or later: make $(MAKECMDGOALS) PYTHON=python3.13"; exit 1; }
+	@if [ -f $(VENV)/pyvenv.cfg ]; then echo "removing $(VENV), which has another Python"; rm -rf $(VENV); fi
 	@echo "making $(VENV) with $$($(PYTHON) --version)"
-	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' || { echo "Simpul needs Python 3.11 or later: make PYTHON=python3.12 ..."; exit 1; }
 	@$(PYTHON) -m venv $(VENV) || { echo "cannot make $(VENV): on Debian, apt-get install python3-venv"; rm -rf $(VENV); exit 1; }
 
 $(VENV)/.run: $(SETS) | $(VENV)/bin/python

@@ -25,7 +25,7 @@ jobs:
         include:
           - {python: "3.11", target: test}
           - {python: "3.11", target: servers bun check-rest}
-          - {python: "3.14", target: test-newest-python}
+          - {python: "3.14", target: test}
     steps:
       - uses: actions/checkout@v5
         with:

@@ -9,7 +9,8 @@ from simpul_server import __version__
 from tests.harness.support import ROOT
 from tests.install.metadata import CLIENT, WHOLE
 
-TESTED = dict(line.split("==") for line in (ROOT / "constraints.txt").read_text().split())
+PINS = [Requirement(line) for line in (ROOT / "constraints.txt").read_text().splitlines()]
+TESTED = {pin.name: str(pin.specifier).removeprefix("==") for pin in PINS if not pin.marker or pin.marker.evaluate()}
 NEEDED = [
     Requirement(one) for group in (WHOLE["dependencies"], *WHOLE["optional-dependencies"].values()) for one in group
 ]
