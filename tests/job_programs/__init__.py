@@ -11,6 +11,7 @@
     trial.py      runs one scenario, and injects its faults
     history.py    has the events of a trial
     model.py      checks them, with saga_rules.py. Both read them by delivery, from runs.py
+    families/     has scenarios and rules of its own, for the order of effects in sagas
 
 A seed decides the scenario, and events of the run trigger its faults. The order of concurrent events may still differ
 between two runs, so replay a rare failure with `--repeat`.

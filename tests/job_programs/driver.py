@@ -78,6 +78,9 @@ class Driver:
                 return False
         return True
 
+    def unfinished(self) -> list[str]:
+        return [job.name for job in self.pending.values()]
+
     async def record_final_states(self) -> None:
         for topic, job_id in {(run.topic, run.id) for run in self._history.find("run")}:
             state = "unknown"

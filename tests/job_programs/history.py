@@ -1,7 +1,8 @@
 """The events of a trial, in one file to which all its processes append. So their order respects cause and effect.
 
 from the interpreters, with the `receipt` of the delivery:
-    run          job, topic, id, parent, key, pid, worker, pool
+    run          job, topic, id, parent, owner, key, pid, worker, pool
+    life         token: the result of `begin`, which is the `owner` of its children and cleanups
     step         name: its effect begins
     step_end     name, outcome: done, fail, reject or interrupted
     wait, woke   name; and the value that the wait has returned
@@ -11,7 +12,11 @@ from the interpreters, with the `receipt` of the delivery:
     returned     the function has returned
     out_of_time  a step has ended after the time limit
     abandoned    the worker has logged that it no longer waits for a step
+    outlived     it has logged that a step or the function has outlasted the whole bound on running steps
+    unasked      text: it has logged that the job has returned without asking for stored steps
 from the proxy:
+    polling      worker: its first request for messages
+    delivered    receipts
     stored       receipt, name: the node has accepted the result of a step
     concluded    receipt, name: it has stored the last failure of a step, or a failure of children
     registered   receipt, name, id: it holds a cleanup
@@ -23,6 +28,7 @@ from the driver and the faults:
     enqueued, signalled, dead, lost, ended    id, and details
     redriven, skipped    id; and restart, or the reason
     final        id, state: of each job that has run, when the topics are drained
+    command      name, job, id, is_applied, skipped: of the operator of families. `drained` follows the last
     fault        name, and details. `room` follows `full`
     exited       pid: a process that held a lock is gone
     crash, hang  the trial ends early
@@ -30,6 +36,7 @@ from the driver and the faults:
 
 import json
 import time
+from collections import defaultdict
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -37,11 +44,16 @@ Event = SimpleNamespace
 """It has `kind`, `index`, and the fields of its kind."""
 
 
+def job_id_of(receipt: str) -> str:
+    return receipt.split(".", 3)[3]
+
+
 class History:
     def __init__(self, path: Path) -> None:
         self.path = path
         path.touch()
         self._events: list[Event] = []
+        self._by_kind = defaultdict[str, list[Event]](list)
         self._read_bytes = 0
 
     def add(self, kind: str, **fields: object) -> None:
@@ -56,11 +68,14 @@ class History:
                     if not line.endswith(b"\n"):
                         break
                     self._read_bytes += len(line)
-                    self._events.append(Event(**json.loads(line), index=len(self._events)))
+                    event = Event(**json.loads(line), index=len(self._events))
+                    self._events.append(event)
+                    self._by_kind[event.kind].append(event)
         return self._events
 
     def find(self, kind: str, **fields: object) -> list[Event]:
-        return [event for event in self.events() if event.kind == kind and fields.items() <= vars(event).items()]
+        self.events()
+        return [event for event in self._by_kind[kind] if fields.items() <= vars(event).items()]
 
     def count(self, kind: str, **fields: object) -> int:
         return len(self.find(kind, **fields))

@@ -39,6 +39,7 @@ def check(scenario: Scenario, history: History) -> list[Violation]:
         sagas.children_and_cleanups_are_enqueued_once,
         sagas.children_fail_for_a_reason,
         sagas.redrives_skip_for_a_reason,
+        model.replays_ask_for_all_stored_steps,
         model.trial_ends,
     )
     return [Violation(rule.__name__, text) for rule in rules for text in rule()]
@@ -210,7 +211,3 @@ class _Model(Rules):
         allowed["job"] = {job}
         if not result or result.keys() != allowed.keys() or any(result[name] not in allowed[name] for name in allowed):
             yield f"{job} has the result {result} instead of {allowed}"
-
-    def trial_ends(self) -> Iterator[str]:
-        yield from (f"the {crash.worker} worker has exited by itself" for crash in self._history.find("crash"))
-        yield from (f"no more progress, with the jobs {hang.pending}" for hang in self._history.find("hang"))

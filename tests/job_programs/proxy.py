@@ -22,6 +22,8 @@ Inject = Callable[[Fault, int, str | None], Awaitable[None]]
 
 _SLOW_STEP_S = 0.2
 """Time for a faulty worker to end the run too early. It decides what a trial finds, but cannot make it fail."""
+_HUNG_STEP_EXTENSIONS = 8
+"""They take at least twice the time limit. The worker of a saga keeps extending until the step ends."""
 _HOP_HEADERS = ("host", "connection", "content-length", "transfer-encoding", "keep-alive")
 _SETTLING = ("/queue/ack", "/queue/nack", "/queue/bury", "/queue/suspend")
 
@@ -84,7 +86,9 @@ class Proxy:
 
     async def _respond(self, request: web.BaseRequest, port: int, body: bytes, fields: dict[str, Any]) -> web.Response:
         receipt = fields.get("receipt") or fields.get("receipts", [None])[0]
-        faults = self._triggered(request.path, receipt)
+        if request.path == "/queue/consume" and not self._history.find("polling", worker=port):
+            self._history.add("polling", worker=port)
+        faults = self._triggered(request.path, receipt, fields.get("name"))
         for fault in faults:
             if not fault.after_request:
                 await self._strike(fault, request, port, receipt)
@@ -104,9 +108,9 @@ class Proxy:
                 await self._strike(fault, request, port, receipt)
         return response
 
-    def _triggered(self, path: str, receipt: str | None) -> list[Fault]:
+    def _triggered(self, path: str, receipt: str | None, name: str | None) -> list[Fault]:
         due = []
-        for fault in [fault for fault in self._skips_left if fault.path == path]:
+        for fault in [fault for fault in self._skips_left if fault.path == path and fault.step in (None, name)]:
             if fault.job is None or self._history.find("run", receipt=receipt, job=fault.job):
                 self._skips_left[fault] -= 1
                 due += [fault] * (self._skips_left[fault] == -1)
@@ -119,11 +123,11 @@ class Proxy:
         elif fault.kind in ("long_step", "hung_step"):
             self._history.add("fault", name=fault.kind, receipt=receipt)
             # The second extension is sent after the step's siblings have ended.
-            await self._hold_step(request, receipt, 2 if fault.kind == "long_step" else math.inf)
+            await self._hold_step(request, receipt, 2 if fault.kind == "long_step" else _HUNG_STEP_EXTENSIONS)
         else:
             await self._inject(fault, port, receipt)
 
-    async def _hold_step(self, request: web.BaseRequest, receipt: str | None, extensions: float) -> None:
+    async def _hold_step(self, request: web.BaseRequest, receipt: str | None, extensions: int) -> None:
         """Waits until the step is interrupted, its delivery has ended, or was extended this many more times."""
         count = partial(self._history.count, receipt=receipt)
         extensions += count("extending")
@@ -161,6 +165,8 @@ class Proxy:
             add("releasing", resource=request["resource"], token=request["token"])
         elif path == "/queue/extend":
             add("extending", receipt=receipt)
+        if receipts := [found["receipt"] for found in response.get("messages", [response]) if found.get("receipt")]:
+            add("delivered", receipts=receipts)
         if status >= 400:
             add("refused", receipt=receipt, path=path, code=response["code"])
         elif path == "/queue/step":

@@ -1,5 +1,6 @@
 """Groups the events of a history by delivery, for the rules of the model."""
 
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 from tests.job_programs.history import Event, History
@@ -54,7 +55,7 @@ class Run:
 
 
 class Rules:
-    """What all rules know of a trial."""
+    """What all rules know of a trial, and the rules for every kind of scenario."""
 
     def __init__(self, scenario: Scenario, history: History) -> None:
         self._scenario, self._history = scenario, history
@@ -68,6 +69,14 @@ class Rules:
             if run := runs.get(vars(event).get("receipt")):
                 run.events.append(event)
         self._runs = list(runs.values())
+
+    def trial_ends(self) -> Iterator[str]:
+        yield from (f"the {crash.worker} worker has exited by itself" for crash in self._history.find("crash"))
+        yield from (f"no more progress, with the jobs {hang.pending}" for hang in self._history.find("hang"))
+
+    def replays_ask_for_all_stored_steps(self) -> Iterator[str]:
+        """The programs are deterministic, so this warning is false, also for nested steps and the losers of races."""
+        yield from (unasked.text for unasked in self._history.find("unasked"))
 
     def _faults(self, name: str, **fields: object) -> list[Event]:
         return self._history.find("fault", name=name, **fields)

@@ -2,14 +2,16 @@
 
 step    runs `body`, then creates `batch` or sends `signal`, and then has its effect. The first executions end as
         `failures` says. A `slow` step outlasts its siblings. `padding` is added to the stored result. With
-        `attempts` and `backoff_ms`, it is a step of `retrying`
+        `attempts` and `backoff_ms`, it is a step of `retrying`. In TypeScript, it may be one that `ignores_abort`
+begin   stores a token that identifies the job until it is restarted
 sleep   for `ms`
 wait    for the signal of its name, or for `any` of several, for at most `ms`. `signals` says when each is sent: `early`
         before the job runs, `racing` when it reaches the wait, `late` when it is suspended there
 lock    runs `body` in the block of the lock `resource`
 group   runs `branches` concurrently. `gather` raises the first error and leaves the others running, `task_group`
         cancels them where the language can, and `race` continues after the first branch and ignores all values
-children    runs `jobs`, on the second topic if `elsewhere`. It uses `child` if `single`, and may `return_failures`
+children    runs `jobs`, on the second topic if `elsewhere`. It uses `child` if `single`, and may `return_failures`.
+            A job may have `options`, and is called `copies` times
 on_failure  stores a call of the only one of its `jobs`
 catch       runs `body`, and after a stored failure `undo`. Then it raises that failure if `is_saga`, or continues.
             With `any_error` it also catches errors that are not stored, which is a bug of the program
@@ -70,6 +72,7 @@ class Job:
     """Whether it is always redriven with `restart`, and not only when a plain redrive cannot help."""
     cancel_at: str | None = None
     """The driver cancels it during this endless sleep, which may be that of a child."""
+    ttl: float | None = None
 
     @property
     def argument(self) -> dict[str, Any]:
@@ -95,6 +98,10 @@ class Fault:
     """Whether the node has executed the request by then."""
     percent: int = 0
     """How full Redis becomes."""
+    step: str | None = None
+    """Only the effect of this step triggers it."""
+    target: str | None = None
+    """The job of a command, or the version of a deploy."""
 
 
 @dataclass(frozen=True)
@@ -106,6 +113,7 @@ class Scenario:
     outbox: str | None = None
     """The ORM. The first worker runs its relay."""
     outbox_caller_crashes: bool = False
+    keep_s: int | None = 3600
 
     @property
     def lease_s(self) -> float:
@@ -171,8 +179,9 @@ def generate(seed: int, *, on_release: bool = False) -> Scenario:
     return scenario
 
 
-def replay_command(seed: int, release: str | None = None) -> str:
-    return f"python -m tests.job_programs --seed {seed}" + (f" --release {release}" if release else "")
+def replay_command(seed: int, release: str | None = None, *, families: bool = False) -> str:
+    command = f"python -m tests.job_programs{' --families' * families} --seed {seed}"
+    return f"{command} --release {release}" if release else command
 
 
 class _Generator:

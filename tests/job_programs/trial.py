@@ -60,37 +60,32 @@ class Servers:
 
 
 @contextmanager
-def servers(folder: Path, release: str) -> Iterator[Servers]:
-    with redis_server(folder / "redis") as redis, running([NodeProcess(folder / "node", redis.url)]) as (node,):
-        yield Servers(redis, node, Release(release, folder))
-
-
-def run(scenario: Scenario, shared: Servers, folder: Path) -> tuple[list[model.Violation], History]:
-    """The history and the logs of the workers stay in `folder`."""
-    if any(worker.kind == "typescript" for worker in scenario.workers):
-        built()
-    folder.mkdir(parents=True, exist_ok=True)
-    history = History(folder / "history.jsonl")
-
-    async def main() -> None:
-        async with AsyncSimpul(shared.node.url, timeout=HANG_S) as sp:
-            await Trial(scenario, shared, history, sp).run()
-
-    asyncio.run(main())
-    return model.check(scenario, history), history
+def servers(folder: Path, commit: str, *, has_old_node: bool = False) -> Iterator[Servers]:
+    release = Release(commit, folder)
+    with redis_server(folder / "redis") as redis:
+        node = NodeProcess(folder / "node", redis.url)
+        with running([release.install(node) if has_old_node else node]):
+            yield Servers(redis, node, release)
 
 
 class Trial:
+    driver_class = Driver
+
     def __init__(self, scenario: Scenario, shared: Servers, history: History, sp: AsyncSimpul) -> None:
         self._scenario, self._servers, self._history, self._sp = scenario, shared, history, sp
         self._redis = shared.redis.kept_client()
         self._database = history.path.with_name("outbox.sqlite3")
-        self._driver = Driver(scenario, history, sp, shared.node, self._database)
+        self._driver = self.driver_class(scenario, history, sp, shared.node, self._database)
         self._topic = self._driver.topic
         self._proxy = Proxy(scenario, history, shared.node.url, self._inject)
         self._workers: dict[int, tuple[Worker, subprocess.Popen[bytes]]] = {}
         """By their port at the proxy."""
         self._retired: set[int] = set()
+        self._version: str | None = None
+        """How a deploy has changed the code of the workers that start now."""
+
+    def violations(self) -> list[model.Violation]:
+        return model.check(self._scenario, self._history)
 
     async def run(self) -> None:
         try:
@@ -127,8 +122,8 @@ class Trial:
             if progress != (progress := self._progress()):
                 progress_at = time.monotonic()
             elif time.monotonic() - progress_at > HANG_S:
-                return self._history.add("hang", pending=[job.name for job in self._driver.pending.values()])
-            elif time.monotonic() - progress_at > _FAIL_FAST_S and model.check(self._scenario, self._history):
+                return self._history.add("hang", pending=self._driver.unfinished())
+            elif time.monotonic() - progress_at > _FAIL_FAST_S and self.violations():
                 return None
             await self._until_next_event()
 
@@ -165,6 +160,8 @@ class Trial:
             "topic": self._topic.name,
             "topics": [topic.name for topic in self._driver.topics],
             "task": TASK,
+            "version": self._version,
+            "keep_s": self._scenario.keep_s,
             "lease_s": self._scenario.lease_s,
             "timeout_s": 2 * HANG_S,
             "history": str(self._history.path),
@@ -289,3 +286,21 @@ class Trial:
 
     def _knows_limit(self) -> bool:
         return metric(self._servers.node, "simpul_store_memory_ratio") > 0
+
+
+def run(
+    scenario: Scenario, shared: Servers, folder: Path, trial_class: type[Trial] = Trial
+) -> tuple[list[model.Violation], History]:
+    """The history and the logs of the workers stay in `folder`."""
+    if any(worker.kind == "typescript" for worker in scenario.workers):
+        built()
+    folder.mkdir(parents=True, exist_ok=True)
+    history = History(folder / "history.jsonl")
+
+    async def main() -> list[model.Violation]:
+        async with AsyncSimpul(shared.node.url, timeout=HANG_S) as sp:
+            trial = trial_class(scenario, shared, history, sp)
+            await trial.run()
+            return trial.violations()
+
+    return asyncio.run(main()), history

@@ -8,7 +8,16 @@ from urllib.request import urlopen
 
 from simpul import Simpul
 
-from tests.job_programs.workers.reporting import SETTINGS, Run, Values, caught_by, merged, seconds_of, step_result
+from tests.job_programs.workers.reporting import (
+    SETTINGS,
+    Run,
+    Values,
+    caught_by,
+    merged,
+    register,
+    seconds_of,
+    step_result,
+)
 
 sp = Simpul(SETTINGS["url"], timeout=SETTINGS["timeout_s"])
 if SETTINGS["outbox"] == "sqlalchemy":
@@ -22,15 +31,20 @@ def _interpret(argument: dict[str, Any]) -> Values:
     return run.returned(sequence(run, argument["program"]))
 
 
-_options = {"name": SETTINGS["task"], "keep": 3600, "time_limit": SETTINGS["time_limit_s"], "concurrency": 3}
-TASKS = {
-    name: sp.task(sp.topic(name, visibility=SETTINGS["lease_s"]), **_options)(_interpret) for name in SETTINGS["topics"]
-}
+def _with_new_argument(argument: dict[str, Any], added_by_deploy: bool) -> Values:
+    raise AssertionError("no job has this argument")
+
+
+TASKS = register(sp, _interpret, _with_new_argument)
 interpret = TASKS[SETTINGS["topic"]]
 
 
 def sequence(run: Run, program: list[dict[str, Any]]) -> Values:
     return merged([OPERATIONS[operation["op"]](run, operation) for operation in program])
+
+
+def begin(run: Run, operation: dict[str, Any]) -> Values:
+    return run.began(run.job.step(operation["name"], run.begin_function()))
 
 
 def step(run: Run, operation: dict[str, Any]) -> Values:
@@ -108,4 +122,4 @@ def catch(run: Run, operation: dict[str, Any]) -> Values:
 
 
 OPERATIONS = {"step": step, "sleep": sleep, "wait": wait_for, "lock": lock, "group": group}
-OPERATIONS |= {"children": children, "on_failure": on_failure, "catch": catch}
+OPERATIONS |= {"begin": begin, "children": children, "on_failure": on_failure, "catch": catch}

@@ -6,12 +6,15 @@ import { currentJob, JobFailed, Reject, Simpul, StepFailed } from "../../../clie
 
 const settings = JSON.parse(process.env.JOB_PROGRAMS);
 const { topic, topics, task, url, worker } = settings;
-const leaseMs = settings.lease_s * 1000;
+const toMs = (seconds) => (seconds ? seconds * 1000 : undefined);
+const leaseMs = toMs(settings.lease_s);
 const sp = new Simpul({ urls: url, timeoutMs: settings.timeout_s * 1000, log: { warn } });
 
 function warn(text) {
   console.warn(text);
   if (text.includes("continues without them")) report({ job: currentJob() }, "abandoned");
+  if (/has waited \d\d+ s/.test(text)) report({ job: currentJob() }, "outlived");
+  if (text.includes("never asked for")) report({ job: {} }, "unasked", { text });
 }
 
 function report({ job }, kind, fields) {
@@ -23,7 +26,7 @@ async function interpret(argument) {
   const job = currentJob();
   const run = { job, argument };
   const place = { pid: process.pid, worker, pool: settings.kind, topic: job.topic, parent: argument.parent ?? null };
-  report(run, "run", { job: argument.name, id: job.id, key: job.key ?? null, ...place });
+  report(run, "run", { job: argument.name, id: job.id, key: job.key ?? null, owner: argument.owner ?? null, ...place });
   const values = await sequence(run, argument.program);
   report(run, "returned");
   return { ...values, job: argument.name };
@@ -35,14 +38,14 @@ async function sequence(run, program) {
   return values;
 }
 
-async function effect(run, name) {
+async function effect(run, name, ignoresAbort) {
   const { signal, receipt } = run.job;
   signal.throwIfAborted(); // a worker waits only briefly for a step that ignores it
   let outcome = "interrupted";
   report(run, "step", { name });
   try {
     const query = new URLSearchParams({ receipt, name });
-    outcome = await (await fetch(`${url}/step?${query}`, { signal })).text();
+    outcome = await (await fetch(`${url}/step?${query}`, ignoresAbort ? {} : { signal })).text();
   } finally {
     report(run, "step_end", { name, outcome });
     if (signal.reason?.code === "time_limit_exceeded") report(run, "out_of_time");
@@ -59,9 +62,13 @@ function createBatch(run, id, { members, then }) {
   return sp.call("/queue/batch", { topic, id, messages: members.map(message), then: message(then) });
 }
 
-function callsOf({ job }, { jobs, elsewhere }) {
-  const tasks = sp.tasks(elsewhere ? topics[1] : job.topic, { keepMs: 3_600_000 });
-  return jobs.map((argument) => tasks.call(task, [{ ...argument, parent: job.id }]));
+function callsOf({ job, token = null }, { jobs, elsewhere, copies = 1 }) {
+  const tasks = sp.tasks(elsewhere ? topics[1] : job.topic, { keepMs: toMs(settings.keep_s) });
+  const calls = jobs.map((argument) => {
+    const { key, ttl } = argument.options ?? {};
+    return tasks.call(task, [{ ...argument, parent: job.id, owner: token }], { key, ttlMs: toMs(ttl) });
+  });
+  return Array(copies).fill(calls).flat();
 }
 
 async function reportOutcome(run, name, results) {
@@ -77,12 +84,18 @@ async function reportOutcome(run, name, results) {
 }
 
 const operations = {
-  async step(run, { name, body = [], batch, signal, padding = 0, attempts, backoff_ms: backoffMs }) {
+  async begin(run, { name }) {
+    const { token } = await run.job.step(name, () => ({ token: run.job.receipt }));
+    run.token = token;
+    report(run, "life", { token });
+  },
+
+  async step(run, { name, body = [], batch, signal, padding = 0, attempts, backoff_ms: backoffMs, ignores_abort }) {
     const stored = (attempts ? run.job.retrying({ attempts, backoffMs }) : run.job).step(name, async () => {
       const values = await sequence(run, body);
       if (batch) await createBatch(run, name, batch);
       if (signal) await sp.job(topic, run.argument.parent).signal(signal, `data of ${signal}`);
-      await effect(run, name);
+      await effect(run, name, ignores_abort);
       return { values: { ...values, [name]: `result of ${name}` }, padding: "x".repeat(padding) };
     });
     if (attempts)
@@ -153,7 +166,9 @@ const operations = {
   },
 };
 
-const timeLimitMs = settings.time_limit_s ? settings.time_limit_s * 1000 : undefined;
+const timeLimitMs = toMs(settings.time_limit_s);
+// This client checks neither arguments nor results, so every deploy renames the task.
+const deployedName = settings.version ? "renamed" : task;
 for (const name of topics)
-  sp.tasks(name).worker({ [task]: interpret }, { concurrency: 3, visibilityMs: leaseMs, timeLimitMs });
+  sp.tasks(name).worker({ [deployedName]: interpret }, { concurrency: 3, visibilityMs: leaseMs, timeLimitMs });
 await sp.runWorkers();

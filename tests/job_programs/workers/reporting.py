@@ -3,8 +3,10 @@
 import json
 import logging
 import os
-from collections.abc import Iterator
+import re
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
@@ -24,13 +26,39 @@ class PlannedFailure(Exception):
     pass
 
 
-def _report_abandoned_steps(record: logging.LogRecord) -> bool:
-    if "continues without them" in record.getMessage():
+@dataclass
+class Life:
+    """The result of `begin`."""
+
+    token: str
+
+
+@dataclass
+class ChangedLife(Life):
+    added_by_deploy: bool
+
+
+def register(sp: Any, function: Callable[..., Any], with_new_argument: Callable[..., Any]) -> dict[str, Any]:
+    """The task of each topic, in the version that is deployed."""
+    name = "renamed" if SETTINGS["version"] == "renamed_task" else SETTINGS["task"]
+    deployed = with_new_argument if SETTINGS["version"] == "new_argument" else function
+    options = {"name": name, "keep": SETTINGS["keep_s"], "time_limit": SETTINGS["time_limit_s"], "concurrency": 3}
+    topics = [sp.topic(topic, visibility=SETTINGS["lease_s"]) for topic in SETTINGS["topics"]]
+    return {topic.name: sp.task(topic, **options)(deployed) for topic in topics}
+
+
+def _report_warnings(record: logging.LogRecord) -> bool:
+    text = record.getMessage()
+    if "continues without them" in text:
         history.add("abandoned", receipt=current_job().message.receipt)
+    if re.search(r"has waited \d\d+ s", text):
+        history.add("outlived", receipt=current_job().message.receipt)
+    if "never asked for" in text:
+        history.add("unasked", text=text)
     return True
 
 
-logging.getLogger("simpul").addFilter(_report_abandoned_steps)
+logging.getLogger("simpul").addFilter(_report_warnings)
 
 
 class Run:
@@ -38,12 +66,27 @@ class Run:
 
     def __init__(self, argument: dict[str, Any]) -> None:
         self.job, self.argument = current_job(), argument
+        self._token: str | None = None
         place = {"pid": os.getpid(), "worker": SETTINGS["worker"], "pool": SETTINGS["kind"]}
-        place |= {"topic": self.job.topic, "parent": argument.get("parent")}
+        place |= {"topic": self.job.topic, "parent": argument.get("parent"), "owner": argument.get("owner")}
         self.report("run", job=argument["name"], id=self.job.id, key=self.job.key, **place)
 
     def report(self, kind: str, **fields: object) -> None:
         history.add(kind, receipt=self.job.message.receipt, **fields)
+
+    def begin_function(self) -> Callable[[], Life]:
+        def original() -> Life:
+            return Life(self.job.message.receipt)
+
+        def changed() -> ChangedLife:
+            return ChangedLife(self.job.message.receipt, added_by_deploy=True)
+
+        return changed if SETTINGS["version"] == "new_result_field" else original
+
+    def began(self, life: Life) -> Values:
+        self._token = life.token
+        self.report("life", token=life.token)
+        return {}
 
     def step_query(self, name: str) -> dict[str, str]:
         return {"receipt": self.job.message.receipt, "name": name}
@@ -103,7 +146,9 @@ class Run:
 
     def calls(self, tasks: dict[str, Any], operation: dict[str, Any]) -> list[Any]:
         task = tasks[SETTINGS["topics"][1] if "elsewhere" in operation else self.job.topic]
-        return [task.call(job | {"parent": self.job.id}) for job in operation["jobs"]]
+        origin = {"parent": self.job.id, "owner": self._token}
+        calls = [task.options(**job.get("options", {})).call(job | origin) for job in operation["jobs"]]
+        return calls * operation.get("copies", 1)
 
     @contextmanager
     def reporting_outcome(self, operation: dict[str, Any]) -> Iterator[list[Any]]:
