@@ -27,9 +27,9 @@
 --   VERSION_MISMATCH index version:digits: the key has this version, 0 = it does not exist
 --   VALUE_NOT_INTEGER index: the value is not an integer, or the sum has more than 53 bits
 -- Complexity: O(n log m) with n operations, at most 16, on sets of m; wakes at most 1000 consumers of each topic
---- @use cache/lib/add_to_integer, cache/lib/entry, cache/lib/key_index, lib/clock, lib/counter_loss, lib/fence
---- @use lib/idempotency, lib/tokens, lock/lib/hold, queue/lib/ending, queue/lib/queue, queue/lib/receipt, queue/lib/record
---- @use lib/memory, queue/lib/store, queue/lib/waiting_consumers
+--- @use cache/lib/add_to_integer, cache/lib/entry, cache/lib/key_index, lib/clock, lib/counter_loss, lib/fence, lib/idempotency
+--- @use lib/memory, lib/tokens, lock/lib/hold, queue/lib/delivery/ending, queue/lib/delivery/receipt
+--- @use queue/lib/delivery/waiting_consumers, queue/lib/publishing/store, queue/lib/storage/queue, queue/lib/storage/record
 local found = redis.call("MGET", KEYS.fence, KEYS.versions)
 local early_reply = refuse_fence(found[1], ARGV.fence) or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then

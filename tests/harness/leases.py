@@ -36,4 +36,4 @@ def expire_deliveries(redis: "RedisServer", topic: str, within_s: float) -> None
                 client.zadd(key, {message_id: now_ms}, xx=True)
             prefix = key.decode().removesuffix(f"inflight:{topic}")
             client.zadd(f"{prefix}due", {f"{prefix}ready:{topic}": now_ms})
-            client.publish(prefix.partition("{")[0] + "wake", f"@{prefix}due")  # as lua/queue/lib/due.lua does
+            client.publish(prefix.partition("{")[0] + "wake", f"@{prefix}due")  # as lua/queue/lib/storage/due.lua does

@@ -25,6 +25,7 @@ from simpul_server.queue.dead_letters import dead_letter_moves
 from simpul_server.queue.delivery import consume
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.durability import barrier
+from simpul_server.store.lua_build import bundle
 from simpul_server.store.scripts import scripts, withdrawals
 from tests.simulator.forks import in_fork
 from tests.simulator.patches import Edit, before, constants, function, never, replace, replace_in_lua, text
@@ -196,8 +197,8 @@ def _error_is_refusal() -> None:
         "lock/lib/wait_queue",
         "lock/lib/turns",
         "lock/lib/events",
-        "queue/lib/due",
-        "queue/lib/waiting_consumers",
+        "queue/lib/storage/due",
+        "queue/lib/delivery/waiting_consumers",
         "cache/lib/entry",
     )
     replace_in_lua(dict.fromkeys(names, lambda source: source.replace("pcall(", "call(")))
@@ -206,7 +207,7 @@ def _error_is_refusal() -> None:
 @_known_bug("receipts of before a restart of Redis are refused")
 def _old_receipts() -> None:
     refuse = "if delivery ~= '' and generation ~= current_generation then return RECEIPT_SUPERSEDED end"
-    replace_in_lua({"queue/lib/receipt": before("check_receipt", refuse)})
+    replace_in_lua({"queue/lib/delivery/receipt": before("check_receipt", refuse)})
 
 
 @_known_bug("a consumer that goes away hides its messages")
@@ -240,8 +241,10 @@ def _sent_twice() -> None:
 
 
 def _in_lua(name: str, **edits: Edit) -> None:
-    """Add a bug that edits modules of lua/queue/lib."""
-    KNOWN_BUGS.append(KnownBug(name, lambda: replace_in_lua({f"queue/lib/{one}": edits[one] for one in edits})))
+    """Add a bug that edits modules of lua/queue/lib, which are named without their folder."""
+    root = bundle.sources_dir()
+    paths = {path.stem: f"queue/lib/{path.parent.name}/{path.stem}" for path in root.glob("queue/lib/*/*.lua")}
+    KNOWN_BUGS.append(KnownBug(name, lambda: replace_in_lua({paths[module]: edits[module] for module in edits})))
 
 
 _in_lua("jobs: a result is not stored", job=before("end_job", "result = nil"))

@@ -8,7 +8,7 @@
 --   OK settings:bytes: all current settings, packed
 --   TOPIC_IN_USE why:text: refused: the change would harm existing messages
 -- Complexity: O(log f) with f in flight; wakes at most 1000
---- @use lib/idempotency, queue/lib/due, queue/lib/queue, queue/lib/waiting_consumers
+--- @use lib/idempotency, queue/lib/delivery/waiting_consumers, queue/lib/storage/due, queue/lib/storage/queue
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then

@@ -10,11 +10,11 @@
 --   OK more member:bytes place:text now_ms? messages[id:text score:text record:bytes expires_at:digits delivered:bytes reason:text
 --     has_turn follows_batch job:bytes result:bytes progress:bytes traceback:text journal?:bytes]: more = 1 if a page follows,
 --     and the arguments for it. score: the time that belongs to the part. has_turn = 1 if the message is claimed or held back.
---     The other values are described in queue/lib/record; each may be empty
+--     The other values are described in queue/lib/storage/record; each may be empty
 -- Complexity: O(n log m) with n messages in a page, at most 100, and m messages of the queue; O(m / 100) to find a place in
 --   the list. Reads up to 1 MiB and one more message
 -- Retry: read-only
---- @use lib/clock, queue/lib/job, queue/lib/journal, queue/lib/record
+--- @use lib/clock, queue/lib/jobs/job, queue/lib/steps/journal, queue/lib/storage/record
 local part, last, place = ARGV.part, ARGV.member, ARGV.place
 local page_max, scan_max, bytes_max = 100, 1000, 1048576
 local sets = {

@@ -5,10 +5,10 @@
 --   offset: number of messages to skip
 --   limit: maximum number of messages, at most 1000
 -- Replies:
---   OK ids:text[] jobs:bytes[] total: the job_field of each id (see queue/lib/record), and the number of finished messages
+--   OK ids:text[] jobs:bytes[] total: the job_field of each id (see queue/lib/storage/record), and the number of finished messages
 -- Complexity: O(log m + n) with m finished messages and n = limit
 -- Retry: read-only
---- @use queue/lib/count, queue/lib/job, queue/lib/record
+--- @use queue/lib/delivery/count, queue/lib/jobs/job, queue/lib/storage/record
 local total = count_finished(KEYS.expiring)
 local count = math.min(ARGV.limit, 1000, total - ARGV.offset)
 if count <= 0 then

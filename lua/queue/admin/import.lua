@@ -7,15 +7,16 @@
 -- ARGV:
 --   messages: packed, each by name: id, data, state (ready, delayed, dead or finished), published_ms, priority, expires_at,
 --     key, headers; at_ms: when it is due, when it died, or until when it is kept. If it has them: attempts, consumer,
---     delivered_ms, error; reason, traceback, job, result, progress, journal as in queue/lib/record
+--     delivered_ms, error; reason, traceback, job, result, progress, journal as in queue/lib/storage/record
 --   reserves?: as in queue.publish; queue.release_reserves can take them away again
 -- Replies:
 --   OK stored[]: for each message 1; 0 when it is there already; -1 when another message has its id; -2 when it has expired.
 --     At the read budget only the first ones have a value: call again for the others
 -- Complexity: O(n log m) with n messages, at most 100, and m messages of the queue
---- @use lib/idempotency, limits, queue/lib/due, queue/lib/job, queue/lib/message, queue/lib/queue, queue/lib/read_budget
---- @use queue/lib/ending, queue/lib/journal
---- @use queue/lib/cleanup, queue/lib/import_reserves, queue/lib/record, queue/lib/memory_reserve, queue/lib/waiting_consumers
+--- @use lib/idempotency, limits, queue/lib/delivery/ending, queue/lib/delivery/waiting_consumers, queue/lib/jobs/cleanup
+--- @use queue/lib/jobs/job, queue/lib/steps/journal, queue/lib/storage/due, queue/lib/storage/import_reserves
+--- @use queue/lib/storage/memory_reserve, queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/read_budget
+--- @use queue/lib/storage/record
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then

@@ -3,12 +3,12 @@
 -- KEYS: fence messages ready delayed inflight settings urgent ordering_queue removed waiting_consumers dead flow expiring
 -- Replies:
 --   OK ready delayed inflight oldest_age_ms dead waiting waiting_consumers expired dropped settings:bytes errors:bytes
---     longest_delivery_ms? ready_after_ms? finished?: the values described in queue/lib/count; expired and dropped count the
---     messages removed for these reasons since the topic was first used; errors as described in queue/lib/last_errors, empty if
---     there are none
+--     longest_delivery_ms? ready_after_ms? finished?: the values described in queue/lib/delivery/count; expired and dropped count
+--     the messages removed for these reasons since the topic was first used; errors as described in queue/lib/storage/last_errors,
+--     empty if there are none
 -- Complexity: O(log m) with m delayed or in flight
 -- Retry: read-only
---- @use lib/clock, queue/lib/count
+--- @use lib/clock, queue/lib/delivery/count
 local queue, now_ms = KEYS.queue, redis_now_ms()
 local reply, _, after_ms = count_messages(queue, now_ms)
 table.insert(reply, 1, OK)

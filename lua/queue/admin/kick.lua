@@ -16,8 +16,9 @@
 --     If the call stopped at the read budget or a job cannot resume: how many of the chosen messages it did not reach, how many of
 --     the others stayed in their state, and the id and reason of each such job
 -- Complexity: O(n log m) with n messages, at most 1000, and m in the state
---- @use lib/idempotency, lib/memory, limits, queue/lib/message, queue/lib/queue, queue/lib/read_budget, queue/lib/record
---- @use queue/lib/cleanup, queue/lib/journal, queue/lib/journal_failures, queue/lib/redrive, queue/lib/waiting_consumers
+--- @use lib/idempotency, lib/memory, limits, queue/lib/delivery/waiting_consumers, queue/lib/jobs/cleanup, queue/lib/jobs/redrive
+--- @use queue/lib/steps/journal, queue/lib/steps/journal_failures, queue/lib/storage/message, queue/lib/storage/queue
+--- @use queue/lib/storage/read_budget, queue/lib/storage/record
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then

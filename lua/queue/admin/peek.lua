@@ -11,11 +11,12 @@
 --   OK next messages[id:text at_ms:digits delivered:bytes record:bytes reason:text traceback?:text job?:bytes] now_ms
 --     states?:array journals?:array: next is the offset of the following page, -1 at the end; at_ms is the end of the delay or of
 --     the visibility timeout, the time at which it became a dead letter, or until which it is kept; delivered and job are
---     described in queue/lib/record; each may be empty; now_ms is Redis time; states and journals have one item for each message
+--     described in queue/lib/storage/record; each may be empty; now_ms is Redis time; states and journals have one item for each
+--     message
 -- Complexity: O(log m + n) with m messages in the state and n = limit; O(offset) in a list. Beyond the first 10 000 of a list,
 --   a message that was removed and published again may be shown twice
 -- Retry: read-only
---- @use lib/clock, limits, queue/lib/job, queue/lib/journal, queue/lib/message, queue/lib/record
+--- @use lib/clock, limits, queue/lib/jobs/job, queue/lib/steps/journal, queue/lib/storage/message, queue/lib/storage/record
 local state, offset, limit = ARGV.state, tonumber(ARGV.offset), math.min(ARGV.limit, peek_max)
 local scan_max = 10000
 local sets = { delayed = KEYS.delayed, inflight = KEYS.inflight, waiting = KEYS.ordering_queue, dead = KEYS.dead }

@@ -5,7 +5,7 @@
 --   OK released is_done: number of messages that have lost their reserve; is_done = 1 if the queue has no more such reserves
 -- Complexity: O(n + log m) with n messages in a part, at most 1000, and m in the queue; O(m / 100) to find the part in the list
 -- Retry: always safe
---- @use lib/memory, queue/lib/import_reserves, queue/lib/record
+--- @use lib/memory, queue/lib/storage/import_reserves, queue/lib/storage/record
 local part_max = 1000
 
 local function ids_from(skipped)

@@ -7,12 +7,12 @@
 --   after?: in the first step of HSCAN, only the ids that sort after this one are read
 -- Replies:
 --   OK cursor:text after:text total messages[id:text record:bytes error:text reason:text retries:bytes]: the arguments for the
---     next page, 0 and empty at the end; total is the number of messages in the queue; record is described in queue/lib/record;
---     retries are the journal's entries of the steps that a delayed job will retry
+--     next page, 0 and empty at the end; total is the number of messages in the queue; record is described in
+--     queue/lib/storage/record; retries are the journal's entries of the steps that a delayed job will retry
 -- Complexity: O(1): about 200 fields, 50 messages or 256 KiB, and then the rest of one step of HSCAN, which returns all of
 --   a hash in its compact encoding
 -- Retry: read-only
---- @use queue/lib/count, queue/lib/journal, queue/lib/record
+--- @use queue/lib/delivery/count, queue/lib/steps/journal, queue/lib/storage/record
 local steps_max, messages_max, bytes_max = 50, 50, 262144
 -- HSCAN returns the values too, and each may have 1 MiB.
 local fields_per_step = "4"

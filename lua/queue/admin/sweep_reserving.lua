@@ -1,4 +1,4 @@
---- queue.sweep_reserving: remove queues that no longer exist from a page of `reserving` (see queue/lib/import_reserves).
+--- queue.sweep_reserving: remove queues that no longer exist from a page of `reserving` (see queue/lib/storage/import_reserves).
 -- Promises: changes nothing else.
 -- KEYS: fence reserving due
 -- ARGV:

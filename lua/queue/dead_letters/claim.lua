@@ -14,13 +14,13 @@
 --   OK claimed_until:digits count more unexamined? letters[id:text delivered:bytes record:bytes reason:text traceback?:text
 --     journal?:bytes unresumable?:text]: end of the claim in ms since 1970; count = number of messages that this request has claimed, including
 --     its earlier calls; more = 1 when there are other dead letters, 2 when there may be more among the ready messages;
---     unexamined = number of given ids that the call did not reach; delivered and journal are described in queue/lib/record;
+--     unexamined = number of given ids that the call did not reach; delivered and journal are described in queue/lib/storage/record;
 --     reason = redrive for a message that was ready. Unless `which` is dead, journal is the one with which the job resumes, and
---     unresumable says why it cannot (see queue/lib/redrive)
--- Complexity: O(n log m) with n = 1000 messages examined, or the ids, and m in the topic; see also queue/lib/read_budget
+--     unresumable says why it cannot (see queue/lib/jobs/redrive)
+-- Complexity: O(n log m) with n = 1000 messages examined, or the ids, and m in the topic; see also queue/lib/storage/read_budget
 -- Retry: safe with the same request id; a retry claims what is left of the same messages
---- @use lib/idempotency, queue/lib/due, queue/lib/job, queue/lib/journal, queue/lib/message, queue/lib/queue
---- @use queue/lib/read_budget, queue/lib/record, queue/lib/redrive
+--- @use lib/idempotency, queue/lib/jobs/job, queue/lib/jobs/redrive, queue/lib/steps/journal, queue/lib/storage/due
+--- @use queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/read_budget, queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal

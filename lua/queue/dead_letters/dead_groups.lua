@@ -9,7 +9,7 @@
 --     following page; reason and error are those of the newest letter; ids are oldest first, with a <nul> between them
 -- Complexity: O(log m + n) with m dead letters and n = 400
 -- Retry: read-only
---- @use queue/lib/record
+--- @use queue/lib/storage/record
 local page_max, compared_bytes_max = 400, 100
 
 -- What the errors of a group have in common.

@@ -9,8 +9,8 @@
 -- Replies:
 --   OK ended: number of claims that ended
 -- Complexity: O(n log m) with n messages, at most 100, and m dead letters
---- @use lib/idempotency, queue/lib/due, queue/lib/ending, queue/lib/message, queue/lib/queue, queue/lib/record
---- @use queue/lib/waiting_consumers
+--- @use lib/idempotency, queue/lib/delivery/ending, queue/lib/delivery/waiting_consumers, queue/lib/storage/due
+--- @use queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/record
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then

@@ -1,6 +1,6 @@
 --- queue.ack: acknowledge delivered messages, which removes them from the topic or keeps them as finished.
--- Promises: a stale receipt acknowledges nothing (see queue/lib/receipt). A refusal for one message does not affect the others.
---   The next message of an ordering key becomes ready. If a limit of the topic blocked a waiting consumer, it is woken.
+-- Promises: a stale receipt acknowledges nothing (see queue/lib/delivery/receipt). A refusal for one message does not affect the
+--   others. The next message of an ordering key becomes ready. If a limit of the topic blocked a waiting consumer, it is woken.
 -- KEYS: fence settings messages inflight outcome? queue
 -- ARGV:
 --   results?: for each message its result, opaque bytes or empty, packed; empty = none has one
@@ -9,9 +9,9 @@
 --   generation?+: generation of its delivery, empty = the current one
 -- Replies:
 --   OK codes:text[]: for each message OK or the code of its refusal. Only the first ones may have one: 200 in a topic with
---     jobs, fewer at the read budget (see queue/lib/read_budget). Call again for the others
+--     jobs, fewer at the read budget (see queue/lib/storage/read_budget). Call again for the others
 -- Complexity: O(n log f) with n messages, at most 1000, and f in flight
---- @use lib/clock, lib/fence, lib/idempotency, queue/lib/delivery, queue/lib/queue
+--- @use lib/clock, lib/fence, lib/idempotency, queue/lib/delivery/delivery, queue/lib/storage/queue
 local found = redis.call("MGET", KEYS.fence, KEYS.settings)
 local packed_settings = found[2]
 if found[1] ~= ARGV.fence then

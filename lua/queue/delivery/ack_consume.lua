@@ -19,8 +19,8 @@
 --     refusal; then the delivered messages, as in queue.consume. If there are fewer codes, as in queue.ack, nothing is delivered
 -- Complexity: O(n log f) with n messages acknowledged and delivered, at most 1000 each, and f in flight; processes as many
 --   due messages as queue.consume
---- @use lib/fence, lib/idempotency, lib/memory, queue/lib/delivery, queue/lib/process_due, queue/lib/queue, queue/lib/receipt
---- @use queue/lib/take
+--- @use lib/fence, lib/idempotency, lib/memory, queue/lib/delivery/delivery, queue/lib/delivery/process_due
+--- @use queue/lib/delivery/receipt, queue/lib/delivery/take, queue/lib/storage/queue
 local installed, packed_settings = redis.call("GET", KEYS.fence), redis.call("GET", KEYS.settings)
 local refusal = refuse_fence(installed, ARGV.fence) or refuse_keys(packed_settings, KEYS.flow, KEYS.shared)
 if refusal then

@@ -1,6 +1,6 @@
 --- queue.ack_each: serve several requests that each acknowledge one message of a topic, without a result.
 -- Promises: the same as queue.ack for one request after the other. If one of them is a retry, none is served (see
---   queue/lib/each_request).
+--   queue/lib/delivery/each_request).
 -- KEYS: fence queue outcome+
 -- ARGV:
 --   fingerprints?: number:fingerprint of each request with a request id, separated by spaces
@@ -11,7 +11,7 @@
 -- Replies:
 --   OK served:text[]: for each request that was served, OK or the code of its refusal
 -- Complexity: the same as queue.ack, with n requests
---- @use queue/lib/delivery, queue/lib/each_request, queue/lib/receipt
+--- @use queue/lib/delivery/delivery, queue/lib/delivery/each_request, queue/lib/delivery/receipt
 local queue, reply = KEYS.queue, { OK }
 local refusal, outcomes = open_for_each(KEYS.fence, ARGV.fence, queue, ARGV.fingerprints, KEYS, FIRST.outcome)
 if refusal then

@@ -12,8 +12,8 @@
 --   OK is_admitted: 1 = the job may begin, 0 = it should be postponed
 -- Complexity: O(b) with b bytes in the last page of the journal
 -- Retry: always safe
---- @use lib/memory, queue/lib/job, queue/lib/journal, queue/lib/journal_pages, queue/lib/queue, queue/lib/receipt
---- @use queue/lib/record
+--- @use lib/memory, queue/lib/delivery/receipt, queue/lib/jobs/job, queue/lib/steps/journal, queue/lib/steps/journal_pages
+--- @use queue/lib/storage/queue, queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal

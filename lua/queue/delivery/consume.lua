@@ -13,12 +13,13 @@
 --     place
 -- Replies:
 --   OK messages[id:text receipt:text attempt record:bytes]: receipt is generation.attempt.time.id; attempt is negative if the
---     message should be handled alone (see queue/lib/poison_messages); record is the publish time in ms, a space, and
---     the payload, or a form with attributes (see queue/lib/record)
+--     message should be handled alone (see queue/lib/delivery/poison_messages); record is the publish time in ms, a space, and
+--     the payload, or a form with attributes (see queue/lib/storage/record)
 -- Complexity: O(n log f) with n = max, at most 1000, and f in flight; processes at most 1000 timed-out deliveries
 --   and 100 due messages of each other kind
---- @use lib/clock, lib/fence, lib/idempotency, queue/lib/delivery, queue/lib/process_due, queue/lib/queue, queue/lib/receipt
---- @use queue/lib/record, queue/lib/take, queue/lib/waiting_consumers
+--- @use lib/clock, lib/fence, lib/idempotency, queue/lib/delivery/delivery, queue/lib/delivery/process_due
+--- @use queue/lib/delivery/receipt, queue/lib/delivery/take, queue/lib/delivery/waiting_consumers, queue/lib/storage/queue
+--- @use queue/lib/storage/record
 local found = redis.call("MGET", KEYS.fence, KEYS.settings)
 local packed_settings = found[2]
 if found[1] ~= ARGV.fence then

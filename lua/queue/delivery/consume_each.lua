@@ -1,6 +1,6 @@
 --- queue.consume_each: serve several requests that each take one message of a topic, and do not wait.
 -- Promises: the same as queue.consume for one request after the other. Only requests that get a message are served, and none if
---   one of them is a retry (see queue/lib/each_request).
+--   one of them is a retry (see queue/lib/delivery/each_request).
 -- KEYS: fence queue outcome+
 -- ARGV:
 --   visibility_ms: visibility timeout of the deliveries, ms
@@ -11,7 +11,8 @@
 -- Replies:
 --   OK served[id:text receipt:text attempt record:bytes]: for each request that was served, its message as in queue.consume
 -- Complexity: the same as queue.consume, with n requests
---- @use limits, queue/lib/each_request, queue/lib/process_due, queue/lib/receipt, queue/lib/take
+--- @use limits, queue/lib/delivery/each_request, queue/lib/delivery/process_due, queue/lib/delivery/receipt
+--- @use queue/lib/delivery/take
 local queue, reply = KEYS.queue, { OK }
 local refusal, outcomes = open_for_each(KEYS.fence, ARGV.fence, queue, ARGV.fingerprints, KEYS, FIRST.outcome)
 if refusal then

@@ -8,7 +8,8 @@
 --   OK examined dropped: how many of the ids the call has reached, and how many journals it has deleted
 -- Complexity: O(n + p) with n ids, at most 1000, and p pages of their journals, within the read budget
 -- Retry: always safe
---- @use lib/memory, queue/lib/journal, queue/lib/journal_pages, queue/lib/queue, queue/lib/read_budget, queue/lib/record
+--- @use lib/memory, queue/lib/steps/journal, queue/lib/steps/journal_pages, queue/lib/storage/queue
+--- @use queue/lib/storage/read_budget, queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal

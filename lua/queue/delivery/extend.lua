@@ -14,7 +14,8 @@
 --     requested
 --   EXTENSION_TOO_LONG most_ms: refused: most_ms is the longest extension that is still possible
 -- Complexity: O(log f) with f in flight
---- @use lib/clock, lib/fence, lib/idempotency, lib/memory, limits, queue/lib/queue, queue/lib/receipt, queue/lib/record
+--- @use lib/clock, lib/fence, lib/idempotency, lib/memory, limits, queue/lib/delivery/receipt, queue/lib/storage/queue
+--- @use queue/lib/storage/record
 local found = redis.call("MGET", KEYS.fence, KEYS.settings)
 local refusal = refuse_fence(found[1], ARGV.fence) or refuse_keys(found[2], true, KEYS.shared)
 if refusal then

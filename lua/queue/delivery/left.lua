@@ -9,7 +9,7 @@
 --   OK left_ms since_ms: remaining time of the visibility timeout, and time since the delivery
 -- Complexity: O(1)
 -- Retry: read-only
---- @use lib/clock, queue/lib/receipt, queue/lib/record
+--- @use lib/clock, queue/lib/delivery/receipt, queue/lib/storage/record
 local queue = { messages = KEYS.messages, inflight = KEYS.inflight, now_ms = redis_now_ms() }
 local code, delivered, ends_at =
   look_up_receipt(queue, ARGV.id, ARGV.delivery, ARGV.generation, generation_of(ARGV.fence))

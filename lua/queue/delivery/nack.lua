@@ -17,9 +17,10 @@
 -- Replies:
 --   OK state:text delay_ms: ready, delayed, dead, expired or cancelled
 -- Complexity: O(log m) with m messages of the topic that are delayed, in flight, dead or have attributes
---- @use lib/idempotency, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/journal, queue/lib/last_errors
---- @use queue/lib/message, queue/lib/poison_messages, queue/lib/queue, queue/lib/receipt, queue/lib/record, queue/lib/memory_reserve
---- @use queue/lib/subscription, queue/lib/waiting_consumers
+--- @use lib/idempotency, limits, queue/lib/delivery/ending, queue/lib/delivery/poison_messages, queue/lib/delivery/receipt
+--- @use queue/lib/delivery/subscription, queue/lib/delivery/waiting_consumers, queue/lib/jobs/job, queue/lib/steps/journal
+--- @use queue/lib/storage/due, queue/lib/storage/last_errors, queue/lib/storage/memory_reserve, queue/lib/storage/message
+--- @use queue/lib/storage/queue, queue/lib/storage/record
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then

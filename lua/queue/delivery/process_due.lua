@@ -6,11 +6,11 @@
 --   OK moved left_ms forward:text is_idle? checks?:array:
 --     number of messages moved; time until the next work is due, -1 = none; topic to which the
 --     dead letters should be sent, empty = none
---     is_idle = 1 when queue.expire_subscription is to be called; checks: see claim_checks in queue/lib/child_checks
+--     is_idle = 1 when queue.expire_subscription is to be called; checks: see claim_checks in queue/lib/steps/child_checks
 -- Complexity: O(log m) with m messages of the topic; processes at most 1000 timed-out deliveries and 100 due messages of each other
---   kind, and wakes at most 1000 consumers; see also queue/lib/compaction
---- @use lib/duty, lib/memory, queue/lib/child_checks
---- @use queue/lib/compaction, queue/lib/due, queue/lib/process_due, queue/lib/queue, queue/lib/subscription
+--   kind, and wakes at most 1000 consumers; see also queue/lib/storage/compaction
+--- @use lib/duty, lib/memory, queue/lib/delivery/process_due, queue/lib/delivery/subscription, queue/lib/steps/child_checks
+--- @use queue/lib/storage/compaction, queue/lib/storage/due, queue/lib/storage/queue
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 local duty, assignment, node = KEYS.duty, ARGV.assignment, ARGV.node
 refusal = refusal or refuse_duty(duty, assignment, node)

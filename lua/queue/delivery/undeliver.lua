@@ -12,8 +12,9 @@
 --   OK undelivered: number of messages requeued
 -- Complexity: O(n log f) with n messages, at most 1000, and f in flight; examines 100 messages of each priority
 -- Retry: safe without a fingerprint, or with the same caller
---- @use lib/memory, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/message, queue/lib/queue
---- @use queue/lib/read_budget, queue/lib/receipt, queue/lib/record, queue/lib/waiting_consumers
+--- @use lib/memory, limits, queue/lib/delivery/ending, queue/lib/delivery/receipt, queue/lib/delivery/waiting_consumers
+--- @use queue/lib/jobs/job, queue/lib/storage/due, queue/lib/storage/message, queue/lib/storage/queue
+--- @use queue/lib/storage/read_budget, queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal

@@ -6,7 +6,7 @@
 -- Replies:
 --   OK withdrawn: 1, or 0 when the consumer did not wait
 -- Complexity: O(log t) with t waiting consumers; wakes at most 1000
---- @use lib/idempotency, queue/lib/queue, queue/lib/waiting_consumers
+--- @use lib/idempotency, queue/lib/delivery/waiting_consumers, queue/lib/storage/queue
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then

@@ -22,8 +22,8 @@
 --   BATCH_CLOSED: the batch is closed
 --   FIELD_INVALID field:text: topic: it has subscriptions; then.id: the id of the message that follows is taken
 -- Complexity: O(n log m) with n messages, at most 1001, and m messages of the topic
---- @use lib/idempotency, queue/lib/due, queue/lib/job, queue/lib/options, queue/lib/queue, queue/lib/record, queue/lib/store
---- @use queue/lib/waiting_consumers
+--- @use lib/idempotency, queue/lib/delivery/waiting_consumers, queue/lib/jobs/job, queue/lib/publishing/options
+--- @use queue/lib/publishing/store, queue/lib/storage/due, queue/lib/storage/queue, queue/lib/storage/record
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 local name, field, stem = ARGV.name, batch_field .. ARGV.name, ARGV.stem ~= "" and ARGV.stem or nil
 local batch = read_packed(queue.messages, field)
@@ -39,7 +39,7 @@ local count, members = #messages / 3, #messages / 3 - (then_id and 1 or 0)
 if queue.config.subscriptions then
   return { FIELD_INVALID, "topic" }
 elseif batch.parents then
-  return { BATCH_CLOSED } -- see queue/lib/children
+  return { BATCH_CLOSED } -- see queue/lib/steps/children
 end
 local repeated = stem and (batch.then_id and members or math.min((batch.positions or 0) - ARGV.offset, members)) or 0
 if not batch.total and ARGV.is_new ~= "1" or repeated < 0 then

@@ -8,8 +8,8 @@
 --   OK state:text: cancelled; cancelling for a message in flight; else the state of a message that had ended before
 --   MESSAGE_UNKNOWN: there is no such message
 -- Complexity: O(log m) with m messages of the topic
---- @use lib/idempotency, lib/memory, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/message, queue/lib/queue
---- @use queue/lib/record, queue/lib/waiting_consumers
+--- @use lib/idempotency, lib/memory, queue/lib/delivery/ending, queue/lib/delivery/waiting_consumers, queue/lib/jobs/job
+--- @use queue/lib/storage/due, queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/record
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then

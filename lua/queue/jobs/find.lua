@@ -8,11 +8,11 @@
 --     progress?:bytes is_kept? journal?:bytes: Redis time; the state: ready, delayed, inflight, waiting, dead or finished;
 --     ahead = number of messages before a ready one, or, for a waiting one, the messages of its ordering key that wait before
 --     it or hold a slot, or the pending members of its batch, -1 = not known; is_kept = 1 if it is kept after its end; the other
---     fields as in queue.peek and queue/lib/record
+--     fields as in queue.peek and queue/lib/storage/record
 --   MESSAGE_UNKNOWN: there is no such message
 -- Complexity: O(log m) with m messages; searches the first 1000 of the list of ready ones
 -- Retry: read-only
---- @use lib/clock, queue/lib/job, queue/lib/journal, queue/lib/queue, queue/lib/record
+--- @use lib/clock, queue/lib/jobs/job, queue/lib/steps/journal, queue/lib/storage/queue, queue/lib/storage/record
 local id, scan_max = ARGV.id, 1000
 local record, delivered, reason, place =
   unpack(redis.call("HMGET", KEYS.messages, id, delivery_field .. id, reason_field .. id, place_field .. id))

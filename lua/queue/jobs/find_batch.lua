@@ -10,7 +10,7 @@
 --   BATCH_UNKNOWN: there is no such batch
 -- Complexity: O(1)
 -- Retry: read-only
---- @use queue/lib/record
+--- @use queue/lib/storage/record
 local batch = read_packed(KEYS.messages, batch_field .. ARGV.name)
 if not batch.total then
   return { BATCH_UNKNOWN }

@@ -1,5 +1,5 @@
 --- queue.on_failure: store a cleanup of a delivered job.
--- Promises: a stale receipt stores nothing. The first cleanup of a name stays. See queue/lib/cleanup for its release.
+-- Promises: a stale receipt stores nothing. The first cleanup of a name stays. See queue/lib/jobs/cleanup for its release.
 -- KEYS: fence queue
 -- ARGV:
 --   id: of the job
@@ -8,13 +8,13 @@
 --   name: of the cleanup
 --   cleanup_id: the id that its message will have
 --   key?: its ordering key if the job has none, empty = none
---   message: its priority, keep_ms, headers and payload, as in queue/lib/cleanup
+--   message: its priority, keep_ms, headers and payload, as in queue/lib/jobs/cleanup
 -- Replies:
 --   OK entry:bytes: the cleanup of this name as it is stored, which may be an earlier one
 -- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
 -- Retry: always safe
---- @use lib/memory, limits, queue/lib/cleanup, queue/lib/journal, queue/lib/journal_pages, queue/lib/queue, queue/lib/receipt
---- @use queue/lib/record
+--- @use lib/memory, limits, queue/lib/delivery/receipt, queue/lib/jobs/cleanup, queue/lib/steps/journal
+--- @use queue/lib/steps/journal_pages, queue/lib/storage/queue, queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal

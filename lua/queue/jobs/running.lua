@@ -5,7 +5,7 @@
 --   OK deliveries[id:text consumer:text attempt since_ms:digits]: the 1000 whose visibility timeout ends next
 -- Complexity: O(log f + n) with f in flight and n listed
 -- Retry: read-only
---- @use lib/clock, limits, queue/lib/record
+--- @use lib/clock, limits, queue/lib/storage/record
 local ids = redis.call("ZRANGEBYSCORE", KEYS.inflight, "(" .. redis_now_ms(), "+inf", "LIMIT", 0, consume_batch_max)
 local reply, fields = { OK }, {}
 for at, id in ipairs(ids) do

@@ -7,12 +7,12 @@
 --   counts_finished=0: 1 = each topic has expiring as its 11th key, and its finished messages are counted
 -- Replies:
 --   OK now_ms topics[ready delayed inflight oldest_age_ms dead waiting waiting_consumers longest_delivery_ms? is_full?
---     ready_after_ms? finished?]: Redis time; then the values described in queue/lib/count. ready is -1 for a topic that does not
---     exist; is_full = 1 if a publish would be refused for its length. If the next messages are large, or many are in flight, the
---     reply covers only the first topics
+--     ready_after_ms? finished?]: Redis time; then the values described in queue/lib/delivery/count. ready is -1 for a topic that
+--     does not exist; is_full = 1 if a publish would be refused for its length. If the next messages are large, or many are in
+--     flight, the reply covers only the first topics
 -- Complexity: O(n log m) with n topics, at most 10, and m messages delayed or in flight; reads at most 512 KiB
 -- Retry: read-only
---- @use lib/clock, queue/lib/count
+--- @use lib/clock, queue/lib/delivery/count
 local counts_finished = ARGV.counts_finished == "1"
 local now_ms, parts, topics_max, bytes_max = redis_now_ms(), counts_finished and 11 or 10, 10, 262144
 local reply, bytes, deliveries, deliveries_max = { OK, now_ms }, 0, 0, 100

@@ -1,4 +1,4 @@
---- queue.coalesce: publish messages of which some may replace a message that was never delivered (see queue/lib/coalescing).
+--- queue.coalesce: publish messages of which some may replace a message that was never delivered (see queue/lib/publishing/coalescing).
 -- Promises: the same as queue.publish. The first delivery of the message that a coalescing one is stored as begins after this
 --   call. Only a message of the same group is replaced, and never a dead letter.
 -- KEYS: fence outcome? queue
@@ -10,8 +10,9 @@
 --   OK messages[id:text stored]: for each message the id under which it is stored; stored = 2 when it has replaced the content
 --     of that message, else as in queue.publish
 -- Complexity: O(n log m) with n messages, at most 1000, and m messages of the topic
---- @use lib/idempotency, queue/lib/coalescing, queue/lib/due, queue/lib/fan_out, queue/lib/message, queue/lib/options
---- @use queue/lib/queue, queue/lib/read_budget, queue/lib/record, queue/lib/waiting_consumers
+--- @use lib/idempotency, queue/lib/delivery/waiting_consumers, queue/lib/publishing/coalescing, queue/lib/publishing/fan_out
+--- @use queue/lib/publishing/options, queue/lib/storage/due, queue/lib/storage/message, queue/lib/storage/queue
+--- @use queue/lib/storage/read_budget, queue/lib/storage/record
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then

@@ -15,7 +15,7 @@
 -- Replies:
 --   OK stored[]: for each message 1; 0 when it was stored for no subscription; -1 when it is a dead letter of a subscription
 -- Complexity: O(n s log m) with n messages, s subscriptions, and m messages of one; n s is at most 16000, and 2000 if s > 16
---- @use lib/clock, lib/idempotency, queue/lib/fan_out, queue/lib/message, queue/lib/options
+--- @use lib/clock, lib/idempotency, queue/lib/publishing/fan_out, queue/lib/publishing/options, queue/lib/storage/message
 local early_reply = find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
   return early_reply

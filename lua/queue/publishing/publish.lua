@@ -9,13 +9,14 @@
 --   batch?: id, delay_ms and data of each of several messages, packed, instead of the three above
 --   options?: for each message nil or priority, ttl_ms, key, headers and, if it has one, keep_finished_ms, packed; empty =
 --     no message has any
---   reserves?: 1 = messages of a backlog reserve memory for their end (see queue/lib/memory_reserve), empty = they do not
+--   reserves?: 1 = messages of a backlog reserve memory for their end (see queue/lib/storage/memory_reserve), empty = they do not
 -- Replies:
 --   OK stored[]: for each message 1; 0 when its id is in the topic already; -1 when the message with that id is a dead letter;
 --     -2 when it is kept as finished
 -- Complexity: O(n) with n messages, at most 1000; O(log m) each with m messages that are delayed or have attributes
---- @use lib/clock, lib/fence, lib/idempotency, queue/lib/fan_out, queue/lib/message, queue/lib/options, queue/lib/queue
---- @use queue/lib/record, queue/lib/memory_reserve, queue/lib/store, queue/lib/waiting_consumers
+--- @use lib/clock, lib/fence, lib/idempotency, queue/lib/delivery/waiting_consumers, queue/lib/publishing/fan_out
+--- @use queue/lib/publishing/options, queue/lib/publishing/store, queue/lib/storage/memory_reserve, queue/lib/storage/message
+--- @use queue/lib/storage/queue, queue/lib/storage/record
 local fence, packed_settings = redis.call("GET", KEYS.fence), redis.call("GET", KEYS.settings)
 if fence ~= ARGV.fence then
   return refuse_fence(fence, ARGV.fence)

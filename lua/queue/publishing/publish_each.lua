@@ -1,6 +1,6 @@
 --- queue.publish_each: serve several requests that each publish one message to a topic.
 -- Promises: the same as queue.publish for one request after the other. If one of them is a retry, would be refused or would drop
---   a message, none is served (see queue/lib/each_request).
+--   a message, none is served (see queue/lib/delivery/each_request).
 -- KEYS: fence queue outcome+
 -- ARGV:
 --   reserves?: as in queue.publish
@@ -13,8 +13,8 @@
 -- Replies:
 --   OK served[]: for each request that was served, `stored` as in queue.publish
 -- Complexity: O(n log m) with n requests, at most 1000, and m messages that are delayed or have attributes
---- @use queue/lib/each_request, queue/lib/message, queue/lib/options, queue/lib/queue, queue/lib/store
---- @use queue/lib/waiting_consumers
+--- @use queue/lib/delivery/each_request, queue/lib/delivery/waiting_consumers, queue/lib/publishing/options
+--- @use queue/lib/publishing/store, queue/lib/storage/message, queue/lib/storage/queue
 local queue, count, reply = KEYS.queue, (#ARGV - FIRST.id + 1) / 4, { OK }
 local refusal, outcomes = open_for_each(KEYS.fence, ARGV.fence, queue, ARGV.fingerprints, KEYS, FIRST.outcome)
 if refusal then

@@ -10,7 +10,7 @@
 -- Replies:
 --   OK fired: 1, or 0 when the tick is not the next one, or is not due
 -- Complexity: O(n s log m) with n messages, at most 100, s subscriptions, at most 16, and m messages of one
---- @use lib/clock, lib/duty, queue/lib/due, queue/lib/fan_out, queue/lib/ticks
+--- @use lib/clock, lib/duty, queue/lib/publishing/fan_out, queue/lib/publishing/ticks, queue/lib/storage/due
 local duty, assignment, node = KEYS.duty, ARGV.assignment, ARGV.node
 local refusal = refuse_duty(duty, assignment, node)
 if refusal then

@@ -9,7 +9,7 @@
 --   OK id:text: the message is stored under this id
 --   SCHEDULE_UNKNOWN: there is no such schedule
 -- Complexity: O(s log m) with s subscriptions, at most 500, and m messages of one
---- @use lib/clock, lib/idempotency, queue/lib/fan_out, queue/lib/options, queue/lib/ticks
+--- @use lib/clock, lib/idempotency, queue/lib/publishing/fan_out, queue/lib/publishing/options, queue/lib/publishing/ticks
 local early_reply = find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
   return early_reply

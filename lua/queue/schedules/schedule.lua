@@ -12,7 +12,7 @@
 --   OK next_at:digits: next tick, ms since 1970, empty for a paused schedule
 --   SCHEDULES_FULL: the topic has the maximum number of schedules already
 -- Complexity: O(log s) with s schedules of the partition
---- @use lib/clock, lib/idempotency, queue/lib/due
+--- @use lib/clock, lib/idempotency, queue/lib/storage/due
 local early_reply = find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
   return early_reply

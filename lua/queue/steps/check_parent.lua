@@ -4,13 +4,14 @@
 -- ARGV:
 --   id: of the parent
 --   name: of the step
---   check: of the children (see queue/lib/child_checks)
+--   check: of the children (see queue/lib/steps/child_checks)
 --   wakes?: 1 = wake the job
 -- Replies:
 --   OK state:text: waiting, also for a dead letter; collected; or gone if the job has ended or was restarted
 -- Complexity: O(b + log m) with b bytes in the journal, about 1 MiB at most, and m delayed messages
 -- Retry: always safe
---- @use lib/memory, queue/lib/due, queue/lib/job, queue/lib/journal, queue/lib/journal_pages, queue/lib/queue, queue/lib/record
+--- @use lib/memory, queue/lib/jobs/job, queue/lib/steps/journal, queue/lib/steps/journal_pages, queue/lib/storage/due
+--- @use queue/lib/storage/queue, queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal

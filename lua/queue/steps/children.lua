@@ -8,14 +8,14 @@
 --   generation: generation of its delivery
 --   name: of the step
 --   state: children, collected or child_failed
---   value: of its entry (see queue/lib/journal)
+--   value: of its entry (see queue/lib/steps/journal)
 -- Replies:
 --   OK entry:bytes key:text is_cancelled: the step as it is stored, which may be of another kind; the job's
 --     ordering key; 1 if its cancellation was requested
 -- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
 -- Retry: always safe
---- @use lib/memory, queue/lib/child_checks, queue/lib/journal, queue/lib/journal_failures, queue/lib/journal_pages
---- @use queue/lib/queue, queue/lib/receipt, queue/lib/record
+--- @use lib/memory, queue/lib/delivery/receipt, queue/lib/steps/child_checks, queue/lib/steps/journal
+--- @use queue/lib/steps/journal_failures, queue/lib/steps/journal_pages, queue/lib/storage/queue, queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal

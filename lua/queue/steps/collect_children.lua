@@ -5,7 +5,7 @@
 -- ARGV:
 --   stem: of the children's ids
 --   topic_name: of this topic
---   parent?: see queue/lib/children; empty = only make the child at `offset` pending, if a parent waits for it
+--   parent?: see queue/lib/steps/children; empty = only make the child at `offset` pending, if a parent waits for it
 --   published: how many children the parent knows to be published
 --   count: of all children
 --   offset: the number of children before this page
@@ -14,7 +14,8 @@
 --     unfinished, vanished, or how the child has ended
 -- Complexity: O(n) with n children, at most 200, within the read budget
 -- Retry: always safe
---- @use lib/memory, limits, queue/lib/children, queue/lib/queue, queue/lib/read_budget, queue/lib/record
+--- @use lib/memory, limits, queue/lib/steps/children, queue/lib/storage/queue, queue/lib/storage/read_budget
+--- @use queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal

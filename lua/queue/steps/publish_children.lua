@@ -4,7 +4,7 @@
 -- ARGV:
 --   stem: of the children's ids
 --   topic_name: of this topic
---   parent: see queue/lib/children
+--   parent: see queue/lib/steps/children
 --   published: how many children the parent knows to be published
 --   count: of all children
 --   offset: the number of children before the first message
@@ -17,7 +17,8 @@
 --   FIELD_INVALID field:text: children_topic: it has subscriptions
 -- Complexity: O(n log m) with n messages, at most 1000, and m messages of the topic
 -- Retry: always safe
---- @use limits, queue/lib/children, queue/lib/options, queue/lib/queue, queue/lib/store, queue/lib/waiting_consumers
+--- @use limits, queue/lib/delivery/waiting_consumers, queue/lib/publishing/options, queue/lib/publishing/store
+--- @use queue/lib/steps/children, queue/lib/storage/queue
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if early_reply then
   return early_reply

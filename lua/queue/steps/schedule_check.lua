@@ -3,14 +3,14 @@
 --   little longer, so that a delayed request does not publish them again.
 -- KEYS: fence queue
 -- ARGV:
---   check: see queue/lib/child_checks
+--   check: see queue/lib/steps/child_checks
 --   claimed_until?: its time from claim_checks, empty = ask for a check
 --   released?: how many children are released now, empty = the parent still waits
 -- Replies:
 --   OK: done
 -- Complexity: O(log m) with m messages of the topic
 -- Retry: always safe
---- @use lib/memory, limits, queue/lib/child_checks, queue/lib/due, queue/lib/queue, queue/lib/record
+--- @use lib/memory, limits, queue/lib/steps/child_checks, queue/lib/storage/due, queue/lib/storage/queue, queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal

@@ -10,10 +10,10 @@
 --   result: JSON
 --   following?: further steps, as a MessagePack array of name, result, name, result and so on
 -- Replies:
---   OK entry:bytes: the step of each name as it is stored (see queue/lib/journal), which may be an earlier one
+--   OK entry:bytes: the step of each name as it is stored (see queue/lib/steps/journal), which may be an earlier one
 -- Complexity: O(b) with b bytes in the results. A repeat reads the journal, about 1 MiB at most
 -- Retry: always safe
---- @use lib/memory, queue/lib/journal, queue/lib/journal_pages, queue/lib/queue, queue/lib/receipt
+--- @use lib/memory, queue/lib/delivery/receipt, queue/lib/steps/journal, queue/lib/steps/journal_pages, queue/lib/storage/queue
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal

@@ -11,15 +11,17 @@
 --   name: of the step
 --   state: sleeping or waiting; retrying or children for a step that is stored
 --   duration_ms?: of the sleep, until the timeout, or until children are checked, ms; empty = no timeout
---   signals?: the signals of which the oldest ends the wait, as in queue/lib/journal; empty = the one with the name of the step
+--   signals?: the signals of which the oldest ends the wait, as in queue/lib/steps/journal; empty = the one with the name of the
+--     step
 -- Replies:
 --   OK is_suspended entry:bytes signal:bytes: is_suspended = 1 if the delivery has ended; the step and the signal that it has
---     received, if any (see queue/lib/journal). The step may be an earlier one of this name and of another kind, and is
+--     received, if any (see queue/lib/steps/journal). The step may be an earlier one of this name and of another kind, and is
 --     empty if it had to be stored
 -- Complexity: O(b + log m) with b bytes in the journal, about 1 MiB at most, and m delayed messages
---- @use lib/idempotency, lib/memory, limits, queue/lib/child_checks, queue/lib/due, queue/lib/ending, queue/lib/job
---- @use queue/lib/journal, queue/lib/journal_pages, queue/lib/queue, queue/lib/receipt, queue/lib/record, queue/lib/subscription
---- @use queue/lib/waiting_consumers
+--- @use lib/idempotency, lib/memory, limits, queue/lib/delivery/ending, queue/lib/delivery/receipt
+--- @use queue/lib/delivery/subscription, queue/lib/delivery/waiting_consumers, queue/lib/jobs/job, queue/lib/steps/child_checks
+--- @use queue/lib/steps/journal, queue/lib/steps/journal_pages, queue/lib/storage/due, queue/lib/storage/queue
+--- @use queue/lib/storage/record
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then

@@ -6,7 +6,7 @@
 -- Replies:
 --   OK has_ended: 1 when the subscription is being removed, 0 when it stays
 -- Complexity: O(s) with s subscriptions, at most 500
---- @use lib/memory, queue/lib/queue, queue/lib/subscription
+--- @use lib/memory, queue/lib/delivery/subscription, queue/lib/storage/queue
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal

@@ -10,7 +10,7 @@
 --   TOPIC_IN_USE why:text: refused: a subscription with this name is still being removed
 --   SUBSCRIPTIONS_FULL limit: refused: the topic already has the maximum number of subscriptions
 -- Complexity: O(s) with s subscriptions, at most 500
---- @use lib/clock, lib/idempotency, limits, queue/lib/due
+--- @use lib/clock, lib/idempotency, limits, queue/lib/storage/due
 local early_reply = find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
   return early_reply

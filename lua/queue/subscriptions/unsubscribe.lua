@@ -10,7 +10,7 @@
 --   TOPIC_IN_USE why:text: refused: messages are in flight
 --   SUBSCRIPTION_UNKNOWN: there is no subscription with this name
 -- Complexity: O(s + log f) with s subscriptions, at most 500, and f in flight
---- @use lib/clock, lib/idempotency, lib/memory, queue/lib/subscription
+--- @use lib/clock, lib/idempotency, lib/memory, queue/lib/delivery/subscription
 local early_reply = find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
   return early_reply

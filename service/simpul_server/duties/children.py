@@ -1,4 +1,4 @@
-"""Connects children with their parent, which may be in another partition (lua/queue/lib/child_checks.lua).
+"""Connects children with their parent, which may be in another partition (lua/queue/lib/steps/child_checks.lua).
 
 A check wakes the parent if its children have ended, releases them if it has their outcomes, and cancels them if it is
 gone. Every call can be repeated, and a check that fails is due again.
@@ -27,7 +27,7 @@ _CANCELS_AT_ONCE_MAX = 25
 
 
 class _Batch(msgspec.Struct):
-    """See lua/queue/lib/children.lua."""
+    """See lua/queue/lib/steps/children.lua."""
 
     check: str = ""
     parents: dict[str, bool] = {}

@@ -1,7 +1,7 @@
 """Keeps the draining of a backlog within the memory of Redis, without refusing a consume, ack or nack.
 
-What the end of a message must store is reserved when it is published (lua/queue/lib/memory_reserve.lua). All else is
-optional data, which shrinks as the level rises (api/memory_classes.py).
+What the end of a message must store is reserved when it is published (lua/queue/lib/storage/memory_reserve.lua). All
+else is optional data, which shrinks as the level rises (api/memory_classes.py).
 """
 
 import logging

@@ -1,4 +1,4 @@
-"""Read the records in which scripts store messages. lua/queue/lib/record.lua describes the format."""
+"""Read the records in which scripts store messages. lua/queue/lib/storage/record.lua describes the format."""
 
 import re
 from typing import Literal, NamedTuple

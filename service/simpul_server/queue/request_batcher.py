@@ -3,7 +3,7 @@
 A call costs the node and Redis several times as much as one more request in it. A request for an idle topic makes its
 own call at once. Those that follow in the same event-loop iteration share one, which is sent when it is full or an
 iteration has added nothing. So no request waits for a timer or for another call. Each keeps its own response and
-request id (lua/queue/lib/each_request.lua).
+request id (lua/queue/lib/delivery/each_request.lua).
 """
 
 import asyncio

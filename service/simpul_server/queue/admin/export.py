@@ -33,7 +33,7 @@ Part = Literal["inflight", "delayed", "waiting", "urgent", "ready", "released", 
 """In the order of reading. While deliveries are paused, messages move only to later parts, so none is missed.
 `released` are the waiting cleanups of the jobs that have failed since the first page."""
 _FIRST_CLEANUP = b"\xff"
-"""Cleanups come last among the waiting messages (`chain_field` in lua/queue/lib/record.lua)."""
+"""Cleanups come last among the waiting messages (`chain_field` in lua/queue/lib/storage/record.lua)."""
 _PARTS: tuple[Part, ...] = get_args(Part)
 _TIME_MS_MAX = 10**13 - 1
 """The record of a delivery has 13 digits for its time."""

@@ -1,4 +1,4 @@
-"""Imported messages reserve memory for their end (lua/queue/lib/import_reserves.lua), but only while there is room.
+"""Imported messages reserve memory for their end (lua/queue/lib/storage/import_reserves.lua) while there is room.
 
 A reserve must not keep a later message of an import out. So near the limit, messages are stored without one, and
 messages that were imported before give theirs up.

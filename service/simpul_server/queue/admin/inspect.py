@@ -169,7 +169,7 @@ async def _read_state(queues: QueueContext, topic: Topic) -> tuple[TopicState, b
     """State of the topic, and its settings as stored."""
     reply = await queues.scripts.call(INSPECT, topic)
     counts = (reply.ready, reply.delayed, reply.inflight, reply.waiting, reply.dead)
-    errors = _unpack_errors(reply.errors) if reply.errors else ()  # see lua/queue/lib/last_errors.lua
+    errors = _unpack_errors(reply.errors) if reply.errors else ()  # see lua/queue/lib/storage/last_errors.lua
     state = TopicState(
         topic=topic.name,
         ready=reply.ready,

@@ -1,4 +1,4 @@
-"""The jobs that a redrive skips, because they cannot resume (lua/queue/lib/redrive.lua)."""
+"""The jobs that a redrive skips, because they cannot resume (lua/queue/lib/jobs/redrive.lua)."""
 
 import msgspec
 

@@ -5,7 +5,7 @@ have different receipts, even if the message was acknowledged and published agai
 
 The script queue.consume makes the receipt, so that it contains the generation in which the delivery was made. The
 message id comes last because it may contain dots. A receipt is neither a secret nor a permission. It only identifies
-the delivery. lua/queue/lib/receipt.lua decides whether a receipt is still valid.
+the delivery. lua/queue/lib/delivery/receipt.lua decides whether a receipt is still valid.
 """
 
 import re

@@ -1,4 +1,4 @@
-"""The cleanups in a job's journal, as the API shows them and as scripts store them (lua/queue/lib/cleanup.lua)."""
+"""The cleanups in a job's journal, as the API shows them and as scripts store them (lua/queue/lib/jobs/cleanup.lua)."""
 
 from collections.abc import Sequence
 from typing import Annotated

@@ -1,7 +1,7 @@
 """Requests that wait on this node for the end of a job, or for a cancellation.
 
-Scripts publish each such event to all nodes (lua/queue/lib/job.lua), so a wait writes nothing to Redis. A notice only
-triggers another check.
+Scripts publish each such event to all nodes (lua/queue/lib/jobs/job.lua), so a wait writes nothing to Redis. A notice
+only triggers another check.
 """
 
 import asyncio

@@ -19,7 +19,7 @@ COALESCED = 2
 
 
 class CoalescingOptions(PublishOptions):
-    """The options of a message that coalesces, for lua/queue/lib/coalescing.lua."""
+    """The options of a message that coalesces, for lua/queue/lib/publishing/coalescing.lua."""
 
     group: str = ""
     max_delay_ms: int = 0

@@ -24,9 +24,9 @@ _pack = msgspec.msgpack.Encoder().encode
 
 
 class PublishOptions(msgspec.Struct, array_like=True, gc=False):
-    """The options of a message as scripts take them: a list that lua/queue/lib/options.lua names. Add new ones at the
-    end, and move the positions in lua/queue/lib/coalescing.lua. They are texts, not bytes, because the packer in Lua
-    has no type for bytes."""
+    """The options of a message as scripts take them: a list that lua/queue/lib/publishing/options.lua names. Add new
+    ones at the end, and move the positions in lua/queue/lib/publishing/coalescing.lua. They are texts, not bytes,
+    because the packer in Lua has no type for bytes."""
 
     priority: int = 0
     ttl_ms: int = 0

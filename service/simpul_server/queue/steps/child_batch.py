@@ -1,4 +1,4 @@
-"""The children of one step in their own topic (lua/queue/lib/children.lua)."""
+"""The children of one step in their own topic (lua/queue/lib/steps/children.lua)."""
 
 from contextlib import suppress
 from typing import Any

@@ -1,4 +1,4 @@
-"""The journal of a durable job, as the API shows it and as scripts store it (lua/queue/lib/journal.lua)."""
+"""The journal of a durable job, as the API shows it and as scripts store it (lua/queue/lib/steps/journal.lua)."""
 
 import re
 from collections.abc import Sequence

@@ -89,5 +89,5 @@ def new_stem() -> str:
 
 
 def hashes_of(beside: list[bytes]) -> str:
-    """The names of steps as lua/queue/lib/journal_failures.lua compares them."""
+    """The names of steps as lua/queue/lib/steps/journal_failures.lua compares them."""
     return " ".join(sha1(name, usedforsecurity=False).hexdigest()[:8] for name in beside)

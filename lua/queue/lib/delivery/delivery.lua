@@ -1,0 +1,120 @@
+-- Deliveries: acknowledges them, and writes them into replies. Which receipts are valid: queue/lib/delivery/receipt.
+--- @use lib/memory, limits, queue/lib/delivery/ending, queue/lib/delivery/poison_messages, queue/lib/delivery/receipt
+--- @use queue/lib/delivery/subscription, queue/lib/delivery/waiting_consumers, queue/lib/storage/read_budget
+--- @use queue/lib/storage/record
+
+-- Removes the messages in the list `named` whose delivery is current. The list has id, delivery and generation of each,
+-- starting at `first`. Adds a code for each message to `codes`, and returns the number of acknowledged messages.
+--
+-- A queue that is more than a list needs `end_acked` from ack_ender. Then only the first messages may get a code: the call stops at
+-- the read budget, and in a queue with jobs after jobs_at_once_max. Records of jobs are left to `end_acked`, which may keep them.
+local function acknowledge(queue, named, first, current, codes, end_acked)
+  local deletes = not (end_acked and queue.config.has_jobs)
+  if #named == first + 2 then
+    local id = named[first]
+    local field = delivery_field .. id
+    local delivered, visible_at = redis.call("HGET", queue.messages, field), redis.call("ZSCORE", queue.inflight, id)
+    local code = check_receipt(queue, id, delivered, visible_at, named[first + 1], named[first + 2], current)
+    codes[#codes + 1] = code
+    if code ~= OK then
+      return 0
+    end
+    redis.call("ZREM", queue.inflight, id)
+    if deletes then
+      redis.call("HDEL", queue.messages, id, field, reserve_field .. id)
+    end
+    if end_acked then
+      end_acked(id, delivered, 1)
+    end
+    return 1
+  end
+  if end_acked then -- rare
+    ignore_maxmemory(queue.messages)
+  end
+  -- One command for many messages is cheaper than one for each. A command may have a thousand arguments.
+  local is_acked, count, has_budget = {}, 0, true
+  local last = deletes and #named or math.min(#named, first + 3 * jobs_at_once_max - 1)
+  for from = first, last, 750 do
+    local ids, delivery_fields, acked, fields = {}, {}, {}, {}
+    for at = from, math.min(from + 749, last), 3 do
+      ids[#ids + 1] = named[at]
+      delivery_fields[#ids] = delivery_field .. named[at]
+    end
+    local deliveries = redis.call("HMGET", queue.messages, unpack(delivery_fields))
+    local ends = redis.call("ZMSCORE", queue.inflight, unpack(ids))
+    for place, id in ipairs(ids) do
+      local code, at = ALREADY_ACKED, from + 3 * place - 2
+      if not is_acked[id] then
+        code = check_receipt(queue, id, deliveries[place], ends[place], named[at], named[at + 1], current)
+      end
+      codes[#codes + 1] = code
+      if code == OK then
+        local to = #fields
+        is_acked[id], acked[#acked + 1] = true, id
+        fields[to + 1], fields[to + 2], fields[to + 3] = id, delivery_fields[place], reserve_field .. id
+        has_budget = not end_acked or end_acked(id, deliveries[place], (from - first) / 3 + place)
+        if not has_budget then
+          break
+        end
+      end
+    end
+    if acked[1] then
+      count = count + #acked
+      redis.call("ZREM", queue.inflight, unpack(acked))
+      if deletes then
+        redis.call("HDEL", queue.messages, unpack(fields))
+      end
+    end
+    if not has_budget then
+      break
+    end
+  end
+  return count
+end
+
+-- Returns a function for `acknowledge` that ends one message, given the record of its delivery and its number in the call. That
+-- function returns whether there is budget for another. `packed_results` has a result for each message of the call, or is empty.
+local function ack_ender(queue, packed_results)
+  local results = packed_results ~= "" and cmsgpack.unpack(packed_results)
+  return function(id, delivered, number)
+    local _, expires_at, key = attributes_of_delivery(delivered or "")
+    end_message(queue, id, "done", key, results and results[number], expires_at, not queue.config.has_jobs)
+    return has_read_budget(queue)
+  end
+end
+
+-- Call this after acknowledgements in a queue that is more than a list. Wakes the consumers that these deliveries blocked.
+local function after_acks(queue)
+  record_use(queue)
+  wake_consumers(queue)
+end
+
+-- Adds a delivery to a reply. The attempt is negative if the message should be handled alone.
+local function describe(reply, id, delivery, attempt, record, generation, handle_alone)
+  local to = #reply
+  reply[to + 1], reply[to + 2] = id, receipt_of(generation, delivery, id)
+  reply[to + 3], reply[to + 4] = handle_alone and -attempt or attempt, record
+end
+
+-- Adds the deliveries of a first outcome, starting at `from`, to the reply to a retry of the request. The stored outcome has
+-- no copies of the payloads. Deliveries that were acknowledged, have timed out or were redelivered since are left out, because
+-- their receipts are no longer valid.
+local function deliver_again(queue, first_outcome, from, outcome, reply)
+  for at = from, #first_outcome, 2 do
+    local id, delivery = first_outcome[at], first_outcome[at + 1]
+    -- A loss of data also loses the outcome, so only the attempt and its time are checked.
+    local code, delivered = look_up_receipt(queue, id, delivery, "", "")
+    if code == OK then
+      local record = redis.call("HGET", queue.messages, id)
+      record = record .. (queue.shared and redis.call("HGET", queue.shared, id) or "")
+      describe(reply, id, delivery, attempt_of(delivered), record, generation_of_delivery(delivered), has_vanished(delivered))
+    end
+  end
+  -- Counts how often the deliveries were sent again, because queue.undeliver requeues only deliveries that no caller
+  -- received.
+  local kept = cmsgpack.unpack(redis.call("GET", outcome))
+  kept[3] = (kept[3] or 0) + 1
+  ignore_maxmemory(queue.messages)
+  redis.call("SET", outcome, cmsgpack.pack(kept), "KEEPTTL")
+  return reply
+end

@@ -1,0 +1,83 @@
+-- How a message ends: it leaves the queue, or becomes a dead letter.
+--- @use limits, queue/lib/jobs/job, queue/lib/steps/journal, queue/lib/storage/due, queue/lib/storage/message
+--- @use queue/lib/storage/read_budget, queue/lib/storage/record
+
+-- Removes one subscription's use of a shared payload. A topic with subscriptions stores each payload once: in the hash
+-- `shared`, under the id. Under "\1" and the id it stores how many subscriptions still have the message. The records of these
+-- messages end where the payload would begin.
+local function release_payload(queue, id)
+  if redis.call("HINCRBY", queue.shared, "\1" .. id, -1) <= 0 then
+    redis.call("HDEL", queue.shared, id, "\1" .. id)
+  end
+end
+
+-- Ends a message that is in no state any more. `how`: done, cancelled, expired, or dead for a dead letter that has moved to
+-- another topic; with these it may be kept as finished. With removed it never is, and with dropped only if it has cleanups. All but
+-- done and removed release its cleanups. `key`: its ordering key if it holds a slot of that key, else empty.
+--
+-- Acknowledgements also pass the `result`. They come many at once and know the record, so they save commands with two more
+-- values. `expires_at`: the message's expiry. `is_deleted`: the caller has deleted its record, that of its delivery, and
+-- its reserve.
+local function end_message(queue, id, how, key, result, expires_at, is_deleted)
+  local messages, has_jobs = queue.messages, queue.config.has_jobs
+  if not (has_jobs and end_job(queue, id, how, result)) then
+    if has_jobs or expires_at ~= 0 then
+      redis.call("ZREM", queue.expiring, id)
+    end
+    if queue.shared and (is_deleted or redis.call("HEXISTS", messages, id) == 1) then
+      release_payload(queue, id)
+    end
+    if not is_deleted then
+      redis.call(
+        "HDEL", messages, id, delivery_field .. id, reason_field .. id, place_field .. id, traceback_field .. id, reserve_field .. id
+      )
+    end
+    if has_jobs then
+      redis.call("HDEL", messages, job_field .. id, result_field .. id, progress_field .. id, journal_field .. id)
+      local full = redis.call("HGET", messages, pages_field .. id)
+      if full then -- rare
+        delete_pages(queue, id, full)
+      end
+    end
+  end
+  if how == "expired" then
+    redis.call("HINCRBY", queue.flow, "expired", 1)
+  end
+  if key ~= "" then
+    release_key_slot(queue, key)
+  end
+end
+
+-- Ends a message, whatever its state.
+local function discard(queue, id, how)
+  local record, place = unpack(redis.call("HMGET", queue.messages, id, place_field .. id))
+  local priority, _, key = attributes_of(count_read(queue, record))
+  if queue.config.has_jobs and is_finished(queue.messages, id) then
+    key = ""
+  elseif place then
+    redis.call("ZREM", queue.ordering_queue, place)
+    key = ""
+  elseif redis.call("ZREM", queue.dead, id) == 1 then
+    key = ""
+  elseif redis.call("ZREM", queue.delayed, id) == 1 then
+    local delivered, claim = unpack(redis.call("HMGET", queue.messages, delivery_field .. id, reason_field .. id))
+    key = (delivered or claim) and key or ""
+  elseif redis.call("ZREM", queue.inflight, id) == 0 and redis.call("ZREM", queue.urgent, id) == 0 and priority == 0 then
+    add_tombstone(queue, id)
+  end
+  end_message(queue, id, how, key)
+end
+
+-- Makes a message that is in no other state any more a dead letter.
+local function bury(queue, id, reason, key)
+  local config, now_ms = queue.config, queue.now_ms
+  redis.call("ZREM", queue.expiring, id)
+  redis.call("HDEL", queue.messages, reserve_field .. id)
+  redis.call("ZADD", queue.dead, now_ms, id)
+  redis.call("HSET", queue.messages, reason_field .. id, reason)
+  if config.has_jobs then
+    end_job(queue, id, "buried")
+  end
+  release_key_slot(queue, key)
+  wake_owner_by(queue, config.dead_letter_topic and now_ms or now_ms + (config.dead_retention_ms or dead_retention_ms_default))
+end

@@ -1,0 +1,252 @@
+-- Delivers ready messages: `take_plainly` those of a queue without settings, `take` those of any queue.
+--
+-- `request` is the result of new_request. Both functions add the deliveries to `reply`. If an outcome is kept for retries, they
+-- add the id and delivery of each message to `outcome`. Both return the number of deliveries.
+--- @use lib/clock, lib/memory, limits, queue/lib/delivery/delivery, queue/lib/delivery/ending, queue/lib/delivery/poison_messages
+--- @use queue/lib/delivery/receipt, queue/lib/delivery/subscription, queue/lib/delivery/waiting_consumers, queue/lib/storage/due
+--- @use queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/rate, queue/lib/storage/read_budget
+--- @use queue/lib/storage/record
+
+-- `overrides`: visibility_ms applies even if the queue has its own visibility timeout.
+local function new_request(max, visibility_ms, overrides, consumer, generation)
+  local now_ms, us = redis_now()
+  return {
+    max = max,
+    now_ms = now_ms,
+    us = us,
+    ends_at = now_ms + visibility_ms, -- of the visibility
+    overrides = overrides == "1",
+    consumer = consumer,
+    generation = generation,
+  }
+end
+
+-- The outcome that is kept for retries of a request that got one message.
+local function outcome_of_one(id, delivery)
+  return { OK, id, delivery }
+end
+
+-- The values of `fields`, which are the id and the delivery field of each message. One command for all is cheapest for small
+-- messages. If the first is large, each is read when it is asked for, because few of them fit into a reply.
+local function read_messages(messages, fields)
+  local first = #fields > 10 and redis.call("HGET", messages, fields[1])
+  if not first or #first < 16384 then
+    return redis.call("HMGET", messages, unpack(fields))
+  end
+  return setmetatable({ first }, {
+    __index = function(_, at)
+      return redis.call("HGET", messages, fields[at])
+    end,
+  })
+end
+
+-- Delivers from a queue that is only a list, while nothing is due in it. Creating all functions that `take` needs would cost
+-- more than this. `queue` has only messages, ready and inflight.
+local function take_plainly(queue, request, reply, outcome)
+  local left, bytes, taken, deliveries, ends = math.min(request.max, consume_batch_max), 0, 0, {}, {}
+  local generation, ends_at = request.generation, request.ends_at
+  -- All first deliveries of a call have the same record.
+  local first_delivered, first_delivery = begin_delivery(nil, request.now_ms, request.us, request.consumer, generation)
+  local first_receipt = receipt_of(generation, first_delivery, "")
+  while left > 0 and bytes <= script_read_bytes_max do
+    local ids = redis.call("LPOP", queue.ready, math.min(left, 25))
+    if not ids then
+      break
+    end
+    local fields = {}
+    for at, id in ipairs(ids) do
+      fields[2 * at - 1] = id
+      fields[2 * at] = delivery_field .. id
+    end
+    local found = read_messages(queue.messages, fields)
+    for at, id in ipairs(ids) do
+      local record = bytes <= script_read_bytes_max and found[2 * at - 1]
+      if bytes > script_read_bytes_max then
+        for back = #ids, at, -1 do
+          redis.call("LPUSH", queue.ready, ids[back])
+        end
+        break
+      -- An id without a record is left over from a partial loss of data: there is nothing to deliver.
+      elseif record then
+        taken = taken + 1
+        local delivered, delivery, attempt, receipt = first_delivered, first_delivery, 1, first_receipt
+        local before = found[2 * at]
+        if before then
+          delivered, delivery, attempt = begin_delivery(before, request.now_ms, request.us, request.consumer, generation)
+          receipt = receipt_of(generation, delivery, "")
+        end
+        deliveries[#deliveries + 1] = fields[2 * at]
+        deliveries[#deliveries + 1] = delivered
+        -- Fractions of a millisecond keep the order of messages of a batch when they time out together.
+        ends[#ends + 1] = ends_at + taken / 2048
+        ends[#ends + 1] = id
+        local to = #reply
+        reply[to + 1], reply[to + 2], reply[to + 3], reply[to + 4] = id, receipt .. id, attempt, record
+        if outcome then
+          outcome[#outcome + 1] = id
+          outcome[#outcome + 1] = delivery
+        end
+        bytes, left = bytes + #record, left - 1
+      end
+    end
+  end
+  for from = 1, #ends, 1000 do
+    local to = math.min(from + 999, #ends)
+    redis.call("HSET", queue.messages, unpack(deliveries, from, to))
+    redis.call("ZADD", queue.inflight, unpack(ends, from, to))
+  end
+  return taken
+end
+
+-- How many messages may be taken. Messages that are kept for woken consumers are not given to others.
+local function share_of(queue, consumer_id, max)
+  local wanted = math.min(max, consume_batch_max)
+  if not queue.packed_settings then
+    return wanted
+  end
+  local free = deliverable(queue)
+  if redis.call("EXISTS", queue.waiting_consumers) == 1 then
+    local score = consumer_id ~= "" and redis.call("ZSCORE", queue.waiting_consumers, consumer_id)
+    local was_woken = score and tonumber(score) < -queue.now_ms
+    free = math.max(free - kept_for_woken(queue) + (was_woken and 1 or 0), 0)
+  end
+  return math.min(wanted, free)
+end
+
+-- The next ids, with their scores if they have any, and how many ids of removed messages were skipped.
+local function next_ids(queue, count)
+  local ids, scores, skipped = {}, {}, 0
+  if queue.packed_settings then
+    local popped = redis.call("ZPOPMIN", queue.urgent, count)
+    for at = 1, #popped, 2 do
+      ids[#ids + 1] = popped[at]
+      scores[#ids] = popped[at + 1]
+    end
+  end
+  if #ids < count then
+    local has_removed = queue.packed_settings and redis.call("EXISTS", queue.removed) == 1
+    for _, id in ipairs(redis.call("LPOP", queue.ready, count - #ids) or {}) do
+      if has_removed and consume_tombstone(queue, id) then
+        skipped = skipped + 1
+      else
+        ids[#ids + 1] = id
+      end
+    end
+  end
+  return ids, scores, skipped
+end
+
+local function put_back(queue, ids, scores, from)
+  for at = #ids, from, -1 do
+    if scores[at] then
+      redis.call("ZADD", queue.urgent, scores[at], ids[at])
+    else
+      redis.call("LPUSH", queue.ready, ids[at])
+    end
+  end
+end
+
+local function fields_of(ids)
+  local fields = {}
+  for _, id in ipairs(ids) do
+    fields[#fields + 1] = id
+    fields[#fields + 1] = delivery_field .. id
+  end
+  return fields
+end
+
+-- Delivers from any queue. `consumer_id`: the calling consumer if it waits, else empty. `due_at`: the queue's value in `due`.
+-- With `asked.consumers`, each delivery goes to the next of these.
+local function take(queue, request, consumer_id, due_at, reply, outcome)
+  local now_ms, config, ends_at = queue.now_ms, queue.config, request.ends_at
+  if not request.overrides and config.visibility_ms then
+    ends_at = now_ms + config.visibility_ms
+  end
+  local left, skipped, taken = share_of(queue, consumer_id, request.max), 0, 0
+  -- Whatever this call has read before, there is budget for one message.
+  queue.bytes_read = math.min(queue.bytes_read or 0, script_read_bytes_max)
+  if left == 0 then
+    -- Otherwise the first write takes an id from its list, which needs no memory.
+    ignore_maxmemory(queue.due)
+  end
+  -- The rate of a key, and the end of a job, can make the queue due earlier than `due_at`.
+  local may_be_earlier = config.key_rate
+  while left > 0 and has_read_budget(queue) and skipped < 1000 do
+    local ids, scores, removed_skipped = next_ids(queue, math.min(left, 25))
+    skipped = skipped + removed_skipped
+    if #ids == 0 and removed_skipped == 0 then
+      break
+    end
+    local found = #ids > 0 and read_messages(queue.messages, fields_of(ids)) or {}
+    local deliveries, ends = {}, {}
+    for at, id in ipairs(ids) do
+      local has_budget = queue.bytes_read <= script_read_bytes_max
+      local record, before = has_budget and found[2 * at - 1], found[2 * at]
+      local priority, expires_at, key = 0, 0, ""
+      local handle_alone = before and has_vanished(before)
+      if record and queue.packed_settings then
+        priority, expires_at, key = attributes_of(record)
+      end
+      local payload = record and queue.shared and redis.call("HGET", queue.shared, id)
+      queue.bytes_read = queue.bytes_read + #(record or "") + #(payload or "")
+      local is_lost = record and queue.shared and not payload -- there is nothing to deliver
+      local has_expired = expires_at > 0 and expires_at <= now_ms
+      local is_last = not has_budget or left == 0 or (handle_alone and taken > 0)
+      local is_held = false
+      if config.key_rate and key ~= "" and not (is_last or is_lost or has_expired) then -- rare
+        is_held = is_held_back(queue, id, key)
+      end
+      if is_last then
+        put_back(queue, ids, scores, at)
+        left = 0
+        break
+      elseif not record then
+        -- An id without a record is left over from a partial loss of data.
+        skipped = skipped + 1
+      elseif is_lost or has_expired then -- rare
+        end_message(queue, id, is_lost and "dropped" or "expired", key)
+        skipped, may_be_earlier = skipped + 1, true
+      elseif is_held then
+        skipped = skipped + 4
+      else
+        -- Deliveries to several consumers get places of their own, because each may be requeued separately.
+        local consumer = request.consumers and request.consumers[taken + 1] or request.consumer
+        local later_us = request.consumers and taken
+        local delivered, delivery, attempt =
+          begin_delivery(before, request.now_ms, request.us, consumer, request.generation, priority, expires_at, key, later_us)
+        record = payload and record .. payload or record
+        deliveries[#deliveries + 1] = delivery_field .. id
+        deliveries[#deliveries + 1] = delivered
+        -- Fractions of a millisecond keep the order of messages of a batch when they time out together.
+        ends[#ends + 1] = ends_at + taken / 2048
+        ends[#ends + 1] = id
+        describe(reply, id, delivery, attempt, record, request.generation, handle_alone)
+        if outcome then
+          outcome[#outcome + 1] = id
+          outcome[#outcome + 1] = delivery
+        end
+        taken, left = taken + 1, handle_alone and 0 or left - 1
+      end
+    end
+    if #ends > 0 then
+      redis.call("HSET", queue.messages, unpack(deliveries))
+      redis.call("ZADD", queue.inflight, unpack(ends))
+    end
+  end
+  record_use(queue)
+  if may_be_earlier then
+    due_at = redis.call("ZSCORE", queue.due, queue.ready)
+  end
+  if taken > 0 then
+    set_due_time(queue, ends_at, due_at)
+  elseif skipped > 0 then
+    set_due_time(queue, now_ms, due_at)
+  end
+  if taken > 0 and (config.rate or config.rate_per_s) then -- rare
+    use_rate(queue, taken)
+    if config.rate and redis.call("EXISTS", queue.waiting_consumers) == 1 then
+      wake_owner_for_rate(queue)
+    end
+  end
+  return taken
+end

@@ -1,0 +1,42 @@
+-- When the partition owner next compares the children of a step with their parent (simpul_server/duties/children.py).
+--
+-- The two may be in different partitions, so a script on either side only schedules a check. A check is a member of `expiring`:
+-- <nul>, the stem of the children's ids, and their topic. Its score is check_band + its time.
+--- @use limits, queue/lib/storage/due, queue/lib/storage/record
+
+local check_band, stem_bytes = 844424930131968, 26
+local checks_at_once_max, check_claim_ms = 20, 2000
+
+local function schedule_check(queue, check, at)
+  redis.call("ZADD", queue.expiring, check_band + at, check)
+  wake_owner_by(queue, at)
+end
+
+-- When children that were started at `since_ms` are checked next, if nothing happens before.
+local function periodic_check_at(now_ms, since_ms)
+  return now_ms + math.min(math.max(math.floor((now_ms - since_ms) / 4), children_check_ms_min), children_check_ms_max)
+end
+
+-- Has the uncollected children of a job checked now. `job`: the table of its job_field.
+local function check_children_of(queue, job)
+  for check in pairs(job.children or {}) do
+    schedule_check(queue, check, queue.now_ms)
+    queue.bytes_read = (queue.bytes_read or 0) + 4096
+  end
+end
+
+local function batch_field_of(check)
+  return batch_field .. string.sub(check, 2, 1 + stem_bytes)
+end
+
+-- Postpones the checks that are due, so that a failed one is repeated. Returns a list with the check, its new time, and the packed
+-- batch of the children, which is empty if they are not in this queue.
+local function claim_checks(queue)
+  local claimed, at = {}, queue.now_ms + check_claim_ms
+  local due = redis.call("ZRANGEBYSCORE", queue.expiring, check_band, check_band + queue.now_ms, "LIMIT", 0, checks_at_once_max)
+  for number, check in ipairs(due) do
+    schedule_check(queue, check, at)
+    claimed[number] = { check, at, redis.call("HGET", queue.messages, batch_field_of(check)) or "" }
+  end
+  return claimed
+end

@@ -1,0 +1,43 @@
+-- The children of a step, in their own queue. They are a batch that is named after the stem of their ids, and has also:
+--   check      see queue/lib/steps/child_checks; missing once all children are released
+--   parents    a set with the parent's queue, id and step, between <nul>. An import into another topic adds a copy of the parent
+--   positions  how many children have been published
+--   stem       when the batch was opened, which distinguishes it from an earlier one of the same children
+--   has_ended  set when the last pending child ends, until the parent has been woken
+--   released   how many children are no longer kept for the parent
+-- A child is kept for the longest time possible until its release. Its job_field has its `own_keep_ms` meanwhile.
+--- @use limits, queue/lib/steps/child_checks, queue/lib/storage/queue, queue/lib/storage/record
+
+local function child_id(stem, index)
+  return stem .. "-" .. index
+end
+
+-- The batch of these children. An export or the deletion of the topic loses it; the parent then knows how many were `published`.
+local function read_children(queue, stem, published)
+  local batch = read_packed(queue.messages, batch_field .. stem)
+  if not batch.parents then
+    batch = { parents = {}, total = 0, pending = 0, failed = 0, positions = 0, stem = queue.now_ms .. "" }
+  end
+  batch.positions = math.max(batch.positions, published)
+  return batch
+end
+
+-- Writes the batch, for a parent that waits for it.
+local function save_children(queue, batch, stem, topic, parent)
+  local is_checked = batch.check
+  batch.check, batch.parents[parent], batch.released, batch.total = "\0" .. stem .. topic, true, 0, batch.positions
+  redis.call("HSET", queue.messages, batch_field .. stem, cmsgpack.pack(batch))
+  list_queue(queue)
+  mark_jobs(queue)
+  if not is_checked then
+    redis.call("ZREM", queue.expiring, batch_field .. stem)
+    schedule_check(queue, batch.check, queue.now_ms + children_check_ms_min)
+  end
+end
+
+-- Makes an unfinished child a pending member of the batch. `job`: the table of its job_field.
+local function adopt_child(queue, batch, stem, id, job)
+  job.batch, job.stem, job.is_counted, job.keep_ms = stem, batch.stem, nil, keep_finished_ms_max
+  redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
+  batch.pending = batch.pending + 1
+end

@@ -1,0 +1,147 @@
+-- Writes the journal of a job, so that a write costs its own size and not that of the journal.
+--
+-- New entries are appended to the last page. When that is longer than `page_bytes`, its entries move to full pages, which are
+-- written again only when a step in them changes its state. The last page may have any length: a journal of layout 5, and one that
+-- was moved or imported, is all in it until the next write. queue/lib/storage/record has the fields.
+--
+-- A small index has a hash of each step's name in the full pages, so that a new step is stored without reading them.
+-- Replies:
+--   JOURNAL_FULL unit:text limit: refused: the job would have more than this many steps, signals or bytes
+--- @use limits, queue/lib/steps/journal, queue/lib/storage/queue, queue/lib/storage/record
+
+local page_bytes = 512
+
+-- The journal of a job, for the functions below. `full` counts what is in its full pages.
+local function open_journal(queue, id)
+  local last, packed = unpack(redis.call("HMGET", queue.messages, journal_field .. id, pages_field .. id))
+  local full = packed and cmsgpack.unpack(packed) or { pages = 0, steps = 0, signals = 0, bytes = 0 }
+  return { queue = queue, id = id, last = last or "", full = full, index = {}, changed = {} }
+end
+
+-- The whole text, as it is stored.
+local function text_of(journal)
+  if not journal.text then
+    local text, pages = read_journal(journal.queue.messages, journal.id)
+    journal.text, journal.pages = text or "", pages
+  end
+  return journal.text
+end
+
+-- Returns the part of the index to which a step belongs, which is read only once, and the step's mark in it.
+local function index_of(journal, name)
+  local hash = redis.sha1hex(name)
+  local number = 1 + tonumber(string.sub(hash, 1, 1), 16) % index_pages
+  if not journal.index[number] then
+    local field = page_field(journal.id, -number)
+    journal.index[number] = { field = field, marks = redis.call("HGET", journal.queue.messages, field) or "" }
+  end
+  return journal.index[number], string.sub(hash, 2, 6) .. " "
+end
+
+local function find_step(journal, name)
+  local entry = find_entry(journal.last, step_section, name)
+  if entry or journal.full.pages == 0 then
+    return entry
+  end
+  local part, mark = index_of(journal, name)
+  return string.find(part.marks, mark, 1, true) and find_entry(text_of(journal), step_section, name)
+end
+
+-- Adds steps or signals, or returns a refusal if they do not all fit. save_journal writes them.
+local function add_entries(journal, section, entries)
+  local unit, count_max = "steps", steps_max
+  if section == signal_section then
+    unit, count_max = "signals", signals_max
+  end
+  if journal.full[unit] + #entries_in(journal.last, section) + #entries > count_max then
+    return { JOURNAL_FULL, unit, count_max }
+  end
+  local last = journal.last .. table.concat(entries)
+  if journal.full.bytes + #last > journal_bytes_max then
+    return { JOURNAL_FULL, "bytes", journal_bytes_max }
+  end
+  journal.last = last
+end
+
+-- Replaces the entry of a step that was added or found; an empty text removes the step. save_journal writes the change.
+local function replace_step(journal, stored, entry)
+  local beginning, full = string.match(stored, "^[^\1]+\1"), journal.full
+  local function replaced_in(page)
+    local at = string.find(page, beginning, 1, true)
+    return at and string.sub(page, 1, at - 1) .. entry .. string.sub(page, at + #stored)
+  end
+  local last = replaced_in(journal.last)
+  journal.last = last or journal.last
+  for number, page in ipairs(last and {} or journal.pages) do
+    page = replaced_in(page)
+    if page then
+      journal.pages[number], journal.changed[number] = page, page
+      full.bytes, full.steps = full.bytes + #entry - #stored, full.steps - (entry == "" and 1 or 0)
+      return
+    end
+  end
+end
+
+-- Adds a step, or replaces its open entry `stored`. Returns a refusal if it does not fit.
+local function put_step(journal, stored, entry, concludes)
+  if stored then
+    replace_step(journal, stored, concludes and "" or entry)
+  end
+  return add_entries(journal, step_section, (concludes or not stored) and { entry } or {})
+end
+
+-- Ends a sleep or a wait, and returns its new entry.
+local function set_step_state(journal, stored, state)
+  local entry = with_step_state(stored, (parse_entry(stored)), state)
+  replace_step(journal, stored, entry)
+  return entry
+end
+
+-- Moves the entries of the last page to full pages. A large entry gets a page of its own.
+local function fill_pages(journal)
+  local messages, id, full, pages, errors = journal.queue.messages, journal.id, journal.full, {}, ""
+  for _, entry in ipairs(entries_in(journal.last, "\0")) do
+    local section = string.sub(entry, 1, 2)
+    if section == error_section then
+      errors = errors .. entry
+    elseif pages[1] and #pages[#pages] + #entry <= page_bytes then
+      pages[#pages] = pages[#pages] .. entry
+    else
+      pages[#pages + 1] = entry
+    end
+    if section == step_section then
+      local part, mark = index_of(journal, (parse_entry(entry)))
+      part.marks, part.is_changed = part.marks .. mark, true
+      full.steps = full.steps + 1
+    elseif section == signal_section then
+      full.signals = full.signals + 1
+    end
+  end
+  for _, part in pairs(journal.index) do
+    if part.is_changed then
+      redis.call("HSET", messages, part.field, part.marks)
+    end
+  end
+  for _, page in ipairs(pages) do
+    full.pages, full.bytes = full.pages + 1, full.bytes + #page
+    redis.call("HSET", messages, page_field(id, full.pages), page)
+  end
+  -- Only a journal without full pages has errors in its last page, so this replaces none.
+  if errors ~= "" then
+    redis.call("HSET", messages, page_field(id, errors_page), errors)
+  end
+  redis.call("HSET", messages, pages_field .. id, cmsgpack.pack(full))
+  journal.last = ""
+end
+
+local function save_journal(journal)
+  mark_jobs(journal.queue)
+  for number, page in pairs(journal.changed) do
+    local id = journal.id
+    redis.call("HSET", journal.queue.messages, page_field(id, number), page, pages_field .. id, cmsgpack.pack(journal.full))
+  end
+  if #journal.last > page_bytes then -- rare
+    fill_pages(journal)
+  end
+  redis.call("HSET", journal.queue.messages, journal_field .. journal.id, journal.last)
+end

@@ -1,0 +1,232 @@
+-- The stored form of a message. No other Lua file parses or builds its records; simpul_server/queue/records.py reads them, too.
+--
+-- The hash `messages` has these fields for a message:
+--   id                    its record: the time of publication in ms, a space, and the payload. A record with attributes has a
+--                         tab instead of the space, then `priority expires_at_ms key_bytes headers_bytes `, ordering key,
+--                         headers, payload
+--   delivery_field .. id  the record of its last delivery: `attempt.time consumer<nul>generation.place`, or with attributes
+--                         `attempt.time<tab>priority expires_at_ms key_bytes `, ordering key, consumer<nul>generation.place
+--                         time: in hundredths of a millisecond since 1970
+--                         place: time of the first delivery, `us.ms`, with the microseconds of that second. Messages leave the
+--                         head of the queue in this order. If a consumer reported an error, a <nul> and the last error follow.
+--                         Later deliveries keep the place and the error (see also queue/lib/delivery/poison_messages)
+--   reason_field .. id    why it is a dead letter. If it is claimed, a <nul> and the end of the claim in ms follow (see
+--                         queue.claim)
+--   place_field .. id     its member of `ordering_queue`, while it waits for its ordering key: key, <nul>, 16 digits, id
+--   traceback_field .. id the traceback of a dead letter
+--   reserve_field .. id   blanks that reserve memory for its end (see queue/lib/storage/memory_reserve). If it became ready after
+--   its
+--                         publication, the last 13 bytes are that time in ms; without a reserve they are the whole field
+--
+-- In a queue with `has_jobs` it can have more (see queue/lib/jobs/job):
+--   job_field .. id       packed, by name: keep_ms; batch, its stem, and is_counted once the batch knows of its end;
+--                         is_cancelled; for a finished message state and finished_ms; has_cleanups if its journal may hold
+--                         any; for a released cleanup cleanup_of, the id of its job
+--                         for a child own_keep_ms; for a parent children, the checks of its open steps (see
+--                         queue/lib/steps/children)
+--   result_field .. id    its result, empty if there is none. A message has this field exactly when it is finished
+--   progress_field .. id  what its consumer reported last
+--   journal_field .. id   the last page of its journal, which has its steps and signals (see queue/lib/steps/journal_pages)
+--   pages_field .. id     if the journal has full pages, what they hold; packed, by name: pages, steps, signals, bytes
+--   page_field(id, n)     those pages, from 1; the journal's errors, as errors_page; its index, from -1 to -index_pages
+--   coalesce_field .. group  the newest message that was published with `coalesce` for a task and key, until it ends or is
+--                         buried; packed, by name: id, first_ms, priority. Its job_field has the `group`
+--   chain_field .. id     the active one of its released cleanups (see queue/lib/jobs/cleanup). It may outlive the job
+--   batch_field .. batch  a batch, packed, by name: total, pending, failed, and then_id once it is closed. If its id was chosen,
+--                         also stem, digest and positions (see queue.batch)
+--
+-- Functions return single values and not a table, because a table costs Redis as much as a command.
+
+local delivery_field, reason_field, place_field, reserve_field = "\1", "\2", "\3", "\9"
+local job_field, result_field, progress_field, traceback_field, batch_field = "\4", "\5", "\6", "\7", "\8"
+local journal_field, pages_field = "\11", "\12"
+local coalesce_field = "\14"
+-- No ordering key has this byte, and it sorts last, so an export shows the active cleanup of a chain before the others.
+local chain_field = "\255"
+local errors_page, index_pages = 0, 16
+
+local function page_field(id, number)
+  return pages_field .. id .. "\0" .. number
+end
+
+-- The table in a packed field; an empty one if there is no such field.
+local function read_packed(messages, field)
+  local packed = redis.call("HGET", messages, field)
+  return packed and cmsgpack.unpack(packed) or {}
+end
+
+-- The record of a message without attributes. The payload comes last, so a caller may append it.
+local function plain_record(now_ms, data)
+  return now_ms .. " " .. data
+end
+
+local function new_record(now_ms, priority, expires_at, key, headers, data)
+  if priority == 0 and expires_at == 0 and key == "" and headers == "" then
+    return now_ms .. " " .. data
+  end
+  return now_ms .. "\t" .. string.format("%d %.0f %d %d ", priority, expires_at, #key, #headers) .. key .. headers .. data
+end
+
+local function published_ms(record)
+  return tonumber(string.match(record, "^%d+"))
+end
+
+-- `reserve`: the value of `reserve_field`, or false. A reserve keeps its size.
+local function with_ready_time(reserve, now_digits)
+  return reserve and string.sub(reserve, 1, -14) .. now_digits or now_digits
+end
+
+-- When a message last became ready.
+local function ready_since_ms(record, reserve)
+  return math.max(tonumber(string.sub(reserve or "", -13)) or 0, published_ms(record))
+end
+
+-- Reads priority, expiry and ordering key from a record.
+local function attributes_of(record)
+  local priority, expires_at, key_bytes, at = string.match(record, "^%d+\t(%d) (%d+) (%d+) %d+ ()")
+  if not priority then
+    return 0, 0, ""
+  end
+  return tonumber(priority), tonumber(expires_at), string.sub(record, at, at + key_bytes - 1)
+end
+
+-- Reads the headers from a record, as JSON; empty if there are none.
+local function headers_of(record)
+  local key_bytes, headers_bytes, at = string.match(record, "^%d+\t%d %d+ (%d+) (%d+) ()")
+  return at and string.sub(record, at + key_bytes, at + key_bytes + headers_bytes - 1) or ""
+end
+
+-- Adds members of a JSON object to the headers of a record that has some.
+local function with_headers(record, members)
+  local head, key_bytes, headers_bytes, at = string.match(record, "^(%d+\t%d %d+ (%d+) )(%d+) ()")
+  local brace_at = at + key_bytes + headers_bytes - 1
+  local before, after = string.sub(record, at, brace_at - 1), string.sub(record, brace_at)
+  return head .. (headers_bytes + 1 + #members) .. " " .. before .. "," .. members .. after
+end
+
+local function without_expiry(record)
+  return (string.gsub(record, "^(%d+\t%d) %d+", "%1 0", 1))
+end
+
+-- Begins a delivery. Returns its record, its name `attempt.time`, and its attempt. `before`: the record of the last delivery,
+-- if there was one. `now_ms` and `us` come from redis_now. The next three values are left out for a message of a plain list.
+-- With `later_us`, the place of a first delivery is later by these microseconds.
+local function begin_delivery(before, now_ms, us, consumer, generation, priority, expires_at, key, later_us)
+  local attempt, place, attributes = "1", nil, " "
+  if before then
+    attempt, place = string.match(before, "^%d+") + 1, string.match(before, "%z%d+%.(.+)$")
+  elseif later_us then
+    place = us + later_us .. "." .. now_ms
+  end
+  if priority and (priority ~= 0 or expires_at ~= 0 or key ~= "") then
+    attributes = string.format("\t%d %.0f %d ", priority, expires_at, #key) .. key
+  end
+  -- The time has hundredths of a millisecond, so that no two deliveries of an id have the same receipt.
+  local delivery = attempt .. "." .. now_ms .. string.sub(us, 4, 5)
+  local delivered = delivery .. attributes .. consumer .. "\0" .. generation .. "." .. (place or us .. "." .. now_ms)
+  return delivered, delivery, before and attempt or 1
+end
+
+-- The functions below take the record of a delivery as `delivered`.
+
+local function attempt_of(delivered)
+  return (string.match(delivered, "^%d+") or 0) + 0
+end
+
+-- Reads priority, expiry and ordering key.
+local function attributes_of_delivery(delivered)
+  local priority, expires_at, key_bytes, at = string.match(delivered, "^[%d.]+\t(%d) (%d+) (%d+) ()")
+  if not priority then
+    return 0, 0, ""
+  end
+  return tonumber(priority), tonumber(expires_at), string.sub(delivered, at, at + key_bytes - 1)
+end
+
+-- The time of the delivery in ms since 1970, as 13 digits.
+local function delivered_ms(delivered)
+  return string.match(delivered, "^%d+%.(%d%d%d%d%d%d%d%d%d%d%d%d%d)")
+end
+
+local function generation_of_delivery(delivered)
+  return string.match(delivered, "%z(%d+)")
+end
+
+local function consumer_of(delivered)
+  local key_bytes, rest = string.match(delivered, "^[%d.]+\t%d %d+ (%d+) (%Z*)")
+  return key_bytes and string.sub(rest, key_bytes + 1) or string.match(delivered, "^[%d.]+ (%Z*)") or ""
+end
+
+-- Attempt, time, attributes and consumer, without the rest.
+local function head_of_delivery(delivered)
+  return string.match(delivered, "^%Z*")
+end
+
+-- Whether this is the delivery with the name `attempt.time`. If it is not, also whether it has the same time. If `generation`
+-- is given, a delivery of another generation is neither.
+local function is_delivery(delivered, delivery, generation)
+  if generation and string.match(delivered, "%z(%d+)") ~= generation then
+    return false, false
+  end
+  local after = string.byte(delivered, #delivery + 1)
+  if string.sub(delivered, 1, #delivery) == delivery and (after == 32 or after == 9) then
+    return true
+  end
+  return false, string.match(delivered, "^%d+(%.%d+)") == string.match(delivery, "%..+")
+end
+
+-- When the message first left the head of the queue, in microseconds.
+local function first_taken_us(delivered)
+  local us, ms = string.match(delivered, "%z%d+%.(%d+)%.(%d+)")
+  return us and math.floor(ms / 1000) * 1000000 + us or 0
+end
+
+local function with_attempt(delivered, attempt)
+  return attempt .. string.match(delivered, "^%d+(.*)$")
+end
+
+-- The record of a delivery that is undone: it does not count, and its place is later by these microseconds.
+local function undone_delivery(delivered, later_us)
+  local attempt, noted, us, rest = string.match(delivered, "^(%d+)(%Z*%z%d+%.)(%d+)(%.%d+.*)$")
+  return (attempt - 1) .. noted .. (us + later_us) .. rest
+end
+
+local function with_error(delivered, text)
+  return string.match(delivered, "^%Z*%z?[%d.]*") .. "\0" .. text
+end
+
+local function error_of(delivered)
+  return string.match(delivered, "^%Z*%z[%d.]*%z(.*)$") or ""
+end
+
+local function has_error(delivered, text)
+  return string.sub(delivered, -#text) == text
+end
+
+-- The functions below take the value of `reason_field` as `reason`, or false if there is none.
+
+local function with_claim(reason, until_ms)
+  return reason .. "\0" .. until_ms
+end
+
+local function without_claim(reason)
+  return string.match(reason or "", "^%Z*")
+end
+
+-- The end of the claim; 0 if there is none.
+local function claimed_until(reason)
+  return tonumber(string.match(reason or "", "%z(%d+)") or 0)
+end
+
+-- The functions below are about members of `ordering_queue`.
+
+local function ordering_member(key, number, id)
+  return key .. "\0" .. string.format("%016.0f", number) .. id
+end
+
+local function ordering_member_id(place)
+  return string.match(place, "^%Z+%z%d%d%d%d%d%d%d%d%d%d%d%d%d%d%d%d(.*)$")
+end
+
+local function ordering_member_key(place)
+  return string.match(place, "^%Z+")
+end
