@@ -21,6 +21,7 @@ from simpul.former_modules import pickled_by_former_name
 from simpul.queue.failure import Reject, UnknownTask
 from simpul.queue.message import Attempt, task_name_of
 from simpul.tasks.argument_loss import first_change, is_plain, losses
+from simpul.tasks.decorators import decorator_reading, with_decorator_advice
 
 
 @pickled_by_former_name
@@ -99,9 +100,11 @@ class TaskFunction:
             try:
                 signature.bind()
             except TypeError as error:
-                raise TypeError(f"{name}(): a schedule calls its task without arguments: {error}") from None
+                problem = with_decorator_advice(function, error)
+                raise TypeError(f"{name}(): a schedule calls its task without arguments: {problem}") from None
         self._warned: set[str] = set()
         """The parameters for which a changed value was logged, and "return" for the result."""
+        self._checked_keywords: set[str] = set()
 
     @cached_property
     def _signature(self) -> inspect.Signature:
@@ -186,7 +189,12 @@ class TaskFunction:
         return bound.args, bound.kwargs
 
     def _bound(self, call: _RawCall) -> inspect.BoundArguments:
-        bound = self._signature.bind(*call.args, **call.kwargs)
+        try:
+            bound = self._signature.bind(*call.args, **call.kwargs)
+        except TypeError as error:
+            raise TypeError(with_decorator_advice(self.function, error)) from None
+        if call.kwargs and hasattr(self.function, "__wrapped__"):
+            self._warn_of_positional(call.kwargs.keys() - bound.kwargs.keys())
         for name, raw in bound.arguments.items():
             if isinstance(raw, tuple):
                 bound.arguments[name] = tuple(self._decoded(name, item) for item in raw)
@@ -195,6 +203,18 @@ class TaskFunction:
             else:
                 bound.arguments[name] = self._decoded(name, raw)
         return bound
+
+    def _warn_of_positional(self, keywords: set[str]) -> None:
+        """These keyword arguments are passed by position. That stays, because other decorators rely on it."""
+        for keyword in sorted(keywords - self._checked_keywords):
+            self._checked_keywords.add(keyword)
+            if decorator := decorator_reading(self.function, keyword):
+                _log.warning(
+                    "%(task)s(): workers pass %(keyword)s by position, so the decorator %(decorator)s does not find it "
+                    "among the keyword arguments. If it needs to, declare the parameter as `*, %(keyword)s`. This is "
+                    "logged once.",
+                    {"task": self.name, "keyword": keyword, "decorator": decorator},
+                )
 
     def _decoded(self, name: str, raw: msgspec.Raw) -> Any:
         if self._signature.parameters[name].default is None and bytes(raw) == b"null":

@@ -1,0 +1,87 @@
+"""A decorator with `functools.wraps` hides how it treats the arguments of a task."""
+
+from collections.abc import Callable
+from functools import wraps
+from typing import Any
+
+import msgspec
+import pytest
+from simpul.tasks.functions import TaskFunction, _decode_call
+
+Function = Callable[..., Any]
+
+
+def with_tenant(function: Function) -> Function:
+    @wraps(function)
+    def wrapper(*args: Any, **kwargs: Any) -> Any:
+        return kwargs.get("tenant"), function(*args, **kwargs)
+
+    return wrapper
+
+
+def with_named_tenant(function: Function) -> Function:
+    return wraps(function)(lambda *args, tenant=None: (tenant, function(*args)))
+
+
+class WithTenant:
+    def __init__(self, function: Function) -> None:
+        wraps(function)(self)
+        self.function = function
+
+    def __call__(self, *args: Any, **kwargs: Any) -> Any:
+        return kwargs.get("tenant"), self.function(*args, **kwargs)
+
+
+def forwarding(function: Function) -> Function:
+    return wraps(function)(lambda *args, **kwargs: function(*args, **kwargs))  # noqa: PLW0108
+
+
+def with_session(function: Function) -> Function:
+    return wraps(function)(lambda *args, **kwargs: function("session", *args, **kwargs))
+
+
+def bill(order: int, tenant: str = "default") -> str:
+    return tenant
+
+
+def bill_by_keyword(order: int, *, tenant: str = "default") -> str:
+    return tenant
+
+
+def enqueue_and_run(function: Function) -> Any:
+    task = TaskFunction(function, "bill", None)
+    args, kwargs = task.arguments(_decode_call(msgspec.json.encode(task.call([7], {"tenant": "acme"}))))
+    return function(*args, **kwargs)
+
+
+@pytest.mark.parametrize("decorator", [with_tenant, with_named_tenant, WithTenant])
+def test_keyword_that_a_decorator_gets_by_position_is_logged_once(
+    decorator: Function, caplog: pytest.LogCaptureFixture
+) -> None:
+    assert enqueue_and_run(forwarding(decorator(bill))) == (None, "acme")
+    (warning,) = caplog.messages
+    assert f"decorator {decorator.__name__} " in warning
+    assert "`*, tenant`" in warning
+
+
+@pytest.mark.parametrize(
+    ("function", "result"),
+    [
+        (bill, "acme"),
+        (forwarding(bill), "acme"),
+        (with_tenant(bill_by_keyword), ("acme", "acme")),
+        (wraps(bill)(lambda order, tenant, **kwargs: (tenant, kwargs)), ("acme", {})),
+    ],
+)
+def test_keyword_that_no_decorator_can_miss_is_not_logged(
+    function: Function, result: Any, caplog: pytest.LogCaptureFixture
+) -> None:
+    assert (enqueue_and_run(function), caplog.messages) == (result, [])
+
+
+def test_error_for_an_argument_that_a_decorator_supplies_names_the_decorator() -> None:
+    advice = "missing a required argument.*decorator with_session.*plain function"
+    with pytest.raises(TypeError, match=advice):
+        TaskFunction(with_session(lambda session, order: None), "bill", None).call([7], {})
+    with pytest.raises(TypeError, match=advice):
+        TaskFunction(with_session(lambda session: None), "bill", None, {"every": 60})
