@@ -171,8 +171,8 @@ def main() -> None:
     import simpul.blocking  # noqa: F401 - for the commands of the client
 
     from simpul_server import cli, node  # noqa: F401 - so that each fork has it
-    from simpul_server.catalog import OPERATIONS, READS
-    from simpul_server.http import operation_endpoint, query
+    from simpul_server.catalog import READS
+    from simpul_server.http import query
     from simpul_server.store.lua_build import bundle
 
     cli.cli.get_command(click.Context(cli.cli), COMMAND[-1])
@@ -181,8 +181,6 @@ def main() -> None:
     bundle.pack = lambda script_set: packed if script_set is shipped else pack(script_set)
     for read in READS:
         query.parameters_of(read)
-    for operation in OPERATIONS:
-        operation_endpoint.checks_of(operation.requests, operation.replies)
     gc.freeze()
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # Ctrl-C is for the test process
     _serve(socket.socket(fileno=int(sys.argv[1])))

@@ -4,8 +4,8 @@ It uses none of Starlette's request wrappers, middleware and response classes, w
 """
 
 import asyncio
-from functools import cache
-from typing import Any, NamedTuple
+from functools import cached_property
+from typing import Any
 
 import msgspec
 
@@ -64,19 +64,32 @@ class _OtherForm:
         return True
 
 
-class TypeChecks(NamedTuple):
-    """Checks that follow only from the types of an operation, so they are the same on every node."""
+class TypeChecks:
+    """Checks that follow only from the types of an operation.
 
-    texts: TextCount
-    loose: LooseFields
-    hints: FieldHints
-    may_be_long: bool
-    """Whether a response may be long enough for compression."""
+    Each is built on first use. Only long or unusual requests need one, and all of them would be a fifth of a start.
+    """
 
+    def __init__(self, requests: tuple[type[msgspec.Struct], ...], replies: tuple[type[msgspec.Struct], ...]) -> None:
+        self._requests = requests
+        self._replies = replies
 
-@cache
-def checks_of(requests: tuple[type[msgspec.Struct], ...], replies: tuple[type[msgspec.Struct], ...]) -> TypeChecks:
-    return TypeChecks(TextCount(*requests), LooseFields(*requests), FieldHints(*requests), holds_payloads(replies))
+    @cached_property
+    def texts(self) -> TextCount:
+        return TextCount(*self._requests)
+
+    @cached_property
+    def loose(self) -> LooseFields:
+        return LooseFields(*self._requests)
+
+    @cached_property
+    def hints(self) -> FieldHints:
+        return FieldHints(*self._requests)
+
+    @cached_property
+    def may_be_long(self) -> bool:
+        """Whether a response may be long enough for compression."""
+        return holds_payloads(self._replies)
 
 
 class OperationEndpoint(Endpoint):
@@ -87,7 +100,7 @@ class OperationEndpoint(Endpoint):
         self._decoder = msgspec.json.Decoder(declared.request)
         self._encode = msgspec.json.Encoder().encode
         self._variant = _OtherForm(declared.variant) if declared.variant else None
-        self._texts, self._loose, self._hints, self._may_be_long = checks_of(declared.requests, declared.replies)
+        self._checks = TypeChecks(declared.requests, declared.replies)
         takes_ttl = self.operation.takes_request_id and declared.package not in _KEEP_THE_USUAL_TIME
         self._request_id_ttl_ms_max: int = services[Config].outcome_keep_ms if takes_ttl else 0
 
@@ -97,7 +110,7 @@ class OperationEndpoint(Endpoint):
             reply = self._encode(await invoke(self.operation, exchange, caller))
             if len(reply) < GZIP_BYTES_MIN:
                 return 200, None, reply
-            return await _long(reply, asks_gzip=takes_gzip and self._may_be_long)
+            return await _long(reply, asks_gzip=takes_gzip and self._checks.may_be_long)
         except SimpulError as error:
             return problem(error, dict(self._declared.refusal) if error.status in (409, 412) else None)
         except CallerGone:
@@ -155,7 +168,7 @@ class OperationEndpoint(Endpoint):
         """Reads a body that `_read` has refused: see `loose_bodies`. Raises the errors of `decode`."""
         try:
             await _pause_after(body)
-            body = self._loose.normalized(in_utf8(body))
+            body = self._checks.loose.normalized(in_utf8(body))
             await _pause_after(body)
             try:
                 return self._read(body)
@@ -170,13 +183,13 @@ class OperationEndpoint(Endpoint):
             refuse_encoded(headers)
             raise
         except FIELD_ERRORS as error:
-            raise self._hints.explained(error) from None
+            raise self._checks.hints.explained(error) from None
         return request
 
     async def _check_texts(self, headers: Headers, body: bytes) -> None:
         """Checks the number of texts in the request. Raises the errors of `decode`."""
         try:
-            self._texts.check(body)
+            self._checks.texts.check(body)
         except UNREADABLE as error:
             refusal = refusal_of(error, body, self._declared.payload_field)
             if isinstance(refusal, BodyNotJson):

@@ -5,7 +5,9 @@ from typing import Any
 import msgspec
 import pytest
 
+from simpul_server.catalog import OPERATIONS
 from simpul_server.error_registry import FieldInvalid
+from simpul_server.http.operation_endpoint import TypeChecks
 from simpul_server.http.text_count import TextCount
 from simpul_server.limits import TEXTS_MAX
 from simpul_server.queue.admin.import_messages import ImportRequest
@@ -28,3 +30,13 @@ def test_only_texts_outside_of_payloads_count(request_type: type[msgspec.Struct]
     count.check(msgspec.json.encode(body))
     with pytest.raises(FieldInvalid, match="outside of payloads"):
         count.check(msgspec.json.encode(body | {"topic": TEXTS}))
+
+
+def test_checks_that_are_built_on_first_use_work_for_every_operation() -> None:
+    refusal = FieldInvalid(field="body", reason="is wrong")
+    for operation in OPERATIONS:
+        checks = TypeChecks(operation.requests, operation.replies)
+        checks.texts.check(b"{}")
+        assert checks.loose.normalized(b"{}") == b"{}"
+        assert checks.hints.explained(refusal) is refusal
+        assert isinstance(checks.may_be_long, bool)

@@ -20,14 +20,12 @@ import redis.utils
 import uvicorn.server
 
 from simpul_server import assembly
-from simpul_server.catalog import OPERATIONS
 from simpul_server.decisions import member
 from simpul_server.decisions.leader import membership
 from simpul_server.decisions.node import fence_scripts, reporter
 from simpul_server.decisions.recovery import lease_file
 from simpul_server.decisions.replicated.commands import CLUSTER_SETTINGS
 from simpul_server.decisions.replicated.rules import settings
-from simpul_server.http.operation_endpoint import checks_of
 from simpul_server.queue import request_batcher
 from simpul_server.queue.schedules.schedule_times import zone_of
 from simpul_server.raft.config import Config as RaftConfig
@@ -131,8 +129,6 @@ def warm_caches() -> None:
     """Fill the service's caches before the first fork. Filling them in each fork would take longer than a boot."""
     for script in bundle.shipped().scripts.values():
         kept_commands_of(script, script)
-    for operation in OPERATIONS:
-        checks_of(operation.requests, operation.replies)
     zone_of("UTC")
 
 
