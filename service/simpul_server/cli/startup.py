@@ -74,7 +74,10 @@ def up(
 def node() -> None:
     """Run one node with the settings in the environment (see `simpul config`)."""
     settings = config.load()
-    from simpul_server import node as one_node  # noqa: PLC0415
+    from simpul_server.runtime.garbage_collection import permanent_objects  # noqa: PLC0415
+
+    with permanent_objects():
+        from simpul_server import node as one_node  # noqa: PLC0415
 
     sys.exit(one_node.run(settings))
 

@@ -14,7 +14,8 @@ memory. All of them may still be in use.
 import gc
 import os
 import resource
-from contextlib import suppress
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 
 ASIDE_MORE_MAX = 2_000_000
 """Number of objects. They use about 200 MB, and a collection that examines them takes 1 s."""
@@ -24,6 +25,17 @@ _COUNTED_EVERY = 100
 _THRESHOLDS = (3_000, 2, 2)
 """A full collection begins after at most 40 000 more objects are in use. Python's own first value is 700, which the
 objects of 32 requests exceed: each loop iteration of a busy node would run a collection that finds nothing."""
+
+
+@contextmanager
+def permanent_objects() -> Iterator[None]:
+    """For a block that creates what stays for good, such as modules: no collection examines its objects."""
+    gc.disable()
+    try:
+        yield
+        gc.freeze()
+    finally:
+        gc.enable()
 
 
 class ShortCollections:

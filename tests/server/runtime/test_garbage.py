@@ -5,7 +5,7 @@ import weakref
 
 import pytest
 
-from simpul_server.runtime.garbage_collection import ShortCollections
+from simpul_server.runtime.garbage_collection import ShortCollections, permanent_objects
 
 
 class Circle:
@@ -52,3 +52,9 @@ def test_skipped_reference_cycle_is_freed_after_many_new_allocations() -> None:
         del held
     finally:
         collections.end()
+
+
+def test_collections_resume_after_a_failed_block_of_permanent_objects() -> None:
+    with pytest.raises(ImportError), permanent_objects():
+        raise ImportError
+    assert gc.isenabled()
