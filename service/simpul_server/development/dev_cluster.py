@@ -29,6 +29,8 @@ from simpul_server.runtime.folder_format import FolderRefused, open_folder
 from simpul_server.runtime.private_files import keep_new_files_private, make_private
 from simpul_server.settings import cluster_secret, config
 from simpul_server.settings.redis_url import without_password
+from simpul_server.store.lua_build import bundle
+from simpul_server.store.lua_build.lua_header import BundleError
 
 log = logging.getLogger("simpul.up")
 
@@ -138,6 +140,9 @@ class Cluster:
         _write_url_file(self._options.data / URL_FILE, redis_url)
         _write_url_file(self._options.data / NODE_FILE, urls[0])
         await asyncio.gather(*(self._start_node(number, redis_url) for number in numbers))
+        scripts = _packed_scripts()
+        for node in self._nodes:
+            node.send_input(scripts)
         await wait_until_ready(urls, owns_redis=self._redis is not None)
         self._print(_next_steps(self._options, urls, redis_url, perf_counter() - self._started))
 
@@ -159,8 +164,8 @@ class Cluster:
             env["SIMPUL_LOG_COLOUR"] = "always"  # the node's output is a pipe, but ours is a terminal
         # The nodes run the code that is running now. -P keeps Python from importing modules of the user's folder.
         env["PYTHONPATH"] = os.pathsep.join(filter(None, (_SOURCE, env.get("PYTHONPATH"))))
-        command = (sys.executable, "-P", "-m", "simpul_server.cli", "node")
-        node = await child_process.start(f"n{number}", command, env=env, on_line=self._forward_line)
+        command = (sys.executable, "-P", "-m", "simpul_server.cli.dev_node")
+        node = await child_process.start(f"n{number}", command, env=env, on_line=self._forward_line, has_input=True)
         self._nodes.append(node)
         self._watch(node)
 
@@ -220,6 +225,13 @@ class Cluster:
             # more.
             if not self._over.done():
                 self._over.set_result(0)
+
+
+def _packed_scripts() -> bytes:
+    try:
+        return bundle.pack(bundle.shipped())
+    except BundleError as error:
+        raise UpError(f"the Lua scripts in {bundle.sources_dir()} cannot be built: {error}") from error
 
 
 def _redis_folder(data: Path) -> Path:

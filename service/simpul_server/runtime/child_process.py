@@ -46,6 +46,13 @@ class Child:
         await shielded(self._task)
         return await self._process.wait()
 
+    def send_input(self, data: bytes) -> None:
+        """Write all of its standard input, without waiting until the process reads it."""
+        assert self._process.stdin is not None, "started with has_input"  # noqa: S101
+        if not self._process.stdin.is_closing():
+            self._process.stdin.write(data)
+            self._process.stdin.close()
+
     def kill(self) -> None:
         if self._process.returncode is None:
             self._process.kill()
@@ -85,13 +92,18 @@ class Child:
 
 
 async def start(
-    name: str, command: Sequence[str], *, env: Mapping[str, str] | None = None, on_line: Callable[[str], None]
+    name: str,
+    command: Sequence[str],
+    *,
+    env: Mapping[str, str] | None = None,
+    on_line: Callable[[str], None],
+    has_input: bool = False,
 ) -> Child:
     """Start a process and pass its output to `on_line`. Raises OSError if it cannot be executed."""
     process = await asyncio.create_subprocess_exec(
         *command,
         env=env,
-        stdin=DEVNULL,
+        stdin=PIPE if has_input else DEVNULL,
         stdout=PIPE,
         stderr=STDOUT,
         # The child gets its own session. The terminal sends Ctrl-C to the whole foreground group, and Redis would end

@@ -17,7 +17,7 @@ import pytest
 import redis
 
 from simpul_server.development import local_redis
-from tests.cluster.releases import simpul
+from tests.cluster.releases import STEP_OF_TWO, edited_scripts, release, scripts_of, simpul
 from tests.harness import forked_nodes
 from tests.harness.support import DEADLINE_S, ROOT, START_MOST_S, RedisServer, call, free_ports, wait_until
 
@@ -25,7 +25,7 @@ from tests.harness.support import DEADLINE_S, ROOT, START_MOST_S, RedisServer, c
 class Up:
     """One running `simpul up`, its output and every process it started."""
 
-    def __init__(self, folder: Path, *words: str, nodes: int = 3, is_forked: bool = True) -> None:
+    def __init__(self, folder: Path, *words: str, nodes: int = 3, is_forked: bool = True, sources: Path = ROOT) -> None:
         """A fork starts sooner, but has the command line of its parent."""
         self.data = folder
         self.ports = free_ports(nodes)
@@ -34,7 +34,7 @@ class Up:
         command = ["up", "--data", str(folder), "--metrics-port", "0"]
         command += ["--nodes", str(nodes), "--port", str(self.ports[0]), *words]
         env = {name: value for name, value in os.environ.items() if not name.startswith("SIMPUL_")}
-        env["PYTHONPATH"] = str(ROOT / "service")
+        env["PYTHONPATH"] = str(sources / "service")
         with self.output.open("wb") as output:
             self.process = (
                 forked_nodes.start(env, output, output, command)
@@ -204,6 +204,19 @@ def test_a_killed_child_is_reported_by_name_and_exit_code_and_ends_the_rest(
     assert up.process.wait(DEADLINE_S) == 1
     assert f"{victim} was killed by SIGKILL (exit code -9), so the others are stopped too. Its last lines:" in up.said
     assert all_gone(children)
+
+
+def test_edited_lua_file_is_reported_if_broken_and_runs_at_the_next_start(tmp_path: Path, ups: list[Up]) -> None:
+    sources = release(tmp_path / "checkout", {"lua/cache/put.lua": (("KEYS.versions", "KEYS.misspelt"),)})
+    ups.append(broken := Up(tmp_path / "data", nodes=1, is_forked=False, sources=sources))
+    assert broken.process.wait(START_MOST_S) == 1
+    assert "cannot be built: cache.put: uses KEYS.misspelt" in broken.said
+    assert "Traceback" not in broken.said
+
+    shutil.rmtree(sources / "lua")
+    edited_scripts(sources, STEP_OF_TWO)
+    ups.append(up := Up(tmp_path / "data", nodes=1, is_forked=False, sources=sources).ready())
+    assert call(f"{up.urls[0]}/scripts").json["version"] == scripts_of(sources).version
 
 
 def test_a_port_in_use_is_named_and_nothing_is_started(tmp_path: Path, ups: list[Up]) -> None:

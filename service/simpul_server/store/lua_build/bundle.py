@@ -11,6 +11,7 @@ import tomllib
 import zlib
 from dataclasses import dataclass, fields, replace
 from functools import cache
+from itertools import chain
 from pathlib import Path
 
 import msgspec
@@ -31,6 +32,7 @@ from simpul_server.store.lua_build.lua_replies import check_replies
 UNPACKED_BYTES_MAX = 4 << 20
 """Maximum size of an unpacked script set. A set that claims to be larger is not one of ours."""
 _TABLES = {"KEYS", "ARGV", "FIRST"}
+_CAPITALS = re.compile(r"\b[A-Z][A-Z_]+\b")
 _FENCE_CHECK = """--- @use lib/fence
 if redis.call("GET", KEYS.fence) ~= ARGV.fence then
   return refuse_fence(redis.call("GET", KEYS.fence), ARGV.fence)
@@ -76,9 +78,20 @@ def sources_dir() -> Path:
     return installed if installed.is_dir() else package.parents[1] / "lua"
 
 
+_prebuilt: ScriptSet | None = None
+
+
+def use_prebuilt(packed: bytes) -> None:
+    """Make `shipped` return the set that another process of this installation has just built. Raises BundleError."""
+    global _prebuilt  # noqa: PLW0603
+    _prebuilt = unpack(packed)
+
+
 @cache
 def shipped() -> ScriptSet:
     """The script set of this installation."""
+    if _prebuilt is not None:
+        return _prebuilt
     found = build(sources_dir())
     return _with_prelude(movable_time.BEGINNING, found) if movable_time.IS_ON else found
 
@@ -96,6 +109,7 @@ def build(root: Path) -> ScriptSet:
         if script.name in scripts:
             raise BundleError(f"{script.name}: two files have this name")
         scripts[script.name] = script
+    _capitals_in.cache_clear()
     if not scripts:
         raise BundleError(f"{root}: no scripts found")
     return _set_of(scripts, *_layouts(root / "layout.toml"))
@@ -177,11 +191,16 @@ def _script(library: Library, root: Path, path: Path) -> LuaScript:
     return LuaScript(**parts, source=source, sha=_sha_of(source))
 
 
+@cache
+def _capitals_in(line: str) -> tuple[str, ...]:
+    """The names in capitals in a line of code. Most lines are in many scripts."""
+    return () if line.islower() else tuple(_CAPITALS.findall(without_texts(line)))
+
+
 def _all_replies(name: str, declared: tuple[Reply, ...], linked: Linked) -> tuple[Reply, ...]:
     """The replies in the header, and those that the script's modules declare."""
     replies = {reply.code: reply for reply in declared}
-    with_capitals = "\n".join(line for line in linked.text.split("\n") if not line.islower())
-    for word in re.findall(r"\b[A-Z][A-Z_]+\b", without_texts(with_capitals)):
+    for word in chain.from_iterable(map(_capitals_in, linked.text.split("\n"))):
         code = word.lower()
         if word in _TABLES or code in replies:
             continue
@@ -208,7 +227,7 @@ class _NameResolver:
 
     def resolve(self, code: str) -> str:
         """The code with the names replaced. Raises BundleError."""
-        resolved = [line if line.islower() else _NAMED.sub(self._replacement, line) for line in code.split("\n")]
+        resolved = [_NAMED.sub(self._replacement, line) if _capitals_in(line) else line for line in code.split("\n")]
         for table, declared in self._tables.items():
             for argument in declared:
                 if not argument.repeats and (table, argument.name) not in self._used:

@@ -63,6 +63,8 @@ class Library:
         self._root = root
         self.vocabulary = read_vocabulary(root / "keys.toml")
         self._modules = {LIMITS: Module((), {}, _limits())}
+        self._replies: dict[str, dict[str, Reply]] = {LIMITS: {}}
+        """The replies of a module and of all modules below it."""
         self._names: dict[str, dict[str, Definition]] = {}
         self._linked: dict[Definition, tuple[list[str], str]] = {}
         """The names in a definition, and its text with the values of constants."""
@@ -74,7 +76,8 @@ class Library:
             if not path.is_file():
                 raise BundleError(f"{user}: uses {name}.lua, which does not exist")
             module = self._modules[name] = _read_module(name, path.read_text(encoding="utf-8"))
-            check_replies(name, without_texts(module.code), self._replies_of(module.uses, name) | module.replies)
+            self._replies[name] = self._replies_of(module.uses, name) | module.replies
+            check_replies(name, without_texts(module.code), self._replies[name])
         return self._modules[name]
 
     def link(self, user: str, body: str) -> Linked:
@@ -86,8 +89,10 @@ class Library:
     def _replies_of(self, uses: Iterable[str], user: str) -> dict[str, Reply]:
         found: dict[str, Reply] = {}
         for name in uses:
-            module = self.module(name, user)
-            found |= self._replies_of(module.uses, name) | module.replies
+            self.module(name, user)
+            if name not in self._replies:
+                raise BundleError(f"{user}: uses {name}, and these modules use each other in a cycle")
+            found |= self._replies[name]
         return found
 
     def _link_block(self, code: str, names: Mapping[str, Definition], emitted: set[Definition]) -> str:

@@ -126,6 +126,14 @@ def test_names_become_indexes(root: Path) -> None:
     assert "#ARGV - 3 + 2" in source(root)
 
 
+def test_modules_that_use_each_other_are_refused(root: Path) -> None:
+    for name, other in (("fence", "more"), ("more", "fence")):
+        module = root / "lib" / f"{name}.lua"
+        module.write_text(f"--- @use lib/{other}\n{module.read_text()}")
+    with pytest.raises(BundleError, match="lib/more: uses lib/fence, and these modules use each other in a cycle"):
+        bundle.build(root)
+
+
 def test_limits_are_those_of_the_service(root: Path) -> None:
     change(root, "--- @use lib/fence", "--- @use limits, lib/fence")
     change(root, "local thing = KEYS.thing", "local thing, most = KEYS.thing, peek_max")

@@ -1,0 +1,17 @@
+"""A node of `simpul up`: `simpul node`, with the packed script set on its standard input.
+
+`simpul up` builds the scripts once for all its nodes, while they import their modules.
+"""
+
+import sys
+from importlib import import_module
+
+from simpul_server.cli.startup import node
+from simpul_server.runtime.garbage_collection import permanent_objects
+from simpul_server.store.lua_build import bundle
+
+if __name__ == "__main__":
+    with permanent_objects():
+        import_module("simpul_server.node")
+    bundle.use_prebuilt(sys.stdin.buffer.read())
+    node()
