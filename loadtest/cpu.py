@@ -41,6 +41,10 @@ def cpu_s(pid: int) -> float:
     return time.clock_gettime((~pid << 3) | _PROCESS_CLOCK)
 
 
+def cpu_s_with_descendants(pid: int) -> float:
+    return _ticks_with_descendants(pid) / _TICKS_PER_S
+
+
 @contextmanager
 def on_one_core(*pids: int) -> Iterator[None]:
     """Keeps the main threads of these processes on the same core."""

@@ -30,6 +30,7 @@ def bench(*arguments: str) -> subprocess.CompletedProcess[str]:
         "sizes",
         "latency",
         "stalls",
+        "start",
         "cost",
         "endpoints",
         "middleware",
