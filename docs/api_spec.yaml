@@ -12813,6 +12813,10 @@ components:
             minLength: 1
           maxItems: 1000
           description: 'As in /queue/fail-step. Default: `[]`.'
+        beside_on_demand:
+          type: boolean
+          description: 'Whether `beside` was left out to save bytes. A failure that needs it is then not stored: see `needs_beside`.
+            Default: `false`.'
         topic:
           pattern: ^[^\x00-\x1f\x7f-\x9f]+$
           type: string
@@ -16440,6 +16444,9 @@ components:
         refused:
           type: string
           description: Code of the error for which the remaining children are published later, such as `topic_full`.
+        needs_beside:
+          type: boolean
+          description: A child has failed. Send the request again, with `beside` in place of `beside_on_demand`.
       required:
       - step
     Step:

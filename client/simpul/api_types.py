@@ -356,6 +356,7 @@ class ChildrenRequest(Request):
     messages: list[OutgoingMessage] | None = None
     return_failures: bool | None = None
     beside: list[str] | None = None
+    beside_on_demand: bool | None = None
     topic: str | None = None
     subscription: str | None = None
 
@@ -402,6 +403,7 @@ class ChildrenProgress(Struct, kw_only=True):
     next_offset: int | None = None
     check_in_ms: int | None = None
     refused: str | None = None
+    needs_beside: bool | None = None
 
 
 class ConsumeRequest(Request):

@@ -23,6 +23,7 @@ from simpul.queue import settling
 from simpul.queue.failure import Failure, Reject
 from simpul.steps.activities import Activity, enclosing_steps
 from simpul.steps.entries import WAIT_FOR_ANY, is_open, kind_of
+from simpul.steps.failure_writer import FailureWriter
 from simpul.steps.pauses import Pauses
 from simpul.steps.run import Run
 from simpul.steps.step_order import StepOrder
@@ -70,6 +71,7 @@ class Journal:
         self.delivery = settling.delivery_of(run.attempt.message)
         self._pauses = Pauses(run)
         self.writer = StepWriter(run, self._positions)
+        self._failures = FailureWriter(self.writer, run.steps)
 
     def begin(self, step: Activity) -> Flow[Step | None]:
         """Returns the stored step. Without one that has ended, the step is running, and `running` must follow."""
@@ -125,11 +127,11 @@ class Journal:
         """Sends a request that stores a failure or children, and so may leave the step open."""
 
         def send() -> Flow[Result]:
-            request.beside = self.run.steps.names_beside(step) or None  # by now, the rest of a gather has started
-            response = parse((yield from self.writer.write(call(request), problem)))
+            response = parse((yield from self._failures.write(step, request, problem)))
             if is_open(entry := entry_of(response)):
                 self.open_steps[step.name] = entry
             else:
+                self._failures.on_concluded(entry)
                 self.open_steps.pop(step.name, None)
                 self._positions.setdefault(step.name, len(self._positions))
             return response

@@ -43,8 +43,9 @@ export class Children {
     let progress: Schemas["ChildrenProgress"];
     do {
       const messages = offset === undefined ? [] : this.batchAt(offset, count, topic);
-      const fields = toJson({ ...request, offset, beside: beside() }, this.log, "A call of children").slice(1, -1);
-      progress = await journal.storeChildren(this.name, `${fields},"messages":[${messages.join()}]`);
+      const fields = toJson({ ...request, offset }, this.log, "A call of children").slice(1, -1);
+      const members = `${fields},"messages":[${messages.join()}]`;
+      progress = await journal.storeChildren(this.name, members, this.returnFailures ? () => [] : beside);
       offset = progress.next_offset;
     } while (offset !== undefined && !this.parent.interruption);
     if (progress.refused)

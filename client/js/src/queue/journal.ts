@@ -6,6 +6,7 @@ import { errorSummary } from "../error-text";
 import { asSimpulError, explainOldNodes, Reject, SimpulError } from "../errors";
 import { resultToJson } from "../jsonified";
 import { newRequestId } from "../names";
+import { FailureWriter } from "./failure-writer";
 import type { WorkerRequests } from "./worker-requests";
 import type { RunOwner } from "./run";
 import type { StepOrder } from "./step-order";
@@ -57,6 +58,7 @@ export class Journal {
   /** In the order in which the steps ended. The first of them are in flight. */
   private readonly pending: PendingResult[] = [];
   private batchStepsMax = BATCH_STEPS_MAX;
+  private readonly failures: FailureWriter;
   private storedCount = 0;
   /** The last write that may conclude a step. These are sent one at a time, so their order is that of the journal. */
   private lastWrite: Promise<unknown> = Promise.resolve();
@@ -69,7 +71,9 @@ export class Journal {
     private readonly owner: RunOwner,
     private readonly order: StepOrder,
     private readonly retryMs: number,
-  ) {}
+  ) {
+    this.failures = new FailureWriter(requests);
+  }
 
   /** Reads the journal once. Returns a delay if the job must not begin now, because Redis is nearly full. */
   load(): Promise<number | undefined> {
@@ -134,15 +138,16 @@ export class Journal {
   /** Stores a failed attempt. The step that it returns may have been concluded earlier. */
   async storeFailure(failure: Omit<Schemas["FailStepRequest"], "receipt">): Promise<Step> {
     const send = () =>
-      this.requests
-        .post("/queue/fail-step", { ...failure, receipt: this.owner.message.receipt })
+      this.failures
+        .writeAttempt({ ...failure, receipt: this.owner.message.receipt })
         .catch(explainOldNodes("job.retrying()", "0.7.0"));
     return this.conclude(send, `failure of step ${failure.name}`);
   }
 
   /** `members` are the encoded fields of the request. */
-  storeChildren(name: string, members: string): Promise<Schemas["ChildrenProgress"]> {
-    const send = () => this.post("/queue/children", members).catch(explainOldNodes("job.children()", "0.7.0"));
+  storeChildren(name: string, members: string, beside: () => string[]): Promise<Schemas["ChildrenProgress"]> {
+    const send = () =>
+      this.failures.writeChildren(this.withReceipt(members), beside).catch(explainOldNodes("job.children()", "0.7.0"));
     return this.conclude(send, `children ${name}`);
   }
 
@@ -244,7 +249,11 @@ export class Journal {
   }
 
   private post<P extends Path>(path: P, members: string): Promise<Answer<P>> {
-    return this.requests.postMembers(path, `"receipt":${JSON.stringify(this.owner.message.receipt)},${members}`);
+    return this.requests.postMembers(path, this.withReceipt(members));
+  }
+
+  private withReceipt(members: string): string {
+    return `"receipt":${JSON.stringify(this.owner.message.receipt)},${members}`;
   }
 
   private writeInOrder<Response>(send: () => Promise<Response>): Promise<Response> {

@@ -55,6 +55,8 @@ class ChildrenRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Whether the job takes failures as a result. A redrive then leaves the step as it is."""
     beside: StepsBeside = []
     """As in /queue/fail-step."""
+    beside_on_demand: bool = False
+    """Whether `beside` was left out to save bytes. A failure that needs it is then not stored: see `needs_beside`."""
     topic: Name = TOPIC_DEFAULT
     subscription: Name | None = None
 
@@ -71,6 +73,8 @@ class ChildrenProgress(msgspec.Struct):
     """Send /queue/suspend with the kind `children` and this `duration_ms`, and this request again in the next run."""
     refused: str | UnsetType = UNSET
     """Code of the error for which the remaining children are published later, such as `topic_full`."""
+    needs_beside: bool | UnsetType = UNSET
+    """A child has failed. Send the request again, with `beside` in place of `beside_on_demand`."""
 
 
 _EXAMPLE = Children("scans", "child-6f1c0e52a9d34b7788e0", 1, 1, "")
@@ -121,8 +125,10 @@ async def children(queues: QueueContext, request: ChildrenRequest) -> ChildrenPr
         tolerates = request.return_failures or UNSET
         ended = replace(stored, published=stored.count, failures=failures or UNSET, return_failures=tolerates)
         hashes = hashes_of(beside) if failures and not tolerates else ""
-        step, _ = await _store(queues, request, ended, results, hashes, is_open=False)
-        return ChildrenProgress(step)
+        needs_beside = bool(failures) and not tolerates and request.beside_on_demand
+        if not needs_beside:
+            step, _ = await _store(queues, request, ended, results, hashes, is_open=False)
+        return ChildrenProgress(step, needs_beside=needs_beside or UNSET)
     if batch.published != stored.published:
         step, _ = await _store(queues, request, replace(stored, published=batch.published))
     if refused:
