@@ -264,7 +264,7 @@ _in_lua("jobs: a time of delivery means now", store=text("< 0 and -delay_ms", "<
 
 @_known_bug("jobs: a cancel is not announced")
 def _silent_cancel() -> None:
-    replace_in_lua({"queue/jobs/cancel": text('"c" .. queue.ready', '"" .. queue.ready')})
+    replace_in_lua({"queue/jobs/cancel": text("notify_cancel(queue, consumer)", 'notify_cancel(queue, "")')})
 
 
 @_known_bug("jobs: a cancel frees the key of a running message")

@@ -14,7 +14,7 @@
 -- Complexity: O(n log m) with n messages in a page, at most 100, and m messages of the queue; O(m / 100) to find a place in
 --   the list. Reads up to 1 MiB and one more message
 -- Retry: read-only
---- @use lib/clock, queue/lib/jobs/job, queue/lib/steps/journal, queue/lib/storage/record
+--- @use lib/clock, queue/lib/jobs/job, queue/lib/steps/journal, queue/lib/storage/record, queue/lib/storage/scores
 local part, last, place = ARGV.part, ARGV.member, ARGV.place
 local page_max, scan_max, bytes_max = 100, 1000, 1048576
 local sets = {

@@ -8,7 +8,7 @@
 --   OK ids:text[] jobs:bytes[] total: the job_field of each id (see queue/lib/storage/record), and the number of finished messages
 -- Complexity: O(log m + n) with m finished messages and n = limit
 -- Retry: read-only
---- @use queue/lib/delivery/count, queue/lib/jobs/job, queue/lib/storage/record
+--- @use queue/lib/delivery/count, queue/lib/storage/record, queue/lib/storage/scores
 local total = count_finished(KEYS.expiring)
 local count = math.min(ARGV.limit, 1000, total - ARGV.offset)
 if count <= 0 then

@@ -13,10 +13,11 @@
 --   OK stored[]: for each message 1; 0 when it is there already; -1 when another message has its id; -2 when it has expired.
 --     At the read budget only the first ones have a value: call again for the others
 -- Complexity: O(n log m) with n messages, at most 100, and m messages of the queue
---- @use lib/idempotency, limits, queue/lib/delivery/ending, queue/lib/delivery/waiting_consumers, queue/lib/jobs/cleanup
---- @use queue/lib/jobs/job, queue/lib/steps/journal, queue/lib/storage/due, queue/lib/storage/import_reserves
---- @use queue/lib/storage/memory_reserve, queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/read_budget
---- @use queue/lib/storage/record
+--- @use lib/idempotency, limits, queue/lib/delivery/ending, queue/lib/delivery/waiting_consumers, queue/lib/jobs/chain
+--- @use queue/lib/jobs/cleanup, queue/lib/jobs/cleanup_entry, queue/lib/steps/journal, queue/lib/storage/due
+--- @use queue/lib/storage/headers, queue/lib/storage/import_reserves, queue/lib/storage/memory_reserve, queue/lib/storage/message
+--- @use queue/lib/storage/queue, queue/lib/storage/read_budget, queue/lib/storage/record, queue/lib/storage/scores
+--- @use queue/lib/storage/shared_payloads
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
@@ -39,7 +40,7 @@ local function end_outdated(job_id, cleanup_id, cause)
   if not job.has_cleanups or job.state then
     return
   end
-  if string.find(count_read(queue, (read_journal(queue.messages, job_id))), " 0 " .. cleanup_id .. "\2", 1, true) then
+  if holds_cleanup(count_read(queue, (read_journal(queue.messages, job_id))), cleanup_id) then
     release_cleanups(queue, job_id, cause)
     discard(queue, job_id, "removed")
   end
@@ -86,8 +87,7 @@ local function write_fields(message)
     redis.call("HSET", queue.messages, field .. id, value)
   end
   if queue.shared then
-    redis.call("HSET", queue.shared, id, message.data)
-    redis.call("HINCRBY", queue.shared, "\1" .. id, 1)
+    retain_payload(queue, id, message.data)
   end
   if message.job or message.progress or message.journal then
     mark_jobs(queue)
@@ -131,10 +131,9 @@ for at, message in ipairs(cmsgpack.unpack(ARGV.messages)) do
   if not has_read_budget(queue) then
     break
   end
-  local cause = string.match(message.headers, '"cleanup%-cause":"(%l+)"')
-  end_outdated(cause and name_in(message.headers, "cleanup%-of"), message.id, cause)
-  local first_cleanup = entries_in(message.journal or "", cleanup_section)[1] or ""
-  end_outdated(message.id, string.match(first_cleanup, "\1released %d+ 0 (.+)"), message.job and message.job.state or "dead")
+  local job_id, cause = cleanup_origin(message.headers)
+  end_outdated(job_id, message.id, cause)
+  end_outdated(message.id, cleanup_ids(message.journal or "", "released")[1], message.job and message.job.state or "dead")
   reply[at + 1] = skip_code(message) or 1
   if reply[at + 1] == 1 then
     mark_special(queue)

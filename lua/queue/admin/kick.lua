@@ -16,8 +16,8 @@
 --     If the call stopped at the read budget or a job cannot resume: how many of the chosen messages it did not reach, how many of
 --     the others stayed in their state, and the id and reason of each such job
 -- Complexity: O(n log m) with n messages, at most 1000, and m in the state
---- @use lib/idempotency, lib/memory, limits, queue/lib/delivery/waiting_consumers, queue/lib/jobs/cleanup, queue/lib/jobs/redrive
---- @use queue/lib/steps/journal, queue/lib/steps/journal_failures, queue/lib/storage/message, queue/lib/storage/queue
+--- @use lib/idempotency, lib/memory, limits, queue/lib/delivery/waiting_consumers, queue/lib/jobs/chain, queue/lib/jobs/redrive
+--- @use queue/lib/steps/journal, queue/lib/storage/headers, queue/lib/storage/message, queue/lib/storage/queue
 --- @use queue/lib/storage/read_budget, queue/lib/storage/record
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
@@ -32,7 +32,7 @@ local unresumable = {}
 -- Prepares the journal of a dead letter for its next run. Returns false if the job cannot resume.
 local function prepare_journal(id)
   if ARGV.restart == "1" then
-    replace_journal(queue, id, false)
+    forget_run(queue, id)
     return true
   end
   local stored = count_read(queue, (read_journal(messages, id)))

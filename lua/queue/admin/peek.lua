@@ -16,7 +16,8 @@
 -- Complexity: O(log m + n) with m messages in the state and n = limit; O(offset) in a list. Beyond the first 10 000 of a list,
 --   a message that was removed and published again may be shown twice
 -- Retry: read-only
---- @use lib/clock, limits, queue/lib/jobs/job, queue/lib/steps/journal, queue/lib/storage/message, queue/lib/storage/record
+--- @use lib/clock, limits, queue/lib/jobs/job, queue/lib/steps/journal, queue/lib/storage/message, queue/lib/storage/read_budget
+--- @use queue/lib/storage/record, queue/lib/storage/scores
 local state, offset, limit = ARGV.state, tonumber(ARGV.offset), math.min(ARGV.limit, peek_max)
 local scan_max = 10000
 local sets = { delayed = KEYS.delayed, inflight = KEYS.inflight, waiting = KEYS.ordering_queue, dead = KEYS.dead }
@@ -111,8 +112,7 @@ for at = 1, #found, 2 do
       break
     end
     local journal = state == "delayed" and ARGV.with_journals == "1" and read_journal(KEYS.messages, id) or ""
-    -- A journal is read in small pages, which takes longer.
-    bytes = bytes + #record + 4 * #journal
+    bytes = bytes + #record + journal_read_factor * #journal
     out[#out + 1] = id
     out[#out + 1] = time == "" and "" or string.format("%.0f", math.ceil(tonumber(time)))
     out[#out + 1] = delivered or ""

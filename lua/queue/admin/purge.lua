@@ -15,7 +15,7 @@
 -- Complexity: O(n log m) with n removed, at most 1000 a call, or 200 of a topic with jobs, and m in the state; reads about 8 MiB
 --- @use lib/idempotency, lib/memory, limits, queue/lib/delivery/ending, queue/lib/delivery/waiting_consumers, queue/lib/jobs/job
 --- @use queue/lib/storage/due, queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/read_budget
---- @use queue/lib/storage/record
+--- @use queue/lib/storage/record, queue/lib/storage/scores
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then

@@ -12,14 +12,15 @@
 -- Complexity: O(1): about 200 fields, 50 messages or 256 KiB, and then the rest of one step of HSCAN, which returns all of
 --   a hash in its compact encoding
 -- Retry: read-only
---- @use queue/lib/delivery/count, queue/lib/steps/journal, queue/lib/storage/record
+--- @use queue/lib/delivery/count, queue/lib/steps/journal, queue/lib/steps/journal_entry, queue/lib/storage/read_budget
+--- @use queue/lib/storage/record
 local steps_max, messages_max, bytes_max = 50, 50, 262144
 -- HSCAN returns the values too, and each may have 1 MiB.
 local fields_per_step = "4"
 
 local function retries_in(journal)
   local retries = {}
-  if string.find(journal, "\1retrying ", 1, true) then
+  if has_state(journal, "retrying") then
     for _, step in ipairs(entries_in(journal, step_section)) do
       if state_of(step) == "retrying" then
         retries[#retries + 1] = step
@@ -41,8 +42,7 @@ for _ = 1, steps_max do
   for at = 1, #fields, 2 do
     local field = fields[at]
     bytes = bytes + #fields[at + 1]
-    -- All fields but records begin with a control character.
-    if string.byte(field) >= 32 and field > reply[3] then
+    if is_record_field(field) and field > reply[3] then
       ids[#ids + 1], records[field] = field, fields[at + 1]
     end
   end
@@ -57,7 +57,7 @@ for _ = 1, steps_max do
       unpack(redis.call("HMGET", KEYS.messages, delivery_field .. id, reason_field .. id, journal_field .. id))
     local journal = has_journal and redis.call("ZSCORE", KEYS.delayed, id) and read_journal(KEYS.messages, id) or ""
     local payload = KEYS.shared and (redis.call("HGET", KEYS.shared, id) or "null") or ""
-    count, bytes = count + 1, bytes + #payload + #(delivered or "") + 4 * #journal -- as in queue.peek
+    count, bytes = count + 1, bytes + #payload + #(delivered or "") + journal_read_factor * #journal
     reply[5 * count], reply[5 * count + 1] = id, records[id] .. payload
     reply[5 * count + 2], reply[5 * count + 3] = error_of(delivered or ""), without_claim(reason)
     reply[5 * count + 4] = retries_in(journal)

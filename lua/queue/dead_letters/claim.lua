@@ -20,7 +20,8 @@
 -- Complexity: O(n log m) with n = 1000 messages examined, or the ids, and m in the topic; see also queue/lib/storage/read_budget
 -- Retry: safe with the same request id; a retry claims what is left of the same messages
 --- @use lib/idempotency, queue/lib/jobs/job, queue/lib/jobs/redrive, queue/lib/steps/journal, queue/lib/storage/due
---- @use queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/read_budget, queue/lib/storage/record
+--- @use queue/lib/storage/headers, queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/read_budget
+--- @use queue/lib/storage/record, queue/lib/storage/scores
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -156,7 +157,7 @@ for place, letter in ipairs(found) do
       add_tombstone(queue, letter.id)
     end
     -- The first message goes back last, so that it is at the head again.
-    redis.call("ZADD", queue.delayed, claimed_to + (#found - place) / 4096, letter.id)
+    redis.call("ZADD", queue.delayed, claimed_to + (#found - place) / due_positions_per_ms, letter.id)
   end
   redis.call("HSET", messages, reason_field .. letter.id, with_claim(letter.reason, claimed_to))
   outcome[#outcome + 1] = letter.id

@@ -16,8 +16,8 @@
 --   OK stored: number of messages that were new
 --   CLAIM_EXPIRED now_ms: refused: the claim has ended; now_ms is the time of this server
 -- Complexity: O(n s log m) with n messages, at most 100, s subscriptions, at most 16, and m messages of one
---- @use lib/clock, queue/lib/delivery/ending, queue/lib/jobs/cleanup, queue/lib/publishing/fan_out, queue/lib/publishing/options
---- @use queue/lib/storage/due, queue/lib/storage/queue, queue/lib/storage/record
+--- @use lib/clock, queue/lib/delivery/ending, queue/lib/jobs/chain, queue/lib/jobs/cleanup, queue/lib/publishing/fan_out
+--- @use queue/lib/publishing/options, queue/lib/storage/due, queue/lib/storage/queue, queue/lib/storage/record
 local now_ms, subscription, remembered_ms = redis_now_ms(), ARGV.subscription, 3600000
 local queues, config, is_current = queues_from(
   KEYS, FIRST.part, KEYS.topic_settings, KEYS.due, KEYS.sessions, KEYS.shared, now_ms

@@ -12,7 +12,7 @@
 --   OK is_admitted: 1 = the job may begin, 0 = it should be postponed
 -- Complexity: O(b) with b bytes in the last page of the journal
 -- Retry: always safe
---- @use lib/memory, queue/lib/delivery/receipt, queue/lib/jobs/job, queue/lib/steps/journal, queue/lib/steps/journal_pages
+--- @use lib/memory, queue/lib/delivery/receipt, queue/lib/jobs/job, queue/lib/steps/journal_entry, queue/lib/steps/journal_pages
 --- @use queue/lib/storage/queue, queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
@@ -28,6 +28,7 @@ if journal.full.steps > 0 or next_entry(journal.last, step_section, 1) then
   return { OK, 1 }
 end
 
+local stall_ms = 60000 -- see the promises
 -- No consumer has an empty name.
 local consumer = is_full and "" or consumer_of(delivered or "")
 local last = redis.call("HGET", KEYS.admitted, consumer) or id
@@ -43,6 +44,6 @@ if is_admitted then
   redis.call("HSET", KEYS.admitted, consumer, id)
 end
 if is_admitted or is_full then
-  redis.call("PEXPIRE", KEYS.admitted, 60000)
+  redis.call("PEXPIRE", KEYS.admitted, stall_ms)
 end
 return { OK, is_admitted and 1 or 0 }

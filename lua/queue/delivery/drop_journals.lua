@@ -24,11 +24,8 @@ for at = FIRST.id, queue.config.has_jobs and #ARGV or 0 do
   local job = read_packed(messages, job_field .. id)
   local journal = job.state == "done" and open_journal(queue, id)
   if journal and journal.full.bytes + #count_read(queue, journal.last) > tonumber(ARGV.bytes_max) then
-    if journal.full.pages > 0 then
-      delete_pages(queue, id, redis.call("HGET", messages, pages_field .. id))
-    end
+    delete_journal(queue, id)
     job.is_journal_dropped, dropped = true, dropped + 1
-    redis.call("HDEL", messages, journal_field .. id)
     redis.call("HSET", messages, job_field .. id, cmsgpack.pack(job))
   end
 end

@@ -40,7 +40,7 @@ local replaces_error = error_text ~= "" or (not is_uncounted and has_vanished(de
 -- failed together do not come back together. The jitter depends on the id and not on chance, so that replicas agree.
 local function back_off()
   local delay_ms = math.min(config.backoff_ms * 2 ^ math.min(attempt - 1, 30), config.backoff_max_ms or backoff_max_ms_default)
-  local part = tonumber(string.sub(redis.sha1hex(id .. delivered), 1, 6), 16) / 16777216
+  local part = tonumber(string.sub(redis.sha1hex(id .. delivered), 1, 6), 16) / 16 ^ 6
   return math.floor(delay_ms * (1 - (config.backoff_jitter or 0) / 100 * part))
 end
 

@@ -14,7 +14,7 @@
 -- Retry: safe without a fingerprint, or with the same caller
 --- @use lib/memory, limits, queue/lib/delivery/ending, queue/lib/delivery/receipt, queue/lib/delivery/waiting_consumers
 --- @use queue/lib/jobs/job, queue/lib/storage/due, queue/lib/storage/message, queue/lib/storage/queue
---- @use queue/lib/storage/read_budget, queue/lib/storage/record
+--- @use queue/lib/storage/read_budget, queue/lib/storage/record, queue/lib/storage/scores
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal

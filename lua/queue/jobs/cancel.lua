@@ -10,6 +10,7 @@
 -- Complexity: O(log m) with m messages of the topic
 --- @use lib/idempotency, lib/memory, queue/lib/delivery/ending, queue/lib/delivery/waiting_consumers, queue/lib/jobs/job
 --- @use queue/lib/storage/due, queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/record
+--- @use queue/lib/storage/scores
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
@@ -36,7 +37,7 @@ if tonumber(redis.call("ZSCORE", queue.inflight, id) or 0) > queue.now_ms then
   mark_jobs(queue)
   redis.call("HSET", messages, job_field .. id, cmsgpack.pack(job))
   redis.call("ZADD", queue.expiring, cancelling_score(consumer), id)
-  redis.pcall("PUBLISH", wake_channel_of(queue.due) .. jobs_channel, "c" .. queue.ready .. "\0" .. consumer)
+  notify_cancel(queue, consumer)
 else
   discard(queue, id, "cancelled")
   wake_consumers(queue)

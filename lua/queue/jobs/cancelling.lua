@@ -7,7 +7,7 @@
 --   OK ids:text[]: the first 1000
 -- Complexity: O(log m + n) with m messages that expire or are kept, and n listed
 -- Retry: read-only
---- @use limits, queue/lib/jobs/job, queue/lib/storage/queue
+--- @use limits, queue/lib/storage/queue, queue/lib/storage/scores
 local refusal = refuse_keys(redis.call("GET", KEYS.settings), true, KEYS.shared)
 if refusal then
   return refusal

@@ -12,7 +12,7 @@
 --   MESSAGE_UNKNOWN: there is no such message
 -- Complexity: O(log m) with m messages; searches the first 1000 of the list of ready ones
 -- Retry: read-only
---- @use lib/clock, queue/lib/jobs/job, queue/lib/steps/journal, queue/lib/storage/queue, queue/lib/storage/record
+--- @use lib/clock, queue/lib/steps/journal, queue/lib/storage/queue, queue/lib/storage/record, queue/lib/storage/scores
 local id, scan_max = ARGV.id, 1000
 local record, delivered, reason, place =
   unpack(redis.call("HMGET", KEYS.messages, id, delivery_field .. id, reason_field .. id, place_field .. id))
@@ -28,7 +28,7 @@ local function ahead_in_ordering_queue()
   if string.sub(key, 1, 1) == batch_field then
     return read_packed(KEYS.messages, key).pending or -1
   end
-  local before = redis.call("ZLEXCOUNT", KEYS.ordering_queue, "[" .. key .. "\0", "(" .. place)
+  local before = redis.call("ZLEXCOUNT", KEYS.ordering_queue, (ordering_range(key)), "(" .. place)
   return before + (redis.call("HGET", KEYS.keys_in_flight, key) or redis.call("HEXISTS", KEYS.messages, key)) -- or an active cleanup
 end
 

@@ -8,12 +8,12 @@
 --   name: of the cleanup
 --   cleanup_id: the id that its message will have
 --   key?: its ordering key if the job has none, empty = none
---   message: its priority, keep_ms, headers and payload, as in queue/lib/jobs/cleanup
+--   message: its priority, keep_ms, headers and payload, as in queue/lib/jobs/cleanup_entry
 -- Replies:
 --   OK entry:bytes: the cleanup of this name as it is stored, which may be an earlier one
 -- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
 -- Retry: always safe
---- @use lib/memory, limits, queue/lib/delivery/receipt, queue/lib/jobs/cleanup, queue/lib/steps/journal
+--- @use lib/memory, limits, queue/lib/delivery/receipt, queue/lib/jobs/cleanup_entry, queue/lib/steps/journal_entry
 --- @use queue/lib/steps/journal_pages, queue/lib/storage/queue, queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
@@ -32,10 +32,8 @@ elseif #entries_in(text_of(journal), cleanup_section) >= cleanups_max then
   return { JOURNAL_FULL, "cleanups", cleanups_max }
 end
 local _, _, key = attributes_of_delivery(delivered or "")
-local value = table.concat({ ARGV.cleanup_id, key ~= "" and key or ARGV.key, ARGV.message }, "\2")
-entry = journal_entry(cleanup_section, ARGV.name, "held", queue.now_ms, 0, value)
-journal.last = journal.last .. entry
-refusal = add_entries(journal, cleanup_section, {}) -- checks the size; a cleanup is no step
+entry = held_entry(ARGV.name, queue.now_ms, ARGV.cleanup_id, key ~= "" and key or ARGV.key, ARGV.message)
+refusal = append_text(journal, entry)
 if refusal then
   return refusal
 end

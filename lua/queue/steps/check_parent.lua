@@ -10,8 +10,8 @@
 --   OK state:text: waiting, also for a dead letter; collected; or gone if the job has ended or was restarted
 -- Complexity: O(b + log m) with b bytes in the journal, about 1 MiB at most, and m delayed messages
 -- Retry: always safe
---- @use lib/memory, queue/lib/jobs/job, queue/lib/steps/journal, queue/lib/steps/journal_pages, queue/lib/storage/due
---- @use queue/lib/storage/queue, queue/lib/storage/record
+--- @use lib/memory, queue/lib/jobs/job, queue/lib/steps/child_checks, queue/lib/steps/journal_entry
+--- @use queue/lib/steps/journal_pages, queue/lib/storage/due, queue/lib/storage/queue, queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -19,7 +19,7 @@ end
 local id, now_ms = ARGV.id, queue.now_ms
 local journal = open_journal(queue, id)
 local entry = find_step(journal, ARGV.name)
-if not entry or "\0" .. head_of(entry) ~= ARGV.check then
+if not entry or check_of_step(entry) ~= ARGV.check then
   return { OK, "gone" }
 elseif state_of(entry) ~= "children" then
   return { OK, "collected" }

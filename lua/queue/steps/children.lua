@@ -8,13 +8,13 @@
 --   generation: generation of its delivery
 --   name: of the step
 --   state: children, collected or child_failed
---   value: of its entry (see queue/lib/steps/journal)
+--   value: of its entry (see queue/lib/steps/journal_entry)
 -- Replies:
 --   OK entry:bytes key:text is_cancelled: the step as it is stored, which may be of another kind; the job's
 --     ordering key; 1 if its cancellation was requested
 -- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
 -- Retry: always safe
---- @use lib/memory, queue/lib/delivery/receipt, queue/lib/steps/child_checks, queue/lib/steps/journal
+--- @use lib/memory, queue/lib/delivery/receipt, queue/lib/steps/child_checks, queue/lib/steps/journal_entry
 --- @use queue/lib/steps/journal_failures, queue/lib/steps/journal_pages, queue/lib/storage/queue, queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
@@ -38,7 +38,7 @@ elseif stored and ARGV.state == "children" then
 elseif ARGV.state == "child_failed" then
   entry = failure_entry(text_of(journal), entry)
 end
-local check, is_open = "\0" .. head_of(entry), state_of(entry) == "children"
+local check, is_open = check_of_step(entry), state_of(entry) == "children"
 refusal = put_step(journal, stored, entry, not is_open)
 if refusal then
   return refusal

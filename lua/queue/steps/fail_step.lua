@@ -7,13 +7,13 @@
 --   delivery: attempt and time of its delivery
 --   generation: generation of its delivery
 --   name: of the step
---   value: of its entry, with the number of the attempt (see queue/lib/steps/journal)
+--   value: of its entry, with the number of the attempt (see queue/lib/steps/journal_entry)
 --   retry_in_ms?: time until the next attempt, empty = the failure is final
 -- Replies:
 --   OK entry:bytes: the step as it is stored, which may be an earlier one
 -- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
 -- Retry: always safe
---- @use lib/memory, queue/lib/delivery/receipt, queue/lib/steps/journal, queue/lib/steps/journal_failures
+--- @use lib/memory, queue/lib/delivery/receipt, queue/lib/steps/journal_entry, queue/lib/steps/journal_failures
 --- @use queue/lib/steps/journal_pages, queue/lib/storage/queue
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then

@@ -11,8 +11,8 @@
 --   OK orphans:text[]: ids of the unfinished children of a parent that is gone, which the caller must cancel
 -- Complexity: O(n log m) with n children, at most 200, and m messages of the topic
 -- Retry: always safe
---- @use lib/memory, limits, queue/lib/jobs/job, queue/lib/steps/children, queue/lib/storage/due, queue/lib/storage/queue
---- @use queue/lib/storage/record
+--- @use lib/memory, limits, queue/lib/steps/children, queue/lib/storage/due, queue/lib/storage/queue, queue/lib/storage/record
+--- @use queue/lib/storage/scores
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal

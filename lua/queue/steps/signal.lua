@@ -11,7 +11,7 @@
 --     being moved to another topic)
 --   MESSAGE_UNKNOWN: there is no such message
 -- Complexity: O(b + log m) with b bytes in the journal, about 1 MiB at most, and m delayed messages
---- @use lib/idempotency, lib/memory, queue/lib/jobs/job, queue/lib/steps/journal, queue/lib/steps/journal_pages
+--- @use lib/idempotency, lib/memory, queue/lib/jobs/job, queue/lib/steps/journal_entry, queue/lib/steps/journal_pages
 --- @use queue/lib/storage/due, queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/record
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)

@@ -10,10 +10,11 @@
 --   result: JSON
 --   following?: further steps, as a MessagePack array of name, result, name, result and so on
 -- Replies:
---   OK entry:bytes: the step of each name as it is stored (see queue/lib/steps/journal), which may be an earlier one
+--   OK entry:bytes: the step of each name as it is stored (see queue/lib/steps/journal_entry), which may be an earlier one
 -- Complexity: O(b) with b bytes in the results. A repeat reads the journal, about 1 MiB at most
 -- Retry: always safe
---- @use lib/memory, queue/lib/delivery/receipt, queue/lib/steps/journal, queue/lib/steps/journal_pages, queue/lib/storage/queue
+--- @use lib/memory, queue/lib/delivery/receipt, queue/lib/steps/journal_entry, queue/lib/steps/journal_pages
+--- @use queue/lib/storage/queue
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -35,7 +36,7 @@ for at = -1, #steps, 2 do
       new_entries[#new_entries + 1] = entry
     elseif state_of(entry) == "retrying" then
       replace_step(journal, entry, "")
-      entry = journal_entry(step_section, name, "recovered", queue.now_ms, 0, head_of(entry) .. "\2\2\2" .. steps[at + 1])
+      entry = journal_entry(step_section, name, "recovered", queue.now_ms, 0, recovered_value(entry, steps[at + 1]))
       new_entries[#new_entries + 1] = entry
     end
     entries[#entries + 1], is_listed[name] = entry, true

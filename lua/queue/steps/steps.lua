@@ -6,7 +6,7 @@
 --   delivery: attempt and time of its delivery
 --   generation: generation of its delivery
 -- Replies:
---   OK journal:bytes now_ms?: see queue/lib/steps/journal; Redis time
+--   OK journal:bytes now_ms?: see queue/lib/steps/journal_entry; Redis time
 -- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
 -- Retry: always safe
 --- @use lib/memory, queue/lib/delivery/receipt, queue/lib/steps/journal, queue/lib/storage/queue, queue/lib/storage/record

@@ -11,16 +11,16 @@
 --   name: of the step
 --   state: sleeping or waiting; retrying or children for a step that is stored
 --   duration_ms?: of the sleep, until the timeout, or until children are checked, ms; empty = no timeout
---   signals?: the signals of which the oldest ends the wait, as in queue/lib/steps/journal; empty = the one with the name of the
---     step
+--   signals?: the signals of which the oldest ends the wait, as in queue/lib/steps/journal_entry; empty = the one with the name
+--     of the step
 -- Replies:
 --   OK is_suspended entry:bytes signal:bytes: is_suspended = 1 if the delivery has ended; the step and the signal that it has
---     received, if any (see queue/lib/steps/journal). The step may be an earlier one of this name and of another kind, and is
+--     received, if any (see queue/lib/steps/journal_entry). The step may be an earlier one of this name and of another kind, and is
 --     empty if it had to be stored
 -- Complexity: O(b + log m) with b bytes in the journal, about 1 MiB at most, and m delayed messages
 --- @use lib/idempotency, lib/memory, limits, queue/lib/delivery/ending, queue/lib/delivery/receipt
 --- @use queue/lib/delivery/subscription, queue/lib/delivery/waiting_consumers, queue/lib/jobs/job, queue/lib/steps/child_checks
---- @use queue/lib/steps/journal, queue/lib/steps/journal_pages, queue/lib/storage/due, queue/lib/storage/queue
+--- @use queue/lib/steps/journal_entry, queue/lib/steps/journal_pages, queue/lib/storage/due, queue/lib/storage/queue
 --- @use queue/lib/storage/record
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
@@ -73,11 +73,11 @@ end
 local function earliest_due(open_state)
   local text, earliest, at = text_of(journal), math.huge, 1
   for _ = 1, steps_max do
-    at = select(2, string.find(text, "\1" .. open_state .. " ", at, true))
+    local stored_ms, due_ms
+    at, stored_ms, due_ms = next_in_state(text, open_state, at)
     if not at then
       break
     end
-    local stored_ms, due_ms = string.match(text, "^ (%d+) (%d+)", at)
     if due_ms and due_ms - delivered_ms(delivered) >= 0 then
       earliest = math.min(earliest, due_ms)
     elseif due_ms and open_state == "children" then

@@ -1,5 +1,5 @@
 -- Counts the messages of a queue in each state. Takes a queue as a table with the keys that it reads.
---- @use queue/lib/jobs/job, queue/lib/storage/message, queue/lib/storage/record
+--- @use queue/lib/storage/message, queue/lib/storage/record, queue/lib/storage/scores
 
 -- The id of the next message in the list of ready ones. Returns nothing if there is none, or if it stands behind more than 100
 -- removed messages.

@@ -1,15 +1,6 @@
 -- How a message ends: it leaves the queue, or becomes a dead letter.
 --- @use limits, queue/lib/jobs/job, queue/lib/steps/journal, queue/lib/storage/due, queue/lib/storage/message
---- @use queue/lib/storage/read_budget, queue/lib/storage/record
-
--- Removes one subscription's use of a shared payload. A topic with subscriptions stores each payload once: in the hash
--- `shared`, under the id. Under "\1" and the id it stores how many subscriptions still have the message. The records of these
--- messages end where the payload would begin.
-local function release_payload(queue, id)
-  if redis.call("HINCRBY", queue.shared, "\1" .. id, -1) <= 0 then
-    redis.call("HDEL", queue.shared, id, "\1" .. id)
-  end
-end
+--- @use queue/lib/storage/read_budget, queue/lib/storage/record, queue/lib/storage/shared_payloads
 
 -- Ends a message that is in no state any more. `how`: done, cancelled, expired, or dead for a dead letter that has moved to
 -- another topic; with these it may be kept as finished. With removed it never is, and with dropped only if it has cleanups. All but

@@ -2,9 +2,9 @@
 -- are woken. One call does a limited amount of work; what is left is due again at once. `due` stays correct: nothing falls due
 -- before the time that it has.
 --- @use lib/memory, limits, queue/lib/delivery/ending, queue/lib/delivery/poison_messages, queue/lib/delivery/subscription
---- @use queue/lib/delivery/waiting_consumers, queue/lib/jobs/cleanup, queue/lib/jobs/job, queue/lib/steps/child_checks
---- @use queue/lib/steps/journal, queue/lib/storage/due, queue/lib/storage/last_errors, queue/lib/storage/message
---- @use queue/lib/storage/queue, queue/lib/storage/rate, queue/lib/storage/read_budget, queue/lib/storage/record
+--- @use queue/lib/delivery/waiting_consumers, queue/lib/jobs/chain, queue/lib/jobs/job, queue/lib/steps/journal
+--- @use queue/lib/storage/due, queue/lib/storage/last_errors, queue/lib/storage/message, queue/lib/storage/queue
+--- @use queue/lib/storage/rate, queue/lib/storage/read_budget, queue/lib/storage/record, queue/lib/storage/scores
 local batch_max, retry_ms = 100, 1000
 
 -- The first members of a sorted set whose time has come.

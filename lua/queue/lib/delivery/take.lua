@@ -5,7 +5,12 @@
 --- @use lib/clock, lib/memory, limits, queue/lib/delivery/delivery, queue/lib/delivery/ending, queue/lib/delivery/poison_messages
 --- @use queue/lib/delivery/receipt, queue/lib/delivery/subscription, queue/lib/delivery/waiting_consumers, queue/lib/storage/due
 --- @use queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/rate, queue/lib/storage/read_budget
---- @use queue/lib/storage/record
+--- @use queue/lib/storage/record, queue/lib/storage/scores
+
+-- Records are read in groups, so that little is read beyond the budget; from `large_record_bytes` on, one by one.
+local read_group_max, large_record_bytes = 25, 16384
+-- A call passes over this many ids at most. Holding a message back takes as long as skipping `hold_back_skips` ids.
+local skipped_ids_max, hold_back_skips = 1000, 4
 
 -- `overrides`: visibility_ms applies even if the queue has its own visibility timeout.
 local function new_request(max, visibility_ms, overrides, consumer, generation)
@@ -30,7 +35,7 @@ end
 -- messages. If the first is large, each is read when it is asked for, because few of them fit into a reply.
 local function read_messages(messages, fields)
   local first = #fields > 10 and redis.call("HGET", messages, fields[1])
-  if not first or #first < 16384 then
+  if not first or #first < large_record_bytes then
     return redis.call("HMGET", messages, unpack(fields))
   end
   return setmetatable({ first }, {
@@ -49,7 +54,7 @@ local function take_plainly(queue, request, reply, outcome)
   local first_delivered, first_delivery = begin_delivery(nil, request.now_ms, request.us, request.consumer, generation)
   local first_receipt = receipt_of(generation, first_delivery, "")
   while left > 0 and bytes <= script_read_bytes_max do
-    local ids = redis.call("LPOP", queue.ready, math.min(left, 25))
+    local ids = redis.call("LPOP", queue.ready, math.min(left, read_group_max))
     if not ids then
       break
     end
@@ -78,7 +83,7 @@ local function take_plainly(queue, request, reply, outcome)
         deliveries[#deliveries + 1] = fields[2 * at]
         deliveries[#deliveries + 1] = delivered
         -- Fractions of a millisecond keep the order of messages of a batch when they time out together.
-        ends[#ends + 1] = ends_at + taken / 2048
+        ends[#ends + 1] = ends_at + taken / timeout_positions_per_ms
         ends[#ends + 1] = id
         local to = #reply
         reply[to + 1], reply[to + 2], reply[to + 3], reply[to + 4] = id, receipt .. id, attempt, record
@@ -171,8 +176,8 @@ local function take(queue, request, consumer_id, due_at, reply, outcome)
   end
   -- The rate of a key, and the end of a job, can make the queue due earlier than `due_at`.
   local may_be_earlier = config.key_rate
-  while left > 0 and has_read_budget(queue) and skipped < 1000 do
-    local ids, scores, removed_skipped = next_ids(queue, math.min(left, 25))
+  while left > 0 and has_read_budget(queue) and skipped < skipped_ids_max do
+    local ids, scores, removed_skipped = next_ids(queue, math.min(left, read_group_max))
     skipped = skipped + removed_skipped
     if #ids == 0 and removed_skipped == 0 then
       break
@@ -207,7 +212,7 @@ local function take(queue, request, consumer_id, due_at, reply, outcome)
         end_message(queue, id, is_lost and "dropped" or "expired", key)
         skipped, may_be_earlier = skipped + 1, true
       elseif is_held then
-        skipped = skipped + 4
+        skipped = skipped + hold_back_skips
       else
         -- Deliveries to several consumers get places of their own, because each may be requeued separately.
         local consumer = request.consumers and request.consumers[taken + 1] or request.consumer
@@ -218,7 +223,7 @@ local function take(queue, request, consumer_id, due_at, reply, outcome)
         deliveries[#deliveries + 1] = delivery_field .. id
         deliveries[#deliveries + 1] = delivered
         -- Fractions of a millisecond keep the order of messages of a batch when they time out together.
-        ends[#ends + 1] = ends_at + taken / 2048
+        ends[#ends + 1] = ends_at + taken / timeout_positions_per_ms
         ends[#ends + 1] = id
         describe(reply, id, delivery, attempt, record, request.generation, handle_alone)
         if outcome then

@@ -6,6 +6,9 @@
 local wake_ms, woken_max, skipped_max = 1000, 1000, 1000
 local wait_ms_max = 120000 -- no consumer waits longer than this
 
+-- The position of a lone consumer. Others join before and behind it, and positions must stay positive.
+local middle_position = 1000000000000
+
 -- How many messages are kept for woken consumers.
 local function kept_for_woken(queue)
   return redis.call("ZCOUNT", queue.waiting_consumers, "-inf", "(-" .. queue.now_ms)
@@ -76,10 +79,10 @@ local function settle_consumer(queue, consumer_id, session_ms, has_taken)
   local score = tonumber(redis.call("ZSCORE", queue.waiting_consumers, consumer_id) or 0)
   if score < 0 then
     local first = redis.call("ZRANGEBYSCORE", queue.waiting_consumers, 1, "+inf", "WITHSCORES", "LIMIT", 0, 1)[2]
-    redis.call("ZADD", queue.waiting_consumers, (first or 1000000000001) - 1, consumer_id)
+    redis.call("ZADD", queue.waiting_consumers, (first or middle_position + 1) - 1, consumer_id)
   elseif score == 0 then
     local last = redis.call("ZREVRANGEBYSCORE", queue.waiting_consumers, "+inf", 1, "WITHSCORES", "LIMIT", 0, 1)[2]
-    redis.call("ZADD", queue.waiting_consumers, (last or 1000000000000) + 1, consumer_id)
+    redis.call("ZADD", queue.waiting_consumers, (last or middle_position) + 1, consumer_id)
   end
   redis.call("PEXPIRE", queue.waiting_consumers, wait_ms_max)
   wake_owner_by(queue, math.min(queue.now_ms + wait_ms_max, rate_permits_at(queue)))

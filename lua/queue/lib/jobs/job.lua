@@ -3,18 +3,12 @@
 --
 -- A finished message keeps its fields (see queue/lib/storage/record), so nothing is copied and its id stays taken.
 --
--- Every key costs each call of a queue's scripts, so jobs have no key of their own. They use four bands of scores in `expiring`:
---   a time                               besides the messages that expire then: the field of a batch that expires then
---   finished_band + a time               a finished message that is kept until then
---   cancelling_band + hash of consumer   a message in flight whose cancellation was requested
---   check_band + a time                  children that are checked then (see queue/lib/steps/child_checks)
---
 -- Nodes are notified of jobs on one channel: `e` or `c`, the queue's key `ready`, <nul>, and the id of a message that has ended or
 -- the consumer whose message is being cancelled (simpul_server/queue/jobs/job_notices.py).
---- @use limits, queue/lib/jobs/cleanup, queue/lib/steps/child_checks, queue/lib/storage/due, queue/lib/storage/message
---- @use queue/lib/storage/read_budget, queue/lib/storage/record
+--- @use limits, queue/lib/jobs/chain, queue/lib/jobs/cleanup, queue/lib/steps/child_checks, queue/lib/storage/due
+--- @use queue/lib/storage/headers, queue/lib/storage/message, queue/lib/storage/read_budget, queue/lib/storage/record
+--- @use queue/lib/storage/scores
 
-local finished_band, cancelling_band = 281474976710656, 562949953421312
 local jobs_channel = ":jobs"
 
 local function is_finished(messages, id)
@@ -25,8 +19,8 @@ local function is_cancelled(queue, id)
   return queue.config.has_jobs and read_packed(queue.messages, job_field .. id).is_cancelled
 end
 
-local function cancelling_score(consumer)
-  return cancelling_band + tonumber(string.sub(redis.sha1hex(consumer), 1, 12), 16)
+local function notify_cancel(queue, consumer)
+  redis.pcall("PUBLISH", wake_channel_of(queue.due) .. jobs_channel, "c" .. queue.ready .. "\0" .. consumer)
 end
 
 -- The ids of the first finished messages that are kept no longer than `until_ms`.
@@ -47,8 +41,7 @@ local function save_batch(queue, name, batch)
   -- It waits with the field of the batch as its ordering key. It may have been removed, and its id used again.
   local place = ordering_member(field, 0, id)
   if redis.call("ZREM", queue.ordering_queue, place) == 1 then
-    local counts = string.format('"batch-total":"%d","batch-failed":"%d"', batch.total, batch.failed)
-    local record = with_headers(read_record(queue, id), counts)
+    local record = with_batch_counts(read_record(queue, id), batch.total, batch.failed)
     local priority, _, key = attributes_of(record)
     redis.call("HSET", messages, id, record)
     redis.call("HDEL", messages, place_field .. id)

@@ -3,6 +3,7 @@
 --   TOPIC_SUBSCRIBED subscriptions:text[]: the topic's subscriptions are not those that the caller named; these are the current
 --     ones
 --- @use limits, queue/lib/delivery/waiting_consumers, queue/lib/publishing/store, queue/lib/storage/queue
+--- @use queue/lib/storage/shared_payloads
 
 -- The refusal that names the subscriptions of a topic. `config`: the topic's settings.
 local function refuse_subscribed(config)
@@ -96,7 +97,7 @@ local function store_for_all(queues, id, delay_ms, data, options, at, present)
     end
   end
   if shared and stored > 0 then
-    redis.call("HSET", shared, id, data, "\1" .. id, stored)
+    store_payload(shared, id, data, stored)
   end
   return math.min(stored + missed, 1)
 end

@@ -3,8 +3,9 @@
 --   TOPIC_PAUSED: publishing is paused
 --   TOPIC_FULL length: the topic or a subscription has this many messages and is full
 --   BATCH_TOO_LARGE limit: so many messages never fit: one request can publish at most `limit`
---- @use limits, queue/lib/delivery/ending, queue/lib/jobs/cleanup, queue/lib/storage/due, queue/lib/storage/memory_reserve
+--- @use limits, queue/lib/delivery/ending, queue/lib/jobs/chain, queue/lib/storage/due, queue/lib/storage/memory_reserve
 --- @use queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/read_budget, queue/lib/storage/record
+--- @use queue/lib/storage/scores
 
 -- A publish may drop at most this many messages in addition to one for each that it stores, and may skip at most this many
 -- removed ones. It also stops at the read budget. Later publishes drop the rest; until then the queue is longer than its
@@ -142,7 +143,7 @@ local function delay(queue, id, delay_ms, at)
   if due_at <= queue.now_ms then
     return false
   end
-  redis.call("ZADD", queue.delayed, due_at + at / 4096, id)
+  redis.call("ZADD", queue.delayed, due_at + at / due_positions_per_ms, id)
   wake_owner_by(queue, due_at)
   return true
 end
@@ -177,7 +178,7 @@ local function store(queue, id, delay_ms, data, options, at, is_held)
     wake_owner_by(queue, now_ms + dedup_ms)
   end
   if expires_at > 0 then
-    redis.call("ZADD", queue.expiring, expires_at + at / 4096, id)
+    redis.call("ZADD", queue.expiring, expires_at + at / due_positions_per_ms, id)
     wake_owner_by(queue, expires_at)
   end
   if options.keep_ms or options.batch then

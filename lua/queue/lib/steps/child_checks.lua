@@ -2,10 +2,20 @@
 --
 -- The two may be in different partitions, so a script on either side only schedules a check. A check is a member of `expiring`:
 -- <nul>, the stem of the children's ids, and their topic. Its score is check_band + its time.
---- @use limits, queue/lib/storage/due, queue/lib/storage/record
+--- @use limits, queue/lib/steps/journal_entry, queue/lib/storage/due, queue/lib/storage/read_budget, queue/lib/storage/record
+--- @use queue/lib/storage/scores
 
-local check_band, stem_bytes = 844424930131968, 26
+local stem_bytes = 26
 local checks_at_once_max, check_claim_ms = 20, 2000
+
+local function check_of(stem, topic)
+  return "\0" .. stem .. topic
+end
+
+-- The check of the children of a step, given its entry in the journal.
+local function check_of_step(entry)
+  return "\0" .. head_of(entry)
+end
 
 local function schedule_check(queue, check, at)
   redis.call("ZADD", queue.expiring, check_band + at, check)
@@ -21,7 +31,7 @@ end
 local function check_children_of(queue, job)
   for check in pairs(job.children or {}) do
     schedule_check(queue, check, queue.now_ms)
-    queue.bytes_read = (queue.bytes_read or 0) + 4096
+    count_work(queue, check_cost)
   end
 end
 

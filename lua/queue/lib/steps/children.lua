@@ -2,11 +2,14 @@
 --   check      see queue/lib/steps/child_checks; missing once all children are released
 --   parents    a set with the parent's queue, id and step, between <nul>. An import into another topic adds a copy of the parent
 --   positions  how many children have been published
---   stem       when the batch was opened, which distinguishes it from an earlier one of the same children
+--   opened_at  when the batch was opened, which distinguishes it from an earlier one of the same children
 --   has_ended  set when the last pending child ends, until the parent has been woken
 --   released   how many children are no longer kept for the parent
 -- A child is kept for the longest time possible until its release. Its job_field has its `own_keep_ms` meanwhile.
 --- @use limits, queue/lib/steps/child_checks, queue/lib/storage/queue, queue/lib/storage/record
+
+-- The key under which every batch, and each of its members, stores what distinguishes it from earlier batches of its name.
+local opened_at = "stem"
 
 local function child_id(stem, index)
   return stem .. "-" .. index
@@ -16,7 +19,7 @@ end
 local function read_children(queue, stem, published)
   local batch = read_packed(queue.messages, batch_field .. stem)
   if not batch.parents then
-    batch = { parents = {}, total = 0, pending = 0, failed = 0, positions = 0, stem = queue.now_ms .. "" }
+    batch = { parents = {}, total = 0, pending = 0, failed = 0, positions = 0, [opened_at] = queue.now_ms .. "" }
   end
   batch.positions = math.max(batch.positions, published)
   return batch
@@ -25,7 +28,7 @@ end
 -- Writes the batch, for a parent that waits for it.
 local function save_children(queue, batch, stem, topic, parent)
   local is_checked = batch.check
-  batch.check, batch.parents[parent], batch.released, batch.total = "\0" .. stem .. topic, true, 0, batch.positions
+  batch.check, batch.parents[parent], batch.released, batch.total = check_of(stem, topic), true, 0, batch.positions
   redis.call("HSET", queue.messages, batch_field .. stem, cmsgpack.pack(batch))
   list_queue(queue)
   mark_jobs(queue)
@@ -37,7 +40,7 @@ end
 
 -- Makes an unfinished child a pending member of the batch. `job`: the table of its job_field.
 local function adopt_child(queue, batch, stem, id, job)
-  job.batch, job.stem, job.is_counted, job.keep_ms = stem, batch.stem, nil, keep_finished_ms_max
+  job.batch, job[opened_at], job.is_counted, job.keep_ms = stem, batch[opened_at], nil, keep_finished_ms_max
   redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
   batch.pending = batch.pending + 1
 end

@@ -7,7 +7,7 @@
 -- A small index has a hash of each step's name in the full pages, so that a new step is stored without reading them.
 -- Replies:
 --   JOURNAL_FULL unit:text limit: refused: the job would have more than this many steps, signals or bytes
---- @use limits, queue/lib/steps/journal, queue/lib/storage/queue, queue/lib/storage/record
+--- @use limits, queue/lib/steps/journal, queue/lib/steps/journal_entry, queue/lib/storage/queue, queue/lib/storage/record
 
 local page_bytes = 512
 
@@ -47,6 +47,15 @@ local function find_step(journal, name)
   return string.find(part.marks, mark, 1, true) and find_entry(text_of(journal), step_section, name)
 end
 
+-- Appends entries of any section, or returns a refusal if the journal would be too large. save_journal writes them.
+local function append_text(journal, text)
+  local last = journal.last .. text
+  if journal.full.bytes + #last > journal_bytes_max then
+    return { JOURNAL_FULL, "bytes", journal_bytes_max }
+  end
+  journal.last = last
+end
+
 -- Adds steps or signals, or returns a refusal if they do not all fit. save_journal writes them.
 local function add_entries(journal, section, entries)
   local unit, count_max = "steps", steps_max
@@ -56,24 +65,15 @@ local function add_entries(journal, section, entries)
   if journal.full[unit] + #entries_in(journal.last, section) + #entries > count_max then
     return { JOURNAL_FULL, unit, count_max }
   end
-  local last = journal.last .. table.concat(entries)
-  if journal.full.bytes + #last > journal_bytes_max then
-    return { JOURNAL_FULL, "bytes", journal_bytes_max }
-  end
-  journal.last = last
+  return append_text(journal, table.concat(entries))
 end
 
 -- Replaces the entry of a step that was added or found; an empty text removes the step. save_journal writes the change.
 local function replace_step(journal, stored, entry)
-  local beginning, full = string.match(stored, "^[^\1]+\1"), journal.full
-  local function replaced_in(page)
-    local at = string.find(page, beginning, 1, true)
-    return at and string.sub(page, 1, at - 1) .. entry .. string.sub(page, at + #stored)
-  end
-  local last = replaced_in(journal.last)
+  local full, last = journal.full, with_entry_replaced(journal.last, stored, entry)
   journal.last = last or journal.last
   for number, page in ipairs(last and {} or journal.pages) do
-    page = replaced_in(page)
+    page = with_entry_replaced(page, stored, entry)
     if page then
       journal.pages[number], journal.changed[number] = page, page
       full.bytes, full.steps = full.bytes + #entry - #stored, full.steps - (entry == "" and 1 or 0)
@@ -100,8 +100,8 @@ end
 -- Moves the entries of the last page to full pages. A large entry gets a page of its own.
 local function fill_pages(journal)
   local messages, id, full, pages, errors = journal.queue.messages, journal.id, journal.full, {}, ""
-  for _, entry in ipairs(entries_in(journal.last, "\0")) do
-    local section = string.sub(entry, 1, 2)
+  for _, entry in ipairs(entries_in(journal.last, all_sections)) do
+    local section = section_of(entry)
     if section == error_section then
       errors = errors .. entry
     elseif pages[1] and #pages[#pages] + #entry <= page_bytes then

@@ -10,13 +10,18 @@ local backlog_min = 100
 
 -- A dead letter needs the record of its delivery, an entry in a sorted set, a reason and the start of an error. Each but the error
 -- has the id. A message that is kept as finished needs room for a short result, too.
+local dead_reserve_bytes, kept_reserve_bytes = 200, 300
+
 local function reserve_memory(messages, id, is_kept, filler)
-  redis.call("HSET", messages, reserve_field .. id, string.rep(filler or " ", (is_kept and 300 or 200) + 2 * #id))
+  local bytes = (is_kept and kept_reserve_bytes or dead_reserve_bytes) + 2 * #id
+  redis.call("HSET", messages, reserve_field .. id, string.rep(filler or " ", bytes))
 end
 
 -- A message that waits for its retry has used most of its reserve.
+local retry_reserve_bytes = 32
+
 local function shrink_reserve(messages, id)
   if redis.call("HEXISTS", messages, reserve_field .. id) == 1 then
-    redis.call("HSET", messages, reserve_field .. id, string.rep(" ", 32))
+    redis.call("HSET", messages, reserve_field .. id, string.rep(" ", retry_reserve_bytes))
   end
 end

@@ -1,11 +1,10 @@
 -- The states that a message goes through until it ends. Its stored form: queue/lib/storage/record. Its end:
 -- queue/lib/delivery/ending.
---- @use limits, queue/lib/storage/queue, queue/lib/storage/read_budget, queue/lib/storage/record
+--- @use limits, queue/lib/storage/queue, queue/lib/storage/read_budget, queue/lib/storage/record, queue/lib/storage/scores
 
 -- Ready messages of priority 0 are in a list; most queues have only these. The others are in a sorted set, with one band of
 -- scores for each priority, 9 first. Before these, with negative scores, are the cleanups that drop_oldest has passed over.
-local band_width = 281474976710656
-
+--
 -- For priority 0, returns the length of the list.
 local function make_ready(queue, id, priority, is_first)
   if priority == 0 then
@@ -59,7 +58,8 @@ local function release_key_slot(queue, key)
   if key == "" then
     return
   end
-  local place = redis.call("ZRANGEBYLEX", queue.ordering_queue, "[" .. key .. "\0", "(" .. key .. "\1", "LIMIT", 0, 1)[1]
+  local from, to = ordering_range(key)
+  local place = redis.call("ZRANGEBYLEX", queue.ordering_queue, from, to, "LIMIT", 0, 1)[1]
   if not place then
     if redis.call("HINCRBY", queue.keys_in_flight, key, -1) <= 0 then
       redis.call("HDEL", queue.keys_in_flight, key)
@@ -125,9 +125,4 @@ end
 -- partition's owner completes that move soon.
 local function is_being_moved(queue, reason)
   return claimed_until(reason) > (queue.config.dead_letter_topic and 0 or queue.now_ms)
-end
-
--- A dead letter that another topic sent here has the reason in its headers (simpul_server/queue/dead_letters/dead_letter_moves.py).
-local function was_sent_here(record)
-  return string.find(headers_of(record), '"dead-reason":', 1, true) ~= nil
 end

@@ -3,7 +3,7 @@
 -- `rate_per_s` is a token bucket: the field `rate_used` has the time up to which it is used up.
 -- `rate` and `key_rate` are sliding windows of `per_ms` (see lib/sliding_window). The log of the recent deliveries is in the field
 -- `rate_log`, or in key_log_field .. ordering key.
---- @use lib/sliding_window, limits, queue/lib/storage/due, queue/lib/storage/record
+--- @use lib/sliding_window, limits, queue/lib/storage/due, queue/lib/storage/record, queue/lib/storage/scores
 
 -- Fields of an ordering key: its log, and when the message that was held back last returns. Under the name of the first, the set
 -- `seen` has the time at which both are removed.
@@ -52,7 +52,7 @@ end
 -- together, the last one first, which restores their order.
 local function hold_back(queue, id, key, until_ms)
   local last = tonumber(redis.call("HGET", queue.flow, key_held_field .. key) or 0)
-  local due_at = (last > queue.now_ms and last or math.min(until_ms, queue.now_ms + held_ms_max)) - 1 / 4096
+  local due_at = (last > queue.now_ms and last or math.min(until_ms, queue.now_ms + held_ms_max)) - 1 / due_positions_per_ms
   redis.call("HSET", queue.flow, key_held_field .. key, due_at)
   redis.call("HSET", queue.messages, reason_field .. id, with_claim("", math.ceil(due_at)))
   redis.call("ZADD", queue.delayed, due_at, id)

@@ -5,6 +5,17 @@
 -- the next call. tests/lua/test_read_budget.py checks that.
 --- @use limits
 
+-- Work that reads little counts as the bytes that Redis reads in about the same time. That grows with its commands: about ten to
+-- release a cleanup, up to five to schedule a check, one to delete a page, and none to parse an entry of a journal.
+local cleanup_release_cost, check_cost, page_deletion_cost, journal_entry_cost = 8192, 4096, 1024, 256
+
+-- A journal is read in small pages, which takes this many times as long as one value of its size.
+local journal_read_factor = 4
+
+local function count_work(queue, cost)
+  queue.bytes_read = (queue.bytes_read or 0) + cost
+end
+
 local function has_read_budget(queue)
   return (queue.bytes_read or 0) <= script_read_bytes_max
 end

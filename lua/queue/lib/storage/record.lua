@@ -15,8 +15,7 @@
 --   place_field .. id     its member of `ordering_queue`, while it waits for its ordering key: key, <nul>, 16 digits, id
 --   traceback_field .. id the traceback of a dead letter
 --   reserve_field .. id   blanks that reserve memory for its end (see queue/lib/storage/memory_reserve). If it became ready after
---   its
---                         publication, the last 13 bytes are that time in ms; without a reserve they are the whole field
+--                         its publication, the last 13 bytes are that time in ms; without a reserve they are the whole field
 --
 -- In a queue with `has_jobs` it can have more (see queue/lib/jobs/job):
 --   job_field .. id       packed, by name: keep_ms; batch, its stem, and is_counted once the batch knows of its end;
@@ -47,6 +46,10 @@ local errors_page, index_pages = 0, 16
 
 local function page_field(id, number)
   return pages_field .. id .. "\0" .. number
+end
+
+local function is_record_field(field)
+  return string.byte(field) >= 32
 end
 
 -- The table in a packed field; an empty one if there is no such field.
@@ -229,4 +232,9 @@ end
 
 local function ordering_member_key(place)
   return string.match(place, "^%Z+")
+end
+
+-- The bounds of the members of one key, for ZRANGEBYLEX.
+local function ordering_range(key)
+  return "[" .. key .. "\0", "(" .. key .. "\1"
 end

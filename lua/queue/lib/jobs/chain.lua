@@ -1,0 +1,42 @@
+-- The released cleanups of a job form a chain. One of them is active, and `chain_field` names it (see queue/lib/storage/record). The
+-- others wait in `ordering_queue`, with that field as their ordering key. So does the job itself after a restart, and a new one with
+-- its id. A new one that has an ordering key waits for that instead, so that it keeps its place.
+--- @use queue/lib/storage/message, queue/lib/storage/read_budget, queue/lib/storage/record
+
+-- Whether a message may become ready now: acquire_key_slot for one that may have to wait in a chain. `cleanup_of`: the id of its
+-- job, if it is a cleanup.
+local function acquire_slots(queue, id, key, cleanup_of)
+  local chain = queue.config.has_jobs and chain_field .. (cleanup_of or id)
+  if chain and redis.call("HEXISTS", queue.messages, chain) == 1 then
+    local place = ordering_member(chain, redis.call("HINCRBY", queue.flow, "places", 1), id)
+    redis.call("ZADD", queue.ordering_queue, 0, place)
+    redis.call("HSET", queue.messages, place_field .. id, place)
+    return false
+  elseif cleanup_of then
+    redis.call("HSET", queue.messages, chain, id)
+  end
+  return acquire_key_slot(queue, id, key, cleanup_of)
+end
+
+-- Call this when a cleanup ends, before it frees its slot of the ordering key. If it was the active one, the next one starts.
+local function advance_chain(queue, id, job_id)
+  local messages, chain = queue.messages, chain_field .. job_id
+  if redis.call("HGET", messages, chain) ~= id then
+    return
+  end
+  redis.call("HDEL", messages, chain)
+  local from, to = ordering_range(chain)
+  -- The job itself never becomes the active one, so the cleanup behind it starts, too.
+  for _, place in ipairs(redis.call("ZRANGEBYLEX", queue.ordering_queue, from, to, "LIMIT", 0, 2)) do
+    id = ordering_member_id(place)
+    local priority, _, key = attributes_of(read_record(queue, id))
+    redis.call("ZREM", queue.ordering_queue, place)
+    redis.call("HDEL", messages, place_field .. id)
+    if acquire_slots(queue, id, key, id ~= job_id and job_id) then
+      make_ready_from_now(queue, id, priority)
+    end
+    if id ~= job_id then
+      return
+    end
+  end
+end

@@ -1,0 +1,134 @@
+-- The text of a journal: its entries, one after the other. No other Lua file parses or builds them.
+--
+-- An entry is <nul>, its section, its name, "\1", then `state at_ms until_ms value`. Names have no control characters and values
+-- no <nul>, so a plain search finds an entry. simpul_server/queue/steps/journal.py reads and writes the same format.
+--   section  name         state                          until_ms                   value
+--   s        of the step  done                           0                          its result
+--                         sleeping, slept                the end of the sleep
+--                         waiting, received, timed_out   the timeout, 0 for none    its signals, between "\2"; see `awaits`
+--                         retrying, gave_up, recovered   the next attempt, or 0     four parts
+--                         children, then collected       when the job was woken     four parts
+--                         or child_failed                for them, or 0
+--   g        of a signal  sent                           0                          its data
+--   e        the attempt  failed                         0                          the error
+--
+-- The four parts, with "\2" between them: the number of failed attempts, or the stem and topic of the children; hashes of the
+-- steps that ran beside a failure; details as JSON, which only nodes read; the result. The states retrying and children are open:
+-- such a step moves to the end when it concludes, because a replay returns steps in the order of the journal.
+
+local step_section, signal_section, error_section = "\0s", "\0g", "\0e"
+local all_sections = "\0"
+
+local function journal_entry(section, name, state, at_ms, until_ms, value)
+  return section .. name .. string.format("\1%s %.0f %.0f ", state, at_ms, until_ms) .. value
+end
+
+-- Returns the name, state and until_ms of an entry, and where its value begins.
+local function parse_entry(entry)
+  local name, state, until_ms, value_at = string.match(entry, "^..([^\1]+)\1(%S+) %d+ (%d+) ()")
+  return name, state, tonumber(until_ms), value_at
+end
+
+local function section_of(entry)
+  return string.sub(entry, 1, 2)
+end
+
+local function state_of(entry)
+  return string.match(entry, "\1(%S+)")
+end
+
+-- The first of the four parts of an entry's value.
+local function head_of(entry)
+  return string.match(entry, "\1%S+ %d+ %d+ ([^\2]*)")
+end
+
+-- The second part.
+local function beside_of(entry)
+  return string.match(entry, "\2([^\2]*)")
+end
+
+local function without_beside(entry)
+  return (string.gsub(entry, "\2[^\2]*", "\2", 1))
+end
+
+local function is_beside(beside, name)
+  return string.find(beside, string.sub(redis.sha1hex(name), 1, 8), 1, true) ~= nil
+end
+
+-- The value of a step that has succeeded after the failed attempts in the entry `retrying`.
+local function recovered_value(retrying, result)
+  return head_of(retrying) .. "\2\2\2" .. result
+end
+
+-- The entry with another state and value, and the same times.
+local function with_outcome(entry, state, value)
+  local beginning, times = string.match(entry, "^([^\1]+\1)%S+( %d+ %d+ )")
+  return beginning .. state .. times .. value
+end
+
+local function with_until(entry, until_ms)
+  local before, after_at = string.match(entry, "^([^\1]+\1%S+ %d+ )%d+()")
+  return before .. string.format("%.0f", until_ms) .. string.sub(entry, after_at)
+end
+
+-- A text in which a step has another state; nothing if the step is not in the text.
+local function with_step_state(text, name, state)
+  local _, to = string.find(text, step_section .. name .. "\1", 1, true)
+  return to and string.sub(text, 1, to) .. state .. string.sub(text, (string.find(text, " ", to, true)))
+end
+
+-- Returns the first entry from position `from` on that begins with `beginning`, and where it ends; nothing if there is none.
+local function next_entry(text, beginning, from)
+  from = string.find(text, beginning, from, true)
+  if from then
+    local to = (string.find(text, "\0", from + 1, true) or #text + 1) - 1
+    return string.sub(text, from, to), to
+  end
+end
+
+local function find_entry(text, section, name)
+  return (next_entry(text, section .. name .. "\1", 1))
+end
+
+-- The entries of a section, oldest first.
+local function entries_in(text, section)
+  local entries, entry, to = {}, next_entry(text, section, 1)
+  while entry do
+    entries[#entries + 1] = entry
+    entry, to = next_entry(text, section, to + 1)
+  end
+  return entries
+end
+
+-- Whether this signal ends a wait. A wait without a list of signals has the name of its signal.
+local function awaits(wait, signal_name)
+  local name, _, _, value_at = parse_entry(wait)
+  return value_at > #wait and name == signal_name or string.find(wait, "\2" .. signal_name .. "\2", value_at, true)
+end
+
+-- The signal that a wait receives: the oldest of those that it awaits. Signals never change, so neither does the winner.
+local function signal_of(text, wait)
+  for _, signal in ipairs(entries_in(text, signal_section)) do
+    if awaits(wait, (parse_entry(signal))) then
+      return signal
+    end
+  end
+end
+
+-- The text with `entry` in place of `stored`, the first one of its section and name; nothing if the text has none.
+local function with_entry_replaced(text, stored, entry)
+  local at = string.find(text, string.match(stored, "^[^\1]+\1"), 1, true)
+  return at and string.sub(text, 1, at - 1) .. entry .. string.sub(text, at + #stored)
+end
+
+local function has_state(text, state)
+  return string.find(text, "\1" .. state .. " ", 1, true) ~= nil
+end
+
+-- Finds the next entry in this state from position `from` on. Returns the position for the next search, at_ms and until_ms.
+local function next_in_state(text, state, from)
+  local _, to = string.find(text, "\1" .. state .. " ", from, true)
+  if to then
+    return to, string.match(text, "^ (%d+) (%d+)", to)
+  end
+end
