@@ -24,36 +24,59 @@ local stem, offset, count, messages = ARGV.stem, tonumber(ARGV.offset), tonumber
 local batch = read_children(queue, stem, ARGV.published)
 ignore_maxmemory(messages)
 
-local function outcome_of(id)
+-- How a child has ended, or unfinished; and the table of its job_field.
+local function state_of_child(id)
   if redis.call("HEXISTS", messages, id) == 0 then
-    return { "vanished", "", "", "" }
+    return "vanished"
   end
   local job = read_packed(messages, job_field .. id)
-  local state = job.state or redis.call("ZSCORE", queue.dead, id) and "dead"
-  if state == "done" then
-    return { state, count_read(queue, redis.call("HGET", messages, result_field .. id)), "", "" }
-  elseif state then
-    local reason, delivered = unpack(redis.call("HMGET", messages, reason_field .. id, delivery_field .. id))
-    return { state, "", without_claim(reason), error_of(delivered or "") }
-  elseif job.stem ~= batch.stem or job.is_counted then
-    adopt_child(queue, batch, stem, id, job)
-  end
-  return { "unfinished", "", "", "" }
+  return job.state or redis.call("ZSCORE", queue.dead, id) and "dead" or "unfinished", job
 end
 
-local reply = { OK, batch.positions }
-if ARGV.parent == "" then
+local function adopt_if_uncounted(id, state, job)
+  if state == "unfinished" and (job[opened_at] ~= batch[opened_at] or job.is_counted) then
+    adopt_child(queue, batch, stem, id, job)
+  end
+end
+
+local function outcome_of(id, state)
+  if state == "done" then
+    return { state, count_read(queue, redis.call("HGET", messages, result_field .. id)), "", "" }
+  elseif state == "vanished" or state == "unfinished" then
+    return { state, "", "", "" }
+  end
+  local reason, delivered = unpack(redis.call("HMGET", messages, reason_field .. id, delivery_field .. id))
+  return { state, "", without_claim(reason), error_of(delivered or "") }
+end
+
+local function link_imported_child()
   if batch.check and offset < batch.positions then
-    outcome_of(child_id(stem, offset))
+    local id = child_id(stem, offset)
+    adopt_if_uncounted(id, state_of_child(id))
     redis.call("HSET", messages, batch_field .. stem, cmsgpack.pack(batch))
   end
-  return reply
-elseif offset > 0 or batch.pending == 0 and batch.positions >= count then
+  return { OK, batch.positions }
+end
+
+local function collect_page()
+  local reply = { OK, batch.positions }
+  local is_readable = offset > 0 or batch.pending == 0 and batch.positions >= count
   for index = offset, math.min(offset + jobs_at_once_max, count) - 1 do
-    for _, value in ipairs(has_read_budget(queue) and outcome_of(child_id(stem, index)) or {}) do
+    if not (is_readable and has_read_budget(queue)) then
+      break
+    end
+    local id = child_id(stem, index)
+    local state, job = state_of_child(id)
+    adopt_if_uncounted(id, state, job)
+    for _, value in ipairs(outcome_of(id, state)) do
       reply[#reply + 1] = value
     end
   end
+  save_children(queue, batch, stem, ARGV.topic_name, ARGV.parent)
+  return reply
 end
-save_children(queue, batch, stem, ARGV.topic_name, ARGV.parent)
-return reply
+
+if ARGV.parent == "" then
+  return link_imported_child()
+end
+return collect_page()

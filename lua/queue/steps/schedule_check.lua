@@ -10,35 +10,45 @@
 --   OK: done
 -- Complexity: O(log m) with m messages of the topic
 -- Retry: always safe
---- @use lib/memory, limits, queue/lib/steps/child_checks, queue/lib/storage/due, queue/lib/storage/queue, queue/lib/storage/record
+--- @use lib/memory, limits, queue/lib/steps/child_checks, queue/lib/steps/children, queue/lib/storage/due
+--- @use queue/lib/storage/queue, queue/lib/storage/record, queue/lib/storage/scores
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
 end
 local check, field, now_ms = ARGV.check, batch_field_of(ARGV.check), queue.now_ms
 local batch = read_packed(queue.messages, field)
-ignore_maxmemory(queue.messages)
-if ARGV.claimed_until == "" then
+
+local function request_check()
   if batch.check == check then
     schedule_check(queue, check, now_ms)
   end
-  return { OK }
-elseif tonumber(redis.call("ZSCORE", queue.expiring, check)) ~= check_band + ARGV.claimed_until then
-  return { OK }
 end
-redis.call("ZREM", queue.expiring, check)
-if batch.check ~= check then
-  return { OK }
+
+-- Returns false if a check was asked for since the claim.
+local function end_claim()
+  local is_claimed = tonumber(redis.call("ZSCORE", queue.expiring, check)) == check_band + ARGV.claimed_until
+  return is_claimed and redis.call("ZREM", queue.expiring, check) == 1
 end
-batch.has_ended, batch.released = nil, tonumber(ARGV.released) or 0
-if ARGV.released == "" then
-  schedule_check(queue, check, periodic_check_at(now_ms, batch.stem))
-elseif batch.released < batch.positions then
-  schedule_check(queue, check, now_ms)
-else
-  batch.check = nil
-  redis.call("ZADD", queue.expiring, now_ms + children_check_ms_min, field)
-  wake_owner_by(queue, now_ms + children_check_ms_min)
+
+local function schedule_next_check()
+  batch.has_ended, batch.released = nil, tonumber(ARGV.released) or 0
+  if ARGV.released == "" then
+    schedule_check(queue, check, periodic_check_at(now_ms, batch[opened_at]))
+  elseif batch.released < batch.positions then
+    schedule_check(queue, check, now_ms)
+  else
+    batch.check = nil
+    redis.call("ZADD", queue.expiring, now_ms + children_check_ms_min, field)
+    wake_owner_by(queue, now_ms + children_check_ms_min)
+  end
+  redis.call("HSET", queue.messages, field, cmsgpack.pack(batch))
 end
-redis.call("HSET", queue.messages, field, cmsgpack.pack(batch))
+
+ignore_maxmemory(queue.messages)
+if ARGV.claimed_until == "" then
+  request_check()
+elseif end_claim() and batch.check == check then
+  schedule_next_check()
+end
 return { OK }
