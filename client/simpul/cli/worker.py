@@ -6,6 +6,7 @@ import os
 import sys
 
 import click
+from click.core import ParameterSource
 
 from simpul.cli.options import url_option
 
@@ -31,7 +32,8 @@ from simpul.cli.options import url_option
     type=click.Choice(["debug", "info", "warning", "error"], case_sensitive=False),
     default="info",
     show_default=True,
-    help="What to log, unless the program sets up logging.",
+    help="What to log, unless the program sets up logging. The start and the end of each job are logged with debug, "
+    "and on a terminal also without this option.",
 )
 @click.option(
     "--health",
@@ -69,22 +71,17 @@ def worker(
     if concurrency is not None and processes is not None:
         raise click.UsageError("Each process runs one job at a time: give --processes or --concurrency")
     from simpul.worker.health import HealthEndpointError  # noqa: PLC0415
-    from simpul.worker_program.loading import NoWorkers  # noqa: PLC0415
-    from simpul.worker_program.program import run_worker  # noqa: PLC0415
+    from simpul.worker_program.loading import NoWorkers, Program  # noqa: PLC0415
+    from simpul.worker_program.program import run_program  # noqa: PLC0415
 
     if url is not None:
         os.environ["SIMPUL_URL"] = url
     sys.path.insert(0, os.getcwd())
+    has_default_level = click.get_current_context().get_parameter_source("log_level") == ParameterSource.DEFAULT
+    is_terminal = sys.stderr is not None and sys.stderr.isatty()
+    program = Program(module, topics=topics, log_level=log_level.upper(), logs_jobs=has_default_level and is_terminal)
     try:
-        run_worker(
-            module,
-            processes=processes,
-            max_jobs=max_jobs,
-            concurrency=concurrency,
-            topics=topics,
-            log_level=log_level.upper(),
-            health=health,
-        )
+        run_program(program, processes=processes, max_jobs=max_jobs, concurrency=concurrency, health=health)
     except NoWorkers as error:
         raise click.UsageError(str(error)) from None
     except (ChildProcessError, HealthEndpointError) as error:

@@ -3,4 +3,4 @@
 from simpul.common.terminal_text import escape_log_records
 
 # Every module that logs imports this package.
-escape_log_records("simpul", "simpul.celery")
+escape_log_records("simpul", "simpul.celery", "simpul.jobs")

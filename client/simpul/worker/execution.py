@@ -25,6 +25,7 @@ from simpul.steps.suspension import Suspended
 from simpul.tasks.functions import Invocation
 from simpul.transport import tracing
 from simpul.transport.flow_driver import run_flow, run_flow_async
+from simpul.worker.job_log import job_log, logging_attempt
 from simpul.worker.registration import RegisteredWorker
 
 Outcome = bytes | Failure | None
@@ -41,7 +42,12 @@ def run(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
     AlreadyDone counts as success, because every further attempt would raise it, too. For the hooks, a job that
     is suspended has returned, so a transaction keeps the effects of its stored steps.
     """
-    return copy_context().run(_run, worker, attempt)
+    return copy_context().run(_run_logged if job_log.isEnabledFor(logging.DEBUG) else _run, worker, attempt)
+
+
+def _run_logged(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
+    with logging_attempt(attempt):
+        return _run(worker, attempt)
 
 
 def _run(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
@@ -83,7 +89,13 @@ def start_async(
     worker: RegisteredWorker, attempt: Attempt, context: Context | None = None
 ) -> asyncio.Task[bytes | None]:
     """`run` for an async function. The task gets a copy of `context`, by default of the current one."""
-    return asyncio.create_task(_run_async(worker, attempt), context=None if context is None else context.copy())
+    run_async = _run_async_logged if job_log.isEnabledFor(logging.DEBUG) else _run_async
+    return asyncio.create_task(run_async(worker, attempt), context=None if context is None else context.copy())
+
+
+async def _run_async_logged(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
+    with logging_attempt(attempt):
+        return await _run_async(worker, attempt)
 
 
 async def _run_async(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
@@ -145,7 +157,6 @@ def _on_early_end(attempt: Attempt, reason: BaseException) -> None:
         in_job_context(attempt.message, lambda: _log.info("%s needs no work: %s", attempt, reason.detail))
     else:
         attempt.ending = "unfinished"
-        _log.debug("%s is suspended", attempt)
     free_locals(reason)
 
 

@@ -12,6 +12,7 @@ import msgspec
 
 from simpul.common.journal_priority import stderr_handler
 from simpul.common.terminal_text import EscapingFormatter
+from simpul.worker.job_log import job_log
 from simpul.worker.registration import RegisteredWorker, clients_with_workers
 
 
@@ -27,6 +28,8 @@ class Program(msgspec.Struct, frozen=True):
     topics: tuple[str, ...] = ()
     log_level: str | None = None
     """From which level the log goes to the standard error, unless the program has set up logging."""
+    logs_jobs: bool = False
+    """Whether that log shows the start and the end of each attempt, whatever its level."""
 
     def load(self) -> list[RegisteredWorker]:
         """Imports the program. Raises NoWorkers, and whatever the import raises."""
@@ -35,6 +38,8 @@ class Program(msgspec.Struct, frozen=True):
             handler = stderr_handler()
             handler.setFormatter(EscapingFormatter("%(asctime)s %(levelname)s %(name)s: %(message)s"))
             logging.basicConfig(level=self.log_level, handlers=[handler])
+            if self.logs_jobs and job_log.level == logging.NOTSET:
+                job_log.setLevel(logging.DEBUG)
         known = sorted({worker.topic.name for worker in workers})
         if not known:
             raise NoWorkers(f"{self.target} has no tasks or workers: decorate a function with `sp.task(topic)` there")

@@ -56,8 +56,21 @@ def run_worker(
         raise ValueError("Each process runs one job at a time: give `processes` or `concurrency`")
     if not all(isinstance(argument, str) for argument in arguments):
         raise TypeError(f"arguments: {arguments!r} are not all strings. Name the options, as in processes=4")
-    address = None if health is None else parse_address(health)
     program = Program(target, arguments, tuple(require_list("topics", topics)), log_level)
+    run_program(program, processes=processes, max_jobs=max_jobs, concurrency=concurrency, health=health, rerun=rerun)
+
+
+def run_program(
+    program: Program,
+    *,
+    processes: int | None,
+    max_jobs: int | None,
+    concurrency: int | None,
+    health: str | None,
+    rerun: bool = False,
+) -> None:
+    """`run_worker` for options that the caller has checked."""
+    address = None if health is None else parse_address(health)
     workers = program.load()
     if concurrency is not None:
         workers = [worker._replace(options=replace(worker.options, concurrency=concurrency)) for worker in workers]
