@@ -5,9 +5,10 @@ from __future__ import annotations
 
 import functools
 from collections.abc import Callable, Iterable, Mapping
-from typing import Any, Generic, ParamSpec, TypeVar, Unpack
+from typing import TYPE_CHECKING, Any, Generic, ParamSpec, TypeVar, Unpack
 
 from simpul.api_types import OutgoingMessage
+from simpul.blocking.background import run_later
 from simpul.blocking.lock import Function
 from simpul.blocking.topic import Topic
 from simpul.common import function_checks
@@ -19,11 +20,17 @@ from simpul.tasks import jobs
 from simpul.tasks.functions import TaskCall, TaskFunction, name_of_task
 from simpul.tasks.jobs import BatchStatus, JobStatus
 from simpul.tasks.origin import Origin, origin_of
+from simpul.tasks.worker_check import WorkerCheck
 from simpul.worker.registration import tasks_of
 from simpul.worker.result_wait import wait_for_result
 
 Arguments = ParamSpec("Arguments")
 Result = TypeVar("Result")
+
+_INSTEAD_OF_CELERY = {
+    "delay": "enqueue(*args, **kwargs)",
+    "apply_async": "enqueue(*args, **kwargs), or options(delay=...).enqueue(*args, **kwargs)",
+}
 
 
 @explains_arguments
@@ -40,14 +47,15 @@ class Job(Generic[Result]):
 
     def result(self, wait: Seconds | None = None) -> Result:
         """What the function has returned. Waits up to `wait` seconds for the end of the job, by default without a
-        limit. You can ask as often as you like while the job is kept.
+        limit. You can ask as often as you like while the job is kept. After 10 s, a warning is logged if the job is
+        ready and its topic has no worker.
 
         Raises JobFailed, JobCancelled, or JobPending if the job is still pending. Raises MessageNotKept or
         MessageUnknown if neither the task nor the topic has a `keep`, or that time is over.
         """
-        result: Result = self._topic._client._run(
-            wait_for_result(self._topic, self.id, to_seconds(wait), self._kind)
-        )
+        client, wait_s = self._topic._client, to_seconds(wait)
+        with WorkerCheck(self._topic, self.id, wait_s, functools.partial(run_later, client)):
+            result: Result = client._run(wait_for_result(self._topic, self.id, wait_s, self._kind))
         return result
 
     def status(self) -> JobStatus:
@@ -114,6 +122,13 @@ class Task(Generic[Arguments, Result]):
         call = self._task.call(args, kwargs)
         vars(call)["origin"] = Origin(self._topic, self._options, self._task.result_type)
         return call
+
+    if not TYPE_CHECKING:  # type checkers would accept every attribute
+
+        def __getattr__(self, name: str) -> Any:
+            if name in _INSTEAD_OF_CELERY:
+                raise AttributeError(f"A Simpul task has no attribute {name!r}. Use {_INSTEAD_OF_CELERY[name]}.")
+            return object.__getattribute__(self, name)
 
     def __repr__(self) -> str:
         return f"<task {self.name} of {self.topic}>"
