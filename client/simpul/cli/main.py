@@ -6,10 +6,11 @@ import os
 import sys
 from difflib import get_close_matches
 from functools import cache
-from importlib.metadata import EntryPoint, entry_points
+from importlib.metadata import EntryPoint, PackageNotFoundError, entry_points, version
 
 import click
 
+from simpul.cli.command_list import SectionedGroup
 from simpul.cli.output import echo
 from simpul.error import SimpulError
 
@@ -25,6 +26,12 @@ _OWN = {
     "worker": "simpul.cli.worker:worker",
 }
 """These are not registered, because two distributions carry this package, and the other may be of another release."""
+_SECTIONS = {
+    "Develop": ("up", "worker"),
+    "Use queues, locks and the cache": ("queue", "lock", "locks", "unlock", "waits", "cache"),
+    "Set up a cluster": ("check", "init", "certs", "config", "node"),
+    "Operate a cluster": ("status", "keys", "members", "host", "cluster", "adopt", "scripts", "evalsha"),
+}
 EXIT_MISUSED = 2
 
 
@@ -35,7 +42,7 @@ def _installed() -> tuple[EntryPoint, ...]:
     return (*entry_points(group=ENTRY_POINTS), *own)
 
 
-class Commands(click.Group):
+class Commands(SectionedGroup):
     """A group that imports its commands when they are called."""
 
     def __init__(self, name: str | None = None, prefix: str = "", **options: object) -> None:
@@ -76,7 +83,30 @@ class Commands(click.Group):
         raise click.UsageError(f"There is no command {args[0]}. {advice}", ctx)
 
 
-@click.group(cls=Commands, context_settings={"help_option_names": ["-h", "--help"], "max_content_width": 110})
+def _print_version(context: click.Context, _option: click.Parameter, is_given: bool) -> None:
+    if not is_given or context.resilient_parsing:
+        return
+    if service_command := cli.get_command(context, "version"):
+        context.invoke(service_command)
+    else:
+        try:
+            echo(f"simpul {version('simpul-client')}, client only, Python {sys.version.split()[0]}")
+        except PackageNotFoundError:
+            raise click.ClickException("The version is unknown, because this copy was not installed by pip.") from None
+    context.exit()
+
+
+@click.group(
+    cls=Commands, sections=_SECTIONS, context_settings={"help_option_names": ["-h", "--help"], "max_content_width": 110}
+)
+@click.option(
+    "--version",
+    is_flag=True,
+    is_eager=True,
+    expose_value=False,
+    callback=_print_version,
+    help="Show the version and exit.",
+)
 def cli() -> None:
     """Simpul: locks, queues and caches for programs that share work.
 

@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import IO, Any, TypeVar
 
 import click
+from simpul.cli.command_list import SectionedGroup
 from simpul.common.journal_priority import stderr_is_journal, with_priority
 from simpul.common.saved_text import NotUnicode, value_in
 from simpul.common.spelling import misspelt_variables
@@ -54,7 +55,7 @@ class OperatorCommand(click.Command):
             raise Misuse(str(error)) from error
 
 
-class OperatorGroup(OperatorCommand, click.Group):
+class OperatorGroup(OperatorCommand, SectionedGroup):
     """A group of such commands."""
 
 
