@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import sys
 from contextlib import suppress
 from typing import TYPE_CHECKING
@@ -12,6 +13,7 @@ from click.core import ParameterSource
 from simpul.cli.options import json_option, url_option
 from simpul.cli.output import compact, echo, one_line
 from simpul.cli.queue_options import check_topic_name, counted, in_utc, subscription_option, topic_of
+from simpul.error import SimpulError
 
 if TYPE_CHECKING:
     from simpul.blocking.topic import Topic
@@ -19,6 +21,7 @@ if TYPE_CHECKING:
     from simpul.queue.topic_admin import RestingState
 
 _REDRIVEN_MAX = 1000
+_REASONS_SHOWN = 5
 id_option = click.option("--id", "ids", multiple=True, help="Id of a message. Can be given several times.")
 group_option = click.option(
     "--group", type=str.lower, metavar="TEXT", help="Only the dead letters of this group of `simpul queue dead`."
@@ -106,6 +109,11 @@ def redrive(
         for job in jobs:
             echo(f"simpul: skipped {job.id}: {job.detail}", err=True)
         echo(f"simpul: {counted(total, 'job')} skipped. With --restart, jobs run from their beginning", err=True)
+    matched = count + sum(total for total, _jobs in reports)
+    if count < most:
+        _explain_unmatched_ids(ids, matched, "dead letter")
+    if reason is not None and not matched:
+        _explain_unmatched_reason(source, reason)
     if count == most and not ids:
         with suppress(ScopeMissing):  # the key of the user may redrive, and no more
             if left := source.status().dead:
@@ -161,6 +169,7 @@ def purge(
     source = topic_of(topic, subscription, url)
     count, running = source._client._run(purging(source, state, ids or None, group))
     _print_count(source, count, group)
+    _explain_unmatched_ids(ids, count + len(running), "message")
     for message_id in running:
         echo(
             f"simpul: {message_id} is in flight, and stays. To end it: simpul queue cancel {topic} {message_id}",
@@ -174,6 +183,27 @@ def _print_count(source: Topic, count: int, group: str | None) -> None:
         check_topic_name(source)
         if group is not None:
             echo(f"simpul: no dead letter of group {group} was found: see `simpul queue dead {source.name}`", err=True)
+
+
+def _explain_unmatched_ids(ids: tuple[str, ...], matched: int, noun: str) -> None:
+    distinct = dict.fromkeys(ids)
+    if matched >= len(distinct):
+        return
+    unmatched = counted(len(distinct) - matched, "id")
+    echo(f"simpul: {unmatched} matched no {noun}. `simpul queue find` shows the state of a message", err=True)
+    for given in distinct:
+        if given != given.strip():
+            echo(f"simpul: --id {given!r} begins or ends with white space, which counts as part of the id", err=True)
+        elif re.search(r"[,;\s]", given):
+            echo(f"simpul: --id {given!r} counts as one id. For several ids, repeat --id", err=True)
+
+
+def _explain_unmatched_reason(source: Topic, reason: str) -> None:
+    hint = f"simpul: no dead letter has exactly the reason {reason!r}"
+    with suppress(SimpulError):  # a hint must not change the exit code
+        if reasons := list(dict.fromkeys(group.reason for group in source.dead_groups().groups)):
+            hint += f". Reasons in this topic include {', '.join(map(repr, reasons[:_REASONS_SHOWN]))}"
+    echo(hint, err=True)
 
 
 COMMANDS = (dead, redrive, purge)

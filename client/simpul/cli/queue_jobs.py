@@ -6,8 +6,9 @@ import sys
 from textwrap import indent
 
 import click
+import msgspec
 
-from simpul.cli.options import Seconds, client, json_option, url_option
+from simpul.cli.options import Seconds, client, json_option, url_option, value_of
 from simpul.cli.output import as_line, compact, echo, one_line
 from simpul.cli.queue_options import check_topic_name, in_utc, subscription_option, topic_of
 from simpul.error import SimpulError
@@ -26,7 +27,7 @@ EXIT_PENDING = 3
 def find(
     topic: str, message_id: str, wait: float | None, subscription: str | None, url: str | None, as_json: bool
 ) -> None:
-    """Show one message: its state, attempts, progress, result, error and traceback.
+    """Show one message: its state, attempts, awaited signals, progress, result, error and traceback.
 
     With --wait, the exit code is 0 if it is done, 1 if it has ended in another way, and 3 if it has not ended.
 
@@ -35,12 +36,19 @@ def find(
       simpul queue find mails order-7
       simpul queue find images job-3 --wait 60 --json | jq .result
     """
-    state, ahead, message = topic_of(topic, subscription, url).find(message_id, wait=wait or 0)
+    from simpul.queue.topic_admin import found  # noqa: PLC0415
+    from simpul.tasks.jobs import finding  # noqa: PLC0415
+
+    source = topic_of(topic, subscription, url)
+    response = source._client._run(finding(source, message_id, wait or 0))
+    state, ahead, message = found(response, msgspec.Raw)
+    signals = _awaited_signals(response) if state == "delayed" else []
     if as_json:
-        echo(compact({"state": state, "ahead": ahead, **message._asdict()}))
+        echo(compact({"state": state, "ahead": ahead, **message._asdict(), "awaited_signals": signals}))
     else:
         facts = {
             "state": f"{state}, cancelling" if message.is_cancelling else state,
+            "awaits": f"signal {' or '.join(map(compact, signals))}" if signals else None,
             "ahead": ahead,
             "key": message.key,
             "priority": message.priority or None,
@@ -62,6 +70,43 @@ def find(
             echo(indent(message.traceback.rstrip(), "    "))
     if wait is not None and state != "done":
         sys.exit(1 if state in _ENDED else EXIT_PENDING)
+
+
+def _awaited_signals(response: bytes) -> list[str]:
+    from simpul.api_types import Found  # noqa: PLC0415
+
+    journal = msgspec.json.decode(response, type=Found).journal
+    waits = [step for step in journal.steps if step.state == "waiting" and not step.children] if journal else []
+    return [name for step in waits for name in step.signals or [step.name]]
+
+
+@click.command()
+@click.argument("topic")
+@click.argument("job_id", metavar="ID")
+@click.argument("name")
+@click.argument("data", required=False)
+@subscription_option
+@url_option
+def signal(topic: str, job_id: str, name: str, data: str | None, subscription: str | None, url: str | None) -> None:
+    """Send the signal NAME to a job, before or while the job waits for it.
+
+    DATA is null by default, and - reads the standard input. Text that is not JSON is sent as a string. The exit code is
+    1 if the job will not get the signal.
+
+    \b
+    Example:
+      simpul queue signal orders order-7 approved '{"by": "ops"}'
+    """
+    from simpul.tasks import jobs  # noqa: PLC0415
+
+    source = topic_of(topic, subscription, url)
+    if not source._client._run(jobs.signal(source, job_id, name, None if data is None else value_of(data))):
+        raise SimpulError(
+            f"{job_id} will not get the signal {compact(name)}: it has an earlier signal of this name, its wait has "
+            "timed out, or it has ended.",
+            "`simpul queue find` shows its state.",
+        )
+    echo(f"{job_id}: signal {compact(name)} sent")
 
 
 @click.command()
@@ -174,4 +219,4 @@ def unschedule(topic: str, name: str, url: str | None) -> None:
         raise click.ClickException(f"{topic!r} has no schedule {name!r}. `simpul queue schedules` lists them.")
 
 
-COMMANDS = (find, cancel, batch, workers, schedules, run_schedule, unschedule)
+COMMANDS = (find, signal, cancel, batch, workers, schedules, run_schedule, unschedule)

@@ -8,11 +8,11 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from simpul import Simpul
+from simpul import Simpul, current_job
 from simpul.queue.redrive import Skipped
 
 from tests.harness import forked_nodes
-from tests.harness.support import NodeProcess
+from tests.harness.support import DEADLINE_S, NodeProcess, wait_until
 
 Name = Callable[[], str]
 
@@ -219,3 +219,41 @@ def test_search_finds_and_formats_a_task_that_celery_sent(
     for text in ("zoë", sent.id):
         (found,) = sp.topic(f"celery:{queue}").search(text)
         assert str(found.message.call).replace("'", '"') == 'fulfil(4711, express=True, to="Zoë")'
+
+
+def test_selectors_that_match_nothing_get_a_hint_and_keep_the_output(queue, sp: Simpul, name: Name) -> None:
+    topic = sp.topic(name(), max_deliveries=1)
+    topic.publish(1, id="d-1")
+    topic.consume()[0].nack()
+    for (command, *selector), hint in {
+        ("redrive", "--id", "d-1 "): "'d-1 ' begins or ends with white space",
+        ("redrive", "--id", "d-1,d-2"): "repeat --id",
+        ("redrive", "--reason", "Max_deliveries"): "include 'max_deliveries'",
+        ("purge", "--yes", "--id", "D-1"): "1 id matched no message",
+    }.items():
+        done = queue(command, topic.name, *selector)
+        assert done.stdout == "0\n"
+        assert hint in done.stderr
+    done = queue("redrive", topic.name, "--id", "d-1", "--id", "d-1")
+    assert (done.stdout, done.stderr) == ("1\n", "")
+
+
+def test_find_names_the_awaited_signals_and_signal_sends_one(queue, sp: Simpul, name: Name) -> None:
+    @sp.task(name(), keep=600)
+    def approve() -> list[object]:
+        return [current_job().wait_for("paid"), current_job().wait_for_any(["yes", "no"], name="verdict").data]
+
+    def is_suspended_at(step: str) -> bool:
+        status = job.status()
+        return status.state == "delayed" and step in status.steps
+
+    job = approve.enqueue()
+    with sp.running_workers():
+        wait_until(lambda: is_suspended_at("paid"), "the first wait")
+        assert json.loads(queue("find", job.topic, job.id, "--json").stdout)["awaited_signals"] == ["paid"]
+        queue("signal", job.topic, job.id, "paid")
+        wait_until(lambda: is_suspended_at("verdict"), "the second wait")
+        assert 'state       delayed\nawaits      signal "yes" or "no"\n' in queue("find", job.topic, job.id).stdout
+        assert "will not get the signal" in queue("signal", job.topic, job.id, "paid", code=1).stderr
+        queue("signal", job.topic, job.id, "yes", '{"by": "ops"}')
+        assert job.result(DEADLINE_S) == [None, {"by": "ops"}]
