@@ -3,11 +3,13 @@
 import signal
 from pathlib import Path
 
+import msgspec
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from simpul_server import console
 from simpul_server.access.credential import Credential
+from simpul_server.cluster.upgrade import Installation, unfinished_upgrade
 from tests.console.helpers import BIG, WINDOW, add_dead_letters, changed_response, confirm, open_page, ready_count
 from tests.harness.support import ROOT, NodeProcess, cluster, redis_server, wait_until
 
@@ -88,6 +90,17 @@ def test_data_loss_is_reported_with_a_warning_about_lock_holders(browser: Browse
             open_page(page, *path)
             expect(page.get_by_text("Holders whose locks were lost are not listed")).to_be_visible()
         page.close()
+
+
+def test_unfinished_upgrade_is_shown_with_its_command(page: Page) -> None:
+    upgrade = unfinished_upgrade([Installation("n1", "http://n1:8001", True, "new")], ["old"])
+    with changed_response(page, "**/cluster", unfinished_upgrade=msgspec.to_builtins(upgrade)):
+        expect(page.get_by_role("note").get_by_role("code")).to_have_text("simpul scripts activate")
+        expect(page.get_by_text("Locks, queues and caches work.")).to_be_visible()
+        page.get_by_role("link", name="Cluster", exact=True).click()
+        expect(page.get_by_role("columnheader", name="Installed scripts")).to_be_visible()
+        page.get_by_role("link", name="How to finish it").click()
+        expect(page.get_by_role("heading", name="An unfinished upgrade")).to_be_in_viewport()
 
 
 def test_dead_letters_are_redriven_and_removed_by_group_and_by_selection(page: Page, node: NodeProcess) -> None:

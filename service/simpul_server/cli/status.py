@@ -57,6 +57,9 @@ def _summary(cluster: Mapping[str, Any], url: str) -> Iterable[str]:
     if not cluster["wrong"]:
         # After a loss or before a likely outage, only the present is fine.
         yield from entry("now" if losses or early_warnings else "fine", "locks, queues and caches work", "green")
+    if upgrade := cluster.get("unfinished_upgrade"):
+        yield from entry("upgrade", f"Not finished. {upgrade['detail']}", "yellow")
+        yield from entry("", f"{upgrade['action']} See {url}/{upgrade['page']}", "yellow")
     for sentence in cluster["warnings"]:
         yield from entry("warning", sentence, "yellow")
     yield ""

@@ -9,7 +9,8 @@ from simpul_server.api.scope import Need
 from simpul_server.cluster.data_losses import DataLoss, recent_losses
 from simpul_server.cluster.early_warnings import EarlyWarning, EarlyWarnings
 from simpul_server.cluster.faults import ClusterFault, faults_of
-from simpul_server.cluster.nodes import ClusterNode, nodes_of
+from simpul_server.cluster.nodes import ClusterNode, installations_of, nodes_of
+from simpul_server.cluster.upgrade import UnfinishedUpgrade, unfinished_upgrade
 from simpul_server.decisions.authority import Authority
 from simpul_server.decisions.replicated.commands import CLUSTER_SETTINGS
 from simpul_server.decisions.status import inspection, node_health
@@ -88,6 +89,8 @@ class ClusterState(msgspec.Struct):
     """Settings that may lead to a loss of data or locks."""
     early_warnings: list[EarlyWarning] = []
     """Conditions that may lead to an outage, such as too little memory or a certificate that expires soon."""
+    unfinished_upgrade: UnfinishedUpgrade | None = None
+    """What is left to do while a node is installed with other scripts than the active ones; else null."""
 
 
 _ID = "6f1c2a9b0d4e4a52b7f3c1d2e3f40516"
@@ -133,6 +136,7 @@ async def inspect(
     servers = await inspection.redis(primaries, machine, member.config.durability)
     predicted = await early_warnings.current(is_store_usable=found.store is None)
     nodes = await nodes_of(authority)
+    installations = installations_of(nodes, machine.setting("owner_silent_ms"))
     state = machine.state
     return ClusterState(
         wrong=faults_of(authority, found, nodes),
@@ -155,4 +159,5 @@ async def inspect(
         applied_index=runner.applied,
         warnings=inspection.warnings(servers, machine),
         early_warnings=predicted,
+        unfinished_upgrade=unfinished_upgrade(installations, state.activations),
     )

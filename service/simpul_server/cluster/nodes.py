@@ -2,8 +2,10 @@
 
 import msgspec
 
+from simpul_server.cluster.upgrade import Installation
 from simpul_server.decisions.authority import Authority
 from simpul_server.error_registry import NotCommitted
+from simpul_server.raft.members import url_in
 
 
 class ClusterNode(msgspec.Struct):
@@ -27,6 +29,8 @@ class ClusterNode(msgspec.Struct):
     """Longest lease, in milliseconds, that the node may grant without announcing it."""
     partitions: list[int]
     """Partitions whose background tasks the node runs."""
+    loaded: dict[str, str] | None = None
+    """By script set: empty if all Redis primaries of the node have the scripts, else why not."""
 
 
 async def nodes_of(authority: Authority) -> dict[str, ClusterNode]:
@@ -51,5 +55,16 @@ async def nodes_of(authority: Authority) -> dict[str, ClusterNode]:
             shipped=view.shipped if view else None,
             lease_cover_ms=state.cover(member).lease_ms,
             partitions=[number for number, owner in enumerate(state.owners) if owner == member],
+            loaded=view.loaded if view else None,
         )
     return nodes
+
+
+def installations_of(nodes: dict[str, ClusterNode], silent_ms: int) -> list[Installation]:
+    """Leaves out lost nodes whose URL another one has."""
+    installations = []
+    for url, node in nodes.items():
+        is_reachable = node.heard_ms is not None and node.heard_ms <= silent_ms
+        if url_in(url) == url:
+            installations.append(Installation(node.name, url, node.votes, node.shipped if is_reachable else None))
+    return installations

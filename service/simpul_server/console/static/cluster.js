@@ -6,6 +6,17 @@ import { Action, Json, Name, Problem, Table, duration, moment, useLive } from ".
 
 const byId = (object) => Object.entries(object).map(([id, row]) => ({ id, ...row }));
 
+export function UnfinishedUpgrade({ cluster }) {
+  if (!cluster?.unfinished_upgrade) return null;
+  const { detail, action, page } = cluster.unfinished_upgrade;
+  const withCommands = action.split("`").map((text, index) => (index % 2 ? html`<code>${text}</code>` : text));
+  return html`<div class="notice" role="note">
+    <strong>An upgrade is not finished.</strong> ${detail}
+    <p>${withCommands}</p>
+    <p><a href=${`/${page}`}>How to finish it</a></p>
+  </div>`;
+}
+
 function Scripts() {
   const { value, error, reload } = useLive(() => get("/scripts"), []);
   if (!value) return html`<${Problem} error=${error} />`;
@@ -33,11 +44,13 @@ export function Cluster() {
   const { value, error } = useLive(() => get("/cluster"), []);
   if (!value) return html`<${Problem} error=${error} />`;
   return html`<${Problem} error=${error} />
+    <${UnfinishedUpgrade} cluster=${value} />
     <h2>Nodes</h2>
     <${Table} label="Nodes" rows=${byId(value.nodes)} none="None." columns=${[
       ["Node", (row) => html`<a href=${row.id}>${row.name}</a>${row.id === value.leader && html` <strong>leader</strong>`}`],
       ["Last contact", (row) => (row.heard_ms == null ? "no leader" : `${duration(row.heard_ms)} ago`), true],
       ["Reaches Redis", (row) => (row.reaches_redis ? "yes" : "no")],
+      ["Installed scripts", (row) => (row.shipped ? html`<code>${row.shipped}</code>` : "–")],
       ["Generation", (row) => row.generation ?? "–", true],
       ["Partitions", (row) => row.partitions.length, true],
     ]} />

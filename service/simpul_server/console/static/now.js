@@ -2,6 +2,7 @@
 
 import { html } from "./vendor/htm-preact.js";
 import { get } from "./api.js";
+import { UnfinishedUpgrade } from "./cluster.js";
 import { Chart, Problem, moment, needsKey, plural, useLive } from "./parts.js";
 import { Stuck, isSameTopic, loadStuck } from "./stuck.js";
 import { TASKS_EVERY_MS, loadFailingTasks } from "./tasks.js";
@@ -42,6 +43,7 @@ export function Now() {
   if (needsKey(cluster.error)) return html`<${Problem} error=${cluster.error} />`;
   return html`<${Problem} error=${cluster.error} />
     <${Faults} cluster=${cluster.value} backlogs=${stuck.value?.backlogs ?? []} />
+    <${UnfinishedUpgrade} cluster=${cluster.value} />
     <section><h2>Stuck</h2><${Stuck} ...${stuck} failing=${failing} /></section>
     ${warnings.length > 0 && html`<details><summary>${plural(warnings.length, "setting")} that may cost data or locks one day</summary><ul>${warnings.map((item) => html`<li>${item}</li>`)}</ul></details>`}
     <section><h2>The last 24 hours of this node</h2><${Problem} error=${day.error} /><${Day} ...${day} /></section>`;
