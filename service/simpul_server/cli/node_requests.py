@@ -2,6 +2,7 @@
 
 import json
 import os
+import shlex
 import ssl
 import uuid
 from collections.abc import Callable, Iterable
@@ -61,6 +62,11 @@ class Node:
         self.url = url
         self._others = list(others)
 
+    @property
+    def urls(self) -> list[str]:
+        """The current address, and those that were not tried yet."""
+        return [self.url, *self._others]
+
     def get(self, path: str, timeout_s: float = TIMEOUT_S) -> Any:
         """Send a GET request. Raises NodeAway or Refusal."""
         return self._request(path, None, timeout_s)
@@ -111,7 +117,7 @@ class Node:
         headers = _HEADERS | headers_with(key)
         try:
             for _ in range(_REDIRECTS_MAX + 1):
-                with closing(Connection(url, headers, _tls(url, tls_name), timeout_s)) as connection:
+                with closing(Connection(url, headers, _tls(url, tls_name), min(timeout_s, TIMEOUT_S))) as connection:
                     connection.write(Call(target, data), {}, timeout_s)
                     response = connection.read()
                 if data or response.redirects_to is None:
@@ -185,6 +191,15 @@ def from_each(node: Node, urls: Iterable[str], path: str, timeout_s: float) -> d
     wanted = list(urls)
     with ThreadPoolExecutor(_CONCURRENCY_MAX) as pool:
         return dict(zip(wanted, pool.map(ask, wanted), strict=True))
+
+
+def in_container(*words: str, voter: int = 0) -> str:
+    """Two indented lines that run `simpul WORDS` beside a voter of the shipped Compose file and manifests."""
+    command = shlex.join(["simpul", *words])
+    return (
+        f"  docker compose -f docker/docker-compose.yml exec -T n{voter + 1} {command}\n"
+        f"  kubectl exec simpul-{voter} -- {command}"
+    )
 
 
 def _refusal(url: str, status: int, body: bytes) -> Failure:

@@ -7,14 +7,15 @@ import textwrap
 import time
 from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import click
 from simpul.cli.options import Seconds
 
 from simpul_server.cli.common import WIDTH, Failure, ListingGroup, Misuse, json_option, note
-from simpul_server.cli.node_requests import Node, NodeAway, Refusal, from_each, node_option, urls_by_name
+from simpul_server.cli.node_requests import Node, NodeAway, Refusal, from_each, in_container, node_option
 from simpul_server.cli.table import table, when
+from simpul_server.cluster.upgrade import Installation, activation_obstacle
 
 if TYPE_CHECKING:
     from simpul_server.store.lua_build.bundle import LuaScript, ScriptSet
@@ -22,6 +23,14 @@ if TYPE_CHECKING:
 _QUERY_TIMEOUT_S = 2.0
 """How many seconds `list` waits for each node. An incomplete list is better than none."""
 _RETRY_DELAY_S = 0.1
+_REPORT_WAIT_S = 3.0
+"""Seconds to wait for the nodes to report to a new leader."""
+
+
+class _NodeScripts(NamedTuple):
+    installation: Installation
+    loaded: dict[str, str] | None
+    """By script set: empty if the node has loaded it, else why not. None if that is unknown."""
 
 
 @click.group(cls=ListingGroup)
@@ -58,19 +67,32 @@ def list_sets(node: Node, as_json: bool) -> None:
 def _cluster_sets(node: Node) -> dict[str, Any]:
     """The script sets that `node` knows, each with the state that every node of the cluster reports."""
     page = node.get("/scripts", _QUERY_TIMEOUT_S)
-    names = urls_by_name(node, _QUERY_TIMEOUT_S)
-    pages = from_each(node, names.values(), "/scripts", _QUERY_TIMEOUT_S)
+    members = _scripts_of_nodes(node)
     for version, info in page["sets"].items():
-        info["loaded"] = {name: _loaded(version, pages[names[name]]) for name in sorted(names)}
+        info["loaded"] = {installation.name: _loaded(version, loaded) for installation, loaded in members}
+    if any(installation.script_set and loaded is None for installation, loaded in members):
+        note(f"nodes up to 0.7.0 show what they have loaded only at their own URLs. Run:\n{in_container('scripts')}")
     return {"url": node.url, "fence": page["fence"], "layout": page["layout"], "sets": page["sets"]}
 
 
-def _loaded(version: str, page: dict[str, Any] | None) -> str:
+def _scripts_of_nodes(node: Node) -> list[_NodeScripts]:
+    """What each node says itself or, if this shell cannot reach it, has recently reported to the leader."""
+    cluster = node.get("/cluster")
+    reports = {url: report for url, report in cluster["nodes"].items() if "#" not in url}
+    members = []
+    for url, page in from_each(node, reports, "/scripts", _QUERY_TIMEOUT_S).items():
+        report, shipped, loaded = reports[url], None, None
+        if page is not None:
+            shipped, loaded = page["shipped"], {version: info["loaded"] for version, info in page["sets"].items()}
+        elif report["heard_ms"] is not None and report["heard_ms"] <= cluster["settings"]["owner_silent_ms"]:
+            shipped, loaded = report["shipped"], report.get("loaded")
+        members.append(_NodeScripts(Installation(report["name"], url, report.get("votes", True), shipped), loaded))
+    return sorted(members)
+
+
+def _loaded(version: str, loaded: dict[str, str] | None) -> str:
     """Empty if the node has loaded the set on every Redis, else why it has not."""
-    if page is None:
-        return "does not respond"
-    known = page["sets"].get(version)
-    return str(known["loaded"]) if known else "has not received it yet"
+    return "does not respond" if loaded is None else loaded.get(version, "has not received it yet")
 
 
 def _cluster_lines(seen: Mapping[str, Any]) -> Iterable[str]:
@@ -201,15 +223,19 @@ def _way_back(node: Node, before: Any, version: str) -> str:
 
 
 def _shipped_by_all(node: Node) -> str:
-    """The script set in the installation of every node. Raises Failure if they differ, or one does not respond."""
-    urls = urls_by_name(node, _QUERY_TIMEOUT_S)
-    pages = from_each(node, urls.values(), "/scripts", _QUERY_TIMEOUT_S)
-    shipped = {name: page["shipped"] if (page := pages[url]) else None for name, url in sorted(urls.items())}
-    version, *others = set(shipped.values())
-    if version is None or others:
-        found = ", ".join(f"{name} {f'has {has}' if has else 'does not respond'}" for name, has in shipped.items())
-        raise Failure(f"not all nodes have the same scripts ({found}): upgrade the others first, or name a VERSION")
-    return str(version)
+    """The script set in the installation of every node. Raises Failure if they differ, or one is unreachable."""
+    ends_at = time.monotonic() + _REPORT_WAIT_S
+    while True:
+        installations = [member.installation for member in _scripts_of_nodes(node)]
+        versions = {installation.script_set for installation in installations}
+        if None not in versions or time.monotonic() > ends_at:
+            break
+        time.sleep(_RETRY_DELAY_S)
+    if not any(versions):
+        raise Failure(f"nothing was activated, because {node.url} reaches no leader. See `simpul status`")
+    if obstacle := activation_obstacle(installations):
+        raise Failure(f"nothing was activated. {obstacle.detail} {obstacle.action} To skip this check, name a VERSION")
+    return str(versions.pop())
 
 
 @scripts.command()

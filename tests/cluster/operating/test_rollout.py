@@ -64,7 +64,7 @@ def test_nodes_of_different_releases_run_the_same_scripts_through_a_roll_out(
         upgrade(nodes[2], newer)
         at = ("--url", nodes[0].url)
         assert (
-            f"n2 has {old}, n3 has {new}): upgrade the others first" in simpul(ROOT, "scripts", "activate", *at).stderr
+            f"{old} on n1, n2; {new} on n3. Install the same release" in simpul(ROOT, "scripts", "activate", *at).stderr
         )
         assert nodes[2].get("/scripts").json["shipped"] == new
         assert step(*nodes) == 1, "the new release calls the old scripts"
