@@ -10013,6 +10013,7 @@ paths:
                         - 1
                         - 2
                         - 3
+                        loaded: null
                     assignment: 7
                     redis:
                       127.0.0.1:6379:
@@ -10036,6 +10037,7 @@ paths:
                     applied_index: 42
                     warnings: []
                     early_warnings: []
+                    unfinished_upgrade: null
         '400':
           description: 'Refused: `request_malformed`.'
           content:
@@ -11363,6 +11365,7 @@ paths:
                       requests: 12
                       latest: /queue/publish
                       ago_ms: 800
+                    without_key_by_node: {}
         '400':
           description: 'Refused: `request_malformed`.'
           content:
@@ -19710,6 +19713,11 @@ components:
           items:
             $ref: '#/components/schemas/EarlyWarning'
           description: Conditions that may lead to an outage, such as too little memory or a certificate that expires soon.
+        unfinished_upgrade:
+          anyOf:
+          - $ref: '#/components/schemas/UnfinishedUpgrade'
+          - type: 'null'
+          description: What is left to do while a node is installed with other scripts than the active ones; else null.
       required:
       - wrong
       - data_losses
@@ -19728,6 +19736,7 @@ components:
       - applied_index
       - warnings
       - early_warnings
+      - unfinished_upgrade
     ClusterFault:
       type: object
       description: A fault that currently keeps the cluster from working.
@@ -19847,6 +19856,13 @@ components:
             type: integer
             format: int64
           description: Partitions whose background tasks the node runs.
+        loaded:
+          type:
+          - object
+          - 'null'
+          additionalProperties:
+            type: string
+          description: 'By script set: empty if all Redis primaries of the node have the scripts, else why not.'
       required:
       - name
       - votes
@@ -19857,6 +19873,7 @@ components:
       - shipped
       - lease_cover_ms
       - partitions
+      - loaded
     RedisView:
       type: object
       description: One Redis primary.
@@ -19979,6 +19996,23 @@ components:
           description: The subscription of that topic, if the warning is about one.
       required:
       - kind
+      - detail
+      - action
+      - page
+    UnfinishedUpgrade:
+      type: object
+      description: A node is installed with other scripts than the active ones.
+      properties:
+        detail:
+          type: string
+          description: How far the upgrade is.
+        action:
+          type: string
+          description: What finishes it.
+        page:
+          type: string
+          description: Path of a page with more information. Each node serves it.
+      required:
       - detail
       - action
       - page
@@ -20440,10 +20474,21 @@ components:
             $ref: '#/components/schemas/Keyless'
           description: Clients that sent requests to this node without a key, the latest first. They are counted as long as
             the cluster has keys.
+        without_key_by_node:
+          type: object
+          additionalProperties:
+            type:
+            - array
+            - 'null'
+            items:
+              $ref: '#/components/schemas/Keyless'
+          description: The same for all nodes, by URL; null for a node that does not respond. Empty if the cluster has no
+            keys, or this node requires one.
       required:
       - are_enforced
       - keys
       - without_key
+      - without_key_by_node
     KeyAbout:
       type: object
       description: A key, without its secret.

@@ -15,7 +15,7 @@ from typing import Any
 
 import uvicorn
 
-from simpul_server.access import cluster_audit
+from simpul_server.access import cluster_audit, keyless
 from simpul_server.access.keyring import Keyring
 from simpul_server.api.invoke import Guards
 from simpul_server.api.quotas.refusal_pace import RefusalPace
@@ -59,6 +59,7 @@ def application(context: NodeContext, for_peers: socket.socket | None = None) ->
             **context.authority.answers(),
             **context.deadlocks.answers(),
             cluster_audit.PATH: context.access.cluster_audit.answer,
+            keyless.PATH: context.access.keyring.keyless.handle,
             host_checks.PATH: context.host_checks.handle,
         },
         context.member.transport.counts,

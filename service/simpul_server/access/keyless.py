@@ -1,9 +1,17 @@
 """Records clients without a key, so that they can get one before keys are enforced."""
 
+import asyncio
+
 import msgspec
 
+from simpul_server.decisions.member import Member
+from simpul_server.raft.messages import NodeId
+from simpul_server.raft.peers.connection import request_once
 from simpul_server.runtime.clock import steady_s
 
+PATH = "/raft/keyless"
+DEADLINE_S = 1.0
+RESPONSE_BYTES_MAX = 256 << 10
 ADDRESSES_MAX = 100
 """Number of addresses that are remembered. A new address replaces the least recently seen one."""
 
@@ -40,3 +48,23 @@ class KeylessClients:
             Keyless(address, requests, path, round((now - at) * 1000))
             for address, (requests, path, at) in reversed(self._seen.items())
         ]
+
+    async def handle(self, _: NodeId, __: bytes) -> bytes:
+        """Return this node's clients to another node."""
+        return msgspec.msgpack.encode(self.latest())
+
+    async def of_all_nodes(self, member: Member) -> dict[str, list[Keyless] | None]:
+        """By the node's URL. None if the node does not respond, or its release does not know this request."""
+        nodes = member.by_url()
+        clients = await asyncio.gather(*(self._of_node(member, node) for node in nodes.values()))
+        return dict(zip(nodes, clients, strict=True))
+
+    async def _of_node(self, member: Member, node: NodeId) -> list[Keyless] | None:
+        if node == member.id:
+            return self.latest()
+        response = await request_once(
+            member.network, node, PATH, b"", DEADLINE_S, response_bytes_max=RESPONSE_BYTES_MAX
+        )
+        if response is None or response.refusal:
+            return None
+        return msgspec.msgpack.decode(response.body, type=list[Keyless])

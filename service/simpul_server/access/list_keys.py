@@ -37,6 +37,9 @@ class KeyList(msgspec.Struct):
     without_key: list[Keyless]
     """Clients that sent requests to this node without a key, the latest first. They are counted as long as the cluster
     has keys."""
+    without_key_by_node: dict[str, list[Keyless] | None] = {}
+    """The same for all nodes, by URL; null for a node that does not respond. Empty if the cluster has no keys, or this
+    node requires one."""
 
 
 @read(
@@ -64,4 +67,6 @@ async def list_keys(access: AccessContext) -> KeyList:
         )
         for key_id, key in access.state.access_keys.items()
     ]
-    return KeyList(not access.keyring.is_open, keys, access.keyring.keyless.latest())
+    is_open, keyless = access.keyring.is_open, access.keyring.keyless
+    by_node = await keyless.of_all_nodes(access.authority.member) if keys and is_open else {}
+    return KeyList(not is_open, keys, keyless.latest(), by_node)

@@ -1,6 +1,7 @@
 """`simpul keys`: manages API keys. The secret of a key is created here, and only its digest is sent to the cluster."""
 
 import json
+import sys
 import time
 from typing import Any
 
@@ -159,23 +160,30 @@ def enforce(*, off: bool, yes: bool, node: Node) -> None:
 
 def _confirm_enforcement(node: Node, *, is_agreed: bool) -> None:
     """Lists the callers without a key, and asks for confirmation. Raises Misuse if no key exists yet."""
-    if not node.get("/access/keys")["keys"]:
+    listing = node.get("/access/keys")
+    if not listing["keys"]:
         raise Misuse("there are no keys yet, so every client would be cut off: simpul keys create NAME --allow SCOPE")
     nodes = urls_by_name(node, _QUERY_TIMEOUT_S)
     pages = from_each(node, nodes.values(), "/access/keys", _QUERY_TIMEOUT_S)
     rows = [("node", "address", "requests", "latest", "ago")]
     for name, url in nodes.items():
-        if pages[url] is None:
+        clients = pages[url]["without_key"] if pages[url] else listing.get("without_key_by_node", {}).get(url)
+        if clients is None:
             note(f"{name} does not respond: its clients are unknown")
-        for client in (pages[url] or {}).get("without_key", ()):
+        for client in clients or ():
             ago = f"{client['ago_ms'] / 1000:.0f} s"
             rows.append((name, client["address"], str(client["requests"]), client["latest"], ago))
     if len(rows) == 1:
         return
     click.echo("These clients send no key and will be refused:")
     click.echo("\n".join(table(rows)))
-    if not is_agreed:
+    if is_agreed:
+        return
+    # For compatibility, a script needs --yes only for the clients of nodes that it reaches at their own URLs.
+    if (sys.stdin and sys.stdin.isatty()) or any(page and page["without_key"] for page in pages.values()):
         click.confirm("Refuse them?", abort=True)
+    else:
+        note("to admit them again, run `simpul keys enforce --off` beside a node")
 
 
 def _lifetime_s(node: Node, key_id: str) -> int | None:
