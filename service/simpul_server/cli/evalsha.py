@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 import click
 
 from simpul_server.cli.common import Failure, Misuse, OperatorCommand, checked_redis_url, data_option, note
-from simpul_server.cli.node_requests import Node, node_at
+from simpul_server.cli.node_requests import Node, in_container, node_at
 from simpul_server.cli.scripts import write_sources
 from simpul_server.keys import Keys, Partition
 from simpul_server.settings import config
@@ -65,7 +65,7 @@ def evalsha(
     from simpul_server.store.topology import by_hand  # noqa: PLC0415
 
     settings = config.load(_with_redis(redis_url, data))
-    redis = None if offline else _Redis(settings)
+    redis = None if offline else _Redis(settings, in_container("evalsha", name, *words))
     script_set, running = shipped(), redis.running_set() if redis else ""
     if running not in ("", script_set.version):
         script_set = _active(running, script_set, node_at(url, data))
@@ -142,7 +142,8 @@ def _with_redis(redis_url: str | None, data: Path) -> dict[str, str]:
 class _Redis:
     """The Redis that the line is for. It is asked for the values that a node would know."""
 
-    def __init__(self, settings: Config) -> None:
+    def __init__(self, settings: Config, lines_in_container: str) -> None:
+        self._lines_in_container = lines_in_container
         self._settings = settings
         self.server: Server | None = None
         """The server that was asked last. It holds the partition of the call."""
@@ -181,7 +182,7 @@ class _Redis:
         except (RedisError, DialError) as error:
             raise Failure(
                 f"Redis at {self._shown} did not return the fence ({error}): choose another with --redis-url, or use "
-                "--offline"
+                f"--offline. If only the nodes reach Redis, run this beside one:\n{self._lines_in_container}"
             ) from error
 
     @property

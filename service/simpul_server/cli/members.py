@@ -7,8 +7,8 @@ import uuid
 import click
 from simpul.cli.options import Seconds
 
-from simpul_server.cli.common import ListingGroup, json_option, note
-from simpul_server.cli.node_requests import Node, Refusal, node_option
+from simpul_server.cli.common import Failure, ListingGroup, json_option, note
+from simpul_server.cli.node_requests import Node, Refusal, in_container, node_option
 from simpul_server.cli.table import table
 
 _RETRY_DELAY_S = 0.5
@@ -124,8 +124,20 @@ def replace_disk(*, member: str, lost: str, wait: float, node: Node) -> None:
     state = node.get("/raft/state")
     url = _member_url(node, member)
     if state["leader"] is None:  # this may be the refused node itself, which cannot forward the request
-        node = Node(*(peer for peer in state["peers"] if peer != url), node.url)
-    _send(node, wait, "/cluster/replace-disk", url=url, lost=lost, request_id=uuid.uuid4().hex)
+        others = [address for address in (*state["peers"], *node.urls[1:]) if address != url]
+        node = Node(*others, node.url)
+        state = node.get("/raft/state")
+    is_refused_node = state["leader"] is None and state["peers"].get(url, {}).get("self", False)
+    if is_refused_node:
+        other_voter = 1 if state["node"] in ("n1", "simpul-0") else 0
+        lines = in_container("members", "replace-disk", url, lost, voter=other_voter)
+        note(f"{url} cannot decide this itself. Give --url another node, or run the command beside one:\n{lines}")
+    try:
+        _send(node, wait, "/cluster/replace-disk", url=url, lost=lost, request_id=uuid.uuid4().hex)
+    except Refusal as refusal:
+        if is_refused_node and refusal.code == "not_committed":  # whose advice is for a lost majority
+            raise Failure("nothing was changed, because no other node was reached") from None
+        raise
     click.echo(f"{member} is accepted with an empty folder, and gets the log from the leader")
 
 
