@@ -24,7 +24,7 @@ from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.settings import config, redis_url_options
 from simpul_server.settings.definitions import SETTINGS
 from simpul_server.store.connection import offers
-from simpul_server.store.lua_build.bundle import shipped
+from simpul_server.store.lua_build.bundle import shipped, sources_dir
 from tests.docs.pages import Page, all_pages, page, table
 
 API = page("docs/reference/api.md")
@@ -235,6 +235,8 @@ def test_every_name_in_backticks_exists(one: Page, known: set[str]) -> None:
     quoted = {word for text in texts for word in re.findall(r"[A-Za-z_]+", text)}
     lower = {word for word in quoted if re.fullmatch(r"[a-z]+(_[a-z]+)+", word)}
     upper = {word for word in quoted if re.fullmatch(r"[A-Z]+(_[A-Z]+)+", word)}
+    if one.name == "docs/reference/data.md":
+        lower -= {word for path in sources_dir().rglob("*.lua") for word in re.findall(r"\w+", path.read_text())}
     assert not lower - known
     assert not upper - known - {word.upper() for word in BY_CODE} - LIMITS - {one.env for one in SETTINGS}
 

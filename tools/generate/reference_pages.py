@@ -13,6 +13,7 @@ from simpul_server.http.api_document.openapi import document
 from simpul_server.keys import Keys
 from simpul_server.settings.definitions import SETTINGS
 from simpul_server.store.connection.redis_permissions import OF_SENTINEL, Rights
+from tools.generate.data_page import data_page
 from tools.generate.errors import ENTRIES
 from tools.generate.memory_page import memory_page
 from tools.generate.page_parts import table, with_parts
@@ -103,6 +104,7 @@ FILES = {
     "docs/reference/configuration.md": _configuration_page,
     "docs/reference/limits.md": _limits_page,
     "docs/reference/memory.md": memory_page,
+    "docs/reference/data.md": data_page,
     "docs/reference/answers.md": _answers_page,
     "docs/reference/redis-user.md": _redis_user_page,
     "docs/reference/access.md": _access_page,
