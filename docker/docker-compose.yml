@@ -1,5 +1,5 @@
 # Three nodes on ports 8001-8003 (metrics 9001-9003) and one Redis, reachable from this machine only:
-#   docker compose -f docker/docker-compose.yml up -d --wait
+#   docker compose -f docker/docker-compose.yml up -d --wait --build
 # Change BASE to build on another Python image, SIMPUL_REDIS_IMAGE to run another Redis 6.2+ or Valkey.
 
 # Without a name the project is called after this folder, and shares containers and volumes with every other project
