@@ -161,9 +161,9 @@ class Relay:
             self._runs.pop(loop, None)
             await run.stop()
 
-    def on_ended(self, topic: str, ids: Collection[str]) -> None:
+    def on_ended(self, topic: str, ids: Collection[str], ended_at: float) -> None:
         if run := self._runs.get(asyncio.get_running_loop()):
-            run.on_ended(topic, ids)
+            run.on_ended(topic, ids, ended_at)
 
     def on_unknown_cancel(self, topic: str, job_id: str) -> None:
         """It does not look for the row, because the caller may hold the only connection or a lock of the database."""
@@ -197,9 +197,8 @@ class _Run:
         self._sweeping = asyncio.create_task(self._sweep_repeatedly(), name="simpul outbox sweeps")
         self._deleting = asyncio.create_task(self._delete_repeatedly(), name="simpul outbox deletions")
 
-    def on_ended(self, topic: str, ids: Iterable[str]) -> None:
-        now = time.time()
-        self._ended += ((topic, (id, now)) for id in ids)
+    def on_ended(self, topic: str, ids: Iterable[str], ended_at: float) -> None:
+        self._ended += ((topic, (id, ended_at)) for id in ids)
         self._wake_deleter.set()
 
     async def stop(self) -> None:

@@ -238,6 +238,12 @@ class Attempt:
     def unsent_progress(self) -> bytes | None:
         return None if self.progress == self.sent_progress else self.progress
 
+    @property
+    def cleanup_of(self) -> str | None:
+        """The id of the job that this message undoes. In a `dead_letter_topic`, a cleanup is an ordinary message."""
+        headers = self.message.headers
+        return headers.get("cleanup-of") if "cleanup-cause" in headers and "dead-topic" not in headers else None
+
     def warn_once(self, text: str, *values: object) -> None:
         """Logs a warning once for each task in this process."""
         if (key := (text, self.message.topic, task_name_of(self.message))) not in _warned:

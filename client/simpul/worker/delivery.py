@@ -56,6 +56,7 @@ class Deliveries:
     def add(self, deliveries: Sequence[Delivery]) -> None:
         self.held.update(deliveries)
         self.counts["fetched"] += len(deliveries)
+        self.worker.on_fetched(deliveries)
 
     def move(self, deliveries: Sequence[Delivery], state: State) -> None:
         for delivery in deliveries:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+import time
 from collections.abc import Callable, Collection, Sequence
 from contextlib import AbstractAsyncContextManager
 from dataclasses import dataclass, replace
@@ -69,7 +70,7 @@ class OutboxRelay(Protocol):
     def running(self, sender: Any, topics: Sequence[str]) -> AbstractAsyncContextManager[None]:
         """Runs the relay beside the workers of these topics. `sender` is an async client."""
 
-    def on_ended(self, topic: str, ids: Collection[str]) -> None:
+    def on_ended(self, topic: str, ids: Collection[str], ended_at: float) -> None:
         """Notes that the cluster has confirmed the end of these jobs. It must not block."""
 
     def on_unknown_cancel(self, topic: str, job_id: str) -> None:
@@ -95,11 +96,19 @@ class RegisteredWorker(NamedTuple):
         relays: list[OutboxRelay] = self.topic._client._relays
         return relays
 
-    def on_ended(self, ids: Collection[str]) -> None:
+    def on_ended(self, ids: Collection[str], ended_at: float | None = None) -> None:
         """Reports messages whose end the cluster has confirmed: they are done, dead, cancelled or expired."""
         if self.topic.subscription is None:
             for relay in self.relays:
-                relay.on_ended(self.topic.name, ids)
+                relay.on_ended(self.topic.name, ids, ended_at or time.time())
+
+    def on_fetched(self, attempts: Sequence[Attempt]) -> None:
+        """A cleanup is published when its job ends, which no worker may have seen. While the job has a row in an
+        outbox, a purge would make it run again after it was undone.
+        """
+        for attempt in attempts if self.relays else ():
+            if job_id := attempt.cleanup_of:
+                self.on_ended([job_id], min(attempt.message.published_at, time.time()))
 
     def message_of(self, delivery: Delivery) -> Delivered:
         message: Delivered = self.topic._message(delivery)

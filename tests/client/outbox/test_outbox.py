@@ -169,6 +169,32 @@ def test_rows_of_dead_and_cancelled_jobs_are_deleted(sp: Simpul, orm: Orm, note:
     assert (ran, state_of(sp, note.topic, dead)) == ([], "dead")
 
 
+@once
+@pytest.mark.parametrize("is_enqueued_again", [False, True])
+def test_cleanup_deletes_the_row_of_its_purged_job_but_not_a_later_one(
+    sp: Simpul, orm: Orm, note: Any, ran: list, monkeypatch: pytest.MonkeyPatch, is_enqueued_again: bool
+) -> None:
+    monkeypatch.setattr(relay.Sweeper, "due", mock.AsyncMock(return_value={}))  # as between two checks of a row
+
+    @sp.task(note.topic)
+    def book() -> None:
+        current_job().on_failure("undo", note.call("undone"))
+        current_job().wait_for("paid")
+
+    job = sp.job(note.topic, *orm.commit(book.call()))
+    with sp.running_workers():
+        wait_until(lambda: job.status().state == "delayed", "the wait")
+    job.cancel()
+    sp.topic(note.topic).purge("finished")
+    if is_enqueued_again:
+        with orm.transaction():
+            orm.execute("DELETE FROM simpul_outbox")
+        orm.commit(book.options(id=job.id, delay=DAY_S).call())
+    with sp.running_workers():
+        wait_until(lambda: ran, "the cleanup")
+    assert orm.ids() == [job.id] * is_enqueued_again
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("database", ["sqlite"], indirect=True)
 def test_dropped_job_with_a_cleanup_is_not_published_again(sp: Simpul, orm: Orm, note: Any, ran: list) -> None:
