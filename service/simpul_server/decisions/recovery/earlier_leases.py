@@ -61,9 +61,10 @@ class EarlierLeases:
 
         Raises NotCommitted. Then it must be called again.
         """
+        # This node may not have applied the latest announcement. That includes the one of an earlier attempt: to
+        # propose it again would put a slow disk further behind.
+        await self._decisions.confirm_read(CATCH_UP_S)
         if self._found is None:
-            # The log on this node's disk may lack the latest announcement.
-            await self._decisions.confirm_read(CATCH_UP_S)
             self._found = self._announcement.decided
             if not self._is_accounted and self._had_any():
                 self._account_for_earlier_processes(self._found)
