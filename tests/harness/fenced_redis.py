@@ -40,6 +40,7 @@ class Primary(BlockingRedis):
             f"run of {name}", f"data of {name}", "", "master", "9", False
         )
         self.connects = 1
+        self.offers = None
         self.is_admitted, self.may_evict, self.barrier = True, False, None
         self.refusal = StoreUnavailable(address=name, reason="connection refused")
         self.memory = SimpleNamespace(refusal=None)

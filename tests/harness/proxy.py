@@ -162,6 +162,10 @@ class Proxy:
         self._open.add(connection)
         connection.begin(self.target_port, self._open.discard)
 
+    async def edit_request(self, chunk: bytes, rest: asyncio.StreamReader) -> bytes:
+        """Return what the target gets for a chunk from the client. A subclass may read more from `rest`."""
+        return chunk
+
     async def edit_reply(self, chunk: bytes, rest: asyncio.StreamReader) -> bytes:
         """Return what the client gets for a chunk from the target. A subclass may read more from `rest`."""
         return chunk
@@ -176,7 +180,8 @@ class Proxy:
             if self._delay_s:
                 await asyncio.sleep(self._delay_s)
             if direction not in self._mute:
-                to.write(await self.edit_reply(chunk, source) if direction == FROM_TARGET else chunk)
+                edit = self.edit_reply if direction == FROM_TARGET else self.edit_request
+                to.write(await edit(chunk, source))
                 await to.drain()
         to.close()
 

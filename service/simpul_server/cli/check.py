@@ -79,9 +79,12 @@ def _faults(findings: Sequence["Finding"]) -> Iterable[str]:
 
 
 def _lines(findings: Sequence["Finding"]) -> Iterable[str]:
-    from simpul_server.store.connection.offers import Promise  # noqa: PLC0415
+    from simpul_server.store.connection.offers import COMMANDS_UNTESTED, Promise  # noqa: PLC0415
 
-    yield from entry("yes", "Simpul works on this Redis", "green")
+    if any(risk.name == COMMANDS_UNTESTED for finding in findings for risk in finding.risks):
+        yield from entry("unknown", "No fault was found, but some probes could not run on this Redis", "yellow")
+    else:
+        yield from entry("yes", "Simpul works on this Redis", "green")
     for finding in findings:
         yield from entry("primary", f"{finding.address}: {finding.version}, round trip {finding.round_trip_ms:.1f} ms")
     for promise, holds in zip(Promise, _promises(findings).values(), strict=True):

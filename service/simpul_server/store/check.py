@@ -7,6 +7,7 @@ that made it. No data of a cluster or of another program is changed.
 import asyncio
 from collections.abc import Callable, Mapping
 from contextlib import closing
+from dataclasses import replace
 from time import perf_counter
 from typing import Any, NamedTuple
 
@@ -108,6 +109,8 @@ class Check:
                 shared.attach(line.detach())
                 offers = await examine(send, server, info, self._rights)
                 await self._write_and_publish(send, server, partition)
+                with_key = Rights(self._keys, of_redis_cluster=self._rights.of_redis_cluster, partition=partition)
+                offers = replace(offers, untested=await with_key.check(send, server))
                 memory = MemoryLimit(self._memory_percent_max, lambda: None)
                 memory.update(info)
                 memory.take(0)

@@ -6,7 +6,7 @@ import pytest
 from click.testing import CliRunner
 from simpul.cli.main import cli
 
-from tests.harness.redis_proxy import proxied
+from tests.harness.redis_proxy import is_keyless_script, proxied
 from tests.harness.redis_servers import SentinelServer, ask, redis_cluster
 from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, cluster, free_port, redis_server, wait_until
 
@@ -66,6 +66,34 @@ def test_check_explains_why_a_server_is_unusable(server, command, advice):
     assert ask(server, "DBSIZE") == 0
 
 
+def test_check_tests_permissions_on_a_server_that_refuses_scripts_without_keys(server):
+    with proxied(server) as proxy:
+        proxy.refuses = is_keyless_script
+        assert checked(proxy.url)[1].startswith("yes")
+        ask(server, "ACL", "SETUSER", "default", "-zadd")
+        code, said = checked(proxy.url)
+        assert (code, "ACL SETUSER default +zadd" in said) == (1, True), said
+
+
+@pytest.mark.parametrize(("word", "name"), [(b"redis.pcall", "EVAL"), (b"SCAN 0 COUNT", "SCAN")])
+def test_check_reports_a_probe_that_could_not_run(server, word, name):
+    with proxied(server) as proxy:
+        proxy.refuses = lambda command: word in b" ".join(command)
+        code, said = checked(proxy.url)
+    assert (code, said.split()[0]) == (0, "unknown")
+    assert f"{name} (ERR refused by the provider)" in said
+
+
+@pytest.mark.slow
+def test_node_serves_and_warns_if_its_permission_probe_cannot_run(tmp_path, server):
+    with proxied(server) as proxy:
+        proxy.refuses = is_keyless_script
+        with cluster(tmp_path, proxy.url, nodes=1) as (node,):
+            (view,) = node.get("/cluster").json["redis"].values()
+            assert "simpul check" in view["risks"]["commands_untested"]
+            assert node.post("/queue/publish", {"topic": "t", "data": 1}).status == 200
+
+
 def test_check_reports_that_a_password_is_required(server):
     ask(server, "CONFIG", "SET", "requirepass", "s3cret")
     code, said = checked(server.url)
@@ -115,6 +143,7 @@ def test_every_primary_of_a_cluster_is_checked(tmp_path):
         first, _, last = redis.primaries
         ask(last, "CONFIG", "SET", "maxmemory-policy", "allkeys-lru")
         code, report = checked(f"redis+cluster://127.0.0.1:{first.port}", "--json")
+        assert "commands_untested" not in str(report)
         evicting = [one["address"] for one in report["servers"] if "evicts_any_key" in one["risks"]]
         assert (code, len(report["servers"]), evicting) == (0, 3, [f"127.0.0.1:{last.port}"])
         assert [ask(one, "DBSIZE") for one in redis.servers] == [0, 0, 0]

@@ -115,7 +115,7 @@ async def _view(link: Link, primaries: Primaries, machine: DecisionMachine, dura
         info = await link.execute("INFO")
         if not isinstance(info, bytes):
             return None
-        offers = await ask_offers(link.execute, info)
+        offers = await ask_offers(link.execute, info, link.offers.untested if link.offers else {})
     except SimpulError:
         return None
     in_sync = machine.state.in_sync_of(incarnation.run_id)

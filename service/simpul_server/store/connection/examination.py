@@ -42,8 +42,8 @@ async def examine(send: Send, server: Server, info: bytes, rights: Rights) -> Of
         raise DialError(f"it is one server of a Redis Cluster: write REDIS_URL as {_url(server, 'cluster')}")
     if not found.is_writable_primary:
         raise StoreReadOnly(reason=f"its role is {found.role}")
-    await rights.check(send, server)
-    return await ask_offers(send, info)
+    untested = await rights.check(send, server)
+    return await ask_offers(send, info, untested)
 
 
 async def write_refusal(send: Send, rights: Rights) -> SimpulError | None:

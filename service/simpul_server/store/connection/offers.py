@@ -6,7 +6,7 @@ metrics, `simpul status` and `simpul check` all take the risks from here.
 
 import asyncio
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from enum import Enum
 from typing import Any, NamedTuple
 
@@ -27,6 +27,7 @@ GUARDS = (
     *("identity_incomplete", "memory_unknown", "fsync_absent"),
 )
 """The names of the risks that are metrics. The others depend on settings that a link reads only when it connects."""
+COMMANDS_UNTESTED = "commands_untested"
 FAILOVER_LOSES = "a failover loses what the replica had not received yet"
 
 
@@ -67,6 +68,8 @@ class Offers:
     """The fields of INFO."""
     replies: Mapping[str, Any]
     """The replies to those of OPTIONAL that the server has and allows."""
+    untested: Mapping[str, str] = field(default_factory=dict)
+    """The errors, by command, of the permission probes that could not run."""
 
     def allows(self, command: str) -> bool:
         """Whether this command of OPTIONAL can be used."""
@@ -129,10 +132,18 @@ class Offers:
 
     @property
     def risks(self) -> list[Risk]:
-        """`guards_off`, and what a restart or a failover loses."""
+        """`guards_off`, the probes that could not run, and what a restart or a failover loses."""
         off = self.guards_off
         locks = "" if any(risk.allows_two_holders for risk in off) else "; locks stay safe"
-        return [*off, *(risk._replace(effect=risk.effect + locks) for risk in self._durability())]
+        losses = (risk._replace(effect=risk.effect + locks) for risk in self._durability())
+        return [*off, *self._untested(), *losses]
+
+    def _untested(self) -> Iterator[Risk]:
+        if self.untested:
+            probes = ", ".join(f"{command} ({error})" for command, error in self.untested.items())
+            effect = "it is unknown whether Simpul may use all commands that it needs"
+            action = "Unless `simpul check` says yes, compare the user's permissions with docs/reference/redis-user.md"
+            yield Risk(COMMANDS_UNTESTED, f"probes could not run, namely {probes}", effect, action, ())
 
     def _eviction(self) -> Iterator[Risk]:
         policy = self.maxmemory_policy
@@ -200,9 +211,8 @@ class Offers:
         return " and ".join(name for name in names if not self.info.get(name))
 
 
-async def ask_offers(send: Send, info: bytes) -> Offers:
+async def ask_offers(send: Send, info: bytes, untested: Mapping[str, str]) -> Offers:
     """Try the optional commands on the server whose reply to INFO this is. Raises the errors of `send`."""
     replies = zip(OPTIONAL, await asyncio.gather(*(send(*words) for words in OPTIONAL.values())), strict=True)
-    return Offers(
-        fields_of(info), {name: reply for name, reply in replies if not isinstance(reply, hiredis.ReplyError)}
-    )
+    allowed = {name: reply for name, reply in replies if not isinstance(reply, hiredis.ReplyError)}
+    return Offers(fields_of(info), allowed, untested)

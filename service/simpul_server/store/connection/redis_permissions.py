@@ -19,7 +19,7 @@ import hiredis
 
 from simpul_server.error_registry import StoreRefused, StoreRightsMissing
 from simpul_server.errors import SimpulError
-from simpul_server.keys import Keys
+from simpul_server.keys import Keys, Partition
 from simpul_server.settings.redis_url import Server
 from simpul_server.store.connection.error_replies import is_lack_of_rights
 
@@ -83,18 +83,23 @@ _NOOP_SHA = hashlib.sha1(_NOOP_SCRIPT.encode(), usedforsecurity=False).hexdigest
 
 _NAMED_COMMAND = re.compile("run the '([^']+)' command")
 _UNKNOWN_COMMAND = re.compile("unknown (redis )?command", re.IGNORECASE)
+_EXPECTED_ERROR = re.compile("WRONGTYPE|not an integer|invalid expire time")
+"""The errors of CALLS that show that the command ran."""
 _KINDS = {"+": "the command", "~": "the keys", "&": "the channels"}
 
 
 class Rights:
     """What the nodes of one cluster need from their Redis user."""
 
-    def __init__(self, keys: Keys, *, of_redis_cluster: bool) -> None:
+    def __init__(self, keys: Keys, *, of_redis_cluster: bool, partition: Partition | None = None) -> None:
+        """With a `partition` that the server has, the scripts of the test declare a key in it, as some providers
+        require. Otherwise they declare none, so that they run on any server of a Redis Cluster."""
         self.keys, self.of_redis_cluster = keys, of_redis_cluster
         self._names = keys.all_names
-        # The key is not declared as a key of the script. Otherwise a Redis Cluster would refuse the call if it does not
-        # serve the slot.
-        words = {"key": keys.trial_key.decode(), "channel": keys.trial_channel.decode()}
+        self._declares_key = partition is not None
+        key = keys.trial_key if partition is None else partition.fence + b":rights"
+        declared = (1, key) if self._declares_key else (0,)
+        words = {"key": key.decode(), "channel": keys.trial_channel.decode()}
         self._calls = [
             " ".join((command, *(words.get(word, word) for word in following.split())))
             for commands, following in CALLS
@@ -103,9 +108,9 @@ class Rights:
         self.publication = ("PUBLISH", words["channel"], "-")
         """Shows whether scripts can publish."""
         self._direct: list[tuple[Any, ...]] = [
-            ("EVAL", _TRY_COMMANDS, 0, *self._calls),
+            ("EVAL", _TRY_COMMANDS, *declared, *self._calls),
             ("SCRIPT", "LOAD", _NOOP_SCRIPT),
-            ("EVALSHA", _NOOP_SHA, 0),
+            ("EVALSHA", _NOOP_SHA, *declared),
             ("PING",),
             ("SCAN", 0, "COUNT", 1),
         ]
@@ -128,20 +133,22 @@ class Rights:
         commands = tried - {"script"} | {"script|load", *self._before, *WELCOME}
         return (f"~{self._names}", f"&{self._names}", *(f"+{command}" for command in sorted(commands)))
 
-    async def check(self, send: Send, server: Server, *, carries_traffic: bool = False) -> None:
+    async def check(self, send: Send, server: Server, *, carries_traffic: bool = False) -> dict[str, str]:
         """Test all permissions. On a connection that carries traffic, commands that would disturb it are left out.
 
+        Returns the errors, by command, of the probes that could not run.
         Raises StoreRightsMissing, or StoreRefused if the server does not have a command.
         """
         direct = [*self._direct, *([] if carries_traffic else self._only_without_traffic)]
         replies = await asyncio.gather(*(send(*words) for words in direct))
         errors = {words[0]: str(reply) for words, reply in zip(direct, replies, strict=True) if _is_error(reply)}
-        if isinstance(failures := replies[0], list):
-            errors.update(
-                (name.decode(), error.decode()) for name, error in zip(failures[::2], failures[1::2], strict=True)
-            )
-        if refusal := self._refusal(errors, server):
+        failures = [text.decode() for text in replies[0]] if isinstance(replies[0], list) else []
+        script_errors = dict(zip(failures[::2], failures[1::2], strict=True))
+        if refusal := self._refusal(errors | script_errors, server):
             raise refusal
+        if self._declares_key:  # an undeclared key may be refused after the permission was checked
+            errors |= script_errors
+        return {name: error for name, error in errors.items() if name != "ASKING" and not _EXPECTED_ERROR.search(error)}
 
     def _refusal(self, errors: dict[str, str], server: Server) -> SimpulError | None:
         """The refusal for the errors of these commands. Errors that are neither about permissions nor about a missing
