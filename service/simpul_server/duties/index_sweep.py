@@ -1,7 +1,8 @@
 """The hourly sweep of the indexes whose members can outlive what they name: tags, key names and import reserves.
 
 Writes cause sweeps of the indexes that they add to. This one finds what ended after the last write. Tags are found by
-SCAN, which covers all partitions at once, so one node does it all: the owner of the first partition.
+SCAN, which covers all partitions of a primary at once, so one node does it all: the owner of the first partition.
+A primary that fails is retried, and the others keep their schedule.
 """
 
 import asyncio
@@ -12,8 +13,9 @@ from simpul_server.cache.context import CacheContext
 from simpul_server.errors import SimpulError
 from simpul_server.keys import Partition
 from simpul_server.runtime import background
-from simpul_server.store.all_keys import scanned
+from simpul_server.store.all_keys import scanned_at
 from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.link import Link
 from simpul_server.store.scripts.script_call import Script
 
 log = logging.getLogger("simpul.duties")
@@ -30,27 +32,36 @@ class IndexSweep(background.Daemon, work="sweep of indexes"):
     def __init__(self, caches: CacheContext, owned: Callable[[], Sequence[Partition]]) -> None:
         self._caches = caches
         self._owned = owned
+        self._due_at: dict[Partition, float] = {}
 
     async def _run(self) -> None:
         await asyncio.sleep(CHECK_EVERY_S)
         while True:
             await asyncio.sleep(background.until_beat_s(CHECK_EVERY_S))
             if self._caches.keys.partitions[0] in self._owned() and self._caches.scripts.has(SWEEP_RESERVING):
-                try:
-                    await self._sweep()
-                except SimpulError as error:
-                    log.debug("the sweep of indexes was interrupted: %s", error.detail)
-                else:
-                    await asyncio.sleep(SWEEP_EVERY_S)
+                for link in tuple(self._caches.key_names.primaries.links):
+                    await self._sweep_if_due(link)
 
-    async def _sweep(self) -> None:
+    async def _sweep_if_due(self, link: Link) -> None:
+        loop = asyncio.get_running_loop()
+        partitions = self._caches.key_names.primaries.partitions_of(link)
+        if all(self._due_at.get(partition, 0.0) > loop.time() for partition in partitions):
+            return
+        try:
+            await self._sweep(link, partitions)
+        except SimpulError as error:
+            log.debug("the sweep of indexes at %s was interrupted: %s", link.address, error.detail)
+        else:
+            self._due_at.update(dict.fromkeys(partitions, loop.time() + SWEEP_EVERY_S))
+
+    async def _sweep(self, link: Link, partitions: Sequence[Partition]) -> None:
         caches = self._caches
-        for partition in caches.keys.partitions:
+        for partition in partitions:
             await caches.key_names.sweep_all(partition)
             cursor = None
             while cursor != 0:
                 cursor = (await caches.scripts.call(SWEEP_RESERVING, partition, cursor=cursor or 0)).cursor
         pattern = caches.keys.cache_pattern.removesuffix(b"cache:*") + b"tag:*"
-        async for tag_keys in scanned(caches.key_names.primaries, pattern):
+        async for tag_keys in scanned_at(link, pattern):
             await caches.tags.sweep(tag_keys)
             await asyncio.sleep(PAUSE_PER_SCAN_S)

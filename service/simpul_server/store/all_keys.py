@@ -7,6 +7,7 @@ import hiredis
 
 from simpul_server.error_registry import StoreUnsettled
 from simpul_server.store.connection.error_replies import typed_error
+from simpul_server.store.connection.link import Link
 from simpul_server.store.topology.primaries import Primaries
 
 SCAN_COUNT = 500
@@ -20,17 +21,23 @@ async def scanned(primaries: Primaries, pattern: bytes) -> AsyncIterator[list[by
     """
     before = _run_ids(primaries)
     for link in primaries.links:
-        cursor = 0
-        while True:
-            reply = await link.execute("SCAN", cursor, "MATCH", pattern, "COUNT", SCAN_COUNT)
-            if isinstance(reply, hiredis.ReplyError):
-                raise typed_error(str(reply), link.address)
-            yield reply[1]
-            cursor = int(reply[0])
-            if not cursor:
-                break
+        async for keys in scanned_at(link, pattern):
+            yield keys
     if _run_ids(primaries) != before:
         raise StoreUnsettled(reason="Redis was restarted or resharded during the key scan")
+
+
+async def scanned_at(link: Link, pattern: bytes) -> AsyncIterator[list[bytes]]:
+    """The matching keys of one primary, in groups. A restart may hide some. Raises the store's errors."""
+    cursor = 0
+    while True:
+        reply = await link.execute("SCAN", cursor, "MATCH", pattern, "COUNT", SCAN_COUNT)
+        if isinstance(reply, hiredis.ReplyError):
+            raise typed_error(str(reply), link.address)
+        yield reply[1]
+        cursor = int(reply[0])
+        if not cursor:
+            return
 
 
 async def how_many(primaries: Primaries) -> int:
