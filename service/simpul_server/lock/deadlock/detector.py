@@ -135,8 +135,18 @@ class DeadlockDetector(background.Daemon, work="exploring waits"):
                     self._exploring = 0
 
     async def _explore(self, waits: Sequence[ReportedWait]) -> None:
-        """End one wait of each deadlock that blocks one of these waits."""
-        all_waits, names = await self.graph_reader.explore({wait.owner for wait in waits}, self.reported.waits_of)
+        """End one wait of each deadlock that blocks one of these waits. If a lock cannot be read, its error is raised
+        after the deadlocks among the others were ended."""
+        errors: list[SimpulError] = []
+        owners = {wait.owner for wait in waits}
+        all_waits, names = await self.graph_reader.explore(owners, self.reported.waits_of, errors)
+        await self._end_deadlocks(waits, all_waits, names)
+        if errors:
+            raise errors[0]
+
+    async def _end_deadlocks(
+        self, waits: Sequence[ReportedWait], all_waits: WaitGraph, names: dict[bytes, str]
+    ) -> None:
         for lock, queue in all_waits.items():
             self.reported.saw(names[lock], queue)
         graph = self._with_distinct_owners(all_waits, names)

@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import Callable, Collection, Iterable, Iterator
 
+from simpul_server.errors import SimpulError
 from simpul_server.keys import Keys
 from simpul_server.lock.deadlock.graph import Hold, Wait, WaitQueue
 from simpul_server.lock.deadlock.wait_reports import ReportedWait
@@ -29,23 +30,31 @@ class WaitGraphReader:
     def keys_of(self, resource: str) -> LockKeys:
         return LockKeys(self._keys, resource)
 
-    async def read(self, resources: Iterable[str]) -> dict[bytes, WaitQueue]:
-        """The wait queues of these locks, by the key of the lock. Raises store errors."""
+    async def read(self, resources: Iterable[str], errors: list[SimpulError] | None = None) -> dict[bytes, WaitQueue]:
+        """The wait queues of these locks, by the key of the lock. Raises store errors, or adds them to `errors` and
+        leaves their locks out."""
         queues: dict[bytes, WaitQueue] = {}
         places = [LockKeys(self._keys, resource) for resource in resources]
         for batch in (places[at : at + _READ_AT_ONCE] for at in range(0, len(places), _READ_AT_ONCE)):
-            found = await asyncio.gather(*map(self._read_queue, batch))
-            queues.update((place.lock, queue) for place, queue in zip(batch, found, strict=True))
+            found = await asyncio.gather(*map(self._read_queue, batch), return_exceptions=True)
+            for place, result in zip(batch, found, strict=True):
+                if isinstance(result, WaitQueue):
+                    queues[place.lock] = result
+                elif isinstance(result, SimpulError) and errors is not None:
+                    errors.append(result)
+                else:
+                    raise result
         self.lines_read += len(queues)
         return queues
 
     async def explore(
-        self, owners: Iterable[bytes], waits_of: Callable[[bytes], Collection[ReportedWait]]
+        self, owners: Iterable[bytes], waits_of: Callable[[bytes], Collection[ReportedWait]], errors: list[SimpulError]
     ) -> tuple[dict[bytes, WaitQueue], dict[bytes, str]]:
         """Locks for which these owners wait, locks for which their blockers wait, and so on, together with the resource
         of each lock.
 
-        `waits_of` returns the known waits of an owner. Raises store errors.
+        `waits_of` returns the known waits of an owner. A lock that cannot be read is left out, and its error is added
+        to `errors`.
         """
         graph: dict[bytes, WaitQueue] = {}
         locks: dict[str, bytes] = {}
@@ -57,10 +66,11 @@ class WaitGraphReader:
             theirs = sorted({resource for owner in next_ for wait in waits_of(owner) for resource in wait.resources})
             fresh = [resource for resource in theirs if resource not in locks]
             locks.update((resource, self.keys_of(resource).lock) for resource in fresh)
-            graph.update(await self.read(fresh))
+            graph.update(await self.read(fresh, errors))
             blockers: set[bytes] = set()
             for resource in theirs:
-                blockers.update(_blocking_owners(graph[locks[resource]], next_))
+                if locks[resource] in graph:
+                    blockers.update(_blocking_owners(graph[locks[resource]], next_))
                 if turn.is_over:
                     await turn.yield_to_loop()
             next_ = {blocker for blocker in blockers - visited if waits_of(blocker)}

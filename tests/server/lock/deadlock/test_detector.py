@@ -11,7 +11,7 @@ import pytest
 
 from simpul_server.api.names import NOT_REPEATED
 from simpul_server.error_registry import NotCommitted, RaftMessageInvalid, StoreUnavailable
-from simpul_server.keys import COUNTER_BITS, Keys
+from simpul_server.keys import COUNTER_BITS, Keys, Partition
 from simpul_server.limits import LOCK_CYCLE_SHOWN_MAX
 from simpul_server.lock.deadlock import detector, wait_reports
 from simpul_server.lock.deadlock.detector import DeadlockDetector
@@ -41,12 +41,15 @@ class Store:
         self.calls: list[str] = []
         self.before: dict[int, Callable[[], None]] = {}
         """Hooks by the number of the detector's call, counted from 1."""
+        self.unavailable: Partition | None = None
         for partition in KEYS.partitions:
             self.redis.mset({partition.fence: FENCE, partition.tokens: (3 << COUNTER_BITS) + 1})
 
     async def call(self, script: Script, place: Place, /, **arguments: Any) -> Reply:
         self.calls.append(script.name)
         self.before.get(len(self.calls), lambda: None)()
+        if place.partition is self.unavailable:
+            raise StoreUnavailable(address="x", reason="it is away")
         return read_reply(script.name, self.run(script, place, **arguments))
 
     def run(
@@ -288,6 +291,12 @@ async def test_exploration_is_retried_after_a_redis_error(scene: Scene) -> None:
     await scene.report(*crosswise(scene.store))
     await scene.explored()
     assert scene.detector.ended == 1
+
+
+async def test_deadlock_is_ended_while_another_lock_cannot_be_read(scene: Scene) -> None:
+    scene.store.unavailable = KEYS.partition_of(b"sick")
+    await scene.report(ReportedWait(b"w", b"c", ("sick",)), *crosswise(scene.store))
+    await eventually(lambda: scene.detector.ended == 1, "the deadlock to be ended")
 
 
 async def test_only_the_leader_of_the_reports_term_accepts_it(scene: Scene) -> None:
