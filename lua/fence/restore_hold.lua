@@ -3,7 +3,8 @@
 --   the highest value of each is the latest. Of two holds that exclude each other, the one with the higher token stays. An
 --   exclusive hold beside a later shared one may have been downgraded, and stays as a shared one. Each owner of a lock is one
 --   item. Their order does not matter for a hold that has not ended, and a repeat changes nothing. A hold whose end no node
---   remembers may come back, even beyond the limit of a semaphore. It works above maxmemory.
+--   remembers may come back, even beyond the limit of a semaphore, unless its release is among the recorded events and it is
+--   not re-entrant. It works above maxmemory.
 -- KEYS: fence ended_holds lock_events hold+ readers+ reader_holds+
 -- ARGV:
 --   guard=0: 1 = Redis may evict keys, so the holds are guarded (see lock/lib/eviction_guard)
@@ -16,12 +17,14 @@
 --     renewed; 0 = no limit, 1 = it only keeps others out, as it may have ended. first_token: its token before an upgrade, or 0
 -- Replies:
 --   OK merged: Redis has this many of the first holds, or they have ended; send the rest again
--- Complexity: O(n log h) for n holds, at most 200, of locks with h holders. It stops after reading 10000 holders that exclude them
+-- Complexity: O(n log h) for n holds, at most 200, of locks with h holders. It stops after reading 10000 holders that exclude them.
+--     It reads the recorded events at most once
 --- @use fence/lib/merge_hold, lib/memory, limits
 ignore_maxmemory(KEYS.fence)
 local count, holders_read = math.min((#KEYS - FIRST.hold + 1) / 3, 200), 0
 local is_guarded = ARGV.guard == "1"
 local is_plain = not is_guarded and redis.call("EXISTS", KEYS.ended_holds, KEYS.lock_events) == 0
+local history = { events = KEYS.lock_events }
 
 -- The common case: Redis has nothing of the lock, or this very hold. Returns false in all other cases.
 local function restore_plain(key, value, left_ms)
@@ -44,7 +47,7 @@ for index = 0, count - 1 do
   if not is_done then
     local lock = { hold = KEYS[key_at], readers = KEYS[key_at + 1], reader_holds = KEYS[key_at + 2] }
     lock.ended_holds, lock.is_guarded = KEYS.ended_holds, is_guarded
-    holders_read = holders_read + merge_hold(lock, parse_known(owner, grant, left_ms, details), KEYS.lock_events)
+    holders_read = holders_read + merge_hold(lock, parse_known(owner, grant, left_ms, details), history)
     if holders_read >= lock_holders_max then
       return { OK, index + 1 }
     end

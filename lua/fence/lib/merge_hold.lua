@@ -1,5 +1,6 @@
 -- Merges what the nodes remember of one hold into Redis. `known` is a table with the values of one item of fence.restore_hold.
---- @use lib/clock, limits, lock/lib/change_hold, lock/lib/events, lock/lib/eviction_guard, lock/lib/hold, lock/lib/lease
+--- @use fence/lib/recorded_releases, lib/clock, limits
+--- @use lock/lib/change_hold, lock/lib/events, lock/lib/eviction_guard, lock/lib/hold, lock/lib/lease
 
 local function parse_known(owner, grant, left_ms, text)
   local token, ttl_ms = string.match(grant, "^(%d+) (%d+)$")
@@ -77,11 +78,15 @@ local function resolve_conflict(lock, state, hold, now_ms)
   return true
 end
 
--- Returns how many other holders it may have read.
-local function merge_hold(lock, known, events)
-  local owner, now_ms = known.owner, redis_now_ms()
+-- Returns how many other holders it may have read. `history` is a table for is_release_recorded.
+local function merge_hold(lock, known, history)
+  local owner, events, now_ms = known.owner, history.events, redis_now_ms()
   local own = find_hold(lock, owner)
   if own and own.token - known.token > 0 or not own and known.left_ms == 0 then
+    return 0
+  end
+  -- The release of a re-entrant hold proves nothing: Redis may have had too low a count.
+  if not own and known.entries == 0 and is_release_recorded(history, lock.hold, owner, known.token) then
     return 0
   end
   local hold = merged_hold(lock, known, own, now_ms)
@@ -89,9 +94,10 @@ local function merge_hold(lock, known, events)
     end_hold(lock, owner, own)
   end
   if not hold then
-    if own then
-      local reason = "it had ended before Redis went back to older data"
-      record_event(events, "released", lock.hold, owner, own.token, own.mode, "reason", reason)
+    if own and is_release_recorded(history, lock.hold, owner, own.token) then
+      record_event(events, "lost", lock.hold, owner, own.token, own.mode)
+    elseif own then
+      record_event(events, "released", lock.hold, owner, own.token, own.mode, "reason", restored_end_reason())
     end
     return 0
   end

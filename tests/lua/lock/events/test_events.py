@@ -105,6 +105,36 @@ def test_holds_that_are_restored_and_those_that_had_ended_are_recorded(run: Runn
     assert recorded(run) == [("reattached", "b", high), ("released", "b", high)]
 
 
+@pytest.mark.parametrize("mode", MODES)
+def test_hold_with_a_recorded_release_is_not_restored(run: Runner, mode: str) -> None:
+    run.record()
+    token = run.granted("a", mode)
+    run.release("a")
+    after = last_id(run)
+    run.restore("a", token, mode)
+    assert recorded(run, after) == []
+    run.restore("a", token + 1, mode)
+    assert recorded(run, after) == [("reattached", "a", token + 1)]
+
+
+def test_shared_hold_is_restored_if_only_an_upgrade_ended_it(run: Runner) -> None:
+    run.record()
+    token = run.granted("a", "shared")
+    upgraded = int(run.upgrade("a", token).fields[0])
+    run.restore("a", upgraded, "", 0, exits=1)
+    run.restore("a", token, "shared")
+    assert recorded(run)[-1] == ("reattached", "a", token)
+
+
+def test_reentrant_hold_is_restored_after_a_recorded_release_but_not_released_again(run: Runner) -> None:
+    run.record()
+    token = run.granted("a")
+    run.release("a")
+    run.restore("a", token, entries=2, exits=1)
+    run.restore("a", token, entries=2, exits=2)
+    assert [event for event, *_ in recorded(run)] == ["granted", "released", "reattached", "lost"]
+
+
 def test_subscribers_receive_the_lock_key_for_every_event(run: Runner) -> None:
     channel = run.key("lock_events").decode()
     with published_on(run, channel) as before:
