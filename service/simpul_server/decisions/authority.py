@@ -75,7 +75,7 @@ class Authority:
             is_disk_new=member.is_first_life,
         )
         self.script_sources = ScriptSources(shipped, machine, decisions, member.network)
-        self._known_holds = KnownHolds(member, self.leases, is_settled=lambda: self._earlier_leases.is_settled)
+        self._known_holds = KnownHolds(member, self.leases, is_complete=lambda: self._earlier_leases.is_accounted)
         self.ended_leases = EndedLeases(self.leases, member.network)
         self.catch_up = CatchUp(decisions, member.network)
         self.removal = RemovalWatch(member, self._on_removal)

@@ -54,3 +54,53 @@ def test_a_restarted_node_with_a_slow_disk_is_not_ready_before_it_can_grant_lock
     restarted.node.machine.disk.slow_us = 3_500_000
     restarted.start()
     assert acquire(restarted, "alice")["granted"]
+
+
+def release_and_stop_everything(cluster: TimedCluster) -> None:
+    """The first node knows only of the grant, and the last only of the release."""
+    granting, _, releasing = cluster.nodes
+    token = acquire(granting, "alice")["token"]
+    assert releasing.post("/lock/release", {"resource": "held", "owner": "alice", "token": token}).status == 200
+    cluster.stop_nodes()
+    cluster.restart_redis(cluster.redis.copy())
+
+
+def start_last_node_late(cluster: TimedCluster) -> None:
+    first, second, last = cluster.nodes
+    first.start(ready=False)
+    second.start()
+    cluster.wait_until(lambda: cluster.logged(f"without those of {last.name}"), "the first restoration")
+    last.start()
+    cluster.wait_until(lambda: acquire(first, "bob").get("granted"), "the released lock", 5)
+
+
+@pytest.mark.slow
+@on_virtual_time
+def test_history_shows_a_release_once_if_the_releasing_node_starts_late(cluster: TimedCluster) -> None:
+    *_, late = cluster.nodes
+    assert late.post("/cluster/settings", {"name": "lock_history", "value": 1}).status == 200
+    cluster.pass_time(1)
+    assert acquire(late, "carol", resource="other")["granted"]
+    release_and_stop_everything(cluster)
+    start_last_node_late(cluster)
+    events = late.get("/lock/held?history=10").json["history"]["events"]
+    assert [event["event"] for event in events if event["owner"] == "alice"] == ["released", "granted"]
+
+
+@pytest.mark.slow
+@on_virtual_time
+def test_late_node_without_leases_still_reports_its_releases(cluster: TimedCluster) -> None:
+    release_and_stop_everything(cluster)
+    start_last_node_late(cluster)
+
+
+@pytest.mark.slow
+@on_virtual_time
+def test_starting_node_reports_its_holds_before_its_announcement_is_decided(cluster: TimedCluster) -> None:
+    release_and_stop_everything(cluster)
+    *others, last = cluster.nodes
+    for other in others:
+        other.delay_messages_from(last, 20)
+    cluster.start_nodes()
+    assert cluster.logged("holds were restored")
+    assert not cluster.logged("without those of")

@@ -119,13 +119,16 @@ class Restoration:
         if not state.generation:
             return
         closed_text, open_text = closed_fence(self._generation), self._fence()
-        await self._shorten(self._reached(self._keys.partitions) - self._control.closed, open_text)
+        await self._shorten(self._reached(self._keys.partitions) - self._control.closed - self._running(), open_text)
         closed, running = self._reached(self._control.closed), self._reached(self._running())
         if closed or (running and await self._can_learn_more(running)):
             self._control.closed |= running
             closed |= await self._each(running - closed, partial(self._install, closed_text))
             restored = await self._shorten(await self._restore(closed), closed_text)
             self._control.closed -= await self._each(restored, partial(self._install, open_text))
+        else:
+            # Only now: a node that is back may end the quarantine, and its releases must be merged before that.
+            await self._shorten(running, open_text)
 
     def _fence(self) -> str:
         return f"{self._generation}.{self._machine.state.script_set}"

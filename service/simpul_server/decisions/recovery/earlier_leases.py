@@ -49,15 +49,15 @@ class EarlierLeases:
         self.is_settled = False
         self._record = lease_file.read_and_delete(path)
         """The stored record, until it is loaded or rejected."""
-        self._is_accounted = False
+        self.is_accounted = False
         """Whether `leases` covers all that earlier processes may have granted."""
         if self._record is not None and self._record.is_of_this_boot:
             self._record.load(leases)
-            self._record, self._is_accounted = None, True
+            self._record, self.is_accounted = None, True
 
     async def settle(self) -> None:
-        """Take account of leases from earlier processes. Until this is done, nothing may be granted, announced or
-        reported.
+        """Take account of leases from earlier processes. Until this is done, nothing may be granted or announced,
+        and no report may be sent. The known holds are complete as soon as `is_accounted` is true.
 
         Raises NotCommitted. Then it must be called again.
         """
@@ -66,9 +66,9 @@ class EarlierLeases:
         await self._decisions.confirm_read(CATCH_UP_S)
         if self._found is None:
             self._found = self._announcement.decided
-            if not self._is_accounted and self._had_any():
+            if not self.is_accounted and self._had_any():
                 self._account_for_earlier_processes(self._found)
-            self._record, self._is_accounted = None, True
+            self._record, self.is_accounted = None, True
         if self._had_any() and self._announcement.is_possible:
             await self._renew_announcement(self._found)
         elif not self._is_disk_new:
@@ -122,7 +122,7 @@ class EarlierLeases:
 
     def store(self) -> None:
         """Store the leases. Call this only when nothing more can be granted."""
-        if self._is_accounted:
+        if self.is_accounted:
             lease_file.write(self._path, LeaseRecord.of(self._leases, self._position()))
         elif self._record is not None:
             lease_file.write(self._path, self._record)  # this process has granted nothing, so the next one can judge it

@@ -43,11 +43,11 @@ _decode_page = msgspec.msgpack.Decoder(Page).decode
 
 
 class KnownHolds:
-    def __init__(self, member: Member, leases: Leases, *, is_settled: Callable[[], bool]) -> None:
-        """`is_settled`: whether this node knows what its earlier processes may have granted."""
+    def __init__(self, member: Member, leases: Leases, *, is_complete: Callable[[], bool]) -> None:
+        """`is_complete`: whether this node knows what its earlier processes may have granted."""
         self._member = member
         self._leases = leases
-        self._is_settled = is_settled
+        self._is_complete = is_complete
         self._reading: dict[NodeId, tuple[Question, Iterator[KnownHold]]] = {}
         """By the node that requests them: its next request, and the holds that were not sent yet."""
 
@@ -86,7 +86,7 @@ class KnownHolds:
         if self._member.machine.state.generation < request.generation:
             await self._member.decisions.confirm_read(DEADLINE_S)
         # From here on, this node grants nothing under an older generation.
-        if self._member.machine.state.generation != request.generation or not self._is_settled():
+        if self._member.machine.state.generation != request.generation or not self._is_complete():
             raise NotCommitted(reason="this node does not yet know all leases that it granted before that generation")
         expected, unread = self._reading.pop(requester, (None, iter(())))
         if request.page == 0:
