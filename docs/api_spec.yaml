@@ -12832,6 +12832,9 @@ components:
           maxLength: 512
           minLength: 1
           description: 'Subscription of the topic. Without it: the topic''s own queue.'
+        nested:
+          type: boolean
+          description: As in /queue/step.
       required:
       - receipt
       - name
@@ -13037,6 +13040,9 @@ components:
           maxLength: 512
           minLength: 1
           description: 'Subscription of the topic. Without it: the topic''s own queue.'
+        nested:
+          type: boolean
+          description: As in /queue/step.
       required:
       - receipt
       - name
@@ -13571,6 +13577,9 @@ components:
           maxLength: 9000
           pattern: ^[0-9a-f ]*$
           description: Identifies the steps that were running when this one failed, if it was the first to fail.
+        nested:
+          type: boolean
+          description: Given if the step ran inside another one.
       required:
       - name
       - state
@@ -14634,6 +14643,9 @@ components:
           minItems: 1
           description: Further steps, each with `name` and `result`, which are stored after this one in their order. A refused
             request stores none of its steps.
+        nested:
+          type: boolean
+          description: Whether each of these steps ran inside another one, so that a later run need not ask for it.
       required:
       - receipt
       - name
@@ -14768,6 +14780,9 @@ components:
           minItems: 1
           description: The wait ends with the first of these signals that is sent to the job, before or during the wait. The
             others are stored, too, for later waits. The first request with this name decides the list.
+        nested:
+          type: boolean
+          description: As in /queue/step.
       required:
       - receipt
       - name
@@ -16522,6 +16537,9 @@ components:
           maxLength: 9000
           pattern: ^[0-9a-f ]*$
           description: Identifies the steps that were running when this one failed, if it was the first to fail.
+        nested:
+          type: boolean
+          description: Given if the step ran inside another one.
       required:
       - name
       - state
@@ -17905,6 +17923,9 @@ components:
           maxLength: 9000
           pattern: ^[0-9a-f ]*$
           description: Identifies the steps that were running when this one failed, if it was the first to fail.
+        nested:
+          type: boolean
+          description: Given if the step ran inside another one.
         following:
           type: array
           items:

@@ -359,6 +359,7 @@ class ChildrenRequest(Request):
     beside_on_demand: bool | None = None
     topic: str | None = None
     subscription: str | None = None
+    nested: bool | None = None
 
 
 class StepFailure(Struct, kw_only=True):
@@ -396,6 +397,7 @@ class Step(Struct, kw_only=True):
     failure: StepFailure | None = None
     children: Children | None = None
     beside: str | None = None
+    nested: bool | None = None
 
 
 class ChildrenProgress(Struct, kw_only=True):
@@ -559,6 +561,7 @@ class FailStepRequest(Request):
     beside: list[str] | None = None
     topic: str | None = None
     subscription: str | None = None
+    nested: bool | None = None
 
 
 class FindRequest(Request):
@@ -700,6 +703,7 @@ class ImportedStep(Struct, kw_only=True, omit_defaults=True):
     failure: ImportedStepFailure | None = None
     children: ImportedChildren | None = None
     beside: str | None = None
+    nested: bool | None = None
 
 
 class ImportedSignal(Struct, kw_only=True, omit_defaults=True):
@@ -1116,6 +1120,7 @@ class StepRequest(Request):
     topic: str | None = None
     subscription: str | None = None
     following: list[FollowingStep] | None = None
+    nested: bool | None = None
 
 
 class StoredStep(Struct, kw_only=True):
@@ -1130,6 +1135,7 @@ class StoredStep(Struct, kw_only=True):
     failure: StepFailure | None = None
     children: Children | None = None
     beside: str | None = None
+    nested: bool | None = None
     following: list[Step] | None = None
 
 
@@ -1173,6 +1179,7 @@ class SuspendRequest(Request):
     subscription: str | None = None
     request_id: str | None = None
     signals: list[str] | None = None
+    nested: bool | None = None
 
 
 class Suspension(Struct, kw_only=True):

@@ -7,9 +7,9 @@
     end             the number of messages; without this line the file is cut off
 
 Format 2 adds the `journal` of durable jobs and the `coalesce` of schedules. Format 3 adds waits for one of several
-signals. Format 4 adds cleanups, failed steps and child jobs. An export is a stream, so it may begin in format 1, and
-another line with `simpul_export` raises the format before the first job that needs it. A file without them stays
-readable for earlier releases.
+signals. Format 4 adds cleanups, failed steps and child jobs. Format 5 marks nested steps. An export is a stream, so it
+may begin in format 1, and another line with `simpul_export` raises the format before the first job that needs it. A
+file without them stays readable for earlier releases.
 
 A payload with line breaks has spaces in their place, and `exact` has the whole line as it would be with them.
 """
@@ -41,7 +41,8 @@ _log = logging.getLogger("simpul")
 FORMAT = 1
 _FORMAT_WITH_JOURNALS = 2
 _FORMAT_WITH_SIGNAL_LISTS = 3
-LATEST_FORMAT = 4
+_FORMAT_WITH_CLEANUPS = 4
+LATEST_FORMAT = 5
 _JOURNAL_WEIGHT = 8
 """A request may have only so many names and texts, and a journal has many for its size."""
 _MESSAGES_MAX = 100
@@ -193,7 +194,7 @@ def _export_queue(
                 if summary.format < (needed := _format_of(message)):
                     summary.format = needed
                     file.write(_line(simpul_export=summary.format))
-                if needed == LATEST_FORMAT and message.headers and message.headers.pop("simpul-journal", None):
+                if needed >= _FORMAT_WITH_CLEANUPS and message.headers and message.headers.pop("simpul-journal", None):
                     message.headers = message.headers or None  # that header repeats the journal for older clients
                 is_new = message.state == "delayed" and message.delivered_ms is None
                 (waiting if message.state == "waiting" else delayed if is_new else file).write(_line(message=message))
@@ -212,12 +213,14 @@ def _export_queue(
 
 def _format_of(message: api_types.ExportedMessage) -> int:
     journal = message.journal
-    if "cleanup-cause" in (message.headers or ()):  # earlier releases would run the cleanups of a job all at once
+    if journal and any(step.nested for step in journal.steps):
         return LATEST_FORMAT
+    if "cleanup-cause" in (message.headers or ()):  # earlier releases would run the cleanups of a job all at once
+        return _FORMAT_WITH_CLEANUPS
     if journal is None:
         return FORMAT
     if journal.cleanups or any(step.failed_attempts or step.children for step in journal.steps):
-        return LATEST_FORMAT
+        return _FORMAT_WITH_CLEANUPS
     return _FORMAT_WITH_SIGNAL_LISTS if any(step.signals for step in journal.steps) else _FORMAT_WITH_JOURNALS
 
 

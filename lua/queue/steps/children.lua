@@ -9,6 +9,7 @@
 --   name: of the step
 --   state: children, collected or child_failed
 --   value: of its entry (see queue/lib/steps/journal_entry)
+--   nested?: 1 = the step runs inside another step
 -- Replies:
 --   OK entry:bytes key:text is_cancelled: the step as it is stored, which may be of another kind; the job's
 --     ordering key; 1 if its cancellation was requested
@@ -30,7 +31,7 @@ local stored = find_step(journal, ARGV.name)
 if stored and state_of(stored) ~= "children" then
   return { OK, stored, "", 0 }
 end
-local entry = journal_entry(step_section, ARGV.name, ARGV.state, now_ms, 0, ARGV.value)
+local entry = step_entry(ARGV.name, ARGV.state, now_ms, 0, ARGV.value, ARGV.nested == "1")
 if stored and head_of(stored) ~= head_of(entry) then
   entry = with_until(stored, 0) -- the caller checks the children next, so an earlier wake-up is used up
 elseif stored and ARGV.state == "children" then

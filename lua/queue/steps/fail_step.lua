@@ -9,6 +9,7 @@
 --   name: of the step
 --   value: of its entry, with the number of the attempt (see queue/lib/steps/journal_entry)
 --   retry_in_ms?: time until the next attempt, empty = the failure is final
+--   nested?: 1 = the step runs inside another step
 -- Replies:
 --   OK entry:bytes: the step as it is stored, which may be an earlier one
 -- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
@@ -25,7 +26,7 @@ if code ~= OK then
 end
 local journal, is_final = open_journal(queue, ARGV.id), ARGV.retry_in_ms == ""
 local due_at = is_final and 0 or queue.now_ms + ARGV.retry_in_ms
-local entry = journal_entry(step_section, ARGV.name, is_final and "gave_up" or "retrying", queue.now_ms, due_at, ARGV.value)
+local entry = step_entry(ARGV.name, is_final and "gave_up" or "retrying", queue.now_ms, due_at, ARGV.value, ARGV.nested == "1")
 local stored = find_step(journal, ARGV.name)
 if stored and (state_of(stored) ~= "retrying" or head_of(entry) - head_of(stored) < (is_final and 0 or 1)) then
   return { OK, stored }

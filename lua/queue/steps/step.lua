@@ -9,6 +9,7 @@
 --   name: of the step
 --   result: JSON
 --   following?: further steps, as a MessagePack array of name, result, name, result and so on
+--   nested?: 1 = each step runs inside another step
 -- Replies:
 --   OK entry:bytes: the step of each name as it is stored (see queue/lib/steps/journal_entry), which may be an earlier one
 -- Complexity: O(b) with b bytes in the results. A repeat reads the journal, about 1 MiB at most
@@ -32,11 +33,11 @@ for at = -1, #steps, 2 do
   if not is_listed[name] then
     local entry = find_step(journal, name)
     if not entry then
-      entry = journal_entry(step_section, name, "done", queue.now_ms, 0, steps[at + 1])
+      entry = step_entry(name, "done", queue.now_ms, 0, steps[at + 1], ARGV.nested == "1")
       new_entries[#new_entries + 1] = entry
     elseif state_of(entry) == "retrying" then
       replace_step(journal, entry, "")
-      entry = journal_entry(step_section, name, "recovered", queue.now_ms, 0, recovered_value(entry, steps[at + 1]))
+      entry = step_entry(name, "recovered", queue.now_ms, 0, recovered_value(entry, steps[at + 1]), ARGV.nested == "1")
       new_entries[#new_entries + 1] = entry
     end
     entries[#entries + 1], is_listed[name] = entry, true

@@ -13,6 +13,7 @@
 --   duration_ms?: of the sleep, until the timeout, or until children are checked, ms; empty = no timeout
 --   signals?: the signals of which the oldest ends the wait, as in queue/lib/steps/journal_entry; empty = the one with the name
 --     of the step
+--   nested?: 1 = the step runs inside another step
 -- Replies:
 --   OK is_suspended entry:bytes signal:bytes: is_suspended = 1 if the delivery has ended; the step and the signal that it has
 --     received, if any (see queue/lib/steps/journal_entry). The step may be an earlier one of this name and of another kind, and is
@@ -41,7 +42,7 @@ if is_new and (ARGV.state == "retrying" or ARGV.state == "children") then
   return { OK, 0, "", "" }
 elseif is_new then
   local ends_at = ARGV.duration_ms ~= "" and now_ms + ARGV.duration_ms or 0
-  entry = journal_entry(step_section, name, ARGV.state, now_ms, ends_at, ARGV.signals)
+  entry = step_entry(name, ARGV.state, now_ms, ends_at, ARGV.signals, ARGV.nested == "1")
   local refusal = add_entries(journal, step_section, { entry })
   if refusal then
     return refusal

@@ -15,12 +15,18 @@
 -- The four parts, with "\2" between them: the number of failed attempts, or the stem and topic of the children; hashes of the
 -- steps that ran beside a failure; details as JSON, which only nodes read; the result. The states retrying and children are open:
 -- such a step moves to the end when it concludes, because a replay returns steps in the order of the journal.
+--
+-- The at_ms of a step that ran inside another one has a leading zero. Readers that do not know this mark get the same number.
 
 local step_section, signal_section, error_section = "\0s", "\0g", "\0e"
 local all_sections = "\0"
 
 local function journal_entry(section, name, state, at_ms, until_ms, value)
   return section .. name .. string.format("\1%s %.0f %.0f ", state, at_ms, until_ms) .. value
+end
+
+local function step_entry(name, state, at_ms, until_ms, value, is_nested)
+  return step_section .. name .. string.format("\1%s %s%.0f %.0f ", state, is_nested and "0" or "", at_ms, until_ms) .. value
 end
 
 -- Returns the name, state and until_ms of an entry, and where its value begins.

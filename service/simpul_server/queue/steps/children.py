@@ -25,6 +25,7 @@ from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.refusals import DELIVERY_ERRORS
 from simpul_server.queue.steps.child_batch import ChildBatch
 from simpul_server.queue.steps.journal import Step, decode_journal, encode_children
+from simpul_server.queue.steps.nesting import nested_argument
 from simpul_server.queue.steps.outcomes import ChildCount, Children, Digest, StepsBeside, hashes_of, new_stem
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
@@ -59,6 +60,8 @@ class ChildrenRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Whether `beside` was left out to save bytes. A failure that needs it is then not stored: see `needs_beside`."""
     topic: Name = TOPIC_DEFAULT
     subscription: Name | None = None
+    nested: bool | UnsetType = UNSET
+    """As in /queue/step."""
 
 
 class ChildrenProgress(msgspec.Struct):
@@ -176,5 +179,6 @@ async def _store(
 ) -> tuple[Step, Reply]:
     state, value = encode_children(group, results, beside, is_open=is_open)
     name = encode_name("name", request.name)
-    reply = await queues.call_on_delivery(CHILDREN, request, name=name, state=state, value=value)
+    nested = nested_argument(queues, CHILDREN, request.nested)
+    reply = await queues.call_on_delivery(CHILDREN, request, name=name, state=state, value=value, nested=nested)
     return decode_journal(reply.entry).steps[0], reply

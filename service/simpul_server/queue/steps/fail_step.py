@@ -1,6 +1,7 @@
 """Store a failed attempt of a step of a delivered job."""
 
 import msgspec
+from msgspec import UNSET, UnsetType
 
 from simpul_server.api.memory_classes import BEGUN
 from simpul_server.api.names import Name, encode_name, encode_names
@@ -12,6 +13,7 @@ from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, DelayMs, Receipt
 from simpul_server.queue.refusals import DELIVERY_ERRORS
 from simpul_server.queue.steps.journal import Step, decode_journal, encode_attempts
+from simpul_server.queue.steps.nesting import nested_argument
 from simpul_server.queue.steps.outcomes import AttemptNumber, ErrorText, ErrorType, StepFailure, StepsBeside, hashes_of
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
@@ -37,6 +39,8 @@ class FailStepRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Names of the other steps that are running. For a redrive they do not count as having followed the failure."""
     topic: Name = TOPIC_DEFAULT
     subscription: Name | None = None
+    nested: bool | UnsetType = UNSET
+    """As in /queue/step."""
 
 
 @operation(
@@ -79,5 +83,6 @@ async def fail_step(queues: QueueContext, request: FailStepRequest) -> Step:
         name=encode_name("name", request.name),
         value=encode_attempts(request.attempt, failure, hashes_of(beside) if failure.final else ""),
         retry_in_ms=b"" if failure.final else request.retry_in_ms,
+        nested=nested_argument(queues, FAIL_STEP, request.nested),
     )
     return decode_journal(reply.entry).steps[0]

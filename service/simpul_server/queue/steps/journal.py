@@ -32,6 +32,8 @@ StepState = Literal["done", "sleeping", "slept", "waiting", "received", "timed_o
 _TimeMs = Annotated[int, Meta(ge=1, le=10**14)]
 SignalNames = Annotated[list[Name], Meta(min_length=1, max_length=SIGNALS_MAX)]
 _STEP, _SIGNAL, _ERROR = b"s", b"g", b"e"
+_NESTED = b"0"
+"""Precedes the at_ms of a nested step."""
 _BETWEEN_SIGNALS = _BETWEEN_PARTS = b"\2"
 _ATTEMPT_STATES: dict[str, StepState] = {"retrying": "sleeping", "gave_up": "timed_out", "recovered": "done"}
 _CHILDREN_STATES: dict[str, StepState] = {"children": "waiting", "collected": "done", "child_failed": "done"}
@@ -67,6 +69,8 @@ class Step(msgspec.Struct, omit_defaults=True):
     """The jobs that the step has started."""
     beside: StepHashes | UnsetType = UNSET
     """Identifies the steps that were running when this one failed, if it was the first to fail."""
+    nested: bool | UnsetType = UNSET
+    """Given if the step ran inside another one."""
 
 
 class Signal(msgspec.Struct):
@@ -142,6 +146,7 @@ def decode_journal(stored: bytes) -> Journal:
         state, at_ms, until_ms, value = rest.split(b" ", 3)
         if entry.startswith(_STEP):
             step = Step(name.decode(), cast(StepState, state.decode()), int(at_ms), int(until_ms) or None)
+            step.nested = at_ms.startswith(_NESTED) or UNSET
             if step.state == "done":
                 step.result = msgspec.Raw(value)
             elif step.state in _ATTEMPT_STATES or step.state in _CHILDREN_STATES:
@@ -245,8 +250,7 @@ def _encode_step(path: str, step: Step, signals: Sequence[Signal]) -> bytes:
         value = check_payload(f"{path}.result", step.result)
     else:
         value = encode_signal_names(f"{path}.signals", step.signals)
-    name = encode_name(f"{path}.name", step.name)
-    return _entry(_STEP, name, step.state, step.at_ms, value, until_ms=step.until_ms or 0)
+    return _step_entry(path, step, step.state, value, step.until_ms or 0)
 
 
 def _encode_retried_step(path: str, step: Step) -> bytes:
@@ -255,7 +259,7 @@ def _encode_retried_step(path: str, step: Step) -> bytes:
         raise FieldInvalid(field=f"{path}.failure", reason="does not fit the state and failed_attempts of the step")
     result = b"" if step.result is UNSET else check_payload(f"{path}.result", step.result)
     value = encode_attempts(step.failed_attempts, step.failure, step.beside or "", result)
-    return _entry(_STEP, encode_name(f"{path}.name", step.name), state, step.at_ms, value, until_ms=step.until_ms or 0)
+    return _step_entry(path, step, state, value, step.until_ms or 0)
 
 
 def _encode_children_step(path: str, step: Step, children: Children) -> bytes:
@@ -274,8 +278,13 @@ def _encode_children_step(path: str, step: Step, children: Children) -> bytes:
         for result in listed:  # the list may be one level deeper than a payload
             check_payload(f"{path}.result", result)
     state, value = encode_children(children, results, step.beside or "", is_open=step.state == "waiting")
-    return _entry(_STEP, encode_name(f"{path}.name", step.name), state, step.at_ms, value)
+    return _step_entry(path, step, state, value, 0)
 
 
-def _entry(section: bytes, name: bytes, state: str, at_ms: int, value: bytes, *, until_ms: int = 0) -> bytes:
-    return b"\0%b%b\1%b %d %d %b" % (section, name, state.encode(), at_ms, until_ms, value)
+def _step_entry(path: str, step: Step, state: str, value: bytes, until_ms: int) -> bytes:
+    name, mark = encode_name(f"{path}.name", step.name), _NESTED if step.nested else b""
+    return b"\0%b%b\1%b %b%d %d %b" % (_STEP, name, state.encode(), mark, step.at_ms, until_ms, value)
+
+
+def _entry(section: bytes, name: bytes, state: str, at_ms: int, value: bytes) -> bytes:
+    return b"\0%b%b\1%b %d 0 %b" % (section, name, state.encode(), at_ms, value)

@@ -18,6 +18,7 @@ from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, Receipt
 from simpul_server.queue.refusals import DELIVERY_ERRORS
 from simpul_server.queue.steps.journal import Step, decode_journal
+from simpul_server.queue.steps.nesting import nested_argument
 from simpul_server.queue.steps.steps import EXAMPLE
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
@@ -48,6 +49,8 @@ class StepRequest(msgspec.Struct, forbid_unknown_fields=True):
     following: Annotated[list[FollowingStep], Meta(min_length=1, max_length=FOLLOWING_MAX)] | UnsetType = UNSET
     """Further steps, each with `name` and `result`, which are stored after this one in their order. A refused request
     stores none of its steps."""
+    nested: bool | UnsetType = UNSET
+    """Whether each of these steps ran inside another one, so that a later run need not ask for it."""
 
 
 class StoredStep(Step):
@@ -79,8 +82,11 @@ async def step(queues: QueueContext, request: StepRequest) -> StoredStep:
     """
     name, result = _checked("", request)
     following = _pack_following(request.name, request.following) if request.following else b""
+    nested = nested_argument(queues, STEP, request.nested)
     try:
-        reply = await queues.call_on_delivery(STEP, request, name=name, result=result, following=following)
+        reply = await queues.call_on_delivery(
+            STEP, request, name=name, result=result, following=following, nested=nested
+        )
     except ScriptAbsent:
         if following:  # respond as the nodes of those scripts do, because clients would wait for newer scripts
             raise FieldUnknown(field="following") from None

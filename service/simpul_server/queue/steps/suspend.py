@@ -16,6 +16,7 @@ from simpul_server.queue.fields import TOPIC_DEFAULT, DelayMs, Receipt
 from simpul_server.queue.refusals import DELIVERY_ERRORS
 from simpul_server.queue.steps.fail_step import FAIL_STEP
 from simpul_server.queue.steps.journal import SignalNames, Step, decode_journal, encode_signal_names
+from simpul_server.queue.steps.nesting import nested_argument
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
 
@@ -43,6 +44,8 @@ class SuspendRequest(msgspec.Struct, forbid_unknown_fields=True):
     signals: SignalNames | UnsetType = UNSET
     """The wait ends with the first of these signals that is sent to the job, before or during the wait. The others
     are stored, too, for later waits. The first request with this name decides the list."""
+    nested: bool | UnsetType = UNSET
+    """As in /queue/step."""
 
 
 class Suspension(msgspec.Struct):
@@ -88,6 +91,7 @@ async def suspend(queues: QueueContext, request: SuspendRequest) -> Suspension:
         state=_STATES[request.kind],
         duration_ms=b"" if request.duration_ms is None else request.duration_ms,
         signals=encode_signal_names("signals", request.signals),
+        nested=nested_argument(queues, SUSPEND, request.nested),
     )
     if not reply.entry:
         raise FieldInvalid(

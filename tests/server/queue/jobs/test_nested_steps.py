@@ -1,0 +1,21 @@
+"""The mark of steps that run inside another one."""
+
+from tests.harness.direct_node import DirectNode
+from tests.server.queue.jobs.test_steps import find, signal, start
+
+
+async def test_every_kind_of_step_keeps_its_mark_through_an_export(node: DirectNode) -> None:
+    delivery = await start(node)
+    nested = {**delivery, "nested": True}
+    await node.ask("/queue/step", **delivery, name="outer", result=1)
+    await node.ask("/queue/fail-step", **nested, name="failed", attempt=1, type="E", error="")
+    await node.ask("/queue/fail-step", **nested, name="retried", attempt=1, type="E", error="", retry_in_ms=0)
+    await node.ask("/queue/step", **nested, name="done", result=1, following=[{"name": "retried", "result": 2}])
+    await node.ask("/queue/children", **nested, name="children", children_topic="c", count=0)
+    await node.ask("/queue/suspend", **nested, name="go", kind="wait")
+    await signal(node)
+    journal = (await find(node))["journal"]
+    assert [step.get("nested") for step in journal["steps"]] == [None] + [True] * 5
+    exported = await node.ask("/queue/export", topic="t")
+    await node.ask("/queue/import", topic="copy", messages=exported["messages"])
+    assert (await find(node, "copy"))["journal"] == journal
