@@ -78,7 +78,16 @@ def test_the_suite_in_javascript_passes(suite: str, folder: Path, env: dict[str,
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "suite",
-    ["queue.mjs", "sagas.mjs", "cancel.mjs", "transport.mjs", "testing.mjs", "topic-admin.mjs", "task-reports.mjs"],
+    [
+        "queue.mjs",
+        "sagas.mjs",
+        "deploys.mjs",
+        "cancel.mjs",
+        "transport.mjs",
+        "testing.mjs",
+        "topic-admin.mjs",
+        "task-reports.mjs",
+    ],
 )
 def test_the_slow_suite_in_javascript_passes_with_tls(suite: str, folder: Path, tls_env: dict[str, str]) -> None:
     run_suite(suite, folder, tls_env)

@@ -15,6 +15,9 @@ const CHILDREN_MAX = 10_000;
 const BATCH_MAX = 1_000;
 const BATCH_BYTES_MAX = 512 * 1024;
 
+/** An earlier run has enqueued some of its children, and this one does not have the calls for the rest. */
+export class MissingCalls extends Reject {}
+
 export class Children {
   private readonly log: Logger;
   private readonly topic: string;
@@ -70,7 +73,9 @@ export class Children {
 
   private batchAt(offset: number, count: number, topic: string): string[] {
     if (this.messages.length < count || topic !== this.topic) {
-      throw new Reject(`children ${this.name} began with ${count} other calls on ${topic}. Compute them in a step`);
+      throw new MissingCalls(
+        `children ${this.name} began with ${count} other calls on ${topic}. Compute them in a step`,
+      );
     }
     const batch = this.messages.slice(offset, Math.min(offset + BATCH_MAX, count));
     let bytes = 0;

@@ -100,6 +100,10 @@ export class Delivery {
     );
   }
 
+  onUnknownTask(error: Error): Promise<void> {
+    return this.steps.misfits.onUnknownTask(error);
+  }
+
   cancel(): void {
     this.interrupt(new SimpulError("job_cancelled", `${this.label} was cancelled.`, "Stop its work."));
   }

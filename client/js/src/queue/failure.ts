@@ -12,7 +12,7 @@ const RETRY_MS = 1_000;
 const DOUBLINGS_MAX = 12;
 /** The delays after each attempt of an unknown task. They stay below 30 s in total, whatever backoff the topic has. */
 const UNKNOWN_TASK_DELAYS_MS = [1_000, 3_000, 7_000, 15_000];
-const ERROR_LENGTH_MAX = 2_000;
+export const ERROR_LENGTH_MAX = 2_000;
 const TRACEBACK_LENGTH_MAX = 8_000;
 const REASON_BYTES_MAX = 512;
 

@@ -49,6 +49,8 @@ export class Journal {
   failure: SimpulError | undefined;
   /** The steps whose children this run need not check. */
   stillWaiting = new Set<string>();
+  /** Whether a failure of the job would undo its work. */
+  wouldBeUndone = false;
   private readonly steps = new Map<string, StoredStep>();
   private readonly signals = new Map<string, unknown>();
   /** The names of the stored steps, and of those that this run has begun. */
@@ -80,6 +82,14 @@ export class Journal {
     return (this.loading ??= this.read());
   }
 
+  /** The error for a name that an earlier run has used for another kind of step. */
+  kindMismatch(given: string, kind: StepKind): Error | undefined {
+    const name = given.toWellFormed();
+    const step = this.steps.get(name);
+    if (!step || this.usedNames.has(name) || kindOf(step) === kind) return undefined;
+    return new Error(`"${name}" is stored as a ${kindOf(step)}. Give the ${kind} another name.`);
+  }
+
   /** Reserves a name for this run, and returns its stored step. */
   reserveName(given: string, kind: StepKind): StoredStep | undefined {
     const name = given.toWellFormed(); // as a node stores it
@@ -90,10 +100,6 @@ export class Journal {
     const step = this.steps.get(name);
     if (!step && this.allNames.size >= STEPS_MAX) {
       throw new Reject(`step ${name} did not run: a job can have ${STEPS_MAX} steps. Continue the work in a new job`);
-    }
-    const storedKind = step && kindOf(step);
-    if (step && storedKind !== kind) {
-      throw new Error(`"${name}" is stored as a ${storedKind}. Give the ${kind} another name.`);
     }
     this.usedNames.add(name);
     this.allNames.add(name);
@@ -161,6 +167,7 @@ export class Journal {
     const stored = this.cleanups.find((cleanup) => cleanup.name === name);
     if (stored?.released) throw new Reject("its cleanups were released. Redrive it with restart");
     if (stored) return;
+    this.wouldBeUndone = true;
     const members = `"name":${JSON.stringify(name)},"message":${message}`;
     const send = () => this.post("/queue/on-failure", members).catch(explainOldNodes("job.onFailure()", "0.7.0"));
     await this.write(send).catch((error: unknown) => {
@@ -234,6 +241,7 @@ export class Journal {
       const response = await this.requests.post("/queue/steps", { receipt });
       const { steps, signals, cleanups = [], postpone_ms, now_ms = 0 } = response;
       this.cleanups = cleanups;
+      this.wouldBeUndone = cleanups.some(({ released }) => !released);
       this.stillWaiting = new Set(response.still_waiting);
       const clockOffset = now() - now_ms;
       steps.forEach((step, position) =>

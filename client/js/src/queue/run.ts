@@ -10,6 +10,7 @@ import { isStoreFull, Reject, Retry, SimpulError } from "../errors";
 import type { Hooks } from "../hooks";
 import type { Logger } from "../log";
 import { currentScope, Scope } from "../scope";
+import { UnknownTask } from "./failure";
 import type { Handler, Message } from "./message";
 import type { Pitfalls } from "./pitfalls";
 import { StepOrder } from "./step-order";
@@ -39,6 +40,8 @@ export interface RunOwner {
   readonly hasNoticedCancel: boolean;
   /** Asks the cluster, because an earlier run may have stored one. */
   hasStoredCleanup(): Promise<boolean>;
+  /** Sets `misfit` of the run if the job must wait for a worker that has its task. */
+  onUnknownTask(error: Error): Promise<void>;
   interrupt(reason: SimpulError): void;
   /** Stores the last progress, within a bounded time. Undefined if there is none to wait for. */
   flushProgress(): Promise<void> | undefined;
@@ -47,6 +50,8 @@ export interface RunOwner {
 /** The run has stopped without an outcome. With `postponeMs`, the worker has yet to end the delivery. */
 export interface Suspension {
   postponeMs?: number;
+  /** Becomes the job's last error, and the run counts as failed. */
+  error?: Error;
 }
 
 /** The handler, or the hooks around it, while the run waits for it. */
@@ -57,6 +62,8 @@ interface Phase {
 
 export class Run {
   suspension: Suspension | undefined;
+  /** This worker cannot run the job. The run ends in this way when its running steps have, whatever the function does. */
+  misfit: Suspension | undefined;
   /** Whether it has stopped waiting for a step that may still be running. */
   hasAbandonedSteps = false;
   isOver = false;
@@ -151,6 +158,7 @@ export class Run {
     if (this.isOver) this.releaseLocks(scope.path);
     const isHook = !this.handlerScope || !scope.path.includes(this.handlerScope);
     if (this.suspension && isHook) this.phases.get(this.root)?.resolve(undefined);
+    else if (this.misfit) this.phases.get(isHook ? this.root : this.handlerScope!)?.resolve(undefined);
     return new Promise(() => {});
   }
 
@@ -180,8 +188,12 @@ export class Run {
     } catch (error) {
       scope.outcome = "failed";
       if (scope.open.size > 0) await this.finishSteps(scope);
+      if (error instanceof UnknownTask && scope === this.handlerScope) await this.owner.onUnknownTask(error);
+      if (this.misfit) return;
       if (this.leftoverRejection) throw this.leftoverRejection;
       if (!this.postponeIfStoreIsFull(error)) throw error;
+    } finally {
+      if (this.misfit) this.suspend(this.misfit);
     }
   }
 

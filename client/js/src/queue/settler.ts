@@ -9,7 +9,7 @@ import { resultToJson } from "../jsonified";
 import { newRequestId } from "../names";
 import type { WorkerRequests } from "./worker-requests";
 import type { Delivery } from "./delivery";
-import { reportFailure } from "./failure";
+import { ERROR_LENGTH_MAX, reportFailure } from "./failure";
 import type { Leases } from "./leases";
 import type { Message } from "./message";
 
@@ -87,10 +87,21 @@ export class Settler {
 
   /** The job is delivered again after the delay, and this delivery does not count as an attempt. */
   async postpone(delivery: Delivery, delay_ms: number): Promise<void> {
-    const request = { receipt: delivery.message.receipt, delay_ms, count_attempt: false, request_id: newRequestId() };
-    await this.requests
-      .post("/queue/nack", request, { timeoutMs: TIMEOUT_MS })
-      .catch((error) => this.warnOfRedelivery([delivery], error));
+    const { message } = delivery;
+    const error = delivery.suspension?.error;
+    const request = {
+      receipt: message.receipt,
+      delay_ms,
+      count_attempt: false,
+      error: error?.message.slice(0, ERROR_LENGTH_MAX),
+      request_id: newRequestId(),
+    };
+    try {
+      const { state } = await this.requests.post("/queue/nack", request, { timeoutMs: TIMEOUT_MS });
+      if (error && state !== "cancelled") this.emit("failed", message, error, { dead: state === "dead" });
+    } catch (refusal) {
+      this.warnOfRedelivery([delivery], refusal);
+    }
     this.leases.delete(delivery);
   }
 

@@ -9,10 +9,11 @@ import type { Logger } from "../log";
 import { checkOptions } from "../options";
 import type { Scope, ScopeKind } from "../scope";
 import type { WorkerRequests } from "./worker-requests";
-import { Children } from "./children";
+import { Children, MissingCalls } from "./children";
 import { encodeCleanup } from "./cleanup";
 import { isConcluded, Journal, type Pause, type Step, type StepKind, STEPS_MAX, type StoredStep } from "./journal";
 import type { ReceivedSignal } from "./message";
+import { Misfits } from "./misfits";
 import type { EncodingContext } from "./outgoing";
 import { Pitfalls } from "./pitfalls";
 import { countsAsAttempt, describeFailure, type RetryingOptions, type RetryingSteps, RetryPolicy } from "./retrying";
@@ -38,6 +39,7 @@ type CallKind = StepKind | "cleanup";
 type Attempted = Step & { cause?: unknown; delayMs?: number };
 
 export class Steps {
+  readonly misfits: Misfits;
   private readonly journal: Journal;
   private readonly log: Logger;
   private readonly pitfalls: Pitfalls;
@@ -58,6 +60,7 @@ export class Steps {
   ) {
     this.journal = new Journal(requests, run.owner, run.order, run.stepWaitMs);
     this.log = requests.log;
+    this.misfits = new Misfits(run, this.journal, this.log);
     this.pitfalls = run.pitfalls = new Pitfalls(run.owner, this.log);
     this.context = { hooks: run.settings.hooks, log: this.log };
   }
@@ -180,12 +183,13 @@ export class Steps {
   /** Awaits a write to the journal. An abandoned step has no caller that could handle a refusal. */
   private async stored<Response>(scope: Scope, write: () => Promise<Response>): Promise<Response> {
     const { run } = this;
-    if (run.suspension) return run.park(scope);
+    if (run.suspension || (run.misfit && scope.isBlocked)) return run.park(scope);
     try {
       return await write();
     } catch (error) {
       if (error instanceof Reject) run.onResultRejected(scope, error);
       if (run.suspension || (run.isOver && !run.owner.interruption)) return run.park(scope);
+      if (error instanceof MissingCalls) return this.misfits.onEntryError(scope, error);
       throw error;
     }
   }
@@ -243,6 +247,8 @@ export class Steps {
   private openStep(kind: StepKind, name: string, work: (scope: Scope, stored?: StoredStep) => Promise<Step>) {
     checkName(name, "step");
     return this.open(kind, name, async (scope) => {
+      const mismatch = this.journal.kindMismatch(name, kind);
+      if (mismatch) return this.misfits.onEntryError(scope, mismatch);
       const stored = this.journal.reserveName(name, kind);
       const step = await (stored && isConcluded(stored) ? this.journal.replay(stored) : work(scope, stored));
       this.pitfalls.onStepStored(scope);
@@ -266,6 +272,7 @@ export class Steps {
 
   /** Whether the function that makes this call has ended. */
   private isTooLate(caller: Scope, kind: CallKind, name: string): boolean {
+    if (this.run.misfit && (!caller.step || caller.step.isBlocked)) return true;
     if ((!this.run.isOver && caller.admitsSteps) || this.run.owner.interruption) return false;
     this.warnIfNotAwaited(caller, kind, name);
     return true;
@@ -285,7 +292,7 @@ export class Steps {
   }
 
   private warnIfNotAwaited(caller: Scope, kind: string, name: string): void {
-    if (caller.phaseOutcome !== "returned") return; // the next attempt gets there
+    if (caller.phaseOutcome !== "returned" || this.run.misfit) return; // the next attempt gets there
     const { label } = this.run.owner;
     this.log.warn(
       `${label}: ${kind} "${name}" did not run, because the job's function had returned. Await every step.`,

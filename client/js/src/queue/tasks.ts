@@ -99,7 +99,7 @@ export class Tasks<All extends Functions<All> = AnyFunctions> {
 
   /**
    * Starts a worker for the functions of an object, or the methods of an instance. It needs all tasks of the topic:
-   * the job of an unknown task is retried for up to 30 s, and then becomes a dead letter.
+   * the job of an unknown task is retried for up to 30 s, and then becomes a dead letter, unless it holds cleanups.
    */
   worker(functions: All | (string extends keyof All ? object : never), options: WorkerOptions = {}): Worker {
     if (typeof functions !== "object" || functions === null) {
