@@ -16,8 +16,8 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from datetime import UTC, datetime
 from functools import cache, partial
-from inspect import iscoroutinefunction
-from traceback import format_exception
+from inspect import iscoroutinefunction, unwrap
+from traceback import format_exception, walk_tb
 from typing import Any, NoReturn, Self
 
 from asgiref.sync import async_to_sync
@@ -41,6 +41,7 @@ from simpul import (
     around_every_job,
     current_job,
 )
+from simpul.common.function_checks import signature_of
 from simpul.django.connection import client_at, options_of, parse_setting
 from simpul.django.database import JobConnections
 from simpul.django.outbox.store import Outbox, outbox_of
@@ -196,6 +197,10 @@ class SimpulBackend:
         except Retry:
             raise
         except (Exception, SystemExit) as error:
+            if isinstance(error, TypeError) and _refused_arguments(
+                task.func, error, [*context, *call.args], call.kwargs
+            ):
+                job._on_call_error(error)
             path = f"{type(error).__module__}.{type(error).__qualname__}"
             result.errors.append(base.TaskError(exception_class_path=path, traceback="".join(format_exception(error))))
             self._finish(result, "FAILED")
@@ -304,6 +309,18 @@ def _call(job: RunningJob, task: Any, /, *args: Any, **kwargs: Any) -> Any:
         return async_to_sync(call_async)()
     with job._run:
         return task.call(*args, **kwargs)
+
+
+def _refused_arguments(function: Any, error: TypeError, args: Sequence[Any], kwargs: Mapping[str, Any]) -> bool:
+    """Whether a call has failed for its arguments. That is unknown beforehand, because a decorator may add some."""
+    code = getattr(unwrap(function), "__code__", None)
+    if any(frame.f_code is code for frame, _ in walk_tb(error.__traceback__)):
+        return False
+    try:
+        signature_of(function).bind(*args, **kwargs)
+    except TypeError:
+        return True
+    return False
 
 
 def _import_task(path: str) -> tuple[Any, TaskApi]:

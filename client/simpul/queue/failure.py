@@ -14,6 +14,7 @@ from simpul.common.seconds import Seconds, not_seconds, to_ms, to_seconds
 from simpul.common.tracebacks import free_locals as drop_tracebacks  # noqa: F401 - was here in 0.6.0
 from simpul.error import SimpulError
 
+MISFIT_DELAY_S = 10.0
 _FRAMES_MAX = 20
 _OWN_FRAMES = {f"simpul.{name}" for name in ("aio", "blocking", "queue", "steps", "tasks", "worker", "worker_program")}
 """Packages, because the module of a child process is named `__main__`."""
@@ -40,6 +41,13 @@ class Retry(Exception):
         self.count_attempt = count_attempt
 
 
+class MisfitRetry(Retry):
+    """Leaves a job for a worker whose code fits it. This uses no attempt, but the run counts as failed."""
+
+    def __init__(self, reason: str) -> None:
+        super().__init__(MISFIT_DELAY_S, reason, count_attempt=False)
+
+
 class Reject(Exception):
     """Raised by a worker's function to stop retrying this message. The message becomes a dead letter with this
     `reason`.
@@ -54,7 +62,8 @@ class UnknownTask(Reject):
     """Raised by a fallback task that cannot find the function of a job.
 
     During a deploy, another worker may have it. So the job is retried for up to 30 s, within `max_deliveries`, before
-    it becomes a dead letter with this `reason`. In tests, `drain()` rejects it at once.
+    it becomes a dead letter with this `reason`. In tests, `drain()` rejects it at once. A job that holds cleanups is
+    retried until a worker has the task.
     """
 
 
@@ -85,6 +94,7 @@ class Failure(msgspec.Struct, frozen=True, omit_defaults=True):
     is_rejected: bool = False
     delay: float | None = None
     count_attempt: bool = True
+    is_misfit: bool = False
     exception: Any = None
     """For the log, if the message becomes a dead letter. It is never encoded."""
 
@@ -99,7 +109,8 @@ def failure_of(error: BaseException) -> Failure:
         if isinstance(error, Retry):
             why = why_to_retry(error) or "its function raised Retry, without an error"
             delay = None if error.delay is None else to_ms(error.delay) / 1000
-            return failure(encodable(why), delay=delay, count_attempt=bool(error.count_attempt))
+            is_misfit = isinstance(error, MisfitRetry)
+            return failure(encodable(why), delay=delay, count_attempt=bool(error.count_attempt), is_misfit=is_misfit)
     except (TypeError, AttributeError):
         return failure(type(error).__name__)
     stored = stored_failure_in(error)

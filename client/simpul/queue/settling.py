@@ -102,7 +102,7 @@ def is_cancelling(body: bytes) -> bool:
 def nack(message: Delivered, failure: Failure, default_delay: float | None = None) -> Call:
     """Requeues a message, or buries it if it is rejected. `default_delay` applies if the topic has no back-off."""
     if attempt := message._attempt():
-        is_failure = failure.count_attempt and not isinstance(attempt.interruption, JobCancelled)
+        is_failure = (failure.count_attempt or failure.is_misfit) and not isinstance(attempt.interruption, JobCancelled)
         attempt.ending = "failed" if is_failure else "unfinished"
     fields: dict[str, Any] = delivery_of(message) | {
         "traceback": _tail(failure.traceback),

@@ -28,6 +28,8 @@ class Activity:
         self.scope = resumed_scope.get()
         self.is_abandoned = False
         self.has_nested = False
+        self.is_unwinding = False
+        """Whether a call inside this step has raised Misfit. Then no outcome of the step is stored."""
         self.blocked_by: set[Activity] = set()
         """The sleeps, waits and refused calls inside this step that wait for the other steps."""
 

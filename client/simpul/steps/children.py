@@ -62,14 +62,14 @@ class ChildCalls:
 
     def run(self, step: Activity) -> Flow[list[Any]]:
         if (stored := (yield from self._journal.begin(step))) is not None:
-            return self._outcomes(stored)
+            return self._outcomes(step, stored)
         with self._journal.running(step):
             if step.name in self._journal.still_waiting:
                 yield from self._journal.await_children(step, None)
             while is_open((progress := (yield from self._advance(step))).step):
                 yield from self._journal.await_children(step, progress.check_in_ms)
         yield from self._journal.conclude(step)
-        return self._outcomes(progress.step)
+        return self._outcomes(step, progress.step)
 
     @cached_property
     def _messages(self) -> list[OutgoingMessage]:
@@ -104,13 +104,15 @@ class ChildCalls:
             if (offset := progress.next_offset) is None:
                 return progress
             if offset >= len(self._calls) or request.children_topic != self._topic:
-                raise Reject(
+                problem = (
                     f"children {step.name} cannot be enqueued: an earlier run began {count} calls on "
                     f"{request.children_topic}, and this one has {len(self._calls)} on {self._topic}. Compute the "
                     "calls from the results of steps"
                 )
+                self._journal.misfits.on_entry_error(step, Reject(problem))
+                raise Reject(problem)
 
-    def _outcomes(self, stored: Step) -> list[Any]:
+    def _outcomes(self, step: Activity, stored: Step) -> list[Any]:
         children = stored.children
         if children is None or stored.result is msgspec.UNSET:
             raise Reject(f"stored step {stored.name} has no outcomes of children")
@@ -124,7 +126,11 @@ class ChildCalls:
         if failures and not self._return_failures:
             raise failures.pop(min(failures))
         results = msgspec.json.decode(stored.result, type=list[msgspec.Raw])
-        return [failures.get(index) or self._result(stored.name, index, raw) for index, raw in enumerate(results)]
+        try:
+            return [failures.get(index) or self._result(stored.name, index, raw) for index, raw in enumerate(results)]
+        except Exception as error:
+            self._journal.misfits.on_entry_error(step, error)
+            raise
 
     def _result(self, name: str, index: int, raw: msgspec.Raw) -> Any:
         origin = self._origins[min(index, len(self._origins) - 1)] if self._origins else None

@@ -22,8 +22,9 @@ from simpul.former_modules import pickled_by_former_name
 from simpul.queue import settling
 from simpul.queue.failure import Failure, Reject
 from simpul.steps.activities import Activity, enclosing_steps
-from simpul.steps.entries import WAIT_FOR_ANY, is_open, kind_of
+from simpul.steps.entries import WAIT_FOR_ANY, is_open, kind_of, result_of
 from simpul.steps.failure_writer import FailureWriter
+from simpul.steps.misfits import Misfits
 from simpul.steps.pauses import Pauses
 from simpul.steps.run import Run
 from simpul.steps.step_order import StepOrder
@@ -69,6 +70,7 @@ class Journal:
         self._returned_signals: dict[str, str] = {}
         """For each signal that this run has received, the first wait that returned it."""
         self.delivery = settling.delivery_of(run.attempt.message)
+        self.misfits = Misfits(run)
         self._pauses = Pauses(run)
         self.writer = StepWriter(run, self._positions)
         self._failures = FailureWriter(self.writer, run.steps)
@@ -84,6 +86,19 @@ class Journal:
         if stored is not None:
             self.run.steps.end(step)
         return stored
+
+    def replay(self, step: Activity, stored: Step, function: Callable[..., Any]) -> Any:
+        """The result of a step that `begin` has returned. Raises its stored failure."""
+        try:
+            return result_of(stored, function)
+        except Exception as error:
+            if stored.failure is None:
+                self.misfits.on_entry_error(step, error)
+            raise
+
+    def on_call_error(self, error: Exception) -> Flow[None]:
+        """The task is unknown, or its arguments do not fit. Raises Suspended if the job is left for another worker."""
+        return self.misfits.on_call_error(error, self._load_once())
 
     @contextmanager
     def running(self, step: Activity) -> Iterator[None]:
@@ -203,7 +218,7 @@ class Journal:
             order.loading += 1
             try:
                 yield from self.run.suspension.until_decided()  # most steps of a gather need no more than this
-                yield from self.run.suspension.exclusively(self._load(), unless=lambda: self._is_loaded)
+                yield from self._load_once()
             finally:
                 order.loading -= 1
         yield from self.run.suspension.until_decided()
@@ -216,6 +231,7 @@ class Journal:
             raise ValueError(
                 f"The cleanup {cleanup.name!r} is used twice in this job. In a loop, add the item's id to the name."
             )
+        self.misfits.on_cleanup()
         return self._cleanups.get(cleanup.name)
 
     def _reserve(self, activity: Activity) -> Flow[Step | None]:
@@ -229,7 +245,9 @@ class Journal:
                     f"step {name} did not run: a job can have {STEPS_MAX} steps. Continue the work in a new job"
                 )
             if step is not None and (stored_kind := kind_of(step)) != kind:
-                raise ValueError(f"{name!r} is stored as a {stored_kind} of this job. Give the {kind} another name.")
+                problem = f"{name!r} is stored as a {stored_kind} of this job. Give the {kind} another name."
+                self.misfits.on_entry_error(activity, ValueError(problem))
+                raise ValueError(problem)
         if self._used_names.setdefault(name, claim := object()) is not claim:
             advice = (
                 "In a loop, put the round into the signals' names. Otherwise give each wait its own name=."
@@ -238,6 +256,9 @@ class Journal:
             )
             raise ValueError(f"The step {name!r} is used twice in this job. {advice}")
         return None if step is None or is_open(step) else step
+
+    def _load_once(self) -> Flow[None]:
+        yield from self.run.suspension.exclusively(self._load(), unless=lambda: self._is_loaded)
 
     def _load(self) -> Flow[None]:
         stored = msgspec.json.decode((yield call(StepsRequest(**self.delivery))).body, type=api_types.RunJournal)
@@ -252,6 +273,7 @@ class Journal:
         self._redis_ahead_s = (stored.now_ms or 0) / 1000 - steady_s()
         placed = (name for name in self._steps if name not in self.open_steps)
         self._positions.update((name, position) for position, name in enumerate(placed))
+        self.misfits.on_loaded(stored)
         self._is_loaded = True
 
     def _postpone(self, seconds: float) -> Flow[None]:

@@ -80,7 +80,7 @@ class StepCall(NamedTuple):
 
 def run_with_retries(journal: Journal, step: Activity, policy: RetryPolicy, step_call: StepCall) -> Flow[Any]:
     if (stored := (yield from journal.begin(step))) is not None:
-        return result_of(stored, step_call.function)
+        return journal.replay(step, stored, step_call.function)
     with journal.running(step):
         stored = journal.open_steps.get(step.name)
         if (left_s := journal.backoff_left_s(step)) > 0:

@@ -14,14 +14,13 @@ from simpul.common.clock import steady_s
 from simpul.common.tracebacks import free_locals
 from simpul.error import SimpulError
 from simpul.errors import StoreNearlyFull, StoreOutOfMemory
-from simpul.queue.failure import Reject, Retry
+from simpul.queue.failure import Reject, Retry, described
 from simpul.queue.message import Attempt
 from simpul.steps.activities import Activity, RunningSteps, resumed_scope
 from simpul.steps.entries import CHILDREN
 from simpul.steps.pitfalls import Pitfalls
 from simpul.steps.run_states import Phase, Status, after
-from simpul.steps.suspension import Suspended as Suspended  # noqa: PLC0414 - was here in 0.7.0
-from simpul.steps.suspension import Suspension
+from simpul.steps.suspension import Suspended, Suspension
 from simpul.steps.waits import Waiters
 from simpul.transport.call import Flow
 from simpul.transport.flow_driver import run_flow, run_flow_async
@@ -43,6 +42,10 @@ class RunEnded(BaseException):
     """
 
 
+class Misfit(Suspended, RunEnded):
+    """Unwinds the function of a job that is left for a worker with other code. The running steps still finish."""
+
+
 class Run:
     """The state machine of `Phase`. It decides when a step may start.
 
@@ -53,6 +56,8 @@ class Run:
     phase = Phase.RUNNING
     is_visible = False
     """Whether the function has asked for its job, and so may have created tasks for steps."""
+    misfit: str | None = None
+    """Why this worker cannot run the job. Once it is set, the job is postponed whatever its function does."""
     _function_error: type[BaseException] | None = None
     _rejection: str | None = None
     _refused_step: str | None = None
@@ -86,6 +91,8 @@ class Run:
                     parent.has_nested = True
                 if kind in _STEP_KINDS:
                     self.steps[activity] = 1
+        except Misfit:
+            raise
         except RunEnded:
             if kind in _STEP_KINDS and self._function_error is None and self.suspension.status is not Status.SUSPENDED:
                 text = "%s: step %r did not run, because the job's function had returned. Await every step"
@@ -117,14 +124,25 @@ class Run:
             yield from self.steps.wait(refused, self.patience_s / 2, lambda: self.phase is Phase.ENDED)
 
     def is_leftover(self, activity: Activity) -> bool:
-        """Whether it belongs to a task or thread that the function has left behind."""
+        """Whether it belongs to a task or thread that the function has left behind. After a misfit, all do."""
+        if self.misfit is not None:
+            return True
         return self.phase is not Phase.RUNNING and not (self.phase is Phase.IN_HOOKS and activity.scope in self._scopes)
 
     def require_admitted(self, activity: Activity, *, is_nested: bool = False) -> None:
         """Refusing a nested step would interrupt the running one. But nothing may suspend a run that is ending."""
+        if self.misfit is not None and (not is_nested or any(step.is_unwinding for step in activity.parents)):
+            raise self.unwind(activity.parents)
         if self.is_leftover(activity) and (not is_nested or self.phase is Phase.ENDED):
             raise RunEnded(f"The job's function has ended, so its {activity.kind} {activity.name!r} does not start.")
         self.suspension.require_open()
+
+    def unwind(self, enclosing: tuple[Activity, ...]) -> Misfit:
+        """The error for a call inside these steps, once `misfit` is set."""
+        for step in enclosing:
+            step.is_unwinding = True
+        self.waiters.notify()
+        return Misfit(self.misfit)
 
     @property
     def is_stopping(self) -> bool:
@@ -211,6 +229,10 @@ class Run:
             resumed_scope.set(self._scopes[-1])
         else:
             self.suspension.store_error = None  # it refers to the function's frames, which refer to this run
+        if self.misfit is not None and not isinstance(error, (Suspended, KeyboardInterrupt, GeneratorExit)):
+            if isinstance(error, Exception):
+                self.attempt.warn_once("was already postponed when it raised %s.", described(error))
+            raise Misfit(self.misfit)
         if not isinstance(error, Exception) or isinstance(error, Reject):
             return
         if self._rejection is not None:

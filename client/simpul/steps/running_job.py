@@ -21,7 +21,7 @@ from simpul.steps.cleanup import store_cleanup
 from simpul.steps.entries import CHILDREN, WAIT_FOR_ANY, result_of
 from simpul.steps.journal import Journal, Signal, name_of_wait, signal_names
 from simpul.steps.retrying import RetryPolicy, StepCall, run_with_retries
-from simpul.steps.run import Run, RunEnded
+from simpul.steps.run import Misfit, Run, RunEnded
 from simpul.steps.step_order import current
 from simpul.tasks.functions import TaskCall
 from simpul.transport.call import Flow
@@ -118,7 +118,7 @@ class RunningJob:
                 result = finished(function, function(*args, **kwargs))
             stored = run_flow(self._run.client, self._journal.store(step, result))
             return cast(Result, result_of(stored, function, result))
-        return cast(Result, result_of(stored, function))
+        return cast(Result, self._journal.replay(step, stored, function))
 
     def retrying(self, attempts: int = 5, *, backoff: Seconds = 1, max_backoff: Seconds | None = None) -> RetryingSteps:
         """Steps with their own attempts, as in `job.retrying(attempts=5, backoff=2).step("ship", ship, order)`.
@@ -189,13 +189,17 @@ class RunningJob:
     ) -> Result:
         """`step` for async code."""
         step = await self._start_async(name, "step")
-        if (stored := await run_flow_async(self._run.client, self._journal.begin(step))) is None:
-            with self._journal.running(step):
-                called: Any = function(*args, **kwargs)
-                result = await called if inspect.isawaitable(called) else called
-            stored = await run_flow_async(self._run.client, self._journal.store(step, result))
-            return cast(Result, result_of(stored, function, result))
-        return cast(Result, result_of(stored, function))
+        try:
+            if (stored := await run_flow_async(self._run.client, self._journal.begin(step))) is None:
+                with self._journal.running(step):
+                    called: Any = function(*args, **kwargs)
+                    result = await called if inspect.isawaitable(called) else called
+                stored = await run_flow_async(self._run.client, self._journal.store(step, result))
+                return cast(Result, result_of(stored, function, result))
+            return cast(Result, self._journal.replay(step, stored, function))
+        except Misfit:
+            await self._delay_refusal()
+            raise
 
     async def achild(self, name: str, call: TaskCall[Result]) -> Result:
         """`child` for async code."""
@@ -238,6 +242,9 @@ class RunningJob:
         signals = signal_names(names)
         return await self._pause_async(name_of_wait(signals) if name is None else name, WAIT_FOR_ANY, timeout, signals)
 
+    def _on_call_error(self, error: Exception) -> None:
+        run_flow(self._run.client, self._journal.on_call_error(error))
+
     def _check_before(self, name: str, kind: str) -> None:
         """A cleanup is stored also after a cancel, because that is when it is needed."""
         if kind != "cleanup" and self._attempt.poll_interruption() is not None:
@@ -259,7 +266,7 @@ class RunningJob:
         try:
             return self._run.start(name, kind, asyncio.current_task())
         except RunEnded:
-            await run_flow_async(self._run.client, self._run.delay_refusal(asyncio.current_task()))
+            await self._delay_refusal()
             raise
 
     def _pause(self, name: str, kind: str, seconds: Seconds | None, signals: list[str] | None = None) -> Signal:
@@ -276,8 +283,11 @@ class RunningJob:
         try:
             return await run_flow_async(self._run.client, flow)
         except RunEnded:
-            await run_flow_async(self._run.client, self._run.delay_refusal(asyncio.current_task()))
+            await self._delay_refusal()
             raise
+
+    async def _delay_refusal(self) -> None:
+        await run_flow_async(self._run.client, self._run.delay_refusal(asyncio.current_task()))
 
 
 class RetryingSteps:

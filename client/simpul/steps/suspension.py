@@ -13,8 +13,8 @@ from simpul.transport.call import Flow, Result
 
 
 class Suspended(BaseException):
-    """Unwinds the function of a job that sleeps, waits or is postponed. Its delivery has already ended. This is no
-    `Exception`, so that the function's error handling lets it pass.
+    """Unwinds the function of a job that sleeps, waits or is postponed. This is no `Exception`, so that the
+    function's error handling lets it pass.
     """
 
 

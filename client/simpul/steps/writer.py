@@ -75,6 +75,8 @@ class StepWriter:
         return cast(Result, (yield response))
 
     def _enqueue(self, step: Activity, write: _Write | Flow[None]) -> Flow[None]:
+        if step.is_unwinding:
+            raise self._run.unwind(step.parents)
         self._run.steps.retain(step)
         if step.task is None:  # threads send their requests in parallel
             yield from self._send([write]) if isinstance(write, _Write) else write

@@ -16,7 +16,7 @@ from simpul.common.flask_context import warn_of_shared_flask_context
 from simpul.common.function_checks import finished
 from simpul.common.tracebacks import free_locals
 from simpul.error import AlreadyDone, JobCancelled
-from simpul.queue.failure import Failure, Reject, Retry, UnknownTask, failure_of, why_to_retry
+from simpul.queue.failure import Failure, MisfitRetry, Reject, Retry, UnknownTask, failure_of, why_to_retry
 from simpul.queue.message import Attempt, in_job_context
 from simpul.steps.cleanup import raise_caught_cancel
 from simpul.steps.run import Run
@@ -51,32 +51,41 @@ def _run_logged(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
 
 
 def _run(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
-    job, hooks = _begin(worker, attempt), worker.hooks.around_job
+    job, hooks, result = _begin(worker, attempt), worker.hooks.around_job, None
     with tracing.handling(attempt.message):
         try:
             if not hooks:  # an empty exit stack would be a large part of the cost of a quick job
-                return _call(worker, job._run)
-            with job._run, ExitStack() as stack:
-                try:
-                    for hook in hooks:
-                        stack.enter_context(hook(job))
-                    return _call(worker, job._run)
-                finally:
-                    _keep_context(attempt)
+                result = _call(worker, job)
+            else:
+                with job._run, ExitStack() as stack:
+                    try:
+                        for hook in hooks:
+                            stack.enter_context(hook(job))
+                        result = _call(worker, job)
+                    finally:
+                        _keep_context(attempt)
         except BaseException as error:
             if not hooks:
                 _keep_context(attempt)
             if not isinstance(error, (AlreadyDone, Suspended)):  # a hook may sleep, too
                 raise
             _on_early_end(attempt, error)
-    return None
+            result = None
+        _conclude(job)
+    return result
 
 
-def _call(worker: RegisteredWorker, run: Run) -> bytes | None:
-    function, args, kwargs, encode_result = _invocation(worker, run.attempt)
+def _call(worker: RegisteredWorker, job: RunningJob) -> bytes | None:
+    run, function = job._run, None
     try:
         with run:
-            result = finished(function, function(*args, **kwargs))
+            try:
+                function, args, kwargs, encode_result = _invocation(worker, run.attempt)
+                result = finished(function, function(*args, **kwargs))
+            except Exception as error:
+                if function is None or isinstance(error, UnknownTask):
+                    job._on_call_error(error)
+                raise
             if run.attempt.interruption is not None:
                 run_flow(run.client, raise_caught_cancel(run, is_async=False))
             return encode_result(result)
@@ -99,35 +108,44 @@ async def _run_async_logged(worker: RegisteredWorker, attempt: Attempt) -> bytes
 
 
 async def _run_async(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
-    job, hooks = _begin(worker, attempt), worker.hooks.around_job
+    job, hooks, result = _begin(worker, attempt), worker.hooks.around_job, None
     with tracing.handling(attempt.message):
         try:
             if not hooks:
-                return await _call_async(worker, job._run)
-            async with job._run, AsyncExitStack() as stack:
-                try:
-                    for hook in hooks:
-                        if isinstance(manager := hook(job), AbstractAsyncContextManager):
-                            await stack.enter_async_context(manager)
-                        else:
-                            stack.enter_context(manager)
-                    return await _call_async(worker, job._run)
-                finally:
-                    _keep_context(attempt)
+                result = await _call_async(worker, job)
+            else:
+                async with job._run, AsyncExitStack() as stack:
+                    try:
+                        for hook in hooks:
+                            if isinstance(manager := hook(job), AbstractAsyncContextManager):
+                                await stack.enter_async_context(manager)
+                            else:
+                                stack.enter_context(manager)
+                        result = await _call_async(worker, job)
+                    finally:
+                        _keep_context(attempt)
         except BaseException as error:
             if not hooks:
                 _keep_context(attempt)
             if not isinstance(error, (AlreadyDone, Suspended)):  # a hook may sleep, too
                 raise
             _on_early_end(attempt, error)
-    return None
+            result = None
+        _conclude(job)
+    return result
 
 
-async def _call_async(worker: RegisteredWorker, run: Run) -> bytes | None:
-    function, args, kwargs, encode_result = _invocation(worker, run.attempt)
+async def _call_async(worker: RegisteredWorker, job: RunningJob) -> bytes | None:
+    run, function = job._run, None
     try:
         async with run:
-            result = await function(*args, **kwargs)
+            try:
+                function, args, kwargs, encode_result = _invocation(worker, run.attempt)
+                result = await function(*args, **kwargs)
+            except Exception as error:
+                if function is None or isinstance(error, UnknownTask):
+                    await run_flow_async(run.client, job._journal.on_call_error(error))
+                raise
             if run.attempt.interruption is not None:
                 await run_flow_async(run.client, raise_caught_cancel(run, is_async=True))
             return encode_result(result)
@@ -145,6 +163,13 @@ def _invocation(worker: RegisteredWorker, attempt: Attempt) -> Invocation:
     if attempt.time_limit_s is not None:
         _keep_context(attempt)  # a thread that exceeds the limit is reported while it runs
     return worker.invocation(attempt)
+
+
+def _conclude(job: RunningJob) -> None:
+    """Follows a run that has returned or was suspended, outside the hooks."""
+    run = job._run
+    if run.misfit is not None and not job.message.is_settled:
+        raise MisfitRetry(run.misfit)
 
 
 def _keep_context(attempt: Attempt) -> None:
@@ -183,6 +208,8 @@ def _logged_failure(attempt: Attempt, error: BaseException) -> Failure:
         _log.info("%s is cancelled, and its function has stopped", attempt)
     elif attempt.message.is_settled:
         _log.warning("%s was already settled when its function raised an error", attempt, exc_info=error)
+    elif isinstance(error, MisfitRetry):
+        _log.debug("%s is postponed: %s", attempt, failure.error)
     elif isinstance(error, Retry):
         delay = "" if error.delay is None else f" after {error.delay} s"
         why = why_to_retry(error)

@@ -5,9 +5,11 @@ import sys
 from collections.abc import Callable
 from pathlib import Path
 
+import pytest
+
 from tests.harness.support import DEADLINE_S, START_MOST_S
 
-PROGRAM = f"""
+SETUP = f"""
 import sys
 import django
 from django.conf import settings
@@ -17,6 +19,8 @@ url, prefix = sys.argv[1:]
 backend = {{"BACKEND": "simpul.django.tasks.SimpulBackend", "LOCATION": url}}
 settings.configure(TASKS={{"default": {{**backend, "OPTIONS": {{"prefix": prefix, "timeout": {DEADLINE_S}}}}}}})
 django.setup()
+"""
+PROGRAM = f"""{SETUP}
 from shop import divide
 
 good, bad = divide.enqueue(6, by=2), divide.enqueue(1, by=0)
@@ -37,3 +41,50 @@ def test_a_task_is_enqueued_and_has_its_result_or_its_error(
     command = [sys.executable, "-c", PROGRAM, urls[0], name()]
     output = subprocess.check_output(command, cwd=tmp_path, text=True, timeout=START_MOST_S)
     assert output.split() == ["READY", "SUCCESSFUL", "3", "FAILED", "ZeroDivisionError"]
+
+
+ORDERS = """
+from django_tasks import task
+from simpul import current_job
+from simpul.django.tasks import task_call
+
+@task
+def refund(): print("refund")
+
+@task
+def order():
+    current_job().on_failure("refund", task_call(refund))
+    current_job().wait_for("approved")
+
+@task
+async def new_argument(currency): ...
+
+@task
+def own_error(): len(7)
+"""
+DEPLOYS = f"""{SETUP}
+import shop
+
+order = shop.order
+with SimpulFixture(url, timeout={DEADLINE_S}) as simpul:
+    for deployed in (None, shop.new_argument, shop.own_error):
+        shop.order = order
+        result = order.enqueue()
+        simpul.drain()
+        shop.order = deployed
+        simpul.job(prefix + ":default", result.id).signal("approved")
+        simpul.drain()
+        print(order.get_backend().get_result(result.id).status)
+        for state in ("delayed", "ready"):
+            simpul.topic(prefix + ":default").purge(state)
+"""
+
+
+@pytest.mark.slow
+def test_task_with_a_cleanup_waits_if_it_is_removed_or_needs_other_arguments(
+    urls: list[str], name: Callable[[], str], tmp_path: Path
+) -> None:
+    (tmp_path / "shop.py").write_text(ORDERS)
+    command = [sys.executable, "-c", DEPLOYS, urls[0], name()]
+    output = subprocess.check_output(command, cwd=tmp_path, text=True, timeout=START_MOST_S)
+    assert output.split() == ["READY", "READY", "refund", "FAILED"]

@@ -4,7 +4,7 @@ import asyncio
 import gc
 import io
 import pickle
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from dataclasses import dataclass
@@ -19,14 +19,14 @@ from simpul.errors import NotFound, ScriptAbsent
 from simpul.queue.message import cancelled
 from simpul.sqlalchemy import Outbox
 from simpul.testing import SimpulFixture
-from simpul.testing.isolation import isolated
-from simpul.testing.server import server
 from simpul.transport.call import Call, Reply
 from sqlalchemy import MetaData, create_engine
 
+from tests.client.worker import drained
 from tests.harness.support import DEADLINE_S
 
 Log = pytest.LogCaptureFixture
+movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp
 
 
 @dataclass
@@ -54,27 +54,6 @@ class Flaky:
 
     async def arun(self) -> Scan:
         return self.run()
-
-
-@pytest.fixture(scope="module")
-def movable_url(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    with server(tmp_path_factory.mktemp("server")) as url:
-        yield url
-
-
-@pytest.fixture
-def asp(movable_url: str) -> AsyncSimpul:
-    return AsyncSimpul(movable_url)
-
-
-@pytest.fixture
-def sp(movable_url: str, asp: AsyncSimpul, monkeypatch: pytest.MonkeyPatch) -> Iterator[SimpulFixture]:
-    with isolated(movable_url) as client:
-        monkeypatch.setattr("simpul.testing.draining.clients", [client])
-        monkeypatch.setattr("simpul.testing.draining.async_clients", [asp])
-        monkeypatch.setattr("simpul.queue.message._warned", set())
-        monkeypatch.setattr("simpul.common.clock.moved_s", 0.0)
-        yield client
 
 
 def start(sp: SimpulFixture, body: Callable[[RunningJob], Any], asp: AsyncSimpul | None = None) -> Job[Any]:

@@ -1,0 +1,267 @@
+"""A deploy changes the code of a job that waits."""
+
+import asyncio
+import inspect
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
+from typing import Any
+from unittest.mock import create_autospec
+
+import pytest
+from simpul import AsyncSimpul, Job, JobFailed, Reject, RunningJob, TaskCall, UnknownTask, current_job
+from simpul.api_types import StepsRequest
+from simpul.error import NoAnswer
+from simpul.testing import SimpulFixture
+from simpul.transport.call import Call, Reply
+from simpul.worker.task_reports import TaskReports
+
+from tests.client.worker import drained
+from tests.harness.support import wait_until
+
+pytestmark = pytest.mark.slow
+Log = pytest.LogCaptureFixture
+movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp
+effects: list[str] = []
+
+
+@dataclass
+class Payment:
+    id: str
+
+
+@dataclass
+class NewPayment(Payment):
+    currency: str
+
+
+@dataclass
+class CheckedPayment(Payment):
+    def __post_init__(self) -> None:
+        raise KeyError(self.id)
+
+
+def charge() -> Payment:
+    effects.append("charge")
+    return Payment("p-1")
+
+
+def new_charge() -> NewPayment:
+    return charge()  # type: ignore[return-value]
+
+
+def order(holds_cleanup: bool) -> None:
+    job = current_job()
+    if holds_cleanup:
+        job.on_failure("refund", TaskCall("refund"))
+    job.step("charge", charge)
+    job.wait_for("approved")
+    job.step("ship", effects.append, "ship")
+
+
+@dataclass
+class Shop:
+    client: SimpulFixture
+    async_client: AsyncSimpul
+
+    def deploy(self, function: Callable[..., Any], name: str = "order") -> None:
+        async def refund() -> None:
+            effects.append("refund")
+
+        self.client._workers.clear()
+        self.async_client._workers.clear()
+        if inspect.iscoroutinefunction(function):
+            self.async_client.task("orders", name=name)(function)
+            self.async_client.task("orders")(refund)
+        else:
+            self.client.task("orders", name=name)(function)
+            self.client.task("orders", name="refund")(lambda: effects.append("refund"))
+
+    def approved_order(self, *, holds_cleanup: bool = True, **options: Any) -> Job[Any]:
+        self.deploy(order)
+        job = self.client.enqueue("orders", "order", [holds_cleanup], keep=10**6, **options)
+        self.client.drain()
+        job.signal("approved")
+        return job
+
+    def run_after(self, seconds: float) -> None:
+        self.client.advance(seconds)
+        self.client.drain(retry=True)
+
+
+@pytest.fixture
+def shop(sp: SimpulFixture, asp: AsyncSimpul) -> Shop:
+    effects.clear()
+    return Shop(sp, asp)
+
+
+def new_argument(_: bool, currency: str) -> None: ...
+
+
+async def new_argument_type(_: list[str]) -> None: ...
+
+
+def new_result(_: bool) -> None:
+    current_job().step("charge", new_charge)
+
+
+def new_validator(_: bool) -> None:
+    current_job().retrying().step("charge", CheckedPayment, "p-1")
+
+
+async def new_kind(_: bool) -> None:
+    await current_job().asleep("charge", 1)
+
+
+def not_found_by_framework(_: bool) -> None:
+    raise UnknownTask("unknown task order")
+
+
+def catches(_: bool) -> None:
+    with suppress(Exception):
+        new_result(True)
+    effects.append("went on")
+
+
+def retries(_: bool) -> None:
+    current_job().retrying(1).step("pay", new_result, True)
+
+
+def undoes_in_finally(_: bool) -> None:
+    try:
+        new_result(True)
+    finally:
+        with suppress(BaseException):
+            current_job().step("undo", effects.append, "undo")
+        raise Reject("no payment")
+
+
+async def gathers_errors(_: bool) -> None:
+    async def pay() -> None:
+        await asyncio.gather(job.astep("charge", new_charge), return_exceptions=True)
+
+    job: Any = current_job()
+    await asyncio.gather(job.astep("pay", pay), return_exceptions=True)
+
+
+async def races(_: bool) -> None:
+    job: Any = current_job()
+    branches = map(asyncio.create_task, [job.astep("charge", new_charge), job.await_signal("approved")])
+    await asyncio.wait(list(branches), return_when=asyncio.FIRST_COMPLETED)
+    await job.astep("undo", effects.append, "undo")
+
+
+MISSING_FIELD = "missing required field `currency`"
+CHANGES = [
+    (order, "renamed", "unknown task order"),
+    (not_found_by_framework, "order", "unknown task order"),
+    (new_argument, "order", "missing a required argument: 'currency'"),
+    (new_argument_type, "order", "Expected `array`"),
+    (new_result, "order", MISSING_FIELD),
+    (new_validator, "order", "KeyError: 'p-1'"),
+    (new_kind, "order", "'charge' is stored as a step"),
+]
+HANDLERS = [(code, "order", MISSING_FIELD) for code in (catches, retries, undoes_in_finally, gathers_errors, races)]
+
+
+@pytest.mark.parametrize(("code", "name", "reason"), CHANGES + HANDLERS)
+def test_misfit_job_with_a_cleanup_waits_for_the_rollback(
+    shop: Shop, caplog: Log, code: Any, name: str, reason: str
+) -> None:
+    job = shop.approved_order()
+    shop.deploy(code, name)
+    for _ in range(2):
+        shop.run_after(10)
+    status = job.status()
+    assert (status.attempts, list(status.steps), effects) == (0, ["charge", "approved"], ["charge"])
+    assert reason in str(status.error)
+    assert [reason in message for message in caplog.messages if "no payment" not in message] == [True]
+    shop.deploy(order)
+    shop.run_after(10)
+    assert (job.status().state, effects) == ("done", ["charge", "ship"])
+
+
+@pytest.mark.parametrize(("code", "name", "reason"), CHANGES)
+def test_misfit_job_outside_a_saga_becomes_a_dead_letter(shop: Shop, code: Any, name: str, reason: str) -> None:
+    job = shop.approved_order(holds_cleanup=False)
+    shop.deploy(code, name)
+    shop.run_after(0)
+    with pytest.raises(JobFailed, match=reason):
+        job.result(0)
+
+
+def test_result_that_does_not_fit_in_its_own_run_fails_the_job(shop: Shop) -> None:
+    job = shop.approved_order()
+    shop.deploy(lambda _: current_job().step("tip", new_charge))
+    shop.run_after(0)
+    assert (job.status().state, effects[-1]) == ("dead", "refund")
+
+
+@pytest.mark.parametrize("end", ["cancelled", "expired"])
+def test_misfit_job_still_ends_by_cancel_and_ttl(shop: Shop, end: str) -> None:
+    job = shop.approved_order(ttl=3600)
+    shop.deploy(new_argument)
+    shop.run_after(0)
+    if end == "cancelled":
+        job.cancel()
+    shop.run_after(3600)
+    assert (job.status().state, effects) == (end, ["charge", "refund"])
+
+
+def test_misfit_lets_running_steps_finish_and_hooks_see_a_return(shop: Shop) -> None:
+    async def print_label() -> None:
+        for page in range(3):
+            await current_job().astep(f"page {page}", asyncio.sleep, 0)
+
+    async def new_order(_: bool) -> None:
+        job: Any = current_job()
+        async with asyncio.TaskGroup() as group:
+            group.create_task(job.astep("label", print_label))
+            group.create_task(job.astep("charge", new_charge))
+
+    @shop.async_client.around_job
+    @contextmanager
+    def transaction(_: RunningJob) -> Iterator[None]:
+        yield
+        effects.append("commit")
+
+    job = shop.approved_order()
+    shop.deploy(new_order)
+    shop.run_after(0)
+    assert (job.status().steps["label"], effects) == ("done", ["charge", "commit"])
+
+
+def test_misfit_job_is_postponed_if_its_journal_cannot_be_read(shop: Shop, monkeypatch: pytest.MonkeyPatch) -> None:
+    def send(call: Call, **options: Any) -> Reply:
+        if call.path == StepsRequest.path:
+            raise NoAnswer
+        return SimpulFixture._call(shop.client, call, **options)
+
+    job = shop.approved_order()
+    shop.deploy(new_argument)
+    monkeypatch.setattr(shop.client, "_call", send)
+    shop.run_after(0)
+    assert (job.status().attempts, effects) == (0, ["charge"])
+
+
+def test_parent_with_a_cleanup_waits_if_the_result_of_its_child_does_not_fit(shop: Shop) -> None:
+    def parent() -> Payment:
+        current_job().on_failure("refund", TaskCall("refund"))
+        return current_job().child("pay", child.call())
+
+    job = shop.client.enqueue("orders", "order", keep=10**6)
+    for function, state in ((new_charge, "delayed"), (charge, "done")):
+        shop.deploy(parent)
+        child = shop.client.task("payments", name="charge")(function)
+        shop.run_after(10)
+        assert (job.status().state, effects) == (state, ["charge"])
+
+
+def test_misfit_run_counts_as_failed_in_the_task_statistics(shop: Shop, monkeypatch: pytest.MonkeyPatch) -> None:
+    count_run = create_autospec(TaskReports.add, side_effect=TaskReports.add)
+    monkeypatch.setattr(TaskReports, "add", count_run)
+    job = shop.approved_order()
+    shop.deploy(new_argument)
+    with shop.client.running_workers():
+        wait_until(lambda: job.status().error, "the postponement")
+    assert {call.args[2:4] for call in count_run.call_args_list} == {("order", "failed")}
