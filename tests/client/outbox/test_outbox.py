@@ -172,7 +172,7 @@ def test_rows_of_dead_and_cancelled_jobs_are_deleted(sp: Simpul, orm: Orm, note:
 @once
 @pytest.mark.parametrize("is_enqueued_again", [False, True])
 def test_cleanup_deletes_the_row_of_its_purged_job_but_not_a_later_one(
-    sp: Simpul, orm: Orm, note: Any, ran: list, monkeypatch: pytest.MonkeyPatch, is_enqueued_again: bool
+    sp: Simpul, orm: Orm, note: Any, ran: list, monkeypatch: pytest.MonkeyPatch, *, is_enqueued_again: bool
 ) -> None:
     monkeypatch.setattr(relay.Sweeper, "due", mock.AsyncMock(return_value={}))  # as between two checks of a row
 
