@@ -19,7 +19,7 @@ CONDITIONS = ("plain", "time_limit", "max_length", "deploy", "faults", "wide", "
 """Seeds cycle through both, so 56 of them have every pair."""
 DEPLOYS = ("renamed_task", "new_argument", "new_result_field")
 _LEVELS = ("order", "child", "grandchild")
-_WIDE_COPIES = 450
+_WIDE_COPIES = 1000
 """More children than a node cancels at once."""
 
 
@@ -65,7 +65,8 @@ def generate(seed: int, *, on_release: bool = False) -> FamilyScenario:
     if is_old and kind == "typescript":  # the client of a release would have to be built first
         kind = "threads"
     generator = _Generator(seed, condition)
-    jobs = [generator.family(letter) for letter in "abcd"]
+    # Beside a wide family, other orders would delay its cleanup until all children are cancelled.
+    jobs = [generator.family(letter) for letter in ("a" if condition == "wide" else "abcd")]
     workers = [Worker(kind, is_old)]
     if generator.chance(0.2):
         workers.append(Worker(generator.random.choice(("async", "threads")), on_release))
@@ -94,7 +95,7 @@ class _Generator:
 
     def family(self, letter: str) -> Job:
         self._letter, self._members = letter, []
-        if self._condition == "wide" and letter == "a":
+        if self._condition == "wide":
             return self._wide_family()
         order = self._member([])
         for _ in range(self.random.choice((1, 1, 2))):
@@ -171,10 +172,10 @@ class _Generator:
     def _wide_family(self) -> Job:
         order = self._new_member([])
         child = self._new_member([order])
-        child.program.append(self._step(slow=True))
+        child.program += [self._step(slow=True), self._step("ship"), self._operation("sleep", ms=3_600_000)]
         # In the order's own topic, its cleanup would be last in the queue anyway.
         order.program += [self._on_failure(order), self._children([child], copies=_WIDE_COPIES) | {"elsewhere": True}]
-        self._during(child.steps[0], "cancel", order.name)
+        self._during(child.steps[-1], "cancel", order.name)
         return Job(order.name, order.program)
 
     # -- what goes wrong
