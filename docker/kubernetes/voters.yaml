@@ -36,6 +36,8 @@ spec:
   serviceName: simpul-voters
   # If they started in order, the first would never become ready: that needs two running.
   podManagementPolicy: Parallel
+  # A voter returns at a new address, and rejoins only when the DNS caches of the others have expired: after 30 s with CoreDNS.
+  minReadySeconds: 40
   selector:
     matchLabels:
       app: simpul
@@ -97,6 +99,8 @@ spec:
             httpGet:
               path: /readyz
               port: http
+            # The same wait, because Kubernetes may ignore minReadySeconds in a rollout with the policy Parallel.
+            initialDelaySeconds: 40
             periodSeconds: 2
             timeoutSeconds: 2
           livenessProbe:

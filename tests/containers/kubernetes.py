@@ -149,3 +149,24 @@ def test_production_has_tls_separate_voters_and_no_redis(checkout: Checkout) -> 
     assert voter["spec"]["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"] == [
         {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": voter["metadata"]["labels"]}}
     ]
+
+
+def mark_ready(checkout: Checkout, pod: str, since: str) -> None:
+    """Reports a pod as ready, as a kubelet would."""
+    status = {"phase": "Running", "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": since}]}
+    checkout.run(f"kubectl patch pod {pod} --subresource status -p {shlex.quote(json.dumps({'status': status}))}")
+
+
+def test_wait_between_drains_ends_only_after_min_ready_seconds(checkout: Checkout) -> None:
+    long_ago, too_recent = "2020-01-01T00:00:00Z", "2100-01-01T00:00:00Z"
+    wait = example(INSTALL, "availableReplicas").strip()
+    controller = "kube-controller-manager --kubeconfig $KUBECONFIG --controllers statefulset --secure-port 0"
+    checkout.run("kubectl apply -f docker/kubernetes/voters.yaml")
+    with (checkout.folder / "controller.log").open("w") as log, checkout.start(controller, log):
+        wait_until(lambda: len(get(checkout, "pods")) == 3, "the pods", HANG_S)
+        for number, since in enumerate((long_ago, long_ago, too_recent)):
+            mark_ready(checkout, f"simpul-{number}", since)
+        checkout.run(wait.replace("availableReplicas", "readyReplicas"))
+        checkout.run(f"! {wait} --timeout=1s")
+        mark_ready(checkout, "simpul-2", long_ago)
+        checkout.run(wait)
