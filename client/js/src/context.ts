@@ -5,6 +5,7 @@ import type { Logger } from "./log";
 import { Declarations } from "./queue/declarations";
 import { Publishers } from "./queue/publisher";
 import { Schedules } from "./queue/schedules";
+import { WorkerChecks } from "./queue/worker-check";
 import { Limiter } from "./transport/limiter";
 import type { Transport } from "./transport/transport";
 
@@ -17,6 +18,7 @@ export class Context {
   readonly publishers: Publishers;
   readonly declarations: Declarations;
   readonly schedules: Schedules;
+  readonly workerChecks: WorkerChecks;
   /** Each wait for a result needs a connection. When the long polls are used up, further waits share short ones. */
   readonly resultPolls = { long: new Limiter(RESULT_POLLS), short: new Limiter(RESULT_POLLS) };
 
@@ -25,5 +27,6 @@ export class Context {
     this.publishers = new Publishers(transport);
     this.declarations = new Declarations(transport, () => this.workers.size > 0);
     this.schedules = new Schedules(transport, this.declarations);
+    this.workerChecks = new WorkerChecks(transport);
   }
 }

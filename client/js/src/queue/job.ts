@@ -68,6 +68,7 @@ export class Job<Result = unknown> {
     const isClosed = () => transport.closeCount !== closeCount;
     const ownTopicWait = ResultWait.begin(this.topic);
     const pollMs = ownTopicWait ? CHECK_EVERY_MS : LONG_POLL_MS;
+    const endWorkerCheck = this.#context.workerChecks.begin(this.topic, this.id);
     try {
       while (!isClosed()) {
         const found = await this.poll(deadline, pollMs, isClosed, options.signal).catch((error: unknown) => {
@@ -79,6 +80,7 @@ export class Job<Result = unknown> {
         ownTopicWait?.warnIfBlocked(found, log);
       }
     } finally {
+      endWorkerCheck();
       ownTopicWait?.end();
     }
     throw clientClosed(`the result of ${label}`);
