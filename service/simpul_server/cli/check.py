@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING
 
 import click
 
-from simpul_server.cli.common import OperatorCommand, json_option
+from simpul_server.cli.common import OperatorCommand, json_option, note
+from simpul_server.cli.node_requests import in_container
 from simpul_server.cli.status import entry
 from simpul_server.settings import config
 from simpul_server.settings.redis_url import parse
@@ -61,6 +62,8 @@ def check(redis_url: str | None, as_json: bool) -> None:
         warnings = (line for warning in url.warnings for line in entry("warning", warning, "yellow"))
         click.echo("\n".join([*(_lines(findings) if works else _faults(findings)), *warnings]))
     if not works:
+        if not redis_url:
+            note(f"to check a Redis that only the nodes reach, run this beside one:\n{in_container('check')}")
         raise click.exceptions.Exit(1)
 
 
