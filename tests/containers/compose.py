@@ -17,26 +17,42 @@ from typing import Any
 import httpx2
 import pytest
 
+from simpul_server.store.lua_build.bundle import shipped
 from tests.containers.checkout import HANG_S, Checkout, example
-from tests.harness.support import wait_until
+from tests.harness.support import free_port, wait_until
+from tests.upgrade.releases import LATEST, Release
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(2 * HANG_S)]
 
 COMPOSE = "docker compose -f docker/docker-compose.yml"
 UP = f"{COMPOSE} up -d --wait"
 NODES = ("n1", "n2", "n3")
+ON_HOST = "--url http://127.0.0.1:8002"
+WAITING_TASK = """
+import pathlib, time
+from simpul import Simpul
+
+sp = Simpul()
+
+@sp.task("waiting", keep=3600)
+def wait_for_file() -> str:
+    print("the job has begun")
+    while not pathlib.Path("/tmp/finish").exists():
+        time.sleep(0.1)
+    return "finished"
+"""
 
 
 @pytest.fixture(scope="module")
 def checkout(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Checkout]:
     assert os.environ.get("DOCKER_HOST"), "Set DOCKER_HOST to an engine on this machine."
     copy = Checkout(tmp_path_factory.mktemp("compose"), COMPOSE_PROJECT_NAME="simpul-test", SIMPUL_IMAGE="simpul:test")
-    copy.run(f"{COMPOSE} down --volumes; docker image rm --force --no-prune simpul:test")
+    copy.run(f"{COMPOSE} down --volumes --remove-orphans; docker image rm --force --no-prune simpul:test")
     try:
         copy.run(example("README.md", UP))
         yield copy
     finally:
-        print(copy.run(f"{COMPOSE} logs --tail 30; {COMPOSE} down --volumes"))
+        print(copy.run(f"{COMPOSE} logs --tail 30; {COMPOSE} down --volumes --remove-orphans"))
         copy.run("docker image rm --force --no-prune simpul:test")
 
 
@@ -78,6 +94,28 @@ def test_evalsha_takes_a_lock_while_redis_is_unpublished(checkout: Checkout) -> 
     token = checkout.run(example("docs/operate/runbook.md", "exec -T redis")).split()[-1]
     assert [(hold["owner"], hold["token"]) for hold in call("n2", "/lock/r1")["holders"]] == [("alice", int(token))]
     assert not inspect(checkout, "redis")["HostConfig"]["PortBindings"]
+
+
+def test_worker_service_is_healthy_and_finishes_its_job_when_stopped(checkout: Checkout) -> None:
+    compose = f"{COMPOSE} -f docker/worker.yml"
+    python = "SIMPUL_URL=http://127.0.0.1:8001 python3 -c"
+    (checkout.folder / "shop.py").write_text(WAITING_TASK)
+    checkout.run(example("docs/operate/workers.md", "docker/worker.yml"))
+    worker = inspect(checkout, "worker")
+    assert (worker["State"]["Health"]["Status"], worker["Config"]["StopTimeout"]) == ("healthy", 330)
+    job = checkout.run(f"{python} 'import shop; print(shop.wait_for_file.enqueue().id)'")
+    wait_until(lambda: "the job has begun" in checkout.run(f"{compose} logs worker"), "the job", HANG_S)
+    checkout.run(f"{compose} kill --signal TERM worker; {compose} exec -T worker touch /tmp/finish")
+    assert checkout.run("docker wait simpul-test-worker-1") == "0"
+    assert call("n1", "/queue/find", topic="waiting", id=job)["result"] == "finished"
+    checkout.run(f"{compose} rm --stop --force --volumes worker")
+
+
+@pytest.mark.parametrize("command", [f"cache audit {ON_HOST}", "check", "evalsha cache.get key=k"])
+def test_command_that_fails_on_the_host_names_a_line_that_works(checkout: Checkout, command: str) -> None:
+    message = checkout.run(f"! REDIS_URL=redis://127.0.0.1:{free_port()} simpul {command} 2>&1")
+    (line,) = re.findall(r"^ +(docker compose .*)", message, re.MULTILINE)
+    assert checkout.run(line)
 
 
 def test_health_check_compiles_no_module(checkout: Checkout) -> None:
@@ -177,3 +215,43 @@ def test_network_health_check_works_in_an_older_image_without_the_script(checkou
     probe = f"simpul-test-n1-1 sh -c {shlex.quote(command.replace('healthcheck.py', 'absent.py'))}"
     checkout.run(f"docker exec {probe}")
     assert "refused" in checkout.run(f"! docker exec -e HTTP_PORT=9 {probe} 2>&1")
+
+
+@pytest.fixture
+def released_scripts(checkout: Checkout, tmp_path: Path) -> Iterator[str]:
+    """Starts a cluster of the last release, and yields its script set. The test must upgrade it with its data."""
+    checkout.run(f"{COMPOSE} down --volumes; cd {Release(LATEST, tmp_path).tree}; {UP} --build")
+    publish("n1", "before-upgrade")
+    hold = {"resource": "upgraded", "owner": "alice", "ttl_ms": 3_600_000}
+    token = wait_until(lambda: call("n1", "/lock/acquire", **hold, request_id="hold").get("token"), "the lock")
+    yield call("n1", "/scripts")["version"]
+    wait_until(lambda: {call(node, "/scripts")["version"] for node in NODES} == {shipped().version}, "the new scripts")
+    assert {call(node, "/cluster")["unfinished_upgrade"] for node in NODES} == {None}
+    assert consume("n3", "before-upgrade") == "before-upgrade"
+    wait_until(lambda: call("n2", "/lock/renew", **hold, token=token).get("renewed"), "the renewal")
+
+
+def test_readme_command_upgrades_the_last_release_and_the_host_activates_it(
+    checkout: Checkout, released_scripts: str
+) -> None:
+    def status() -> str:
+        return " ".join(checkout.run(f"simpul status {ON_HOST}").split())
+
+    checkout.run(example("README.md", UP))
+    if released_scripts != shipped().version:
+        wait_until(lambda: f"{released_scripts} is active. Run `simpul scripts activate`" in status(), "the reminder")
+    checkout.run(f"simpul scripts activate {ON_HOST}")
+
+
+@pytest.mark.usefixtures("released_scripts")
+def test_manual_upgrades_the_last_release_node_by_node(checkout: Checkout) -> None:
+    steps = [example("docs/operate/upgrade.md", text) for text in ("--no-deps $node", "exec -T n1")]
+    log = checkout.folder / "upgrade.log"
+    with log.open("w") as output, checkout.start("\n".join(steps), output) as upgrade:
+
+        def serves_until_the_end() -> bool:
+            assert any(call(node, "/cache/put", key="k", value=1).get("version") for node in NODES)
+            return upgrade.poll() is not None
+
+        wait_until(serves_until_the_end, "the upgrade", HANG_S)
+    assert upgrade.returncode == 0, log.read_text()
