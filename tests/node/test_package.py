@@ -70,7 +70,7 @@ def run_suite(suite: str, folder: Path, env: dict[str, str]) -> None:
     assert "# fail 0" in run("node", "--test-reporter=tap", suite, cwd=folder, env=env)
 
 
-@pytest.mark.parametrize("suite", ["suite.mjs", "local-cache.mjs", "steps.mjs", "values.mjs"])
+@pytest.mark.parametrize("suite", ["suite.mjs", "local-cache.mjs", "steps.mjs", "values.mjs", "worker-check.mjs"])
 def test_the_suite_in_javascript_passes(suite: str, folder: Path, env: dict[str, str]) -> None:
     run_suite(suite, folder, env)
 
