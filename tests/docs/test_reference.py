@@ -106,7 +106,9 @@ OTHER_WORDS = {
     "auth_basic",  # of nginx
     "wait_queue",  # a group of keys in lua/keys.toml
     "ignore_maxmemory",  # a function of lua/lib/memory.lua
+    "stop_grace_period",  # of Compose
     # variables of the compose file
+    "COMPOSE_FILE",
     "LD_PRELOAD",
     *("DOCKER_HOST", "REDIS_MAXMEMORY", "SIMPUL_IMAGE", "SIMPUL_REDIS_IMAGE"),
 }
