@@ -73,7 +73,10 @@ class JobFailed(SimpulError):
 
 
 class StepFailed(SimpulError):
-    """A step of `RunningJob.retrying` has failed for good. Uncaught, this makes the job a dead letter at once."""
+    """A step of `RunningJob.retrying` has failed for good. Uncaught, this makes the job a dead letter at once.
+
+    Branch on `error_type`, not on `__cause__`: only the run in which the step failed has the original error.
+    """
 
     code = "step_failed"
     is_stored = True

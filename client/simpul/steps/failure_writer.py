@@ -27,21 +27,22 @@ class FailureWriter:
         may_fail = not request.return_failures if isinstance(request, ChildrenRequest) else request.retry_in_ms is None
         if may_fail and not self._has_stored_failure and self._running.names_beside(step):
             if isinstance(request, ChildrenRequest) and self._nodes_ask_for_names:
-                body = yield from self._write_without_names(request, problem)
+                body = yield from self._write_without_names(step, request, problem)
                 if body is not None:
                     return body
             request.beside = self._running.names_beside(step)
-        return (yield from self._writer.write(call(request), problem))
+        return (yield from self._writer.write(call(request), problem, step=step))
 
     def on_concluded(self, stored: Step) -> None:
         children, failure = stored.children, stored.failure
         if (failure and failure.final) or (children and children.failures and not children.return_failures):
             self._has_stored_failure = True
 
-    def _write_without_names(self, request: ChildrenRequest, problem: str) -> Flow[bytes | None]:
+    def _write_without_names(self, step: Activity, request: ChildrenRequest, problem: str) -> Flow[bytes | None]:
         """Returns None if the request must be repeated with the names."""
+        on_demand = call(replace(request, beside_on_demand=True))
         try:
-            body = yield from self._writer.write(call(replace(request, beside_on_demand=True)), problem, is_shared=True)
+            body = yield from self._writer.write(on_demand, problem, step=step, is_shared=True)
         except SimpulError as error:
             if error.retry != "no":
                 raise

@@ -26,6 +26,7 @@ from simpul.steps.entries import WAIT_FOR_ANY, is_open, kind_of, result_of
 from simpul.steps.failure_writer import FailureWriter
 from simpul.steps.misfits import Misfits
 from simpul.steps.pauses import Pauses
+from simpul.steps.replay_check import ReplayCheck
 from simpul.steps.run import Run
 from simpul.steps.step_order import StepOrder
 from simpul.steps.writer import StepWriter
@@ -71,6 +72,7 @@ class Journal:
         """For each signal that this run has received, the first wait that returned it."""
         self.delivery = settling.delivery_of(run.attempt.message)
         self.misfits = Misfits(run)
+        self.replay_check = ReplayCheck()
         self._pauses = Pauses(run)
         self.writer = StepWriter(run, self._positions)
         self._failures = FailureWriter(self.writer, run.steps)
@@ -188,11 +190,15 @@ class Journal:
     def _in_order(self, step: Activity) -> Flow[None]:
         if step.task is not None:
             yield from self._orders[step.task.get_loop()].wait(self._positions[step.name], step.task)
+        self.replay_check.on_return(step.name)
+
+    def on_job_returned(self) -> None:
+        self.replay_check.warn_of_unasked(self.run.attempt, list(self._steps.values()))
 
     def pause(self, pause: Activity, seconds: float | None, signals: list[str] | None = None) -> Flow[Signal | None]:
         """Returns the signal that has ended a wait. Raises Suspended until the step is over, and TimeoutError."""
         duration_ms = None if seconds is None and pause.kind != "sleep" else _duration_ms(seconds)
-        step = yield from self._reserve(pause)
+        step = yield from self._reserve(pause, signals)
         if step is None or step.state in ("sleeping", "waiting"):
             step = yield from self._pauses.pause(pause, self._suspend(pause, duration_ms, signals))
         else:
@@ -234,7 +240,7 @@ class Journal:
         self.misfits.on_cleanup()
         return self._cleanups.get(cleanup.name)
 
-    def _reserve(self, activity: Activity) -> Flow[Step | None]:
+    def _reserve(self, activity: Activity, signals: list[str] | None = None) -> Flow[Step | None]:
         """Reserves a name for this run, and returns its stored step, unless that is open."""
         yield from self._prepare(activity)
         name, kind = activity.name, activity.kind
@@ -249,12 +255,7 @@ class Journal:
                 self.misfits.on_entry_error(activity, ValueError(problem))
                 raise ValueError(problem)
         if self._used_names.setdefault(name, claim := object()) is not claim:
-            advice = (
-                "In a loop, put the round into the signals' names. Otherwise give each wait its own name=."
-                if kind == WAIT_FOR_ANY
-                else "In a loop, add the item's id to the name."
-            )
-            raise ValueError(f"The step {name!r} is used twice in this job. {advice}")
+            raise ValueError(f"The step {name!r} is used twice in this job. {_advice_for_loop(activity, signals)}")
         return None if step is None or is_open(step) else step
 
     def _load_once(self) -> Flow[None]:
@@ -290,7 +291,8 @@ class Journal:
             request_id=new_request_id(),
             **self.delivery,
         )
-        writing = self.writer.write(call(request).with_reused_id(), f"{pause.kind} {pause.name} cannot be stored")
+        problem = f"{pause.kind} {pause.name} cannot be stored"
+        writing = self.writer.write(call(request).with_reused_id(), problem, step=pause)
         try:
             body = yield from settling.settle([self._message], writing, lambda body: _suspension(body).suspended)
         except (FieldUnknown, ScriptAbsent) as error:
@@ -325,6 +327,16 @@ def name_of_wait(signals: list[str]) -> str:
     listed = msgspec.json.encode(signals)
     is_short = len(b"any:" + listed) <= _NAME_BYTES_MAX
     return f"any:{listed.decode() if is_short else hashlib.sha256(listed).hexdigest()}"
+
+
+def _advice_for_loop(activity: Activity, signals: list[str] | None) -> str:
+    if activity.kind not in ("wait", WAIT_FOR_ANY):
+        return "In a loop, add the item's id to the name."
+    method = "wait_for_any" if activity.task is None else "await_any_signal"
+    return (
+        f"To wait again after a timeout, name each wait: job.{method}({signals or [activity.name]}, timeout, "
+        "name=f'wait {round}'). If each round has its own signal, put the round into the signal's name."
+    )
 
 
 def _require_name(name: object) -> None:

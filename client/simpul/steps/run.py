@@ -58,7 +58,7 @@ class Run:
     """Whether the function has asked for its job, and so may have created tasks for steps."""
     misfit: str | None = None
     """Why this worker cannot run the job. Once it is set, the job is postponed whatever its function does."""
-    _function_error: type[BaseException] | None = None
+    function_error: type[BaseException] | None = None
     _rejection: str | None = None
     _refused_step: str | None = None
     """The step that has failed because Redis refused a write for lack of memory."""
@@ -94,7 +94,7 @@ class Run:
         except Misfit:
             raise
         except RunEnded:
-            if kind in _STEP_KINDS and self._function_error is None and self.suspension.status is not Status.SUSPENDED:
+            if kind in _STEP_KINDS and self.function_error is None and self.suspension.status is not Status.SUSPENDED:
                 text = "%s: step %r did not run, because the job's function had returned. Await every step"
                 _log.warning(text, self.attempt, name)
             raise
@@ -207,7 +207,7 @@ class Run:
         """Returns whether there is something to wait for."""
         with self._lock:
             if error is not None and self.phase is Phase.RUNNING:
-                self._function_error = type(error)
+                self.function_error = type(error)
             self.phase = after(self.phase, "leave")
             is_active = bool(self.steps or self._tasks or self.suspension.status is Status.DECIDING)
         self.waiters.notify()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import inspect
+import threading
 from collections.abc import Awaitable, Callable, Iterable
 from typing import Any, Literal, NamedTuple, ParamSpec, TypeVar, cast, overload
 
@@ -15,7 +16,7 @@ from simpul.error import JobCancelled, JobFailed
 from simpul.former_modules import pickled_by_former_name
 from simpul.queue.message import cancelled as cancel  # noqa: F401 - was here in 0.6.0
 from simpul.queue.message import task_name_of
-from simpul.steps.activities import Activity
+from simpul.steps.activities import Activity, enclosing_steps
 from simpul.steps.children import ChildCalls
 from simpul.steps.cleanup import store_cleanup
 from simpul.steps.entries import CHILDREN, WAIT_FOR_ANY, result_of
@@ -49,6 +50,7 @@ class RunningJob:
     def __init__(self, run: Run) -> None:
         self._attempt = attempt = run.attempt
         self._run = run
+        self._thread = threading.get_ident()
         message = attempt.message
         self.message = message
         """The message of the job."""
@@ -174,7 +176,8 @@ class RunningJob:
     def wait_for_any(self, names: Iterable[str], timeout: Seconds | None = None, *, name: str | None = None) -> Signal:
         """Like `wait_for`, for the first of several signals. Returns its `name` and `data`, in every later run too.
 
-        A wait consumes no signal, so in a loop put the round into the signals' names. `name` is that of the step.
+        `name` is that of the step: with a new one, a loop can wait for the same signals again after a timeout. A wait
+        consumes no signal, so a loop that receives one in each round puts the round into the signals' names.
         """
         signals = signal_names(names)
         return self._pause(name_of_wait(signals) if name is None else name, WAIT_FOR_ANY, timeout, signals)
@@ -242,6 +245,10 @@ class RunningJob:
         signals = signal_names(names)
         return await self._pause_async(name_of_wait(signals) if name is None else name, WAIT_FOR_ANY, timeout, signals)
 
+    def _on_returned(self) -> None:
+        if "_journal" in vars(self):
+            self._journal.on_job_returned()
+
     def _on_call_error(self, error: Exception) -> None:
         run_flow(self._run.client, self._journal.on_call_error(error))
 
@@ -252,6 +259,12 @@ class RunningJob:
                 self._run.pitfalls.on_step_skipped(name)
             self.check()
 
+    def _start_activity(self, name: str, kind: str, task: asyncio.Task[Any] | None) -> Activity:
+        if kind != "cleanup" and isinstance(name, str):  # the journal refuses any other name
+            in_other_thread = task is None and threading.get_ident() != self._thread and not enclosing_steps.get()
+            self._journal.replay_check.on_call(name, in_other_thread=in_other_thread)
+        return self._run.start(name, kind, task)
+
     def _start(self, name: str, kind: str) -> Activity:
         self._check_before(name, kind)
         if inspect.iscoroutinefunction(self._run.client._run):
@@ -259,12 +272,12 @@ class RunningJob:
                 "This is an async job: await job.astep(), job.asleep(), job.await_signal(), job.await_any_signal(), "
                 "job.achild(), job.achildren() or job.aon_failure()."
             )
-        return self._run.start(name, kind, None)
+        return self._start_activity(name, kind, None)
 
     async def _start_async(self, name: str, kind: str) -> Activity:
         self._check_before(name, kind)
         try:
-            return self._run.start(name, kind, asyncio.current_task())
+            return self._start_activity(name, kind, asyncio.current_task())
         except RunEnded:
             await self._delay_refusal()
             raise

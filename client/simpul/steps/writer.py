@@ -21,7 +21,7 @@ from simpul.api_types import (
 from simpul.common.clock import steady_s
 from simpul.common.payload import encode
 from simpul.error import SimpulError
-from simpul.errors import FieldInvalid, JournalFull, NotFound, PayloadTooLarge, ScriptAbsent
+from simpul.errors import FieldInvalid, FieldUnknown, JournalFull, NotFound, PayloadTooLarge, ScriptAbsent
 from simpul.queue.settling import delivery_of
 from simpul.steps.activities import Activity
 from simpul.steps.run import Run
@@ -39,6 +39,10 @@ class _Write(NamedTuple):
     result: msgspec.Raw
     stored: Pending[Step]
 
+    def may_follow(self, first: _Write, left_bytes: int) -> bool:
+        """A request marks all of its steps as nested, or none."""
+        return len(self.result) <= left_bytes and bool(self.step.parents) == bool(first.step.parents)
+
 
 class _Stored(Step, kw_only=True):
     following: list[Step] | None = None
@@ -53,6 +57,7 @@ class StepWriter:
         self._queue: deque[_Write | Flow[None]] = deque()
         self._is_flushing = False
         self._batch_max = _BATCH_MAX
+        self._nodes_mark_nested = True
 
     def store(self, step: Activity, result: Any) -> Flow[Step]:
         """The write continues if the caller is cancelled, and the step counts as running until it has ended."""
@@ -105,7 +110,7 @@ class StepWriter:
             self._is_flushing = bool(self._queue)
             while self._queue and len(batch) < self._batch_max:
                 write = self._queue[0]
-                if batch and not (isinstance(write, _Write) and len(write.result) <= left_bytes):
+                if batch and not (isinstance(write, _Write) and write.may_follow(batch[0], left_bytes)):
                     break
                 self._queue.popleft()
                 if not isinstance(write, _Write):
@@ -118,8 +123,9 @@ class StepWriter:
         name, following = batch[0].step.name, [FollowingStep(name=step.name, result=raw) for step, raw, _ in batch[1:]]
         delivery = delivery_of(self._run.attempt.message)
         request = call(StepRequest(name=name, result=batch[0].result, following=following or None, **delivery))
+        problem = f"result of step {name} cannot be stored"
         try:
-            body = yield from self.write(request, f"result of step {name} cannot be stored", is_shared=bool(following))
+            body = yield from self.write(request, problem, step=batch[0].step, is_shared=bool(following))
             stored = msgspec.json.decode(body, type=_Stored)
         except BaseException as error:
             if following and isinstance(error, SimpulError) and error.retry == "no":
@@ -136,12 +142,23 @@ class StepWriter:
         for write in batch:
             self._run.steps.end(write.step)
 
-    def write(self, request: Call, problem: str, *, is_shared: bool = False) -> Flow[bytes]:
+    def _post(self, request: Call, step: Activity | None) -> Flow[bytes]:
+        """Adds the mark of a nested step, unless the nodes are older than 0.8.0."""
+        if step is not None and step.parents and self._nodes_mark_nested:
+            try:
+                return (yield msgspec.structs.replace(request, body=b'{"nested":true,' + request.body[1:])).body
+            except FieldUnknown:
+                self._nodes_mark_nested = False
+        return (yield request).body
+
+    def write(
+        self, request: Call, problem: str, *, step: Activity | None = None, is_shared: bool = False
+    ) -> Flow[bytes]:
         """Outlasts the client's timeout in an outage, because giving up would repeat the step."""
         ends_at = steady_s() + self._run.patience_s
         while True:
             try:
-                return (yield request).body
+                return (yield from self._post(request, step))
             except SimpulError as error:
                 if is_shared and error.retry == "no":
                     raise

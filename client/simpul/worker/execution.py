@@ -170,6 +170,8 @@ def _conclude(job: RunningJob) -> None:
     run = job._run
     if run.misfit is not None and not job.message.is_settled:
         raise MisfitRetry(run.misfit)
+    if run.function_error is None and run.attempt.ending == "done" and run.attempt.interruption is None:
+        in_job_context(job.message, job._on_returned)
 
 
 def _keep_context(attempt: Attempt) -> None:

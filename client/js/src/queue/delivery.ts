@@ -104,6 +104,10 @@ export class Delivery {
     return this.steps.misfits.onUnknownTask(error);
   }
 
+  onReturned(): void {
+    this.startedSteps?.onJobReturned();
+  }
+
   cancel(): void {
     this.interrupt(new SimpulError("job_cancelled", `${this.label} was cancelled.`, "Stop its work."));
   }

@@ -56,6 +56,8 @@ export class Journal {
   /** The names of the stored steps, and of those that this run has begun. */
   private readonly allNames = new Set<string>();
   private readonly usedNames = new Set<string>();
+  private readonly nestedNames = new Set<string>();
+  private nodesMarkNested = true;
   private loading: Promise<number | undefined> | undefined;
   /** In the order in which the steps ended. The first of them are in flight. */
   private readonly pending: PendingResult[] = [];
@@ -77,6 +79,10 @@ export class Journal {
     this.failures = new FailureWriter(requests);
   }
 
+  get earlierSteps(): Iterable<Step> {
+    return this.steps.values();
+  }
+
   /** Reads the journal once. Returns a delay if the job must not begin now, because Redis is nearly full. */
   load(): Promise<number | undefined> {
     return (this.loading ??= this.read());
@@ -91,17 +97,17 @@ export class Journal {
   }
 
   /** Reserves a name for this run, and returns its stored step. */
-  reserveName(given: string, kind: StepKind): StoredStep | undefined {
+  reserveName(given: string, kind: StepKind, isNested: boolean): StoredStep | undefined {
     const name = given.toWellFormed(); // as a node stores it
     if (this.usedNames.has(name)) {
-      const advice = kind === "wait for any" ? "Give each wait a `name`" : "In a loop, add the item's id to the name";
-      throw new Error(`The step "${name}" is used twice in this job. ${advice}.`);
+      throw new Error(`The step "${name}" is used twice in this job. ${adviceForLoop(name, kind)}.`);
     }
     const step = this.steps.get(name);
     if (!step && this.allNames.size >= STEPS_MAX) {
       throw new Reject(`step ${name} did not run: a job can have ${STEPS_MAX} steps. Continue the work in a new job`);
     }
     this.usedNames.add(name);
+    if (isNested) this.nestedNames.add(given);
     this.allNames.add(name);
     return step;
   }
@@ -143,17 +149,16 @@ export class Journal {
 
   /** Stores a failed attempt. The step that it returns may have been concluded earlier. */
   async storeFailure(failure: Omit<Schemas["FailStepRequest"], "receipt">): Promise<Step> {
-    const send = () =>
-      this.failures
-        .writeAttempt({ ...failure, receipt: this.owner.message.receipt })
-        .catch(explainOldNodes("job.retrying()", "0.7.0"));
+    const request = { ...failure, receipt: this.owner.message.receipt };
+    const post = (nested?: true) => this.failures.writeAttempt({ ...request, nested });
+    const send = () => this.withMark(failure.name, post).catch(explainOldNodes("job.retrying()", "0.7.0"));
     return this.conclude(send, `failure of step ${failure.name}`);
   }
 
   /** `members` are the encoded fields of the request. */
   storeChildren(name: string, members: string, beside: () => string[]): Promise<Schemas["ChildrenProgress"]> {
-    const send = () =>
-      this.failures.writeChildren(this.withReceipt(members), beside).catch(explainOldNodes("job.children()", "0.7.0"));
+    const post = (nested?: true) => this.failures.writeChildren(this.withReceipt(marked(members, nested)), beside);
+    const send = () => this.withMark(name, post).catch(explainOldNodes("job.children()", "0.7.0"));
     return this.conclude(send, `children ${name}`);
   }
 
@@ -179,7 +184,9 @@ export class Journal {
   async suspend(pause: Pause): Promise<Step | undefined> {
     const request = { ...pause, receipt: this.owner.message.receipt, request_id: newRequestId() };
     const send = () => {
-      const response = this.requests.post("/queue/suspend", request);
+      const response = this.withMark(pause.name, (nested) =>
+        this.requests.post("/queue/suspend", { ...request, nested }),
+      );
       return pause.signals ? response.catch(explainOldNodes("waitForAny")) : response;
     };
     const { suspended, step, data } = await this.write(send).catch((error: unknown) => {
@@ -224,14 +231,19 @@ export class Journal {
   private nextBatch(): PendingResult[] {
     const batch = this.pending.slice(0, this.batchStepsMax);
     let bytes = 0;
-    const end = batch.findIndex(({ members }) => (bytes += Buffer.byteLength(members)) > BATCH_BYTES_MAX);
+    const isNested = this.nestedNames.has(batch[0]!.name); // a request marks all of its steps, or none
+    const end = batch.findIndex(
+      ({ name, members }) =>
+        (bytes += Buffer.byteLength(members)) > BATCH_BYTES_MAX || this.nestedNames.has(name) !== isNested,
+    );
     return end < 0 ? batch : batch.slice(0, Math.max(end, 1));
   }
 
   private async storeBatch([first, ...others]: PendingResult[]): Promise<Step[]> {
     let { members } = first!;
     if (others.length > 0) members += `,"following":[${others.map((other) => `{${other.members}}`).join()}]`;
-    const { following = [], ...step } = await this.writeInOrder(() => this.post("/queue/step", members));
+    const post = (nested?: true) => this.post("/queue/step", marked(members, nested));
+    const { following = [], ...step } = await this.writeInOrder(() => this.withMark(first!.name, post));
     return [step, ...following];
   }
 
@@ -258,6 +270,16 @@ export class Journal {
 
   private post<P extends Path>(path: P, members: string): Promise<Answer<P>> {
     return this.requests.postMembers(path, this.withReceipt(members));
+  }
+
+  /** Adds the mark of a nested step, unless the nodes are older than 0.8.0. */
+  private withMark<Response>(name: string, post: (nested?: true) => Promise<Response>): Promise<Response> {
+    if (!this.nestedNames.has(name) || !this.nodesMarkNested) return post();
+    return post(true).catch((error: unknown) => {
+      if (asSimpulError(error).code !== "field_unknown") throw error;
+      this.nodesMarkNested = false;
+      return post();
+    });
   }
 
   private withReceipt(members: string): string {
@@ -293,6 +315,20 @@ export class Journal {
 /** Whether the step has its outcome. */
 export function isConcluded({ state }: Step): boolean {
   return state !== "sleeping" && state !== "waiting";
+}
+
+function marked(members: string, nested?: true): string {
+  return nested ? `"nested":true,${members}` : members;
+}
+
+function adviceForLoop(name: string, kind: StepKind): string {
+  if (kind !== "wait" && kind !== "wait for any") return "In a loop, add the item's id to the name";
+  const signals = kind === "wait" ? JSON.stringify([name]) : "names";
+  return (
+    "To wait again after a timeout, give each wait a `name`: " +
+    `waitForAny(${signals}, { timeoutMs, name: "wait " + round }). ` +
+    "If each round has its own signal, put the round into the signal's name"
+  );
 }
 
 function kindOf({ state, signals, children, failure }: Step): StepKind {

@@ -42,6 +42,7 @@ export interface RunOwner {
   hasStoredCleanup(): Promise<boolean>;
   /** Sets `misfit` of the run if the job must wait for a worker that has its task. */
   onUnknownTask(error: Error): Promise<void>;
+  onReturned(): void;
   interrupt(reason: SimpulError): void;
   /** Stores the last progress, within a bounded time. Undefined if there is none to wait for. */
   flushProgress(): Promise<void> | undefined;
@@ -113,6 +114,7 @@ export class Run {
         // The function may have skipped work, and an ack would discard its cleanups.
         if (this.pitfalls?.hasCleanup || (await this.owner.hasStoredCleanup())) throw this.owner.interruption!;
       }
+      if (!this.owner.interruption) this.owner.onReturned();
       return result;
     } catch (error) {
       this.pitfalls?.onJobError(error);

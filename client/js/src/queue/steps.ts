@@ -16,6 +16,7 @@ import type { ReceivedSignal } from "./message";
 import { Misfits } from "./misfits";
 import type { EncodingContext } from "./outgoing";
 import { Pitfalls } from "./pitfalls";
+import { ReplayCheck } from "./replay-check";
 import { countsAsAttempt, describeFailure, type RetryingOptions, type RetryingSteps, RetryPolicy } from "./retrying";
 import type { Run } from "./run";
 import type { TaskCall } from "./task-call";
@@ -43,6 +44,7 @@ export class Steps {
   private readonly journal: Journal;
   private readonly log: Logger;
   private readonly pitfalls: Pitfalls;
+  private readonly replayCheck = new ReplayCheck();
   private readonly context: EncodingContext;
   /**
    * The pauses that are not over, in the order of the calls. Only one may send its request: the first sleep or wait,
@@ -124,6 +126,10 @@ export class Steps {
     checkOptions(options, ["timeoutMs", "name"]);
     const signals = distinctSignals(names);
     return await this.receive(options.name ?? nameOfWait(signals), signals, options.timeoutMs);
+  }
+
+  onJobReturned(): void {
+    this.replayCheck.warnOfUnasked(this.log, this.run.owner.label, this.journal.earlierSteps);
   }
 
   /** Resolves if the step may begin its work. */
@@ -246,12 +252,15 @@ export class Steps {
   /** Replays the step of this name if it is concluded. Otherwise calls `work`, with what is stored of the step. */
   private openStep(kind: StepKind, name: string, work: (scope: Scope, stored?: StoredStep) => Promise<Step>) {
     checkName(name, "step");
+    this.replayCheck.onCall(name);
     return this.open(kind, name, async (scope) => {
       const mismatch = this.journal.kindMismatch(name, kind);
       if (mismatch) return this.misfits.onEntryError(scope, mismatch);
-      const stored = this.journal.reserveName(name, kind);
+      const isNested = scope.parent!.path.some((around) => around.kind === "step");
+      const stored = this.journal.reserveName(name, kind, isNested);
       const step = await (stored && isConcluded(stored) ? this.journal.replay(stored) : work(scope, stored));
       this.pitfalls.onStepStored(scope);
+      this.replayCheck.onReturn(name);
       return step;
     });
   }
