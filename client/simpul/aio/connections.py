@@ -104,6 +104,7 @@ class Connections:
             response = await (self._checked(url, call, connection, pending) if call.may_get_lost else pending)
         except OSError as error:
             connection.close()
+            pool.connector.host.failed(connection.address)
             pool.clear()
             was_reused = is_reused and isinstance(error, ConnectionError)
             raise ConnectionFailed(error, was_reused=was_reused, was_sent=True) from error
@@ -115,6 +116,7 @@ class Connections:
             if is_long_poll:
                 self._silent_nodes.unwatch(connection)
         if response.status == 503:
+            pool.connector.host.failed(connection.address)
             pool.clear()
         if response.will_close or idle is not pool.idle or self._is_closed:
             connection.close()

@@ -16,6 +16,7 @@ from weakref import WeakSet
 
 import aiohappyeyeballs
 
+from simpul.transport.host_addresses import HostAddresses
 from simpul.transport.wire import Endpoint, Response, ResponseParser
 
 _NEXT_ADDRESS_AFTER_S = 0.25
@@ -42,7 +43,8 @@ class Connection(asyncio.Protocol):
     _timer: asyncio.TimerHandle | None = None
     _timer_at = math.inf
 
-    def __init__(self) -> None:
+    def __init__(self, address: str) -> None:
+        self.address = address
         self._loop = asyncio.get_running_loop()
 
     def is_usable(self, now: float) -> bool:
@@ -139,6 +141,7 @@ class Connector:
         self._addresses_expire_at = 0.0
         self._looking_up = asyncio.Lock()
         self._attempts = 0
+        self.host = HostAddresses()
 
     async def connect(self, timeout_s: float) -> Connection:
         """Raises OSError, or UnicodeError for an invalid host name."""
@@ -152,17 +155,18 @@ class Connector:
             self._attempts += 1
             try:
                 sock = await aiohappyeyeballs.start_connection(
-                    addresses[first:] + addresses[:first],
+                    self.host.in_order(addresses[first:] + addresses[:first]),
                     happy_eyeballs_delay=_NEXT_ADDRESS_AFTER_S,
                     socket_factory=self._new_socket,
                 )
             except RuntimeError as error:  # uvloop reports some failed connections this way
                 raise OSError(str(error)) from error
-            connection = Connection()
+            connection = Connection(_peer_of(sock))
             try:
                 await asyncio.get_running_loop().create_connection(lambda: connection, sock=sock, **tls)
             except BaseException:
                 connection.close()  # the loop only begins an orderly end of TLS, which waits for the node
+                self.host.failed(connection.address)
                 raise
         return connection
 
@@ -186,6 +190,13 @@ class Connector:
         sock = socket.socket(address[0], socket.SOCK_STREAM, socket.IPPROTO_TCP)
         self._sockets.add(sock)
         return sock
+
+
+def _peer_of(sock: socket.socket) -> str:
+    try:
+        return str(sock.getpeername()[0])
+    except OSError:  # it was reset already, which the first request reports
+        return ""
 
 
 @lru_cache(1)

@@ -12,6 +12,7 @@ from weakref import finalize
 from simpul.blocking.silent_nodes import SilentNodes
 from simpul.transport.blocking_connection import Connection
 from simpul.transport.call import Call
+from simpul.transport.host_addresses import HostAddresses
 from simpul.transport.lost_waits import CHECK_TIMEOUT_S, FIRST_CHECK_S, WaitCheck, WaitLost
 from simpul.transport.nodes import Headers
 from simpul.transport.response_errors import ConnectionFailed
@@ -30,6 +31,7 @@ class Connections:
         self._headers = headers
         self._tls = tls
         self._idle: _Idle = defaultdict(deque)
+        self._addresses = defaultdict[str, HostAddresses](HostAddresses)
         self._silent_nodes = SilentNodes(self._is_alive)
         # Python warns of sockets that are never closed, and many programs never close their client.
         finalize(self, _close, self._idle)
@@ -52,7 +54,9 @@ class Connections:
             connection.close()
         is_reused = connection is not None
         try:
-            connection = connection or Connection(url, self._headers.of(url), self._tls, connect_timeout_s)
+            connection = connection or Connection(
+                url, self._headers.of(url), self._tls, connect_timeout_s, self._addresses[url]
+            )
         except (OSError, HTTPException, UnicodeError) as error:
             _close_all(idle)
             raise ConnectionFailed(error, was_reused=False, was_sent=False) from error
@@ -64,7 +68,7 @@ class Connections:
             else:
                 response = self._read(url, call, connection, response_timeout_s)
         except OSError as error:
-            connection.close()
+            connection.close_as_failed()
             _close_all(idle)
             was_reused = is_reused and isinstance(error, ConnectionError)
             raise ConnectionFailed(error, was_reused=was_reused, was_sent=True) from error
@@ -73,7 +77,7 @@ class Connections:
             connection.close()
             raise
         if response.status == 503:
-            connection.close()
+            connection.close_as_failed()
             _close_all(idle)
         elif response.will_close or len(idle) >= IDLE_MAX:
             connection.close()

@@ -9,28 +9,62 @@ import sys
 from collections.abc import Callable, Mapping
 from functools import partial
 from http.client import HTTPConnection, HTTPSConnection
+from typing import Any
 
 from simpul.transport.call import Call
+from simpul.transport.host_addresses import HostAddresses
 from simpul.transport.wire import Endpoint, Response, ResponseParser
 
 _READ_BYTES = 96 << 10
 
 
 class Connection:
-    def __init__(self, url: str, headers: Mapping[str, str], tls: ssl.SSLContext | None, timeout_s: float) -> None:
+    def __init__(
+        self,
+        url: str,
+        headers: Mapping[str, str],
+        tls: ssl.SSLContext | None,
+        timeout_s: float,
+        addresses: HostAddresses | None = None,
+    ) -> None:
         """Connects. `headers` are sent with every request. Raises OSError, HTTPException or UnicodeError."""
         self._endpoint = endpoint = Endpoint(url, headers)
         kind = partial(HTTPSConnection, context=tls) if endpoint.is_tls else HTTPConnection
         opener = kind(endpoint.host, endpoint.port, timeout=timeout_s)
+        self._addresses = addresses or HostAddresses()
+        self._address = ""
+        opener._create_connection = self._connect  # type: ignore[attr-defined] # its hook for the TCP connection
         try:
             opener.connect()
         except BaseException:
             opener.close()
+            self._addresses.failed(self._address)
             raise
         self.sock: socket.socket = opener.sock
         self._timeout_s = timeout_s
         self.has_ended = _readability_check(self.sock)
         """Returns whether the node has closed this idle connection: otherwise there is nothing to read from it."""
+
+    def _connect(self, target: tuple[str, int], timeout_s: float, _source: object) -> socket.socket:
+        *others, last = self._addresses.in_order(socket.getaddrinfo(*target, 0, socket.SOCK_STREAM))
+        for info in others:
+            try:
+                return self._connect_to(info, timeout_s)
+            except OSError:
+                self._addresses.failed(self._address)
+        return self._connect_to(last, timeout_s)
+
+    def _connect_to(self, info: Any, timeout_s: float) -> socket.socket:
+        family, kind, protocol, _, address = info
+        self._address = address[0]
+        sock = socket.socket(family, kind, protocol)
+        try:
+            sock.settimeout(timeout_s)
+            sock.connect(address)
+        except BaseException:
+            sock.close()
+            raise
+        return sock
 
     def write(self, call: Call, headers: Mapping[str, str], timeout_s: float) -> None:
         """`timeout_s` applies to the response, too. Raises OSError."""
@@ -60,6 +94,11 @@ class Connection:
 
     def close(self) -> None:
         self.sock.close()
+
+    def close_as_failed(self) -> None:
+        """The next connection prefers the other addresses of the host."""
+        self._addresses.failed(self._address)
+        self.close()
 
 
 def _readability_check(connection: socket.socket) -> Callable[[], object]:

@@ -90,7 +90,7 @@ export class Attempt implements ResponseListener {
 
   onResponse(response: Response): void {
     // Behind a load balancer, a new connection may lead to a node that can serve.
-    if (response.status === 503) this.connection.destroy();
+    if (response.status === 503) this.pool.closeAsFailed(this.plan.node, this.connection);
     else this.pool.release(this.plan.node, this.connection);
     this.end(response);
   }
@@ -130,9 +130,8 @@ export class Attempt implements ResponseListener {
 
   private fail(reason: string): void {
     if (this.isOver) return;
-    this.connection.destroy();
-    // Idle connections are probably dead, too, and each would cost an attempt.
-    if (reason !== INTERRUPTED) this.pool.closeIdle(this.plan.node);
+    if (reason === INTERRUPTED) this.connection.destroy();
+    else this.pool.closeAsFailed(this.plan.node, this.connection);
     this.end({ reason, wasSent: this.wasSent, wasReused: this.wasReused && reason !== TIMED_OUT });
   }
 

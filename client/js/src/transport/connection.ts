@@ -17,6 +17,7 @@ export interface Endpoint {
   basePath: string;
   authorization: string | undefined;
   ca: string | undefined;
+  lookup?: net.LookupFunction;
 }
 
 export interface Response {
@@ -36,6 +37,8 @@ export interface ResponseListener {
 export interface Connection {
   /** Whether it can carry another request. */
   readonly isOpen: boolean;
+  /** The IP address that has accepted it. */
+  readonly address: string | undefined;
   /** Sends a POST, or a GET if the body is empty. */
   send(path: string, headers: RequestHeaders, body: string, listener: ResponseListener): void;
   /** The listener is not called afterwards. */
@@ -45,6 +48,7 @@ export interface Connection {
 /** Writes requests directly to a socket, which takes less than half the CPU time of `node:http`. */
 export class SocketConnection implements Connection {
   isOpen = true;
+  address: string | undefined;
   readonly #socket: net.Socket;
   readonly #basePath: string;
   readonly #commonHeaders: string;
@@ -55,7 +59,7 @@ export class SocketConnection implements Connection {
   #head: { statusCode: number; headers: string[]; shouldKeepAlive: boolean } | undefined;
   readonly #chunks: Buffer[] = [];
 
-  constructor({ url, basePath, authorization, ca }: Endpoint) {
+  constructor({ url, basePath, authorization, ca, lookup }: Endpoint) {
     this.#basePath = basePath;
     this.#commonHeaders = `host: ${url.host}\r\nconnection: keep-alive\r\ncontent-type: application/json\r\n`;
     if (authorization) this.#commonHeaders += `authorization: ${authorization}\r\n`;
@@ -63,10 +67,11 @@ export class SocketConnection implements Connection {
     const host = url.hostname.replace(/^\[|\]$/g, "");
     // Bun 1.3 passes a buffer of its own, and leaves ours unchanged.
     const onread = { buffer: readBuffer, callback: (bytes: number, data: Buffer) => this.#onRead(data, bytes) };
-    const options = { host, port: Number(url.port || (isSecure ? 443 : 80)), onread };
+    const options = { host, port: Number(url.port || (isSecure ? 443 : 80)), onread, lookup };
     const servername = net.isIP(host) ? undefined : host;
     this.#socket = isSecure ? tls.connect({ ...options, ca, servername }) : net.connect(options);
     this.#socket.setNoDelay().setKeepAlive(true, 1_000);
+    this.#socket.once("connect", () => (this.address = this.#socket.remoteAddress));
     this.#socket.once(isSecure ? "secureConnect" : "connect", () => {
       this.#socket.unref(); // only now, because a host with several addresses gets a new handle for each
       this.#isConnected = true;

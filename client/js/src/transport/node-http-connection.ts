@@ -17,6 +17,7 @@ export function isIntercepted({ url }: Endpoint): boolean {
 
 export class NodeHttpConnection implements Connection {
   isOpen = true;
+  address: string | undefined;
   readonly #endpoint: Endpoint;
   readonly #module: typeof http | typeof https;
   readonly #agent: http.Agent;
@@ -29,13 +30,14 @@ export class NodeHttpConnection implements Connection {
   }
 
   send(path: string, extraHeaders: RequestHeaders, body: string, listener: ResponseListener): void {
-    const { url, basePath, authorization } = this.#endpoint;
+    const { url, basePath, authorization, lookup } = this.#endpoint;
     const headers = { "content-type": "application/json", ...(authorization && { authorization }), ...extraHeaders };
-    const options = { method: body ? "POST" : "GET", headers, agent: this.#agent };
+    const options = { method: body ? "POST" : "GET", headers, agent: this.#agent, ...(lookup && { lookup }) };
     const request = (this.#request = this.#module.request(url.origin + basePath + path, options));
     const onError = (error: Error) => this.isOpen && listener.onError(error);
     request.on("error", onError).on("socket", (socket) => {
       const event = url.protocol === "https:" ? "secureConnect" : "connect";
+      if (socket.connecting) socket.once("connect", () => (this.address = socket.remoteAddress));
       if (socket.connecting) socket.once(event, () => listener.onSent());
       else listener.onSent();
     });

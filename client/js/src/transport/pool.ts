@@ -2,6 +2,7 @@
 
 import { clearInterval, now, setInterval } from "../clock";
 import { type Connection, type Endpoint, SocketConnection } from "./connection";
+import { HostAddresses } from "./host-addresses";
 import { isIntercepted, NodeHttpConnection } from "./node-http-connection";
 import type { Credentials } from "./settings";
 
@@ -17,6 +18,7 @@ export class Pool {
   readonly #credentials: Credentials;
   /** By node, the most recently used last. */
   readonly #idle = new Map<string, Idle[]>();
+  readonly #addresses = new Map<string, HostAddresses>();
   #sweeper: NodeJS.Timeout | undefined;
 
   constructor(credentials: Credentials) {
@@ -36,7 +38,13 @@ export class Pool {
     const { key, logins, ca } = this.#credentials;
     const url = new URL(node);
     const authorization = key ? `Bearer ${key}` : logins.get(node);
-    return { url, basePath: url.pathname.replace(/\/$/, ""), authorization, ca };
+    return {
+      url,
+      basePath: url.pathname.replace(/\/$/, ""),
+      authorization,
+      ca,
+      lookup: this.#addresses.get(node)?.lookup(),
+    };
   }
 
   connect(node: string): Connection {
@@ -49,6 +57,15 @@ export class Pool {
     if (!this.#idle.has(node)) this.#idle.set(node, []);
     this.#idle.get(node)!.push({ connection, since: now() });
     this.#sweeper ??= setInterval(() => this.#closeUnless(isUsable), IDLE_MS_MAX / 3).unref();
+  }
+
+  /** The next request to this node gets a new connection, which prefers the other addresses of its host. */
+  closeAsFailed(node: string, connection: Connection): void {
+    connection.destroy();
+    this.closeIdle(node); // they probably lead to the same server, and each would cost an attempt
+    if (!connection.address) return;
+    if (!this.#addresses.has(node)) this.#addresses.set(node, new HostAddresses());
+    this.#addresses.get(node)!.failed(connection.address);
   }
 
   /** Closes the idle connections to one node, or to all. */

@@ -1,0 +1,27 @@
+"""The order in which the addresses of a host name are tried. `host-addresses.ts` has the same rule."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from time import monotonic
+from typing import Any
+
+_AVOIDED_S = 60.0
+"""How many seconds an address comes last after it has failed."""
+
+
+class HostAddresses:
+    """A node that hangs or responds with 503 still accepts connections, so connecting alone would not skip it."""
+
+    def __init__(self) -> None:
+        self._avoided_until: dict[str, float] = {}
+
+    def failed(self, address: str) -> None:
+        now = monotonic()
+        avoided = {other: until for other, until in self._avoided_until.items() if until > now}
+        self._avoided_until = avoided | {address: now + _AVOIDED_S}  # a new dict, because other threads read it
+
+    def in_order(self, resolved: Iterable[Any]) -> list[Any]:
+        """Sorts the results of `getaddrinfo`: the address that has failed last comes last."""
+        now, avoided_until = monotonic(), self._avoided_until
+        return sorted(resolved, key=lambda info: max(avoided_until.get(info[4][0], now), now))
