@@ -209,7 +209,7 @@ export class Cache {
 
   private async fill(key: string, json: string, options: PutOptions, fill_token: string): Promise<void> {
     try {
-      await this.write(key, json, options, { fill_token }, { failFast: true });
+      await this.write(key, json, options, { fill_token }, { failFast: true, lane: "fills" });
     } catch (thrown) {
       const error = asSimpulError(thrown);
       if (error.code === "fill_superseded") return;

@@ -99,11 +99,17 @@ class Lanes:
         self._unlimited = Lane(math.inf)
         upkeep = {name: Lane(max(half, _UPKEEP_SLOTS_MIN)) for name in UPKEEP.values()}
         upkeep["renewals"] = Lane(max(max_connections, _UPKEEP_SLOTS_MIN), frees_parked=True)
-        self._by_path = {path: upkeep[name] for path, name in UPKEEP.items()} | {"/lock/acquire": self._waits}
+        # Each read of a burst may bring a fill lease, so fills need as many slots as reads.
+        upkeep["fills"] = Lane(max(max_connections, _UPKEEP_SLOTS_MIN))
+        self._by_name = upkeep
+        self._by_path = {path: upkeep[name] for path, name in UPKEEP.items()}
+        self._by_path["/lock/acquire"] = Lane(max_connections)  # those that do not wait
 
     def of(self, call: Call) -> Lane:
+        if call.lane:
+            return self._by_name[call.lane]
         if call.waits_s:
             return self._unlimited if call.path in ("/queue/consume", "/queue/heartbeat") else self._waits
         if call.path == "/atomic" and call.is_atomic_ack:
-            return self._by_path["/queue/ack"]
+            return self._by_name["deliveries"]
         return self._by_path.get(call.path, self.default)

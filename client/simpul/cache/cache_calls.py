@@ -160,7 +160,7 @@ def release_lease(key: str, fill_token: str) -> Call:
     """Release the fill lease, so that another caller gets it. The node raises FillSuperseded if this caller no longer
     holds it.
     """
-    return call(InvalidateRequest(key=key, fill_token=fill_token))
+    return call(InvalidateRequest(key=key, fill_token=fill_token), lane="fills")
 
 
 def touch(key: str, ttl: Seconds, tags: Sequence[str]) -> Call:

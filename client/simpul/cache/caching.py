@@ -168,7 +168,7 @@ class CachedFunction:
         return self._write(request)
 
     def _write(self, request: PutRequest) -> Flow[Reply]:
-        return self._writer.write(request, evictable=True, is_optional=True)
+        return self._writer.write(request, evictable=True, is_optional=True, lane="fills")
 
     def release_lease(self, key: str, found: Found) -> Flow[Reply] | None:
         """Let another caller compute the value after the function has failed. One of the callers that wait for the

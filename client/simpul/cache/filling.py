@@ -36,8 +36,9 @@ def put_unless_there(
     writer: CacheWriter, key: str, value: Any, ttl: Seconds | None, kind: Any, *, evictable: bool
 ) -> Flow[Any]:
     """Returns the value that won. The put does not name the lease, so a value that took longer is stored, too."""
+    request = cache_calls.put_request(key, value, ttl=ttl, if_version=0)
     try:
-        yield from writer.write(cache_calls.put_request(key, value, ttl=ttl, if_version=0), evictable=evictable)
+        yield from writer.write(request, evictable=evictable, lane="fills")
     except VersionMismatch:
         if entry := (yield from cache_calls.latest(key, kind)):
             return entry.value

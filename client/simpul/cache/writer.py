@@ -43,8 +43,10 @@ class CacheWriter:
         with self._local.writing(keys or None):
             return (yield from cache_calls.invalidate(keys, tag, prefix))
 
-    def write(self, request: PutRequest | PutManyRequest, *, evictable: bool, is_optional: bool = False) -> Flow[Reply]:
-        flow = self._put(request, evictable=evictable, is_optional=is_optional)
+    def write(
+        self, request: PutRequest | PutManyRequest, *, evictable: bool, is_optional: bool = False, lane: str = ""
+    ) -> Flow[Reply]:
+        flow = self._put(request, evictable=evictable, is_optional=is_optional, lane=lane)
         return self._dropping_copies(request, flow) if self._local.entries_max else flow
 
     def _dropping_copies(self, request: PutRequest | PutManyRequest, flow: Flow[Reply]) -> Flow[Reply]:
@@ -52,12 +54,14 @@ class CacheWriter:
         with self._local.writing(keys):
             return (yield from flow)
 
-    def _put(self, request: PutRequest | PutManyRequest, *, evictable: bool, is_optional: bool) -> Flow[Reply]:
+    def _put(
+        self, request: PutRequest | PutManyRequest, *, evictable: bool, is_optional: bool, lane: str
+    ) -> Flow[Reply]:
         """Falls back to ordinary values on nodes that do not know `evictable`. The fallback keeps the request id: nodes
         treat a put with and without it as the same request."""
         if evictable and steady_s() >= self._fallback_until:
             try:
-                reply = yield call(msgspec.structs.replace(request, evictable=True), is_optional=is_optional)
+                reply = yield call(msgspec.structs.replace(request, evictable=True), is_optional=is_optional, lane=lane)
             except FieldUnknown as error:
                 if error.fields.get("field") != "evictable":
                     raise
@@ -65,7 +69,7 @@ class CacheWriter:
             else:
                 self._warn_if_skipped(reply)
                 return reply
-        return (yield call(request, is_optional=is_optional))
+        return (yield call(request, is_optional=is_optional, lane=lane))
 
     def _warn_if_skipped(self, reply: Reply) -> None:
         # The response has no text of the user's, so it need not be decoded.

@@ -10,12 +10,14 @@ from __future__ import annotations
 import logging
 from datetime import UTC, datetime
 
+from simpul.api_types import InvalidateRequest
 from simpul.cache import cache_calls
 from simpul.common.name_template import fitted, name_of
 from simpul.common.signal_exits import is_caused_by_stop_signal
 from simpul.error import AlreadyDone
 from simpul.lock.hold import Hold
-from simpul.transport.call import Flow
+from simpul.transport.call import Flow, call
+from simpul.transport.request_id import new_request_id
 
 _log = logging.getLogger("simpul")
 
@@ -65,7 +67,7 @@ def mark_done(held: Hold) -> Flow[None]:
     """Record that the work is done. Call this after it has succeeded, while the lock is held."""
     if held._once is not None:
         held.check()
-        yield from cache_calls.invalidate([_marker_of(held) + _UNFINISHED])
+        yield call(InvalidateRequest(keys=[_marker_of(held) + _UNFINISHED], request_id=new_request_id()), lane="locks")
 
 
 def has_succeeded(kind: type[BaseException] | None, error: BaseException | None) -> bool:

@@ -74,7 +74,9 @@ def fetching(source: Source, consumer: str, most: int, wait_s: float, visibility
         raise
     except BaseException:
         with suppress(SimpulError):
-            again = yield consuming(source, consumer, most, 0.0, visibility, request_id=request_id)
+            again = yield consuming(source, consumer, most, 0.0, visibility, request_id=request_id).in_lane(
+                "deliveries"
+            )
             if receipts := [delivery.receipt for delivery in deliveries(again.body)]:
                 yield call(UndeliverRequest(topic=source.name, subscription=source.subscription, receipts=receipts))
         raise

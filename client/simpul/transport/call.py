@@ -54,6 +54,8 @@ class Call(msgspec.Struct, frozen=True):
     """How many seconds of the timeout an earlier request for the same call has used."""
     may_get_lost: bool = False
     """Whether it waits for a lock at an address that may be a load balancer: see `lost_waits`."""
+    lane: str = ""
+    """Set if it serves to end a lease although its path is not in UPKEEP: "locks", "deliveries" or "fills"."""
 
     @property
     def is_atomic_ack(self) -> bool:
@@ -65,6 +67,9 @@ class Call(msgspec.Struct, frozen=True):
 
     def as_optional(self) -> Call:
         return msgspec.structs.replace(self, is_optional=True)
+
+    def in_lane(self, lane: str) -> Call:
+        return msgspec.structs.replace(self, lane=lane)
 
     def with_reused_id(self, needed_s: float = math.inf) -> Call:
         """The same request, for a caller that may send its request id again after this call has failed. `needed_s` is
@@ -79,6 +84,7 @@ def call(
     is_optional: bool = False,
     published_in: tuple[str, ...] = (),
     with_wait: Callable[[float], Call] | None = None,
+    lane: str = "",
 ) -> Call:
     path = request.path
     has_one_call_id = getattr(request, "request_id", None) is not None and not path.startswith("/lock/")
@@ -91,6 +97,7 @@ def call(
         with_wait,
         id_needed_s=0.0 if has_one_call_id else math.inf,
         is_in_step=in_step.get(),
+        lane=lane,
     )
 
 

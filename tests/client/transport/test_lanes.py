@@ -1,7 +1,9 @@
 """Bursts of the async client: how many requests are in flight, and when a queued one times out. On virtual time."""
 
 import asyncio
+import json
 import math
+from collections import defaultdict
 from collections.abc import Callable
 from types import SimpleNamespace
 
@@ -10,6 +12,7 @@ from simpul import AsyncSimpul, NoAnswer
 from simpul.aio.connections import Connections
 from simpul.common import clock
 from simpul.errors import StoreUnavailable
+from simpul.queue.message import fetching
 from simpul.transport.call import Call
 from simpul.transport.response_errors import ConnectionFailed
 
@@ -36,6 +39,7 @@ class Node:
     def __init__(self) -> None:
         self.takes_s: Callable[[Call], float] = lambda call: 2 if b"sick" in call.body else 0.01
         self.in_flight = self.peak = 0
+        self.success = SUCCESS
 
     async def send(self, _url: str, call: Call, _headers: object, _connect_s: float, timeout_s: float):
         self.in_flight += 1
@@ -49,7 +53,7 @@ class Node:
         return (
             (503, None, b'{"code":"store_unavailable","retry":"later"}')
             if b"sick" in call.body
-            else (200, None, SUCCESS)
+            else (200, None, self.success)
         )
 
 
@@ -107,6 +111,50 @@ async def test_upkeep_and_long_polls_do_not_queue_behind_short_calls(node: Node)
         await sp._call(Call(path, b'{"op":"queue.ack"}'))
     await sp._call(Call("/queue/find", b"{}", waits_s=20))
     assert now() == began_at
+    await burst
+
+
+async def test_lock_attempt_without_a_wait_does_not_queue_behind_waits(node: Node) -> None:
+    node.takes_s, sp = lambda call: call.waits_s, AsyncSimpul("n1", max_connections=1)
+    waits = asyncio.gather(*(sp._call(Call("/lock/acquire", b"{}", waits_s=30)) for _ in range(20)))
+    await asyncio.sleep(1)
+    began_at = now()
+    await sp._call(Call("/lock/acquire", b"{}"))
+    assert now() == began_at
+    await waits
+
+
+@pytest.mark.parametrize("has_failed", [False, True])
+@pytest.mark.parametrize("kind", ["cached", "get_or_put"])
+async def test_end_of_a_fill_lease_does_not_queue_behind_reads(node: Node, kind: str, has_failed: bool) -> None:
+    sp, sent_at = AsyncSimpul("n1", max_connections=4), defaultdict[str, list[float]](list)
+
+    def record(call: Call) -> float:
+        sent_at[json.loads(call.body)["key"]].append(now())
+        return 0.05
+
+    async def compute(key: str = "") -> str:
+        if has_failed:
+            raise LookupError
+        return key
+
+    node.takes_s, node.success = record, b'{"ok":true,"version":1,"found":false,"value":null,"fill_token":"t"}'
+    cached = sp.cached("{key}", ttl=60, compute=3)(compute)
+    calls = (cached(key) if kind == "cached" else sp.get_or_put(key, compute, ttl=60) for key in map(str, range(400)))
+    await asyncio.gather(*calls, return_exceptions=True)
+    assert [ended_at - read_at for read_at, ended_at in sent_at.values()] == pytest.approx([0.05] * 400)
+
+
+async def test_cleanup_of_a_cancelled_fetch_does_not_queue_behind_short_calls(node: Node) -> None:
+    node.takes_s = lambda call: call.waits_s or 2 * (call.path == "/cache/put")
+    node.success = b'{"version":1,"messages":[]}'
+    sp = AsyncSimpul("n1", max_connections=1)
+    burst, fetch = puts(sp, 3), asyncio.create_task(sp._run(fetching(sp.topic("t"), "me", 2, 20, None)))
+    await asyncio.sleep(0.5)
+    began_at = now()
+    fetch.cancel()
+    await asyncio.wait([fetch])
+    assert (fetch.cancelled(), now()) == (True, began_at)
     await burst
 
 

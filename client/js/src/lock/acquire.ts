@@ -89,7 +89,8 @@ export async function acquire(transport: Transport, names: LockNames, options: L
     } catch (thrown) {
       if (signal?.aborted) {
         // The lock may have been granted meanwhile. A repeat of the request returns its token.
-        await send(requestId, 0, { timeoutMs: CLEANUP_TIMEOUT_MS }).then((hold) => hold.end(), asSimpulError);
+        const cleanup = { timeoutMs: CLEANUP_TIMEOUT_MS, lane: "locks" } as const;
+        await send(requestId, 0, cleanup).then((hold) => hold.end(), asSimpulError);
         signal.throwIfAborted();
       }
       const { code } = asSimpulError(thrown);

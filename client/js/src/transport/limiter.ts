@@ -9,6 +9,8 @@ export class Limiter {
   /** When a node last served a request that had a slot. */
   respondedAt = -Infinity;
   private waiters: Offer[] = [];
+  /** Served before the others. */
+  private readonly urgent: Offer[] = [];
   private nextWaiter = 0;
 
   constructor(private free: number) {}
@@ -20,7 +22,7 @@ export class Limiter {
   }
 
   /** Resolves to false if the deadline passes or the signal is aborted before a slot is free. A deadline may move. */
-  acquire(deadline: number | (() => number), signal?: AbortSignal): Promise<boolean> {
+  acquire(deadline: number | (() => number), signal?: AbortSignal, goesFirst = false): Promise<boolean> {
     if (signal?.aborted) return Promise.resolve(false);
     if (this.tryAcquire()) return Promise.resolve(true);
     return new Promise((resolve) => {
@@ -38,11 +40,14 @@ export class Limiter {
       const expire = () => (leftMs() > 0 ? (timer = after(leftMs(), expire)) : giveUp());
       let timer: NodeJS.Timeout | undefined = after(leftMs(), expire);
       signal?.addEventListener("abort", giveUp);
-      this.waiters.push(() => end(true));
+      (goesFirst ? this.urgent : this.waiters).push(() => end(true));
     });
   }
 
   release(): void {
+    while (this.urgent.length > 0) {
+      if (this.urgent.pop()!()) return;
+    }
     // Array.shift() would copy a long queue each time.
     if (this.nextWaiter > this.waiters.length / 2) {
       this.waiters = this.waiters.slice(this.nextWaiter);

@@ -47,6 +47,7 @@ export class RetryPolicy {
   private tried: string[] = [];
   private wasRefused = false;
   private backoffs = 0;
+  private lastError: SimpulError | undefined;
   private previousStatus = 0;
   private hasReconnected = false;
   /** Whether a node may have received the request and executed it. */
@@ -134,6 +135,7 @@ export class RetryPolicy {
 
   /** The error for a request whose deadline passed while it waited for a connection. */
   timedOutInQueue(): SimpulError {
+    if (this.lastError) return this.lastError;
     const advice = `${this.advice} If so, make fewer calls at once, or raise \`timeoutMs\` or \`maxConnections\`.`;
     return noResponse(`${this.path} timed out while all connections were busy.`, this.mayBeExecuted, advice);
   }
@@ -173,6 +175,7 @@ export class RetryPolicy {
       throw error;
     }
     if (this.limits.failFast && this.nodes.outageMs > 0 && now() - this.beganAt >= FAIL_FAST_MS) throw error;
+    this.lastError = error;
     return delayMs;
   }
 }

@@ -10,7 +10,7 @@ import { isInStep } from "../scope";
 import { Attempt, type AttemptPlan, type Failure, TIMED_OUT } from "./attempt";
 import type { Response } from "./connection";
 import { type RequestHeaders, requestHeaders } from "./headers";
-import { type Lane, UPKEEP } from "./lanes";
+import { type Lane, laneByFields, UPKEEP } from "./lanes";
 import { Limiter } from "./limiter";
 import { CHECK_TIMEOUT_MS, isWaitLost } from "./lost-waits";
 import { Nodes } from "./nodes";
@@ -56,6 +56,12 @@ interface Pending {
   attempt?: Attempt;
 }
 
+interface Attempted {
+  outcome: Response | Failure;
+  node: string;
+  sentAt: number;
+}
+
 export interface TransportSettings {
   addresses: Addresses;
   credentials: Credentials;
@@ -74,6 +80,8 @@ export class Transport {
   private readonly nodes: Nodes;
   private readonly pool: Pool;
   private readonly limiters: Record<Lane, Limiter>;
+  /** A retry in the default lane needs a slot here, too. So the keys of a sick shard leave room for others. */
+  private readonly retries: Limiter;
   private readonly checks = new Limiter(CHECKS_AT_ONCE);
   private readonly pending = new Set<Pending>();
   private readonly requestEnded = new Condition();
@@ -89,12 +97,16 @@ export class Transport {
     this.discoversNodes = credentials.logins.size === 0; // a password is only for the addresses that were given
     this.nodes = new Nodes(addresses.urls, log);
     this.pool = new Pool(credentials);
+    this.retries = new Limiter(Math.ceil(maxConnections / 2));
     this.limiters = {
       default: new Limiter(maxConnections),
       waits: new Limiter(maxConnections),
       renewals: new Limiter(UPKEEP_CONNECTIONS),
       locks: new Limiter(UPKEEP_CONNECTIONS),
       deliveries: new Limiter(UPKEEP_CONNECTIONS),
+      // Each read of a burst may bring a fill lease, so fills need as many connections as reads.
+      fills: new Limiter(Math.max(maxConnections, UPKEEP_CONNECTIONS)),
+      attempts: new Limiter(maxConnections),
       unlimited: new Limiter(Infinity),
     };
   }
@@ -117,9 +129,9 @@ export class Transport {
     // Encoded now, because the caller may change its data later.
     const json = encode(waitMs > 0 ? { ...(request as object), wait_ms: undefined, timeout: undefined } : request);
     const wait = (ms: number) => encode({ wait_ms: wait_ms && ms, timeout: timeout && ms / 1000 }).slice(1, -1);
-    return waitMs > 0
-      ? this.send(path, (ms) => withMembers(json, wait(ms)), waitMs, options)
-      : this.send(path, () => json, 0, options);
+    if (waitMs > 0) return this.send(path, (ms) => withMembers(json, wait(ms)), waitMs, options);
+    const lane = laneByFields(path, request);
+    return this.send(path, () => json, 0, lane ? { lane, ...options } : options);
   }
 
   /** Like `post`, for a request that is already encoded and does not wait. */
@@ -178,7 +190,8 @@ export class Transport {
     this.pending.add(request);
     try {
       for (;;) {
-        const { outcome, node, sentAt } = await this.attempt(request);
+        const isLimitedRetry = request.attempt !== undefined && lane === "default";
+        const { outcome, node, sentAt } = await (isLimitedRetry ? this.retry(request) : this.attempt(request));
         if ("reason" in outcome) signal?.throwIfAborted();
         const response = "status" in outcome && successOf(isPost ? path : "", outcome);
         if (response) {
@@ -197,13 +210,22 @@ export class Transport {
     }
   }
 
-  /** Makes one attempt as soon as the request's lane has room. */
-  private async attempt(request: Pending): Promise<{ outcome: Response | Failure; node: string; sentAt: number }> {
+  private async retry(request: Pending): Promise<Attempted> {
+    const { policy, signal } = request;
+    if (!(await this.retries.acquire(policy.deadline, signal))) {
+      signal?.throwIfAborted();
+      throw policy.timedOutInQueue();
+    }
+    return this.attempt(request).finally(() => this.retries.release());
+  }
+
+  /** Makes one attempt as soon as the request's lane has room. A retry does not queue behind later requests. */
+  private async attempt(request: Pending): Promise<Attempted> {
     const { path, headers, body, lane, policy, signal } = request;
     const limiter = this.limiters[lane];
     const isQueued = !limiter.tryAcquire();
     const deadline = () => policy.deadlineInQueue(limiter.respondedAt);
-    let hasSlot = !isQueued || (await limiter.acquire(deadline, signal));
+    let hasSlot = !isQueued || (await limiter.acquire(deadline, signal, request.attempt !== undefined));
     const release = () => {
       if (hasSlot) limiter.release();
       hasSlot = false;
