@@ -131,7 +131,9 @@ class Lock:
         except LockNotOwnedError:
             self._forget(token)
             raise
-        self._forget(token)
+        hold = self._holds.get(_owner(token))
+        if hold is None or not hold._may_repeat_release:
+            self._forget(token)
 
     def do_release(self, expected_token: str | bytes) -> None:
         """Releases the lock of the owner with this token, whichever process has acquired it."""

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from contextlib import suppress
 from typing import Any
 
 from simpul.aio.base_client import AsyncBaseClient
@@ -55,16 +54,17 @@ class AsyncHeld(Hold):
         if self._is_of_parent:
             return
         self._end()
-        left_s = self._begin_release()
-        request = self._release_request()
+        request, timeout_s = self._begin_release(self._client._timeout_s)
         try:
-            await self._client._call(request, timeout_s=min(left_s, self._client._timeout_s))
+            await self._client._call(request, timeout_s=timeout_s)
         except SimpulError as error:
-            self._apply_failed_release(error, left_s)
+            self._apply_failed_release(error)
         except BaseException:
-            # The request may not have been sent.
-            with shielded(), suppress(SimpulError):
-                await self._client._call(request, timeout_s=RELEASE_TIMEOUT_S)
+            try:
+                with shielded():
+                    await self._client._call(self._resend_release(), timeout_s=RELEASE_TIMEOUT_S)
+            except SimpulError as error:
+                self._apply_failed_release(error)
             raise
         self._require_kept()
 

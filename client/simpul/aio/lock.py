@@ -72,6 +72,7 @@ class AsyncLock:
         raise LockLost(
             f"There is nothing to release: {names} was not acquired here, or the hold has ended.",
             "If it was acquired elsewhere, call release() on the result of acquire().",
+            {"resource": self._options.names[0]},
         )
 
     async def locked(self) -> bool:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import threading
-from contextlib import suppress
 
 from simpul.blocking.base_client import BaseClient
 from simpul.blocking.threads import Timer
@@ -54,16 +53,16 @@ class Held(Hold):
         if self._is_of_parent:
             return
         self._client._timers.cancel(self._renewal_timer, self._end_timer)
-        left_s = self._begin_release()
-        request = self._release_request()
+        request, timeout_s = self._begin_release(self._client._timeout_s)
         try:
-            self._client._call(request, timeout_s=min(left_s, self._client._timeout_s))
+            self._client._call(request, timeout_s=timeout_s)
         except SimpulError as error:
-            self._apply_failed_release(error, left_s)
+            self._apply_failed_release(error)
         except BaseException:
-            # The request may not have been sent.
-            with suppress(SimpulError):
-                self._client._call(request, timeout_s=RELEASE_TIMEOUT_S)
+            try:
+                self._client._call(self._resend_release(), timeout_s=RELEASE_TIMEOUT_S)
+            except SimpulError as error:
+                self._apply_failed_release(error)
             raise
         self._require_kept()
 

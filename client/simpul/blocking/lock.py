@@ -70,6 +70,7 @@ class Lock:
         raise LockLost(
             f"There is nothing to release: {names} was not acquired here, or the hold has ended.",
             "If it was acquired elsewhere, call release() on the result of acquire().",
+            {"resource": self._options.names[0]},
         )
 
     def locked(self) -> bool:
@@ -82,9 +83,7 @@ class Lock:
     def _acquire(self, runner: str, generator: Block | None) -> Held:
         place = reentry.here(runner, generator)
         owner = self._options.owner or reentry.owner_at(place, self._options.names, reentrant=self._options.reentrant)
-        reply = self._client._run(
-            self._options.acquire(owner, place.caller, "thread", blocks.running(place.caller))
-        )
+        reply = self._client._run(self._options.acquire(owner, place.caller, "thread", blocks.running(place.caller)))
         held = Held(self._client, self._options, owner, reply)
         if not self._options.owner:
             reentry.note(held, place)

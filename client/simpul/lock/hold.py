@@ -39,7 +39,7 @@ from simpul.common.seconds import seconds_to_wait, to_ms, warn_of_hours
 from simpul.error import SimpulError
 from simpul.errors import LockHeld, LockLost, LockNotHeld, LockQuarantine, LockReleased, TokenStale
 from simpul.lock.place import Block, Place
-from simpul.transport.call import Call, Flow, Reply, call
+from simpul.transport.call import RELEASE_TIMEOUT_S, Call, Flow, Reply, call
 from simpul.transport.error_messages import about_own_hold
 from simpul.transport.request_id import new_request_id
 
@@ -50,6 +50,8 @@ _STOPPED_BEFORE = 1 / 5
 _RENEWAL_PAUSE = 1 / 20
 """Share of a lease between a failed renewal and the next attempt."""
 _TRY_S_MIN = 0.05
+_RELEASE_ID_VALID_S = 300.0
+"""How long the release of a re-entrant hold may be repeated: half the time for which nodes keep its id by default."""
 _log = logging.getLogger("simpul")
 _decode_granted = msgspec.json.Decoder(Granted).decode
 
@@ -158,7 +160,7 @@ class LockOptions(msgspec.Struct, frozen=True):
         returns the token. A release without a token could arrive late, and end a later hold of the same owner.
         """
         with suppress(SimpulError):
-            reply = yield self._acquire_request(owner, 0.0, request_id)
+            reply = yield self._acquire_request(owner, 0.0, request_id).in_lane("locks")
             yield self.release(owner, _read_grant(self.names, reply).tokens)
 
     def _acquire_request(self, owner: str, wait_s: float, request_id: str) -> Call:
@@ -216,6 +218,12 @@ def _read_grant(names: tuple[str, ...], reply: Reply) -> _Grant:
 
 class Hold:
     """One or several locks that were granted together."""
+
+    _release: Call
+    _released_at: float
+    _is_release_unconfirmed = False
+    """Whether the last call of `release` has ended without a node's decision."""
+    _is_release_repeated = False
 
     def __init__(self, options: LockOptions, owner: str, reply: Reply) -> None:
         self.owner = owner
@@ -286,7 +294,9 @@ class Hold:
     def _require_own(self) -> None:
         if self._is_of_parent:
             names = " and ".join(self.names)
-            raise LockLost(f"{names} is held by another process, from which this one was forked.", "Take it here, too.")
+            raise self._error(
+                f"{names} is held by another process, from which this one was forked.", "Take it here, too."
+            )
 
     # -- the lease
 
@@ -335,7 +345,7 @@ class Hold:
         self._extend_lease(reply.sent_at, response.ttl_ms)
 
     def _apply_failed_renewal(self, error: SimpulError) -> None:
-        if error.retry == "no":
+        if error.retry == "no" and not self._is_released:  # a release may have overtaken the renewal
             self._lose_by_refusal(error)
         else:
             self._renewal_failed = error
@@ -375,8 +385,11 @@ class Hold:
 
     def _lose(self, detail: str, fields: dict[str, Any]) -> None:
         if self._lost is None:
-            known = {"resource": self.names[0], "owner": self.owner, "token": self.tokens[self.names[0]]}
-            self._lost = LockLost(detail, "Stop the work that the lock protects.", {**known, **fields})
+            self._lost = self._error(detail, "Stop the work that the lock protects.", fields)
+
+    def _error(self, detail: str, action: str, fields: dict[str, Any] | None = None) -> LockLost:
+        known = {"resource": self.names[0], "owner": self.owner, "token": self.tokens[self.names[0]]}
+        return LockLost(detail, action, known | (fields or {}))
 
     def _require_kept(self) -> None:
         if self._lost is not None:
@@ -386,27 +399,46 @@ class Hold:
 
     def _require_unreleased(self) -> None:
         if self._is_released:
-            raise LockLost(f"{' and '.join(self.names)} was released by this program.", "Take it again.")
+            raise self._error(f"{' and '.join(self.names)} was released by this program.", "Take it again.")
 
-    def _begin_release(self) -> float:
-        """Marks the lock as released, so that nobody relies on it any more. Returns how many seconds others may still
-        have to wait for it. Raises LockLost if there is nothing to release.
+    @property
+    def _may_repeat_release(self) -> bool:
+        """Once nodes have forgotten its id, a repeat could end the hold of an outer block."""
+        return self._is_release_unconfirmed and (
+            not self._options.reentrant or steady_s() < self._released_at + _RELEASE_ID_VALID_S
+        )
+
+    def _begin_release(self, timeout_s: float) -> tuple[Call, float]:
+        """Marks the lock as released, so that nobody relies on it any more. Returns the request and its timeout. Raises
+        LockLost if there is nothing to release.
         """
+        now = steady_s()
+        left_s = self._ends_at - now
+        if self._is_released and self._may_repeat_release:
+            self._is_release_unconfirmed, self._is_release_repeated = False, True
+            return self._release, min(max(left_s, RELEASE_TIMEOUT_S), timeout_s)
         self._require_unreleased()
-        left_s, self._is_released = self._ends_at - steady_s(), True
+        self._is_released, self._released_at = True, now
         if left_s <= 0:
             # The program was suspended, so that nothing in the background has noticed the end of the lease.
             self._lose_by_time()
         if left_s <= 0 or not self._is_refused or len(self.names) == 1:
             self._require_kept()
         # If only one of several locks has ended, the others are released.
-        return left_s
+        self._release = self._release_request()
+        return self._release, min(left_s, timeout_s)
 
-    def _apply_failed_release(self, error: SimpulError, left_s: float) -> None:
-        """Handles a failed release of a lock that may block others for another `left_s` seconds."""
+    def _resend_release(self) -> Call:
+        """The request for a caller that was interrupted, possibly before it was sent."""
+        self._is_release_repeated = True
+        return self._release
+
+    def _apply_failed_release(self, error: SimpulError) -> None:
         if not isinstance(error, (LockNotHeld, TokenStale)):
+            self._is_release_unconfirmed = True
+            left_s = max(self._ends_at - steady_s(), 0)
             _log.warning("%s stays locked for up to %.0f s: %s", " and ".join(self.names), left_s, error)
-        elif not error.is_repeat:
+        elif not error.is_repeat and not self._is_release_repeated:
             # The first response to a retried request may be lost, and somebody else may have taken the lock since.
             self._lose_by_refusal(error)
 

@@ -4,11 +4,13 @@ import asyncio
 import gc
 import weakref
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from typing import Any
+from unittest import mock
 
 import pytest
-from simpul import AsyncSimpul, LockLost, NoAnswer, Simpul, SimpulError
+from simpul import AsyncSimpul, LockLost, NoAnswer, Simpul, SimpulError, redis_lock
 from simpul.common import clock
 from simpul.transport.call import Call, Reply
 
@@ -150,6 +152,61 @@ async def test_the_repeated_release_of_an_inner_block_leaves_the_lock_to_the_out
             patched.setattr(asp, "_call", async_call_twice)
             await awaited.release()
         assert await asp.lock(lock).locked()
+
+
+def release_without_response(sp: Simpul, release: Callable[[], None], *, is_executed: bool) -> None:
+    call = sp._call
+
+    def lose(request: Call, **options: Any) -> Reply:
+        if is_executed:
+            call(request, **options)
+        raise NoAnswer
+
+    with mock.patch.object(sp, "_call", lose):
+        release()
+
+
+@pytest.mark.parametrize("is_executed", [False, True])
+def test_second_release_after_an_unknown_outcome_ends_only_the_inner_hold(
+    sp: Simpul, name: Name, is_executed: bool
+) -> None:
+    lock = sp.lock(name(), reentrant=True)
+    with lock:
+        lock.acquire()
+        release_without_response(sp, lock.release, is_executed=is_executed)
+        lock.release()
+        assert lock.locked()
+        with pytest.raises(LockLost):
+            lock.release()
+    assert not lock.locked()
+
+
+def test_second_release_after_an_unknown_outcome_leaves_the_hold_of_another_thread(sp: Simpul, name: Name) -> None:
+    lock = sp.lock(name())
+    lock.acquire()
+    release_without_response(sp, lock.release, is_executed=True)
+    with ThreadPoolExecutor() as threads:
+        successor = threads.submit(lock.acquire).result()
+    lock.release()
+    successor.release()
+
+
+def test_reentrant_release_is_not_repeated_once_nodes_may_have_forgotten_its_id(
+    sp: Simpul, name: Name, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    held = sp.lock(name(), reentrant=True, ttl=3600).acquire()
+    release_without_response(sp, held.release, is_executed=True)
+    monkeypatch.setattr("simpul.lock.hold.steady_s", lambda: clock.steady_s() + 600)
+    with pytest.raises(LockLost, match="was released"):
+        held.release()
+
+
+def test_redis_py_lock_repeats_a_release_with_an_unknown_outcome(sp: Simpul, name: Name) -> None:
+    lock = redis_lock.Lock(sp, name())
+    lock.acquire()
+    release_without_response(sp, lock.release, is_executed=False)
+    lock.release()
+    assert not lock.locked()
 
 
 async def test_a_caller_that_is_interrupted_while_it_releases_holds_nothing(

@@ -37,7 +37,7 @@ export interface HeldLocks extends Held {
 
 /** What `acquire` returns. It also works with `await using`. */
 export interface AcquiredLock extends HeldLocks, AsyncDisposable {
-  /** Throws `lock_lost` if the lock was lost before. A second call releases nothing. */
+  /** Throws `lock_lost` if the lock was lost before. If no node has confirmed it, the next call repeats it. */
   release(): Promise<void>;
 }
 
@@ -57,6 +57,7 @@ export class Hold implements AcquiredLock {
   private expiresAt: number;
   private lastFailure = "";
   private releasing: Promise<void> | undefined;
+  private isReleaseUnconfirmed = false;
 
   constructor(
     private readonly transport: Transport,
@@ -76,7 +77,7 @@ export class Hold implements AcquiredLock {
     this.owner = owner;
     this.token = this.tokens[this.name]!;
     this.expiresAt = sentAt + response.waited_ms + response.ttl_ms;
-    hide(this, "transport", "lost", "ended", "identity", "lastFailure", "releasing");
+    hide(this, "transport", "lost", "ended", "identity", "lastFailure", "releasing", "isReleaseUnconfirmed");
   }
 
   get leftMs(): number {
@@ -111,6 +112,7 @@ export class Hold implements AcquiredLock {
 
   /** Releases the lock without throwing. Afterwards `signal` says whether it was lost before. */
   end(): Promise<void> {
+    if (this.isReleaseUnconfirmed) this.releasing = this.postRelease();
     return (this.releasing ??= this.sendRelease());
   }
 
@@ -132,14 +134,22 @@ export class Hold implements AcquiredLock {
       return void (await this.transport.post("/lock/release", this.identity, options).catch(asSimpulError));
     }
     this.ended.abort();
+    return this.postRelease();
+  }
+
+  private async postRelease(): Promise<void> {
+    const leftMs = Math.max(this.expiresAt - leaseNow(), 0);
+    const isRepeat = this.isReleaseUnconfirmed;
+    this.isReleaseUnconfirmed = false;
     try {
-      const timeoutMs = Math.min(leftMs, this.transport.timeoutMs);
+      const timeoutMs = Math.min(isRepeat ? Math.max(leftMs, CLEANUP_TIMEOUT_MS) : leftMs, this.transport.timeoutMs);
       await this.transport.post("/lock/release", this.identity, { timeoutMs });
     } catch (thrown) {
       const error = asSimpulError(thrown);
       if (error.code !== "lock_not_held" && error.code !== "token_stale") {
+        this.isReleaseUnconfirmed = true;
         this.transport.log.warn(`${this.label} stays locked for up to ${Math.ceil(leftMs / 1000)} s: ${error.message}`);
-      } else if (!error.isRepeat) {
+      } else if (!error.isRepeat && !isRepeat) {
         this.loseByRefusal(error);
       }
     }
@@ -192,11 +202,13 @@ export class Hold implements AcquiredLock {
   }
 
   private loseByRefusal({ detail, fields: { reason } }: SimpulError): void {
-    this.lose(typeof reason === "string" ? `An operator force-released ${this.label}: ${reason}.` : detail);
+    if (typeof reason === "string") this.lose(`An operator force-released ${this.label}: ${reason}.`, { reason });
+    else this.lose(detail);
   }
 
-  private lose(detail: string): void {
+  private lose(detail: string, more: { reason?: string } = {}): void {
+    const fields = { resource: this.name, token: this.token, ...this.identity, ...more };
     this.ended.abort();
-    this.lost.abort(new SimpulError("lock_lost", detail, "Stop the work that the lock protects.", this.identity));
+    this.lost.abort(new SimpulError("lock_lost", detail, "Stop the work that the lock protects.", fields));
   }
 }
