@@ -46,20 +46,27 @@ export class StepFailed extends SimpulError {
   }
 }
 
-/** The stored failure of a child job. Uncaught, it makes the parent a dead letter at once. */
+/** A job has ended without a result: a child, or one whose `result()` was awaited. */
 export class JobFailed extends SimpulError {
-  override readonly name = "JobFailed";
+  /** "SimpulError" if `result()` has thrown it. */
+  override readonly name: "JobFailed";
+  /** Whether it is a child's failure in the journal. Uncaught, that makes the parent a dead letter at once. */
+  readonly isStored: boolean;
 
   constructor(
     readonly topic: string,
     readonly id: string,
-    /** That of the dead letter, or "cancelled", "expired", "vanished" or "result_dropped". */
+    /** That of the dead letter, "expired" or "result_dropped". For a child also "cancelled" or "vanished". */
     readonly reason: string,
-    /** The child's last error. */
+    /** The job's last error. */
     readonly error: string | undefined,
+    ofResult?: Pick<SimpulError, "detail" | "action" | "fields">,
   ) {
     const detail = `The child job ${id} of ${topic} has failed (${reason})${error ? `: ${error}` : "."}`;
-    super("job_failed", detail, "", { reason, error });
+    super("job_failed", ofResult?.detail ?? detail, ofResult?.action ?? "", ofResult?.fields ?? { reason, error });
+    // The declared type stays narrow, because programs may tell the errors of `child` apart by it.
+    this.name = (ofResult ? "SimpulError" : "JobFailed") as "JobFailed";
+    this.isStored = !ofResult;
   }
 }
 
@@ -100,7 +107,8 @@ for (const [name, errorClass] of Object.entries({ SimpulError, StepFailed, JobFa
 export function storedFailureIn(error: unknown): StepFailed | JobFailed | undefined {
   const { errors } = Object(error) as Partial<AggregateError>;
   const members: unknown[] = Array.isArray(errors) ? errors : [error];
-  return members.find((member) => member instanceof StepFailed || member instanceof JobFailed);
+  const failures = members.filter((member) => member instanceof StepFailed || member instanceof JobFailed);
+  return failures.find((failure) => !("isStored" in failure) || failure.isStored);
 }
 
 export function isStoreFull(error: unknown): error is SimpulError {

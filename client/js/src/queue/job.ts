@@ -3,7 +3,7 @@
 import type { Schemas } from "../api";
 import { now } from "../clock";
 import type { Context } from "../context";
-import { clientClosed, SimpulError } from "../errors";
+import { clientClosed, JobFailed, SimpulError } from "../errors";
 import { newRequestId } from "../names";
 import { checkOptions } from "../options";
 import { CHECK_EVERY_MS, ResultWait } from "./result-waits";
@@ -33,7 +33,7 @@ export class Job<Result = unknown> {
 
   /**
    * What its function returned, or null for nothing. By default it waits for as long as it takes.
-   * Throws `job_failed`, `job_cancelled`, `job_pending` after `waitMs`, or `client_closed` after `close()`.
+   * Throws `JobFailed`, `job_cancelled`, `job_pending` after `waitMs`, or `client_closed` after `close()`.
    */
   result(options: { waitMs?: number; signal?: AbortSignal } = {}): Promise<Result> {
     const result: Promise<Result> = this.waitForResult(options).catch((error: unknown) => {
@@ -76,7 +76,7 @@ export class Job<Result = unknown> {
         });
         if (!found) break;
         if (found.state === "done" && !found.result_dropped) return (found.result ?? null) as Result;
-        if (FINAL_STATES.includes(found.state) || now() >= deadline) throw whyNoResult(`The ${label}`, found);
+        if (FINAL_STATES.includes(found.state) || now() >= deadline) throw whyNoResult(this, found);
         ownTopicWait?.warnIfBlocked(found, log);
       }
     } finally {
@@ -108,16 +108,20 @@ export class Job<Result = unknown> {
   }
 }
 
-function whyNoResult(job: string, { state, attempts = 0, reason = state, error, traceback }: JobStatus): SimpulError {
+function whyNoResult({ topic, id }: Job, status: JobStatus): SimpulError {
+  const { state, attempts = 0, reason = state, error, traceback } = status;
+  const job = `The job ${id} of ${topic}`;
   if (state === "cancelled") return new SimpulError("job_cancelled", `${job} was cancelled.`, "");
   if (state === "done") {
     const detail = `${job} is done, but its result was dropped because Redis was nearly full.`;
-    return new SimpulError("job_failed", detail, "Give Redis more memory.", { reason: "result_dropped" });
+    const fields = { reason: "result_dropped" };
+    return new JobFailed(topic, id, fields.reason, error, { detail, action: "Give Redis more memory.", fields });
   }
   if (!FINAL_STATES.includes(state)) {
     const action = "Wait longer, and check that a worker is running for its topic.";
-    return new SimpulError("job_pending", `${job} has not finished: it is ${state}.`, action, { state });
+    const pending = new SimpulError("job_pending", `${job} has not finished: it is ${state}.`, action, { state });
+    return Object.assign(pending, { retry: "later" as const });
   }
   const detail = `${job} failed after ${attempts} attempt(s): ${(reason === "max_deliveries" && error) || reason}`;
-  return new SimpulError("job_failed", detail, "", { reason, error, traceback });
+  return new JobFailed(topic, id, reason, error, { detail, action: "", fields: { reason, error, traceback } });
 }
