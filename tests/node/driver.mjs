@@ -1,5 +1,6 @@
-// The TypeScript client under the orders of a test: see programs.py. driver.py is its twin.
+// The TypeScript client under the orders of a test: see programs.py.
 import { AsyncLocalStorage } from "node:async_hooks";
+import dns from "node:dns";
 import { EventEmitter, once } from "node:events";
 import { createInterface } from "node:readline";
 
@@ -8,6 +9,8 @@ import { currentJob, Reject, Simpul, SimpulError } from "../../client/js/dist/in
 import timeouts from "../../client/js/dist/transport/attempt.js";
 
 timeouts.PROBE_EVERY_MS = 500;
+const ADDRESSES = ["127.0.0.1", "127.0.0.2", "127.0.0.3"].map((address) => ({ address, family: 4 }));
+dns.lookup = (_name, _options, callback) => process.nextTick(callback, null, ADDRESSES); // localhost is the only name
 const sp = new Simpul({ timeoutMs: 60_000 });
 const tenant = new AsyncLocalStorage();
 sp.beforePublish((topic, headers) => void (headers.tenant = topic));
@@ -15,12 +18,31 @@ sp.aroundJob((job, run) => tenant.run(job.headers.tenant, run));
 const gates = new EventEmitter();
 const report = (event, value = null) => console.log(JSON.stringify([event, value]));
 
+const holds = {};
+
+function describeError(error) {
+  const names = ["id", "topic", "reason", "error", "state", "resource", "owner", "token", "step", "attempts", "field"];
+  const attributes = Object.fromEntries(names.map((name) => [name, error[name] ?? error.fields[name]]));
+  report("raised", { class: error.constructor.name, code: error.code, retry: error.retry, ...attributes });
+}
+
 async function act(how, value) {
-  const { id, attempt, signal, progress } = currentJob();
+  const { id, attempt, signal, progress, topic, child, retrying } = currentJob();
   report("began", [id, attempt]);
   if (how === "wait") {
     progress("waiting");
     await once(gates, id, { signal });
+  }
+  try {
+    if (how === "step") await retrying({ attempts: 1 }).step("charge", () => Promise.reject(new Reject("never")));
+    if (how === "result") await sp.job(topic, value).result();
+    if (how === "children") {
+      const calls = value.map((childHow) => sp.tasks(topic).call("act", [childHow]));
+      await Promise.all(calls.map((call, number) => child(`child ${number}`, call)));
+    }
+  } catch (error) {
+    describeError(error);
+    throw error;
   }
   if (how === "fail" && attempt === 1) throw new Error("not yet");
   if (how === "tenant") return tenant.getStore();
@@ -47,6 +69,19 @@ const orders = {
   cached: async (key, length) => (await sp.cache.getOrPut(key, { ttlMs: 60_000 }, () => "x".repeat(length))).length,
   advance: (ms) => void (advanced.ms += ms),
   open: (name) => void gates.emit(name),
+  timeout: (ms) => void (sp.context.transport.timeoutMs = ms),
+  acquire: async (name, ttlMs) => {
+    holds[name] = await sp.acquire(name, { ttlMs, waitMs: 0, owner: "driver" });
+    return holds[name].token;
+  },
+  release: (name) => holds[name].release(),
+  check: (name) => holds[name].check(),
+  "cached burst": async (prefix, count) => {
+    const { cache } = new Simpul({ timeoutMs: 60_000, maxConnections: 4 });
+    const options = { ttlMs: 600_000, computeMs: 60_000 };
+    await Promise.all(Array.from({ length: count }, (_, n) => cache.getOrPut(prefix + n, options, () => n)));
+  },
+  "result now": (topic, id) => sp.job(topic, id).result({ waitMs: 0 }),
   increment: (key) => sp.cache.increment(key),
   result: (topic, id) => sp.job(topic, id).result(),
   cancel: (topic, id) => sp.job(topic, id).cancel(),
@@ -58,6 +93,7 @@ createInterface(process.stdin).on("line", async (line) => {
     report(order, await orders[order](...args));
   } catch (error) {
     if (!(error instanceof SimpulError)) throw error;
+    describeError(error);
     report(order, { error: error.code });
   }
 });

@@ -1,38 +1,28 @@
-"""The Python client under the orders of a test: see programs.py. driver.mjs is its twin."""
+"""The async Python client under the orders of a test: see programs.py."""
 
 import asyncio
+import inspect
 import json
 import sys
 from collections import defaultdict
-from contextlib import contextmanager
-from contextvars import ContextVar
 
-from simpul import AsyncSimpul, Reject, SimpulError, current_job
-from simpul.common import clock
-from simpul.transport import silent_nodes
-from simpul.worker import leases
+from simpul import AsyncSimpul, SimpulError, current_job
 
-silent_nodes.CHECKED_EVERY_S = 0.5
-leases._CHECK_EVERY = 1 / 3000  # so that it soon notices a moved clock
+from tests.node.driver_setup import advance, describing_errors, end_job, report, set_up
+
 sp = AsyncSimpul(timeout=60)
+set_up(sp)
 gates = defaultdict(asyncio.Event)
-tenant = ContextVar("tenant")
+holds = {}
 
 
-@sp.before_publish
-def send_tenant(topic, headers):
-    headers["tenant"] = topic
+async def acquire(name, ttl_ms):
+    holds[name] = await sp.lock(name, ttl=ttl_ms / 1000, wait=0, owner="driver").acquire()
+    return holds[name].token
 
 
-@sp.around_job
-@contextmanager
-def use_tenant(job):
-    tenant.set(job.headers.get("tenant"))
-    yield
-
-
-def report(event, value=None):
-    print(json.dumps([event, value]), flush=True)
+async def reject():
+    end_job("reject", None)
 
 
 async def hold(name, ttl_ms):
@@ -49,13 +39,15 @@ async def work(topic, visibility_ms, concurrency=1):
         if how == "wait":
             job.progress("waiting")
             await gates[job.id].wait()
-        if how == "fail" and job.attempt == 1:
-            raise RuntimeError("not yet")
-        if how == "tenant":
-            return tenant.get()
-        if how == "reject":
-            raise Reject("never")
-        return value
+        with describing_errors():
+            if how == "step":
+                await job.retrying(1).astep("charge", reject)
+            if how == "result":
+                await sp.job(topic, value).result()
+            if how == "children":
+                calls = [act.call(child) for child in value]
+                await asyncio.gather(*(job.achild(f"child {number}", call) for number, call in enumerate(calls)))
+        return end_job(how, value)
 
     await sp.run_workers()
 
@@ -84,12 +76,14 @@ async def cached(key, length):
     return len(await compute())
 
 
-async def advance(ms):
-    clock.moved_s += ms / 1000
+async def cached_burst(prefix, count):
+    async with AsyncSimpul(timeout=60, max_connections=4) as narrow:
 
+        @narrow.cached(prefix + "{number}", ttl=600, compute=60)
+        async def compute(number):
+            return number
 
-async def open_gate(name):
-    gates[name].set()
+        await asyncio.gather(*map(compute, range(count)))
 
 
 ORDERS = {
@@ -101,7 +95,13 @@ ORDERS = {
     "configure": configure,
     "cached": cached,
     "advance": advance,
-    "open": open_gate,
+    "open": lambda name: gates[name].set(),
+    "timeout": lambda ms: setattr(sp, "_timeout_s", ms / 1000),
+    "acquire": acquire,
+    "release": lambda name: holds[name].release(),
+    "check": lambda name: holds[name].check(),
+    "cached burst": cached_burst,
+    "result now": lambda topic, job: sp.job(topic, job).result(wait=0),
     "increment": sp.increment,
     "result": lambda topic, job: sp.job(topic, job).result(),
     "cancel": lambda topic, job: sp.job(topic, job).cancel(),
@@ -110,7 +110,9 @@ ORDERS = {
 
 async def obey(order, *arguments):
     try:
-        report(order, await ORDERS[order](*arguments))
+        with describing_errors():
+            result = ORDERS[order](*arguments)
+            report(order, await result if inspect.isawaitable(result) else result)
     except SimpulError as error:
         report(order, {"error": error.code})
 

@@ -1,7 +1,8 @@
-"""A program in either language that runs the commands it is sent.
+"""A program for each client that runs the commands it is sent.
 
 An order is a line of JSON, `[name, *arguments]`. The program says `[name, result]` when it has carried it out, with
 `{"error": code}` for an error, and `held` or `began` when its work begins. Such work lasts until the order `open`.
+The event `raised` describes each error. The name localhost has the addresses 127.0.0.1 to 127.0.0.3.
 """
 
 import json
@@ -14,10 +15,14 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
-from tests.harness.support import wait_until
+from tests.harness.support import ROOT, wait_until
 
 _HERE = Path(__file__).parent
-COMMANDS = {"python": (sys.executable, "-P", _HERE / "driver.py"), "node": ("node", _HERE / "driver.mjs")}
+COMMANDS = {
+    "blocking": (sys.executable, "-P", _HERE / "blocking_driver.py"),
+    "async": (sys.executable, "-P", _HERE / "driver.py"),
+    "node": ("node", _HERE / "driver.mjs"),
+}
 
 
 class Program:
@@ -44,7 +49,7 @@ class Program:
 
 @contextmanager
 def program(language: str, urls: Sequence[str]) -> Iterator[Program]:
-    env = {**os.environ, "SIMPUL_URL": ",".join(urls)}
+    env = {**os.environ, "PYTHONPATH": str(ROOT), "SIMPUL_URL": ",".join(urls)}
     pipe = subprocess.PIPE
     with subprocess.Popen(COMMANDS[language], env=env, stdin=pipe, stdout=pipe, text=True) as process:
         running = Program(process)

@@ -1,14 +1,13 @@
-"""One table of faults for the Python and the TypeScript client. Both go through each at the same time."""
+"""One table of faults and errors for blocking Python, async Python and TypeScript. All play each row at once."""
 
 import signal
 import threading
-import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack, closing
 
 import pytest
 
+from tests.client.transport.scripted_server import response
 from tests.cluster.raft_cluster import kill
 from tests.harness.leases import expire_deliveries
 from tests.harness.support import (
@@ -19,73 +18,10 @@ from tests.harness.support import (
     shared_cluster,
     wait_until,
 )
+from tests.node import error_scenarios
 from tests.node.package import built
-from tests.node.programs import COMMANDS, Program, program
-from tests.node.ways import Ways
-
-LONG_MS = 600_000
-"""Each lease and visibility timeout. A scenario moves the clock of the client, or ends a delivery in Redis."""
-RENEWAL_DUE_MS, UNSAFE_MS = LONG_MS // 3, LONG_MS * 4 // 5
-
-
-class Stage:
-    """What one client has to itself: its ways to the nodes, and a name for its lock, topic or key."""
-
-    def __init__(self, language: str, name: str, nodes: list[NodeProcess], redis: RedisServer, both) -> None:
-        self.language, self.name, self.redis = language, f"{name}-{language}", redis
-        self.first, self.other = nodes[0], nodes[-1]
-        """The node that the client asks first, and one that stays well."""
-        self._both = both
-        self.stack = ExitStack()
-        self.ways = self.stack.enter_context(closing(Ways([node.port for node in nodes])))
-
-    def start(self, language: str = "") -> Program:
-        return self.stack.enter_context(program(language or self.language, self.ways.urls))
-
-    def worker(self, concurrency: int = 1) -> Program:
-        started = self.start()
-        started.send("work", self.name, LONG_MS, concurrency)
-        return started
-
-    def once_for_both(self, fault: Callable[[], object]) -> None:
-        if self._both.wait() == 0:
-            fault()
-        self._both.wait()
-
-    def publish(self, job: str, *args: object, task: str = "act", **fields: object) -> None:
-        data = {"task": task, "args": args}
-        self.other.ok("/queue/publish", topic=self.name, id=job, data=data, keep_finished_ms=LONG_MS, **fields)
-
-    def job(self, job: str, wait_ms: int = 0) -> dict:
-        return self.other.ok("/queue/find", topic=self.name, id=job, wait_ms=wait_ms)
-
-    def end_of(self, job: str) -> tuple[str, int]:
-        found = self.job(job, 50_000)
-        return found["state"], found["attempts"]
-
-    def topic(self) -> dict:
-        return self.other.get(f"/queue/{self.name}").json
-
-    def lock(self) -> dict:
-        return self.other.get(f"/lock/{self.name}").json
-
-    def workers(self) -> list[dict]:
-        return self.other.get(f"/workers?topic={self.name}").json["workers"]
-
-    def wait_for_extension(self, job: str, before: dict) -> None:
-        wait_until(lambda: self.job(job)["until_ms"] > before["until_ms"], f"an extension of {job}")
-
-    def lease_end(self, lock: str) -> tuple[float, float]:
-        """The earliest and the latest time at which the lease may end, by `time.monotonic`."""
-        sent_at = time.monotonic()
-        left_s = self.other.get(f"/lock/{lock}").json["holders"][0]["expires_in_ms"] / 1000
-        return sent_at + left_s - 0.001, time.monotonic() + left_s + 0.001
-
-    def wait_for_renewal(self, lock: str, before: tuple[float, float]) -> None:
-        wait_until(lambda: self.lease_end(lock)[0] > before[1], f"a renewal of {lock}")
-
-    def wait_for_requests(self, path: str, times: int) -> None:
-        wait_until(lambda: self.ways.requests.count(path) >= times, f"{times} times {path}")
+from tests.node.programs import COMMANDS
+from tests.node.stage import LONG_MS, RENEWAL_DUE_MS, UNSAFE_MS, Stage
 
 
 def a_request_whose_response_is_lost_is_repeated_and_executed_once(stage: Stage) -> None:
@@ -118,7 +54,7 @@ def a_lock_and_a_job_are_renewed_after_the_death_of_their_node(stage: Stage) -> 
     token, _ = client.expect("held"), client.expect("began")
     lease_end = stage.lease_end(stage.name)
     wait_until(lambda: stage.job("j").get("progress"), "the extension that carries its progress")
-    stage.once_for_both(lambda: kill(stage.first))
+    stage.once_for_all(lambda: kill(stage.first))
     delivered = stage.job("j")
     client.do("advance", RENEWAL_DUE_MS)
     stage.wait_for_extension("j", delivered)
@@ -139,7 +75,7 @@ def a_node_that_hangs_costs_no_lock_and_no_wait_for_one(stage: Stage) -> None:
     lease_end = stage.lease_end(kept)
     client.send("hold", stage.name, LONG_MS)
     wait_until(lambda: stage.lock()["waiters"], "the client to wait")
-    stage.once_for_both(lambda: stage.first.signal(signal.SIGSTOP))
+    stage.once_for_all(lambda: stage.first.signal(signal.SIGSTOP))
     client.do("advance", RENEWAL_DUE_MS)
     stage.other.ok("/lock/release", **before)
     stage.wait_for_renewal(kept, lease_end)
@@ -151,10 +87,10 @@ def a_node_that_hangs_costs_no_lock_and_no_wait_for_one(stage: Stage) -> None:
 def a_request_outlasts_a_redis_that_is_away_and_is_executed_once(stage: Stage) -> None:
     client = stage.start()
     assert client.do("increment", stage.name) == 1
-    stage.once_for_both(stage.redis.pause)
+    stage.once_for_all(stage.redis.pause)
     client.send("increment", stage.name)
     stage.wait_for_requests("/cache/increment", 3)
-    stage.once_for_both(stage.redis.resume)
+    stage.once_for_all(stage.redis.resume)
     assert client.expect("increment") == 2
     assert client.do("increment", stage.name) == 3
 
@@ -217,8 +153,11 @@ def a_job_that_fails_is_tried_again_after_a_pause_and_a_rejected_one_is_not(stag
     assert stage.topic()["errors"][-1]["error"].endswith("Error: not yet")
 
 
-def the_other_language_enqueues_follows_and_cancels_jobs(stage: Stage) -> None:
-    worker, caller = stage.worker(), stage.start(next(other for other in COMMANDS if other != stage.language))
+def another_client_enqueues_follows_and_cancels_jobs(stage: Stage) -> None:
+    worker, caller = (
+        stage.worker(),
+        stage.start({"node": "async", "async": "blocking", "blocking": "node"}[stage.language]),
+    )
     value = {"text": "é😀", "list": [1.5, None, True]}
     for args, kwargs in ((["return", value], {}), (["by keyword"], {"value": value})):
         assert caller.do("result", stage.name, caller.do("enqueue", stage.name, None, args, kwargs)) == value
@@ -295,7 +234,7 @@ def settings_and_schedules_are_declared_again_after_redis_was_emptied(stage: Sta
     program.do("configure", stage.name, {"max_deliveries": 3})
     program.do("schedule", stage.name)
     with stage.redis.client() as redis:
-        stage.once_for_both(redis.flushall)
+        stage.once_for_all(redis.flushall)
     wait_until(lambda: stage.other.get(f"/schedules?topic={stage.name}").json.get("schedules"), "the schedule")
 
     def are_settings_restored() -> bool:
@@ -305,9 +244,67 @@ def settings_and_schedules_are_declared_again_after_redis_was_emptied(stage: Sta
     wait_until(are_settings_restored, "the settings")
 
 
+def the_next_address_of_a_host_name_is_used_if_the_first_hangs_or_is_unavailable(stage: Stage) -> None:
+    unavailable = response(b'{"code":"store_unavailable","retry":"later"}', status="503 Service Unavailable")
+    for count, first_response in enumerate((unavailable, b""), 1):
+        stage.use_one_host_name()
+        stage.ways.first_response = first_response
+        assert stage.start().do("increment", stage.name) == count
+
+
+def a_release_with_an_unknown_outcome_is_repeated_by_the_next_call(stage: Stage) -> None:
+    client = stage.start()
+    for was_executed in (False, True):
+        client.do("acquire", stage.name, LONG_MS)
+        client.do("timeout", 100)
+        stage.ways.is_cut = True
+        releases = stage.ways.requests.count("/lock/release")
+        assert client.do("release", stage.name) is None
+        stage.wait_for_requests("/lock/release", releases + 1)
+        if was_executed:
+            stage.other.ok("/lock/release", resource=stage.name, owner="driver")
+        stage.ways.is_cut = False
+        client.do("timeout", 60_000)
+        assert client.do("release", stage.name) is None
+        assert not stage.lock()["holders"]
+
+
+def computed_values_are_stored_before_the_reads_of_a_burst_have_ended(stage: Stage) -> None:
+    assert stage.start().do("cached burst", stage.name, 400) is None
+    assert stage.ways.requests.index("/cache/put") < 390, "behind all reads, it would be among the last four"
+    assert stage.ways.requests.count("/cache/put") >= 400
+
+
+def ten_times_the_concurrent_children_cost_at_most_fifteen_times_the_bytes(stage: Stage) -> None:
+    """It counts only their own requests. How often the parent runs and reads its journal depends on timing."""
+    stage.worker()
+    sizes = []
+    for count in (10, 100):
+        stage.publish(f"of {count}", "children", ["return"] * count)
+        assert stage.end_of(f"of {count}") == ("done", 1)
+        sizes.append(stage.ways.sent_bytes.pop("/queue/children"))
+    assert sizes[1] <= 15 * sizes[0]
+
+
+def a_parent_of_concurrent_failed_children_can_be_redriven_on_new_and_old_nodes(stage: Stage) -> None:
+    worker = stage.worker()
+    for job in ("new", "old"):
+        stage.publish(job, "children", ["reject", "reject", "return"])
+        assert stage.end_of(job) == ("dead", 1)
+        stage.ways.rewrite = lambda data: data.replace(b"beside_on_demand", b"an_unknown_field")
+    worker.process.kill()
+    assert stage.other.ok("/queue/redrive", topic=stage.name, ids=["new", "old"])["redriven"] == 2
+
+
 SCENARIOS = (
+    *error_scenarios.SCENARIOS,
+    the_next_address_of_a_host_name_is_used_if_the_first_hangs_or_is_unavailable,
+    a_release_with_an_unknown_outcome_is_repeated_by_the_next_call,
+    computed_values_are_stored_before_the_reads_of_a_burst_have_ended,
+    ten_times_the_concurrent_children_cost_at_most_fifteen_times_the_bytes,
+    a_parent_of_concurrent_failed_children_can_be_redriven_on_new_and_old_nodes,
     a_request_whose_response_is_lost_is_repeated_and_executed_once,
-    the_other_language_enqueues_follows_and_cancels_jobs,
+    another_client_enqueues_follows_and_cancels_jobs,
     concurrent_publishes_share_requests_and_keep_their_order,
     a_holder_that_cannot_renew_stops_before_its_lease_ends,
     a_holder_whose_lock_is_taken_away_stops,
@@ -334,11 +331,11 @@ def world(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[list[NodeP
         yield nodes, redis
 
 
-def play_in_both_clients(scenario: Callable[[Stage], None], nodes: list[NodeProcess], redis: RedisServer) -> None:
-    both = threading.Barrier(len(COMMANDS), timeout=DEADLINE_S)
+def play_in_all_clients(scenario: Callable[[Stage], None], nodes: list[NodeProcess], redis: RedisServer) -> None:
+    barrier = threading.Barrier(len(COMMANDS), timeout=DEADLINE_S)
 
     def play(language: str) -> None:
-        stage = Stage(language, scenario.__name__, nodes, redis, both)
+        stage = Stage(language, scenario.__name__, nodes, redis, barrier)
         with stage.stack:
             scenario(stage)
 
@@ -359,7 +356,7 @@ def test_with_three_nodes(scenario: Callable[[Stage], None], world) -> None:
     # The leader stays well: how long an election takes is no matter of the clients.
     nodes = sorted(nodes, key=lambda node: node.get("/raft/state").json["role"] == "leader")
     try:
-        play_in_both_clients(scenario, nodes, redis)
+        play_in_all_clients(scenario, nodes, redis)
     finally:
         redis.resume()
         if nodes[0].process.poll() is None:

@@ -1,0 +1,98 @@
+"""Rows of test_faults.py: the same situation gives the same class of error with the same fields, in each client."""
+
+from unittest.mock import ANY
+
+from tests.node.programs import Program
+from tests.node.stage import LONG_MS, UNSAFE_MS, Stage
+
+_TYPESCRIPT_CLASSES = ("JobFailed", "StepFailed")
+"""Its other errors are a SimpulError with their code."""
+
+
+def expect_error(stage: Stage, client: Program, code: str, retry: str = "no", **fields: object) -> None:
+    name = code.title().replace("_", "")
+    if stage.language == "node" and name not in _TYPESCRIPT_CLASSES:
+        name = "SimpulError"
+    assert (raised := client.expect("raised")) == {"class": name, "code": code, "retry": retry, **fields}, raised
+
+
+def errors_of_locks(stage: Stage) -> None:
+    client, hold = stage.start(), {"resource": stage.name, "owner": "driver"}
+    stage.other.ok("/lock/acquire", resource=stage.name, owner="another", ttl_ms=LONG_MS)
+    client.do("acquire", stage.name, LONG_MS)
+    expect_error(stage, client, "lock_held", "later", resource=stage.name)
+    stage.other.ok("/lock/release", resource=stage.name, owner="another")
+
+    token = client.do("acquire", stage.name, LONG_MS)
+    client.do("release", stage.name)
+    client.do("check", stage.name)
+    expect_error(stage, client, "lock_lost", token=token, **hold)
+
+    token = client.do("acquire", stage.name, LONG_MS)
+    stage.other.ok("/lock/force-release", resource=stage.name, reason="it hangs")
+    client.do("release", stage.name)
+    expect_error(stage, client, "lock_lost", token=token, reason="it hangs", **hold)
+
+    token = client.do("acquire", stage.name, LONG_MS)
+    stage.ways.is_cut = True
+    client.do("advance", UNSAFE_MS + LONG_MS // 10)
+    for order in ("check", "release"):
+        client.do(order, stage.name)
+        expect_error(stage, client, "lock_lost", token=token, **hold)
+
+
+def errors_of_results(stage: Stage) -> None:
+    client = stage.start()
+    stage.publish("j", "return")
+    client.do("result", stage.name, "unknown")
+    expect_error(stage, client, "message_unknown", topic=stage.name, id="unknown")
+    client.do("result now", stage.name, "j")
+    expect_error(stage, client, "job_pending", "later", state="ready")
+    client.do("cancel", stage.name, "j")
+    client.do("result", stage.name, "j")
+    expect_error(stage, client, "job_cancelled")
+    stage.publish("late", "return", ttl_ms=1)
+    client.do("result", stage.name, "late")
+    expect_error(stage, client, "job_failed", topic=stage.name, id="late", reason="expired")
+
+
+def errors_in_a_job_end_it_at_once_only_if_they_are_stored(stage: Stage) -> None:
+    stage.other.ok("/queue/settings", topic=stage.name, max_deliveries=2)
+    worker = stage.worker()
+    stage.publish("step", "step")
+    expect_error(stage, worker, "step_failed", step="charge", error="never", attempts=1)
+    stage.publish("parent", "children", ["reject"])
+    expect_error(stage, worker, "job_failed", topic=stage.name, id=ANY, reason="never")
+    stage.publish("rejected", "reject")
+    stage.end_of("rejected")
+    stage.publish("waiter", "result", "rejected")
+    expect_error(stage, worker, "job_failed", topic=stage.name, id="rejected", reason="never")
+    assert [stage.end_of(job) for job in ("step", "parent", "waiter")] == [("dead", 1), ("dead", 1), ("dead", 2)]
+
+
+def errors_of_requests(stage: Stage) -> None:
+    client = stage.start()
+    client.do("increment", "k" * 1000)
+    expect_error(stage, client, "field_invalid", field="key", reason=ANY)
+    client.do("configure", stage.name, {"max_length": 1})
+    for job in ("fits", "does not fit"):
+        client.do("enqueue", stage.name, job, [], {})
+    expect_error(stage, client, "topic_full", "later", topic=stage.name)
+
+    stage.ways.is_cut = True
+    client.do("timeout", 100)
+    client.do("increment", stage.name)
+    expect_error(stage, client, "no_answer", "same-id")
+    stage.ways.close()
+    client = stage.start()
+    client.do("timeout", 100)
+    client.do("increment", stage.name)
+    expect_error(stage, client, "no_answer", "later")
+
+
+SCENARIOS = (
+    errors_of_locks,
+    errors_of_results,
+    errors_in_a_job_end_it_at_once_only_if_they_are_stored,
+    errors_of_requests,
+)
