@@ -14,6 +14,7 @@ import msgspec
 from simpul import api_types
 from simpul.api_types import DELAY_S_MAX, STEPS_MAX, Step, StepsRequest, SuspendRequest
 from simpul.common.clock import steady_s
+from simpul.common.frozen_errors import PassingFrozenErrors
 from simpul.common.payload import decode
 from simpul.common.require_list import require_list
 from simpul.common.seconds import to_ms
@@ -102,13 +103,16 @@ class Journal:
         """The task is unknown, or its arguments do not fit. Raises Suspended if the job is left for another worker."""
         return self.misfits.on_call_error(error, self._load_once())
 
-    @contextmanager
-    def running(self, step: Activity) -> Iterator[None]:
+    def running(self, step: Activity) -> PassingFrozenErrors:
         """The call of a step's function. If that fails, the step may be tried again. Otherwise `store` or `conclude`
         must follow.
 
         Steps that start in this block are part of `step`, and nodes treat its writes as work that has begun.
         """
+        return PassingFrozenErrors(self._running(step))
+
+    @contextmanager
+    def _running(self, step: Activity) -> Iterator[None]:
         self.run.pitfalls.on_step_start(step.name)
         enclosing = enclosing_steps.set((*step.parents, step))
         was_in_step = in_step.set(step.kind == "step" or in_step.get())

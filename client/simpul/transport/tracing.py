@@ -13,6 +13,7 @@ from typing import Any, Protocol
 
 from simpul.api_types import MESSAGE_HEADERS_MAX
 from simpul.common.environment import environment_reader
+from simpul.common.frozen_errors import PassingFrozenErrors
 from simpul.error import SimpulError
 
 try:
@@ -111,7 +112,7 @@ def handling(message: Message) -> AbstractContextManager[Any]:
     """The span of a worker's function, linked to the span of the publish."""
     if not is_on():
         return _NO_SPAN
-    return _span(
+    span = _span(
         f"process {message.topic}",
         kind=trace.SpanKind.CONSUMER,
         links=_links(message.headers),
@@ -124,6 +125,7 @@ def handling(message: Message) -> AbstractContextManager[Any]:
             "messaging.simpul.attempt": message.attempt,
         },
     )
+    return PassingFrozenErrors(span)
 
 
 def contexts_of(messages: Iterable[Message]) -> tuple[str, ...]:

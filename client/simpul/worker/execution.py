@@ -13,6 +13,7 @@ from contextvars import Context, copy_context
 import msgspec
 
 from simpul.common.flask_context import warn_of_shared_flask_context
+from simpul.common.frozen_errors import PassingFrozenErrors
 from simpul.common.function_checks import finished
 from simpul.common.tracebacks import free_locals
 from simpul.error import AlreadyDone, JobCancelled
@@ -60,7 +61,7 @@ def _run(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
                 with job._run, ExitStack() as stack:
                     try:
                         for hook in hooks:
-                            stack.enter_context(hook(job))
+                            stack.enter_context(PassingFrozenErrors(hook(job)))
                         result = _call(worker, job)
                     finally:
                         _keep_context(attempt)
@@ -118,9 +119,9 @@ async def _run_async(worker: RegisteredWorker, attempt: Attempt) -> bytes | None
                     try:
                         for hook in hooks:
                             if isinstance(manager := hook(job), AbstractAsyncContextManager):
-                                await stack.enter_async_context(manager)
+                                await stack.enter_async_context(PassingFrozenErrors(manager))
                             else:
-                                stack.enter_context(manager)
+                                stack.enter_context(PassingFrozenErrors(manager))
                         result = await _call_async(worker, job)
                     finally:
                         _keep_context(attempt)
