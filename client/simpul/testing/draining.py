@@ -26,7 +26,7 @@ from simpul.steps.children import ChildCalls
 from simpul.steps.retrying import LONG_BACKOFF_S
 from simpul.transport.call import Call, Flow
 from simpul.worker import task_schedules
-from simpul.worker.execution import run, start_async
+from simpul.worker.execution import result_or_raise, run, start_async
 from simpul.worker.registration import RegisteredWorker
 from simpul.worker.result_wait import NO_SLOT
 from simpul.worker.worker import Worker, running
@@ -121,7 +121,7 @@ class Drain:
             while messages := await worker.topic.consume():
                 attempt = _DrainedAttempt(messages[0], self._policy)
                 try:
-                    result = await start_async(worker, attempt)
+                    result = result_or_raise(await start_async(worker, attempt))
                 except Exception as error:
                     await worker.topic._client._run(self._policy.settling(attempt, error))
                     if self._policy.is_raised(attempt, error):

@@ -31,6 +31,8 @@ from simpul.worker.registration import RegisteredWorker
 
 Outcome = bytes | Failure | None
 """How an attempt has ended: with a task's result as JSON, with a failure, or successfully without a result."""
+Returned = bytes | Retry | Reject | JobCancelled | None
+"""What the asyncio task of an attempt returns. If it raised these errors, Sentry would report them as unhandled."""
 
 UNKNOWN_TASK_DELAYS_S = (1.0, 3.0, 7.0, 15.0)
 """The delays after the first attempts of a job whose task is unknown. During a deploy, another worker may have it."""
@@ -95,17 +97,27 @@ def _call(worker: RegisteredWorker, job: RunningJob) -> bytes | None:
     return None
 
 
-def start_async(
-    worker: RegisteredWorker, attempt: Attempt, context: Context | None = None
-) -> asyncio.Task[bytes | None]:
-    """`run` for an async function. The task gets a copy of `context`, by default of the current one."""
-    run_async = _run_async_logged if job_log.isEnabledFor(logging.DEBUG) else _run_async
-    return asyncio.create_task(run_async(worker, attempt), context=None if context is None else context.copy())
+def start_async(worker: RegisteredWorker, attempt: Attempt, context: Context | None = None) -> asyncio.Task[Returned]:
+    """`run` for an async function; pass the task's result to `result_or_raise`. The task gets a copy of `context`, by
+    default of the current one.
+    """
+    return asyncio.create_task(_run_task(worker, attempt), context=None if context is None else context.copy())
 
 
-async def _run_async_logged(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
-    with logging_attempt(attempt):
+def result_or_raise(returned: Returned) -> bytes | None:
+    if isinstance(returned, Exception):
+        raise returned
+    return returned
+
+
+async def _run_task(worker: RegisteredWorker, attempt: Attempt) -> Returned:
+    try:
+        if job_log.isEnabledFor(logging.DEBUG):
+            with logging_attempt(attempt):
+                return await _run_async(worker, attempt)
         return await _run_async(worker, attempt)
+    except (Retry, Reject, JobCancelled) as decision:
+        return decision
 
 
 async def _run_async(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:

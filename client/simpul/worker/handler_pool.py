@@ -23,7 +23,16 @@ from simpul.error import TimeLimitExceeded
 from simpul.queue.failure import Failure, described, encodable
 from simpul.queue.message import in_job_context
 from simpul.worker.delivery import Delivery
-from simpul.worker.execution import Outcome, log_failed, logged_failure, release, run, start_async
+from simpul.worker.execution import (
+    Outcome,
+    Returned,
+    log_failed,
+    logged_failure,
+    release,
+    result_or_raise,
+    run,
+    start_async,
+)
 from simpul.worker.registration import RegisteredWorker
 
 _log = logging.getLogger("simpul")
@@ -87,7 +96,7 @@ class Tasks(HandlerPool):
         self._context = copy_context()
         self._is_over = False
         self._waiting: deque[Delivery] = deque()
-        self._running: dict[Delivery, asyncio.Task[bytes | None]] = {}
+        self._running: dict[Delivery, asyncio.Task[Returned]] = {}
 
     def begin(self, delivery: Delivery) -> None:
         if len(self._running) >= self._worker.options.concurrency:
@@ -110,13 +119,13 @@ class Tasks(HandlerPool):
         for task in self._running.values():
             task.cancel()
 
-    def _on_done(self, delivery: Delivery, task: asyncio.Task[bytes | None]) -> None:
+    def _on_done(self, delivery: Delivery, task: asyncio.Task[Returned]) -> None:
         del self._running[delivery]
         if self._is_over:
             return
         outcome: Outcome
         try:
-            outcome = task.result()
+            outcome = result_or_raise(task.result())
         except asyncio.CancelledError as error:
             # Without an interruption, the function itself has raised this.
             outcome = logged_failure(delivery, (delivery.interruption or error).with_traceback(error.__traceback__))

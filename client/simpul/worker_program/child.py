@@ -21,7 +21,7 @@ from simpul.error import JobCancelled, TimeLimitExceeded
 from simpul.queue import settling
 from simpul.queue.failure import Failure
 from simpul.queue.message import Attempt, Delivered, cancelled
-from simpul.worker.execution import Outcome, logged_failure, release, run, start_async
+from simpul.worker.execution import Outcome, Returned, logged_failure, release, result_or_raise, run, start_async
 from simpul.worker.registration import RegisteredWorker
 from simpul.worker_program import frames
 from simpul.worker_program.frames import READ_BYTES, Ended, Frame, Reader, Work
@@ -131,7 +131,7 @@ def _handle(
     attempt.time_limit_s = worker.time_limit_of(attempt)
     outcome: Outcome
     try:
-        outcome = run(worker, attempt) if loop is None else loop.run(_until_cancelled(worker, attempt))
+        outcome = run(worker, attempt) if loop is None else result_or_raise(loop.run(_until_cancelled(worker, attempt)))
     except BaseException as error:
         if attempt.is_forked:
             raise
@@ -152,7 +152,7 @@ def _handle(
     return ended
 
 
-async def _until_cancelled(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
+async def _until_cancelled(worker: RegisteredWorker, attempt: Attempt) -> Returned:
     task = start_async(worker, attempt)
     while not task.done() and attempt.poll_interruption() is None:
         await asyncio.wait([task], timeout=_POLL_EVERY_S)

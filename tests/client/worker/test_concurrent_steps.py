@@ -14,7 +14,7 @@ from simpul.errors import FieldUnknown
 from simpul.queue.message import Attempt
 from simpul.steps.waits import Waiters
 from simpul.transport.call import Call, Reply
-from simpul.worker.execution import run, start_async
+from simpul.worker.execution import result_or_raise, run, start_async
 
 Name = Callable[[], str]
 
@@ -27,7 +27,7 @@ async def run_and_replay(client: Any, topic: str, function: Any) -> list[Any]:
         return [json.loads(await asyncio.to_thread(run, client._workers[-1], attempt) or b"") for _ in range(2)]
     await client.task(topic, name="job")(function).enqueue()
     attempt = Attempt((await client.topic(topic).consume())[0], "worker")
-    return [json.loads(await start_async(client._workers[-1], attempt) or b"") for _ in range(2)]
+    return [json.loads(result_or_raise(await start_async(client._workers[-1], attempt)) or b"") for _ in range(2)]
 
 
 async def echo(value: Any) -> Any:
