@@ -30,7 +30,10 @@ export class SimpulError extends Error {
   }
 }
 
-/** The stored last failure of a step of `retrying`. Uncaught, it makes the job a dead letter at once. */
+/**
+ * The stored last failure of a step of `retrying`. Uncaught, it makes the job a dead letter at once.
+ * Branch on `errorType`, not on `cause`: only the run in which the step failed has the original error.
+ */
 export class StepFailed extends SimpulError {
   override readonly name = "StepFailed";
 
