@@ -13388,7 +13388,7 @@ components:
           additionalProperties:
             type: string
           description: 'Headers: strings by name, next to the payload. `simpul-journal` repeats parts of `journal` for older
-            clients, and an import removes it.'
+            clients, and `simpul-saga` has the job''s place in its saga. An import removes both.'
         expires_ms:
           type: integer
           minimum: 1
@@ -16462,6 +16462,9 @@ components:
         refused:
           type: string
           description: Code of the error for which the remaining children are published later, such as `topic_full`.
+        blocked:
+          $ref: '#/components/schemas/BlockedChild'
+          description: Given from a minute after the first request on, if a child may be in a deadlock. Log a warning.
         needs_beside:
           type: boolean
           description: A child has failed. Send the request again, with `beside` in place of `beside_on_demand`.
@@ -16640,6 +16643,23 @@ components:
       required:
       - index
       - state
+    BlockedChild:
+      type: object
+      description: A child that waits for an ordering key whose holder waits for children. They may be waiting for each other.
+      properties:
+        id:
+          type: string
+          description: Id of the child.
+        key:
+          type: string
+          description: Its ordering key.
+        holder:
+          type: string
+          description: Id of the job that holds the key, in the topic of the child.
+      required:
+      - id
+      - key
+      - holder
     NoMessage:
       type: object
       description: The queue has no message for you at the moment.
@@ -16794,7 +16814,7 @@ components:
           additionalProperties:
             type: string
           description: 'Headers: strings by name, next to the payload. `simpul-journal` repeats parts of `journal` for older
-            clients, and an import removes it.'
+            clients, and `simpul-saga` has the job''s place in its saga. An import removes both.'
         expires_ms:
           type:
           - integer
@@ -17160,12 +17180,29 @@ components:
         journal_dropped:
           type: boolean
           description: Whether its journal was deleted when it was done, because Redis was nearly full.
+        awaits:
+          $ref: '#/components/schemas/AwaitedJob'
+          description: 'For a job in a saga that has ended, and for its waiting cleanups: a descendant or a cleanup that must
+            end before the family goes on. It may be some seconds out of date.'
       required:
       - id
       - message
       - state
       - ahead
       - now_ms
+    AwaitedJob:
+      type: object
+      description: A job that must end before its family goes on.
+      properties:
+        topic:
+          type: string
+          description: Its topic.
+        id:
+          type: string
+          description: Its id.
+      required:
+      - topic
+      - id
     FoundBatch:
       type: object
       description: A batch and the numbers of its members.
@@ -17658,8 +17695,8 @@ components:
         skipped:
           type: integer
           format: int64
-          description: Number of durable jobs that were skipped, because they can only be restarted. They count in `left`,
-            and not towards `max`. Given only if there are any.
+          description: Number of durable jobs that were skipped, because their work may be undone. They count in `left`, and
+            not towards `max`. Given only if there are any.
         skipped_jobs:
           type: array
           items:
@@ -17670,17 +17707,18 @@ components:
       - left
     SkippedJob:
       type: object
-      description: A dead letter that can be redriven only with `restart`.
+      description: A dead letter that a redrive has left as it is.
       properties:
         id:
           type: string
           description: Id of the dead letter.
         reason:
           type: string
-          description: '`cleanup_released` or `continued_after_failure`.'
+          description: '`cleanup_released` or `continued_after_failure`, which need `restart`; `cleanup_dead`, `job_restarted`
+            or `parent_undone`.'
         detail:
           type: string
-          description: The reason, for people.
+          description: The reason and what to do, for people.
       required:
       - id
       - reason
@@ -17973,6 +18011,9 @@ components:
           items:
             type: string
           description: Steps whose children have not ended. This run may suspend for them without /queue/children.
+        in_saga:
+          type: boolean
+          description: True if the job holds a cleanup, or if its parent was in a saga when it called the job.
       required:
       - steps
       - signals

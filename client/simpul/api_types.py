@@ -400,11 +400,18 @@ class Step(Struct, kw_only=True):
     nested: bool | None = None
 
 
+class BlockedChild(Struct, kw_only=True):
+    id: str
+    key: str
+    holder: str
+
+
 class ChildrenProgress(Struct, kw_only=True):
     step: Step
     next_offset: int | None = None
     check_in_ms: int | None = None
     refused: str | None = None
+    blocked: BlockedChild | None = None
     needs_beside: bool | None = None
 
 
@@ -572,6 +579,11 @@ class FindRequest(Request):
     wait_ms: int | None = None
 
 
+class AwaitedJob(Struct, kw_only=True):
+    topic: str
+    id: str
+
+
 class Found(Struct, kw_only=True):
     id: str
     message: Message
@@ -595,6 +607,7 @@ class Found(Struct, kw_only=True):
     progress: Raw | UnsetType = UNSET
     journal: Journal | None = None
     journal_dropped: bool | None = None
+    awaits: AwaitedJob | None = None
 
 
 class FindBatchRequest(Request):
@@ -1154,6 +1167,7 @@ class RunJournal(Struct, kw_only=True):
     postpone_ms: int | None = None
     now_ms: int | None = None
     still_waiting: list[str] | None = None
+    in_saga: bool | None = None
 
 
 class SubscribeRequest(Request):

@@ -39,6 +39,8 @@ ESSENTIAL = {
     *("lock.renew_session", "queue.due_topics", "queue.process_due", "queue.release_reserves", "queue.renew_session"),
     *("queue.sweep_reserving", "cache.evict"),
     *("queue.check_parent", "queue.collect_children", "queue.release_children", "queue.schedule_check"),
+    "queue.advance_wind_down",
+    "queue.stop_children",
 }
 """Background work that must pass."""
 DISPENSABLE = {

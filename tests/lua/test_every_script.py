@@ -166,6 +166,13 @@ LINES: dict[str, Callable[[Runner], Reply]] = {
     "queue.release_children": lambda run: run.call("queue.release_children", "topic", stem="c", first=0, last=0),
     "queue.check_parent": lambda run: run.call("queue.check_parent", "topic", id="m1", name="c", check="\0c"),
     "queue.schedule_check": lambda run: run.call("queue.schedule_check", "topic", check="\0c"),
+    "queue.stop_children": lambda run: run.call(
+        "queue.stop_children", "topic", stem="c", topic_name="topic", parent="p", count=1, offset=0
+    ),
+    "queue.advance_wind_down": lambda run: run.call(
+        "queue.advance_wind_down", "topic", id="m1", revision=1, claimed_until=1, progress=b"\x80"
+    ),
+    "queue.find_blocked_child": lambda run: run.call("queue.find_blocked_child", "topic", stem="c", offset=0),
     "queue.admit": lambda run: run.call("queue.admit", "topic", **bare("m1")),
     "queue.drop_journals": lambda run: run.call("queue.drop_journals", "topic", bytes_max=1, items=[{"id": "m1"}]),
     "queue.release_reserves": lambda run: run.call("queue.release_reserves", "topic"),

@@ -251,9 +251,9 @@ _in_lua("jobs: a result is not stored", job=before("end_job", "result = nil"))
 _in_lua("jobs: a result goes before its time", job=text("(now_ms + keep_ms) / 1000", "now_ms / 1000"))
 _in_lua("jobs: an end is not announced", job=text('"e" .. queue.ready', '"" .. queue.ready'))
 _in_lua("jobs: a cancelled message is requeued", job=function("is_cancelled", "return false"))
-_in_lua("jobs: a batch does not wait for its last member", job=text("batch.pending > 0", "batch.pending > 1"))
-_in_lua("jobs: a batch is never followed", job=text("batch.pending > 0", "batch.pending >= 0"))
-_in_lua("jobs: a batch is followed twice", job=text("make_ready_from_now(queue, id, priority)", r"\0 \0"))
+_in_lua("jobs: a batch does not wait for its last member", batches=text("batch.pending > 0", "batch.pending > 1"))
+_in_lua("jobs: a batch is never followed", batches=text("batch.pending > 0", "batch.pending >= 0"))
+_in_lua("jobs: a batch is followed twice", batches=text("make_ready_from_now(queue, id, priority)", r"\0 \0"))
 _in_lua(
     "jobs: a dead member has not failed", job=text('how == "done" and 0', '(how == "done" or how == "buried") and 0')
 )
@@ -264,13 +264,13 @@ _in_lua("jobs: a time of delivery means now", store=text("< 0 and -delay_ms", "<
 
 @_known_bug("jobs: a cancel is not announced")
 def _silent_cancel() -> None:
-    replace_in_lua({"queue/jobs/cancel": text("notify_cancel(queue, consumer)", 'notify_cancel(queue, "")')})
+    replace_in_lua({"queue/lib/delivery/ending": text("notify_cancel(queue, consumer)", 'notify_cancel(queue, "")')})
 
 
 @_known_bug("jobs: a cancel frees the key of a running message")
 def _frees_key() -> None:
-    frees = r"\0 release_key_slot(queue, (select(3, attributes_of_delivery(delivered))))"
-    replace_in_lua({"queue/jobs/cancel": text("mark_jobs(queue)", frees)})
+    frees = r"\0 release_key_slot(queue, (select(3, attributes_of(read_record(queue, id)))))"
+    replace_in_lua({"queue/lib/delivery/ending": text("mark_jobs(queue)", frees)})
 
 
 @_known_bug("jobs: an extension does not report a cancel")

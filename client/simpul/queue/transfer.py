@@ -7,9 +7,9 @@
     end             the number of messages; without this line the file is cut off
 
 Format 2 adds the `journal` of durable jobs and the `coalesce` of schedules. Format 3 adds waits for one of several
-signals. Format 4 adds cleanups, failed steps and child jobs. Format 5 marks nested steps. An export is a stream, so it
-may begin in format 1, and another line with `simpul_export` raises the format before the first job that needs it. A
-file without them stays readable for earlier releases.
+signals. Format 4 adds cleanups, failed steps and child jobs. Format 5 adds nested steps and the header `simpul-saga`.
+An export is a stream, so it may begin in format 1, and another line with `simpul_export` raises the format before the
+first job that needs it. A file without them stays readable for earlier releases.
 
 A payload with line breaks has spaces in their place, and `exact` has the whole line as it would be with them.
 """
@@ -213,7 +213,7 @@ def _export_queue(
 
 def _format_of(message: api_types.ExportedMessage) -> int:
     journal = message.journal
-    if journal and any(step.nested for step in journal.steps):
+    if "simpul-saga" in (message.headers or ()) or (journal and any(step.nested for step in journal.steps)):
         return LATEST_FORMAT
     if "cleanup-cause" in (message.headers or ()):  # earlier releases would run the cleanups of a job all at once
         return _FORMAT_WITH_CLEANUPS

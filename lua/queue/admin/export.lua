@@ -8,13 +8,16 @@
 --   place=0: its score; in the list of ready messages, its position from 1
 -- Replies:
 --   OK more member:bytes place:text now_ms? messages[id:text score:text record:bytes expires_at:digits delivered:bytes reason:text
---     has_turn follows_batch job:bytes result:bytes progress:bytes traceback:text journal?:bytes]: more = 1 if a page follows,
---     and the arguments for it. score: the time that belongs to the part. has_turn = 1 if the message is claimed or held back.
+--     has_turn follows_batch job:bytes result:bytes progress:bytes traceback:text journal?:bytes wind_down?:bytes]:
+--     more = 1 if a page follows, and the arguments for it. score: the time that belongs to the part.
+--     has_turn = 1 if the message is claimed or held back.
+--     wind_down: its own, or that of its job if it is the first cleanup that waits for it.
 --     The other values are described in queue/lib/storage/record; each may be empty
 -- Complexity: O(n log m) with n messages in a page, at most 100, and m messages of the queue; O(m / 100) to find a place in
 --   the list. Reads up to 1 MiB and one more message
 -- Retry: read-only
---- @use lib/clock, queue/lib/jobs/job, queue/lib/steps/journal, queue/lib/storage/record, queue/lib/storage/scores
+--- @use lib/clock, queue/lib/jobs/chain, queue/lib/jobs/job, queue/lib/steps/journal, queue/lib/storage/record
+--- @use queue/lib/storage/scores
 local part, last, place = ARGV.part, ARGV.member, ARGV.place
 local page_max, scan_max, bytes_max = 100, 1000, 1048576
 local sets = {
@@ -82,6 +85,12 @@ local function is_elsewhere(id)
   return is_finished(KEYS.messages, id) or redis.call("HEXISTS", KEYS.messages, place_field .. id) == 1
 end
 
+local function wind_down_of(id, member)
+  local owner = part == "waiting" and chain_owner(member)
+  local is_first = owner and redis.call("ZLEXCOUNT", KEYS.ordering_queue, (ordering_range(chain_field .. owner)), "(" .. member) == 0
+  return redis.call("HGET", KEYS.messages, wind_down_field .. (is_first and owner or id))
+end
+
 local reply, bytes = { OK, #found == 2 * page_max and 1 or 0, last, place, redis_now_ms() }, 0
 for at = 1, #found, 2 do
   local member, score = found[at], found[at + 1]
@@ -98,13 +107,14 @@ for at = 1, #found, 2 do
   if record and not is_elsewhere(id) then
     local _, expires_at = attributes_of(record)
     local journal = read_journal(KEYS.messages, id)
+    local wind_down = job and wind_down_of(id, member) or ""
     local follows_batch = part == "waiting" and string.sub(ordering_member_key(member), 1, 1) == batch_field
     record = record .. (KEYS.shared and (redis.call("HGET", KEYS.shared, id) or "null") or "")
-    bytes = bytes + #record + #(result or "") + #(progress or "") + #(traceback or "") + #(journal or "")
+    bytes = bytes + #record + #(result or "") + #(progress or "") + #(traceback or "") + #(journal or "") + #wind_down
     for _, value in ipairs({
       id, part == "finished" and string.format("%.0f", score - finished_band) or score, record,
       string.format("%.0f", expires_at), delivered or "", without_claim(reason), reason and 1 or 0, follows_batch and 1 or 0,
-      job or "", result or "", progress or "", traceback or "", journal or "",
+      job or "", result or "", progress or "", traceback or "", journal or "", wind_down,
     }) do
       reply[#reply + 1] = value
     end

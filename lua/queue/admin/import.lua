@@ -8,16 +8,17 @@
 --   messages: packed, each by name: id, data, state (ready, delayed, dead or finished), published_ms, priority, expires_at,
 --     key, headers; at_ms: when it is due, when it died, or until when it is kept. If it has them: attempts, consumer,
 --     delivered_ms, error; reason, traceback, job, result, progress, journal as in queue/lib/storage/record
+--     wind_down: its groups, undoes and key, and the id of its job (see queue/lib/jobs/wind_down)
 --   reserves?: as in queue.publish; queue.release_reserves can take them away again
 -- Replies:
 --   OK stored[]: for each message 1; 0 when it is there already; -1 when another message has its id; -2 when it has expired.
 --     At the read budget only the first ones have a value: call again for the others
 -- Complexity: O(n log m) with n messages, at most 100, and m messages of the queue
 --- @use lib/idempotency, limits, queue/lib/delivery/ending, queue/lib/delivery/waiting_consumers, queue/lib/jobs/chain
---- @use queue/lib/jobs/cleanup, queue/lib/jobs/cleanup_entry, queue/lib/steps/journal, queue/lib/storage/due
---- @use queue/lib/storage/headers, queue/lib/storage/import_reserves, queue/lib/storage/memory_reserve, queue/lib/storage/message
---- @use queue/lib/storage/queue, queue/lib/storage/read_budget, queue/lib/storage/record, queue/lib/storage/scores
---- @use queue/lib/storage/shared_payloads
+--- @use queue/lib/jobs/cleanup, queue/lib/jobs/cleanup_entry, queue/lib/jobs/wind_down, queue/lib/steps/journal
+--- @use queue/lib/storage/due, queue/lib/storage/headers, queue/lib/storage/import_reserves, queue/lib/storage/memory_reserve
+--- @use queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/read_budget, queue/lib/storage/record
+--- @use queue/lib/storage/scores, queue/lib/storage/shared_payloads
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
@@ -41,8 +42,10 @@ local function end_outdated(job_id, cleanup_id, cause)
     return
   end
   if holds_cleanup(count_read(queue, (read_journal(queue.messages, job_id))), cleanup_id) then
-    release_cleanups(queue, job_id, cause)
+    local _, _, key = attributes_of(read_record(queue, job_id))
+    end_saga_run(queue, job_id, job, cause, "")
     discard(queue, job_id, "removed")
+    adjust_imported_wind_down(queue, job_id, key)
   end
 end
 
@@ -97,13 +100,21 @@ local function write_fields(message)
   end
 end
 
+local function restore_wind_down(wind_down)
+  mark_jobs(queue)
+  begin_wind_down(queue, wind_down.id, wind_down.groups, wind_down.undoes)
+  adjust_imported_wind_down(queue, wind_down.id, wind_down.key)
+end
+
 local function set_state(message)
   local id, state, ends_at = message.id, message.state, end_of(message)
   local cleanup_of = restore_cleanup_marks(queue, id, message.headers, message.journal or "")
   if state == "dead" then
     redis.call("ZADD", queue.dead, message.at_ms, id)
-    if has_cleanup(message.journal or "", "held") then
-      release_cleanups(queue, id, "dead")
+    local job = read_packed(queue.messages, job_field .. id)
+    if job.has_cleanups or job.in_saga and next(job.children or {}) then
+      end_saga_run(queue, id, job, "dead", "")
+      adjust_imported_wind_down(queue, id, job.has_cleanups and message.key or "")
     end
     ends_at = queue.config.dead_letter_topic and queue.now_ms or ends_at
   elseif ends_at > 0 then
@@ -138,6 +149,9 @@ for at, message in ipairs(cmsgpack.unpack(ARGV.messages)) do
   if reply[at + 1] == 1 then
     mark_special(queue)
     write_fields(message)
+    if message.wind_down then
+      restore_wind_down(message.wind_down)
+    end
     set_state(message)
   end
 end

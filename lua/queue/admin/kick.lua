@@ -1,7 +1,7 @@
 --- queue.kick: make dead letters or delayed messages ready.
 -- Promises: a dead letter starts again with no deliveries and no expiry; a delayed message keeps its number of deliveries.
 --   Messages with an ordering key go to the end of the key's queue. A dead letter that is being moved to another topic stays.
---   So does a job that cannot resume, unless it is restarted. A restarted job waits for its released cleanups.
+--   So does a job that may not run again (see queue/lib/jobs/redrive). A restarted job waits for its released cleanups.
 -- KEYS: fence outcome queue
 -- ARGV:
 --   state: dead or delayed
@@ -30,16 +30,14 @@ local from = are_dead and queue.dead or queue.delayed
 local unresumable = {}
 
 -- Prepares the journal of a dead letter for its next run. Returns false if the job cannot resume.
-local function prepare_journal(id)
-  if ARGV.restart == "1" then
-    forget_run(queue, id)
-    return true
-  end
-  local stored = count_read(queue, (read_journal(messages, id)))
-  local text, reason = journal_to_resume(stored)
+local function prepare_journal(id, job)
+  local stored, restarts = count_read(queue, (read_journal(messages, id))), ARGV.restart == "1"
+  local text, reason = journal_after_redrive(queue, job, stored, restarts)
   if not text then
     unresumable[#unresumable + 1] = id
     unresumable[#unresumable + 1] = reason
+  elseif restarts then
+    forget_run(queue, id, job, stored)
   elseif text ~= stored then
     replace_journal(queue, id, text)
   end
@@ -59,7 +57,7 @@ local function kick(id)
     return false
   end
   local job = are_dead and queue.config.has_jobs and read_packed(messages, job_field .. id)
-  if job and not prepare_journal(id) then
+  if job and not prepare_journal(id, job) then
     return false
   end
   redis.call("ZREM", from, id)

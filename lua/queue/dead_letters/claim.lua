@@ -53,10 +53,10 @@ local function examine(id, is_ready)
   if is_selected then
     record = record .. count_read(queue, queue.shared and (redis.call("HGET", queue.shared, id) or "null"))
     reason = is_ready and "redrive" or without_claim(reason)
-    local journal = count_read(queue, queue.config.has_jobs and ARGV.restart == "" and read_journal(messages, id))
+    local journal = count_read(queue, queue.config.has_jobs and read_journal(messages, id))
     local unresumable
-    if which ~= "dead" and journal ~= "" then
-      journal, unresumable = journal_to_resume(journal)
+    if which ~= "dead" and queue.config.has_jobs then
+      journal, unresumable = journal_after_redrive(queue, read_packed(messages, job_field .. id), journal, ARGV.restart == "1")
       limit = math.min(limit + (journal and 0 or 1), 100)
     end
     found[#found + 1] = {

@@ -5,12 +5,14 @@
 -- ARGV:
 --   claimed_until: end of the claim, from the reply of queue.claim
 --   has_moved?: 1 = the messages are in another topic now, empty = they are not
+--   restarted?: 1 = jobs have moved without their journals
 --   id+: id of a message
 -- Replies:
 --   OK ended: number of claims that ended
 -- Complexity: O(n log m) with n messages, at most 100, and m dead letters
---- @use lib/idempotency, queue/lib/delivery/ending, queue/lib/delivery/waiting_consumers, queue/lib/storage/due
---- @use queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/record
+--- @use lib/idempotency, queue/lib/delivery/ending, queue/lib/delivery/waiting_consumers, queue/lib/jobs/redrive
+--- @use queue/lib/steps/journal, queue/lib/storage/due, queue/lib/storage/message, queue/lib/storage/queue
+--- @use queue/lib/storage/record
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
@@ -32,6 +34,9 @@ for at = math.min(#ARGV, FIRST.id + 99), FIRST.id, -1 do
   local reason = redis.call("HGET", queue.messages, reason_field .. id)
   if reason and claimed_until(reason) == tonumber(ARGV.claimed_until) then
     if ARGV.has_moved == "1" and queue.config.has_jobs and redis.call("ZSCORE", queue.dead, id) then
+      if ARGV.restarted == "1" then
+        supersede_cleanups(queue, read_journal(queue.messages, id) or "")
+      end
       restore(id, reason)
       discard(queue, id, "dead")
     elseif ARGV.has_moved == "1" then

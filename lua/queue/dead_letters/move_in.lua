@@ -47,17 +47,17 @@ local function is_taken(name)
   return queues[1].shared and redis.call("HEXISTS", queues[1].shared, name) == 1
 end
 
--- A job that was kept when it moved away as a dead letter makes room for its return. Returns its own keep_ms, if it has one.
+-- A job that was kept when it moved away as a dead letter makes room for its return. Returns the table of its job_field.
 local function remove_moved_job(name)
-  local keep_ms
+  local moved
   for _, queue in ipairs(queues) do
     local job = queue.config.has_jobs and read_packed(queue.messages, job_field .. name)
     if job and job.state == "dead" then
-      keep_ms = job.keep_ms
+      moved = job
       end_message(queue, name, "removed", "")
     end
   end
-  return keep_ms
+  return moved
 end
 
 local new, present = {}, {}
@@ -85,8 +85,12 @@ local journals = ARGV.journals ~= "" and cmsgpack.unpack(ARGV.journals) or {}
 for _, at in ipairs(new) do
   local id, name, number = ARGV[at], ARGV[at + 1], (at - FIRST.id) / 3 + 1
   local own, journal = named_options(options[number]), journals[number] or ""
-  own.keep_ms = name ~= "" and remove_moved_job(name) or nil
+  local moved = name ~= "" and remove_moved_job(name) or {}
+  own.keep_ms = moved.keep_ms
   own.acquire = function(queue, stored_id, key)
+    if moved.in_saga then
+      redis.call("HSET", queue.messages, job_field .. stored_id, cmsgpack.pack({ keep_ms = moved.keep_ms, in_saga = true }))
+    end
     return acquire_slots(queue, stored_id, key, restore_cleanup_marks(queue, stored_id, own.headers, journal))
   end
   local known_as = name ~= "" and not is_taken(name) and name or id

@@ -2,6 +2,7 @@
 -- Promises: a job that has a step is always admitted. Of the others, each consumer gets one at a time: the next when the last has
 --   left flight, or when the queue has admitted none for a minute, because that job may be waiting for another. With `is_full`,
 --   the whole queue gets one at a time, and the next only when the last has ended. So at most one more journal grows.
+--   `is_full` does not apply to children and cleanups, because the last job may be their own.
 -- KEYS: fence admitted queue
 -- ARGV:
 --   id: of the message
@@ -12,13 +13,13 @@
 --   OK is_admitted: 1 = the job may begin, 0 = it should be postponed
 -- Complexity: O(b) with b bytes in the last page of the journal
 -- Retry: always safe
---- @use lib/memory, queue/lib/delivery/receipt, queue/lib/jobs/job, queue/lib/steps/journal_entry, queue/lib/steps/journal_pages
---- @use queue/lib/storage/queue, queue/lib/storage/record
+--- @use lib/memory, queue/lib/delivery/receipt, queue/lib/jobs/job, queue/lib/steps/children, queue/lib/steps/journal_entry
+--- @use queue/lib/steps/journal_pages, queue/lib/storage/queue, queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
 end
-local id, is_full, messages = ARGV.id, ARGV.is_full == "1", queue.messages
+local id, messages = ARGV.id, queue.messages
 local code, delivered = look_up_receipt(queue, id, ARGV.delivery, ARGV.generation, generation_of(ARGV.fence))
 if code ~= OK then
   return { code }
@@ -29,6 +30,7 @@ if journal.full.steps > 0 or next_entry(journal.last, step_section, 1) then
 end
 
 local stall_ms = 60000 -- see the promises
+local is_full = ARGV.is_full == "1" and not is_child_id(id) and not read_packed(messages, job_field .. id).cleanup_of
 -- No consumer has an empty name.
 local consumer = is_full and "" or consumer_of(delivered or "")
 local last = redis.call("HGET", KEYS.admitted, consumer) or id

@@ -1,5 +1,5 @@
 --- queue.drop_journals: delete the journals of jobs that are done, to free memory.
--- Promises: a job that may run again keeps its journal.
+-- Promises: a job that may run again keeps its journal. So does a parent in a saga, whose children may yet be undone.
 -- KEYS: fence queue
 -- ARGV:
 --   bytes_max: journals of up to this size stay
@@ -22,7 +22,7 @@ for at = FIRST.id, queue.config.has_jobs and #ARGV or 0 do
   end
   local id = ARGV[at]
   local job = read_packed(messages, job_field .. id)
-  local journal = job.state == "done" and open_journal(queue, id)
+  local journal = job.state == "done" and not (job.in_saga and job.children) and open_journal(queue, id)
   if journal and journal.full.bytes + #count_read(queue, journal.last) > tonumber(ARGV.bytes_max) then
     delete_journal(queue, id)
     job.is_journal_dropped, dropped = true, dropped + 1

@@ -22,7 +22,7 @@
 --   BATCH_CLOSED: the batch is closed
 --   FIELD_INVALID field:text: topic: it has subscriptions; then.id: the id of the message that follows is taken
 -- Complexity: O(n log m) with n messages, at most 1001, and m messages of the topic
---- @use lib/idempotency, queue/lib/delivery/waiting_consumers, queue/lib/jobs/job, queue/lib/publishing/options
+--- @use lib/idempotency, queue/lib/delivery/waiting_consumers, queue/lib/jobs/batches, queue/lib/publishing/options
 --- @use queue/lib/publishing/store, queue/lib/storage/due, queue/lib/storage/queue, queue/lib/storage/record
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 local name, field, stem = ARGV.name, batch_field .. ARGV.name, ARGV.stem ~= "" and ARGV.stem or nil

@@ -5,14 +5,17 @@
 --   id: of the message
 -- Replies:
 --   OK now_ms state:text ahead at_ms:digits delivered:bytes record:bytes reason:text traceback?:text job?:bytes result?:bytes
---     progress?:bytes is_kept? journal?:bytes: Redis time; the state: ready, delayed, inflight, waiting, dead or finished;
+--     progress?:bytes is_kept? journal?:bytes awaited_id?:text awaited_topic?:text: Redis time; the state:
+--     ready, delayed, inflight, waiting, dead or finished;
 --     ahead = number of messages before a ready one, or, for a waiting one, the messages of its ordering key that wait before
 --     it or hold a slot, or the pending members of its batch, -1 = not known; is_kept = 1 if it is kept after its end; the other
 --     fields as in queue.peek and queue/lib/storage/record
+--     The last two are those of awaited_job in queue/lib/jobs/wind_down
 --   MESSAGE_UNKNOWN: there is no such message
 -- Complexity: O(log m) with m messages; searches the first 1000 of the list of ready ones
 -- Retry: read-only
---- @use lib/clock, queue/lib/steps/journal, queue/lib/storage/queue, queue/lib/storage/record, queue/lib/storage/scores
+--- @use lib/clock, queue/lib/jobs/chain, queue/lib/jobs/wind_down, queue/lib/steps/journal, queue/lib/storage/queue
+--- @use queue/lib/storage/record, queue/lib/storage/scores
 local id, scan_max = ARGV.id, 1000
 local record, delivered, reason, place =
   unpack(redis.call("HMGET", KEYS.messages, id, delivery_field .. id, reason_field .. id, place_field .. id))
@@ -65,8 +68,13 @@ end
 local state, ahead, at_ms = locate()
 local config = with_settings({}, redis.call("GET", KEYS.settings)).config
 local keep_ms = job and cmsgpack.unpack(job).keep_ms or config.keep_finished_ms or 0
+local awaited_id, awaited_topic
+local owner = place and chain_owner(place) or id
+if redis.call("HEXISTS", KEYS.messages, chain_field .. owner) == 1 then
+  awaited_id, awaited_topic = awaited_job({ messages = KEYS.messages }, owner)
+end
 return {
   OK, redis_now_ms(), state, ahead, at_ms, delivered or "", record, without_claim(reason),
   traceback or "", job or "", result or "", progress or "", keep_ms > 0 and 1 or 0,
-  read_journal(KEYS.messages, id) or "",
+  read_journal(KEYS.messages, id) or "", awaited_id, awaited_topic,
 }

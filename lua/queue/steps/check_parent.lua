@@ -7,16 +7,24 @@
 --   check: of the children (see queue/lib/steps/child_checks)
 --   wakes?: 1 = wake the job
 -- Replies:
---   OK state:text: waiting, also for a dead letter; collected; or gone if the job has ended or was restarted
+--   OK state:text: waiting, also for a dead letter and during a wind-down; collected; or gone if the job has ended or was restarted
 -- Complexity: O(b + log m) with b bytes in the journal, about 1 MiB at most, and m delayed messages
 -- Retry: always safe
---- @use lib/memory, queue/lib/jobs/job, queue/lib/steps/child_checks, queue/lib/steps/journal_entry
+--- @use lib/memory, queue/lib/jobs/job, queue/lib/jobs/wind_down, queue/lib/steps/child_checks, queue/lib/steps/journal_entry
 --- @use queue/lib/steps/journal_pages, queue/lib/storage/due, queue/lib/storage/queue, queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
 end
 local id, now_ms = ARGV.id, queue.now_ms
+local wind_down = read_wind_down(queue, id)
+if wind_down and open_checks(wind_down)[ARGV.check] then
+  if ARGV.wakes == "1" then
+    ignore_maxmemory(queue.messages)
+    schedule_check(queue, wind_down_field .. id, now_ms)
+  end
+  return { OK, "waiting" }
+end
 local journal = open_journal(queue, id)
 local entry = find_step(journal, ARGV.name)
 if not entry or check_of_step(entry) ~= ARGV.check then

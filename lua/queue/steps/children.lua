@@ -11,12 +11,13 @@
 --   value: of its entry (see queue/lib/steps/journal_entry)
 --   nested?: 1 = the step runs inside another step
 -- Replies:
---   OK entry:bytes key:text is_cancelled: the step as it is stored, which may be of another kind; the job's
---     ordering key; 1 if its cancellation was requested
+--   OK entry:bytes key:text is_cancelled in_saga?: the step as it is stored, which may be of another kind; the job's
+--     ordering key; 1 if its cancellation was requested; 1 if it is in a saga
 -- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
 -- Retry: always safe
---- @use lib/memory, queue/lib/delivery/receipt, queue/lib/steps/child_checks, queue/lib/steps/journal_entry
---- @use queue/lib/steps/journal_failures, queue/lib/steps/journal_pages, queue/lib/storage/queue, queue/lib/storage/record
+--- @use lib/memory, queue/lib/delivery/receipt, queue/lib/jobs/wind_down, queue/lib/steps/child_checks, queue/lib/steps/children
+--- @use queue/lib/steps/journal_entry, queue/lib/steps/journal_failures, queue/lib/steps/journal_pages, queue/lib/storage/queue
+--- @use queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -53,4 +54,9 @@ if not is_open then
   schedule_check(queue, check, now_ms)
 end
 local _, _, key = attributes_of_delivery(delivered or "")
-return { OK, entry, key, job.is_cancelled and 1 or 0 }
+if key ~= "" and next(job.children) then
+  redis.call("HSET", queue.messages, key_holder_field .. key, id)
+elseif key ~= "" then
+  forget_key_holder(queue, id, key)
+end
+return { OK, entry, key, job.is_cancelled and 1 or 0, is_in_saga(job) and 1 or 0 }

@@ -1,6 +1,6 @@
 --- queue.collect_children: read a page of the outcomes of a step's children.
 -- Promises: the first page is empty while a child is pending or unpublished. An unfinished child that its batch does not count,
---   because it was imported or redriven, becomes pending.
+--   because it was imported or redriven, becomes pending. A child is unfinished until it has settled (see queue/lib/jobs/wind_down).
 -- KEYS: fence queue
 -- ARGV:
 --   stem: of the children's ids
@@ -14,8 +14,8 @@
 --     unfinished, vanished, or how the child has ended
 -- Complexity: O(n) with n children, at most 200, within the read budget
 -- Retry: always safe
---- @use lib/memory, limits, queue/lib/steps/children, queue/lib/storage/queue, queue/lib/storage/read_budget
---- @use queue/lib/storage/record
+--- @use lib/memory, limits, queue/lib/jobs/batches, queue/lib/jobs/chain, queue/lib/steps/children, queue/lib/storage/queue
+--- @use queue/lib/storage/read_budget, queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -24,18 +24,15 @@ local stem, offset, count, messages = ARGV.stem, tonumber(ARGV.offset), tonumber
 local batch = read_children(queue, stem, ARGV.published)
 ignore_maxmemory(messages)
 
--- How a child has ended, or unfinished; and the table of its job_field.
-local function state_of_child(id)
-  if redis.call("HEXISTS", messages, id) == 0 then
-    return "vanished"
-  end
-  local job = read_packed(messages, job_field .. id)
-  return job.state or redis.call("ZSCORE", queue.dead, id) and "dead" or "unfinished", job
-end
-
 local function adopt_if_uncounted(id, state, job)
   if state == "unfinished" and (job[opened_at] ~= batch[opened_at] or job.is_counted) then
     adopt_child(queue, batch, stem, id, job)
+  end
+end
+
+local function keep_pending(id)
+  if defer_count(queue, id, { batch = stem, [opened_at] = batch[opened_at] }, 0) then
+    batch.pending = batch.pending + 1
   end
 end
 
@@ -52,7 +49,7 @@ end
 local function link_imported_child()
   if batch.check and offset < batch.positions then
     local id = child_id(stem, offset)
-    adopt_if_uncounted(id, state_of_child(id))
+    adopt_if_uncounted(id, state_of_child(queue, id))
     redis.call("HSET", messages, batch_field .. stem, cmsgpack.pack(batch))
   end
   return { OK, batch.positions }
@@ -66,8 +63,12 @@ local function collect_page()
       break
     end
     local id = child_id(stem, index)
-    local state, job = state_of_child(id)
+    local state, job = state_of_child(queue, id)
     adopt_if_uncounted(id, state, job)
+    if state ~= "unfinished" and is_unsettled(messages, id) then
+      keep_pending(id)
+      state = "unfinished"
+    end
     for _, value in ipairs(outcome_of(id, state)) do
       reply[#reply + 1] = value
     end

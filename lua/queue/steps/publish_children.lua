@@ -1,5 +1,6 @@
 --- queue.publish_children: publish the next children of a step, as many as the topic has room for.
 -- Promises: each position is published once, in order. No child is dropped to make room for its siblings.
+--   In its own full topic, a parent lends its place to one child at a time.
 -- KEYS: fence queue
 -- ARGV:
 --   stem: of the children's ids
@@ -12,13 +13,14 @@
 --   batch: an unused text, delay_ms and data of each message, packed
 --   options?: as in queue.publish
 --   reserves?: as in queue.publish
+--   in_saga?: 1 = the parent is in a saga
 -- Replies:
 --   OK published pending stored: how many children have been published, are unfinished, and were stored by this call
 --   FIELD_INVALID field:text: children_topic: it has subscriptions
 -- Complexity: O(n log m) with n messages, at most 1000, and m messages of the topic
 -- Retry: always safe
 --- @use limits, queue/lib/delivery/waiting_consumers, queue/lib/publishing/options, queue/lib/publishing/store
---- @use queue/lib/steps/children, queue/lib/storage/queue
+--- @use queue/lib/steps/children, queue/lib/storage/queue, queue/lib/storage/record
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if early_reply then
   return early_reply
@@ -39,7 +41,23 @@ end
 local function id_of(number)
   return child_id(stem, batch.positions + number - 1)
 end
+
+-- Returns whether the next child gets the place of its parent.
+local function borrow_place()
+  local parent_queue, parent_id = parse_parent(ARGV.parent)
+  local parent = parent_queue == ARGV.topic_name and read_packed(queue.messages, job_field .. parent_id) or {}
+  if not parent.children or parent.lent_to and state_of_child(queue, parent.lent_to) == "unfinished" then
+    return false
+  end
+  parent.lent_to = id_of(1)
+  redis.call("HSET", queue.messages, job_field .. parent_id, cmsgpack.pack(parent))
+  return true
+end
+
 local refusal, excess = admit(queue, count, id_of, {})
+if refusal and refusal[1] == TOPIC_FULL and borrow_place() then
+  refusal, excess = nil, 0
+end
 if refusal then
   return refusal
 end
@@ -50,7 +68,7 @@ drop_oldest(queue, excess)
 local options, pending_before = unpack_options(ARGV.options), batch.pending
 for number = repeated + 1, repeated + count do
   local id, own = id_of(number - repeated), named_options(options[number])
-  local job = { own_keep_ms = own.keep_ms }
+  local job = { own_keep_ms = own.keep_ms, in_saga = ARGV.in_saga == "1" or nil }
   own.keep_ms = keep_finished_ms_max
   if store(queue, id, messages[3 * number - 1], messages[3 * number], own, number) == 1 then
     adopt_child(queue, batch, stem, id, job)

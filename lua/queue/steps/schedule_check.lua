@@ -11,7 +11,7 @@
 -- Complexity: O(log m) with m messages of the topic
 -- Retry: always safe
 --- @use lib/memory, limits, queue/lib/steps/child_checks, queue/lib/steps/children, queue/lib/storage/due
---- @use queue/lib/storage/queue, queue/lib/storage/record, queue/lib/storage/scores
+--- @use queue/lib/storage/queue, queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -25,10 +25,8 @@ local function request_check()
   end
 end
 
--- Returns false if a check was asked for since the claim.
 local function end_claim()
-  local is_claimed = tonumber(redis.call("ZSCORE", queue.expiring, check)) == check_band + ARGV.claimed_until
-  return is_claimed and redis.call("ZREM", queue.expiring, check) == 1
+  return is_still_claimed(queue, check, ARGV.claimed_until) and redis.call("ZREM", queue.expiring, check) == 1
 end
 
 local function schedule_next_check()

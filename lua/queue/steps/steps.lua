@@ -6,10 +6,11 @@
 --   delivery: attempt and time of its delivery
 --   generation: generation of its delivery
 -- Replies:
---   OK journal:bytes now_ms?: see queue/lib/steps/journal_entry; Redis time
+--   OK journal:bytes now_ms? in_saga?: see queue/lib/steps/journal_entry; Redis time; 1 if its parent was in a saga
 -- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
 -- Retry: always safe
---- @use lib/memory, queue/lib/delivery/receipt, queue/lib/steps/journal, queue/lib/storage/queue, queue/lib/storage/record
+--- @use lib/memory, queue/lib/delivery/receipt, queue/lib/steps/children, queue/lib/steps/journal, queue/lib/storage/queue
+--- @use queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -24,4 +25,5 @@ if not journal then
   mark_jobs(queue)
   redis.call("HSET", queue.messages, journal_field .. ARGV.id, "")
 end
-return { OK, journal or "", queue.now_ms }
+local in_saga = is_child_id(ARGV.id) and read_packed(queue.messages, job_field .. ARGV.id).in_saga
+return { OK, journal or "", queue.now_ms, in_saga and 1 or nil }

@@ -10,9 +10,11 @@ from collections.abc import Sequence
 
 import msgspec
 
+from simpul_server.duties.wind_downs import check_wind_down
 from simpul_server.errors import SimpulError
 from simpul_server.limits import JOBS_AT_ONCE_MAX
 from simpul_server.queue.jobs.cancel import CANCEL
+from simpul_server.queue.jobs.wind_down import WIND_DOWN_FIELD
 from simpul_server.queue.steps.child_batch import CHECK_PARENT
 from simpul_server.queue.steps.outcomes import STEM_LENGTH
 from simpul_server.queue.topics import Topic, Topics
@@ -43,20 +45,27 @@ class ChildSupervisor:
 
     async def check(self, topic: Topic, claims: Sequence[tuple[bytes, int, bytes]]) -> None:
         """Do the checks that queue.process_due has claimed in this topic."""
-        await asyncio.gather(*(self._check(topic, check.decode(), until, batch) for check, until, batch in claims))
+        await asyncio.gather(*(self._check(topic, *claim) for claim in claims))
 
-    async def _check(self, topic: Topic, check: str, claimed_until: int, packed: bytes) -> None:
+    async def _check(self, topic: Topic, check: bytes, claimed_until: int, packed: bytes) -> None:
+        try:
+            if check.startswith(WIND_DOWN_FIELD):
+                job_id = check[1:].decode()
+                await check_wind_down(self._scripts, self._topics, topic, job_id, packed, claimed_until=claimed_until)
+            else:
+                await self._check_batch(topic, check.decode(), claimed_until, packed)
+        except SimpulError as error:
+            log.debug("the check %r of %s failed: %s", check[1:].decode(), topic.name, error.detail)
+
+    async def _check_batch(self, topic: Topic, check: str, claimed_until: int, packed: bytes) -> None:
         batch = msgspec.msgpack.decode(packed, type=_Batch) if packed else _Batch()
         stem, children_topic = check[1 : 1 + STEM_LENGTH], check[1 + STEM_LENGTH :]
         released: int | bytes = b""
-        try:
-            if batch.check != check:  # this is the parent's queue
-                await self._scripts.call(SCHEDULE_CHECK, self._topics.get(children_topic), check=check)
-            elif "waiting" not in (states := [await self._check_parent(batch, parent) for parent in batch.parents]):
-                released = await self._release(topic, stem, batch, is_orphaned="collected" not in states)
-            await self._scripts.call(SCHEDULE_CHECK, topic, check=check, claimed_until=claimed_until, released=released)
-        except SimpulError as error:
-            log.debug("children %s of %s were not checked: %s", stem, children_topic, error.detail)
+        if batch.check != check:  # this is the parent's queue
+            await self._scripts.call(SCHEDULE_CHECK, self._topics.get(children_topic), check=check)
+        elif "waiting" not in (states := [await self._check_parent(batch, parent) for parent in batch.parents]):
+            released = await self._release(topic, stem, batch, is_orphaned="collected" not in states)
+        await self._scripts.call(SCHEDULE_CHECK, topic, check=check, claimed_until=claimed_until, released=released)
 
     async def _check_parent(self, batch: _Batch, parent: str) -> str:
         queue, job_id, step = parent.rsplit("\0", 2)

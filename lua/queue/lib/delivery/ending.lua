@@ -1,6 +1,7 @@
 -- How a message ends: it leaves the queue, or becomes a dead letter.
 --- @use limits, queue/lib/jobs/job, queue/lib/steps/journal, queue/lib/storage/due, queue/lib/storage/message
---- @use queue/lib/storage/read_budget, queue/lib/storage/record, queue/lib/storage/shared_payloads
+--- @use queue/lib/storage/queue, queue/lib/storage/read_budget, queue/lib/storage/record, queue/lib/storage/scores
+--- @use queue/lib/storage/shared_payloads
 
 -- Ends a message that is in no state any more. `how`: done, cancelled, expired, or dead for a dead letter that has moved to
 -- another topic; with these it may be kept as finished. With removed it never is, and with dropped only if it has cleanups. All but
@@ -10,8 +11,11 @@
 -- values. `expires_at`: the message's expiry. `is_deleted`: the caller has deleted its record, that of its delivery, and
 -- its reserve.
 local function end_message(queue, id, how, key, result, expires_at, is_deleted)
-  local messages, has_jobs = queue.messages, queue.config.has_jobs
-  if not (has_jobs and end_job(queue, id, how, result)) then
+  local messages, has_jobs, is_kept = queue.messages, queue.config.has_jobs, false
+  if has_jobs then
+    is_kept, key = end_job(queue, id, how, key, result)
+  end
+  if not is_kept then
     if has_jobs or expires_at ~= 0 then
       redis.call("ZREM", queue.expiring, id)
     end
@@ -59,6 +63,23 @@ local function discard(queue, id, how)
   end_message(queue, id, how, key)
 end
 
+-- Cancels a message that is not finished. One in flight is only marked. `job`: the table of its job_field. Returns its new state.
+local function cancel_message(queue, id, job)
+  if tonumber(redis.call("ZSCORE", queue.inflight, id) or 0) <= queue.now_ms then
+    discard(queue, id, "cancelled")
+    -- The owner of the partition deletes an empty topic, and deletes a list that has only ids of removed messages.
+    wake_owner_by(queue, queue.now_ms)
+    return "cancelled"
+  end
+  local consumer = consumer_of(redis.call("HGET", queue.messages, delivery_field .. id) or "")
+  job.is_cancelled = true
+  mark_jobs(queue)
+  redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
+  redis.call("ZADD", queue.expiring, cancelling_score(consumer), id)
+  notify_cancel(queue, consumer)
+  return "cancelling"
+end
+
 -- Makes a message that is in no other state any more a dead letter.
 local function bury(queue, id, reason, key)
   local config, now_ms = queue.config, queue.now_ms
@@ -67,7 +88,7 @@ local function bury(queue, id, reason, key)
   redis.call("ZADD", queue.dead, now_ms, id)
   redis.call("HSET", queue.messages, reason_field .. id, reason)
   if config.has_jobs then
-    end_job(queue, id, "buried")
+    key = select(2, end_job(queue, id, "buried", key))
   end
   release_key_slot(queue, key)
   wake_owner_by(queue, config.dead_letter_topic and now_ms or now_ms + (config.dead_retention_ms or dead_retention_ms_default))

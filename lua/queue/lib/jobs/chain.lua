@@ -1,6 +1,8 @@
 -- The released cleanups of a job form a chain. One of them is active, and `chain_field` names it (see queue/lib/storage/record). The
 -- others wait in `ordering_queue`, with that field as their ordering key. So does the job itself after a restart, and a new one with
 -- its id. A new one that has an ordering key waits for that instead, so that it keeps its place.
+--
+-- During a wind-down (see queue/lib/jobs/wind_down), no cleanup becomes active and the field is empty.
 --- @use queue/lib/storage/message, queue/lib/storage/read_budget, queue/lib/storage/record
 
 -- Whether a message may become ready now: acquire_key_slot for one that may have to wait in a chain. `cleanup_of`: the id of its
@@ -18,10 +20,14 @@ local function acquire_slots(queue, id, key, cleanup_of)
   return acquire_key_slot(queue, id, key, cleanup_of)
 end
 
--- Call this when a cleanup ends, before it frees its slot of the ordering key. If it was the active one, the next one starts.
+-- Call this when a cleanup ends, before it frees its slot of the ordering key, and with an empty id when a wind-down ends. If that
+-- was the active one, the next one starts.
 local function advance_chain(queue, id, job_id)
   local messages, chain = queue.messages, chain_field .. job_id
   if redis.call("HGET", messages, chain) ~= id then
+    return
+  elseif redis.call("HEXISTS", messages, wind_down_field .. job_id) == 1 then
+    redis.call("HSET", messages, chain, "")
     return
   end
   redis.call("HDEL", messages, chain)
@@ -39,4 +45,20 @@ local function advance_chain(queue, id, job_id)
       return
     end
   end
+end
+
+-- Whether a job that has ended is not yet settled: it winds down, or its parent awaits its active cleanup. Also returns that cleanup.
+local function is_unsettled(messages, id)
+  local active = redis.call("HGET", messages, chain_field .. id)
+  if not active then
+    return false
+  elseif redis.call("HEXISTS", messages, wind_down_field .. id) == 1 then
+    return true
+  end
+  return read_packed(messages, job_field .. active).is_awaited == true, active
+end
+
+-- The id of the job in whose chain a message waits, given its member of `ordering_queue`; else false.
+local function chain_owner(place)
+  return string.sub(place, 1, 1) == chain_field and string.sub(ordering_member_key(place), 2)
 end

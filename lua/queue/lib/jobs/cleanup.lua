@@ -1,7 +1,7 @@
 -- Cleanups: messages that a job holds in its journal, and that are released into its queue if it fails.
---- @use queue/lib/jobs/chain, queue/lib/jobs/cleanup_entry, queue/lib/steps/journal, queue/lib/steps/journal_entry
---- @use queue/lib/storage/headers, queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/read_budget
---- @use queue/lib/storage/record, queue/lib/storage/shared_payloads
+--- @use queue/lib/jobs/chain, queue/lib/jobs/cleanup_entry, queue/lib/jobs/wind_down, queue/lib/steps/children
+--- @use queue/lib/steps/journal, queue/lib/steps/journal_entry, queue/lib/storage/headers, queue/lib/storage/message
+--- @use queue/lib/storage/queue, queue/lib/storage/read_budget, queue/lib/storage/record, queue/lib/storage/shared_payloads
 
 -- No setting of the queue applies, so nothing refuses a cleanup and it never expires. `cleanup`: from held_message.
 local function publish_cleanup(queue, cleanup, job_id, cause)
@@ -11,7 +11,8 @@ local function publish_cleanup(queue, cleanup, job_id, cause)
   if redis.call("HSETNX", queue.messages, id, with_cleanup_origin(record, job_id, cause)) == 0 then
     return
   end
-  redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack({ keep_ms = cleanup.keep_ms, cleanup_of = job_id }))
+  local job = { keep_ms = cleanup.keep_ms, cleanup_of = job_id, is_awaited = cleanup.is_awaited }
+  redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
   if queue.shared then
     retain_payload(queue, id, cleanup.data)
   end
@@ -21,27 +22,48 @@ local function publish_cleanup(queue, cleanup, job_id, cause)
 end
 
 -- Releases the held cleanups of a job, the last one first. Call this before the job frees its slot of the ordering key.
-local function release_cleanups(queue, job_id, cause)
-  local entries = entries_in(count_read(queue, (read_journal(queue.messages, job_id))), all_sections)
+local function release_cleanups(queue, job_id, journal, cause)
+  local entries = entries_in(journal, all_sections)
+  local child_key = is_child_id(job_id) and select(3, attributes_of(read_record(queue, job_id)))
   for at = #entries, 1, -1 do
     local cleanup = held_message(entries[at])
     count_work(queue, cleanup and cleanup_release_cost or journal_entry_cost)
     if cleanup then
       entries[at] = released_entry(entries[at], cleanup.id)
+      -- Any other key may be held by the parent.
+      cleanup.is_awaited = cleanup.key == child_key or nil
       publish_cleanup(queue, cleanup, job_id, cause)
     end
   end
   replace_journal(queue, job_id, table.concat(entries))
 end
 
--- Derives `has_cleanups` and `cleanup_of` for a message that was imported or moved here, and returns the latter. A cleanup that
--- another topic sent here is an ordinary message.
+-- Ends the run of a job in a saga: it winds down, and releases its cleanups if it has failed for this `cause`. `key`: the ordering
+-- key of which it holds a slot, or empty. Returns whether the wind-down keeps that slot.
+local function end_saga_run(queue, id, job, cause, key)
+  local journal = count_read(queue, (read_journal(queue.messages, id)))
+  local releases = cause and has_cleanup(journal, "held")
+  local wind_down = begin_wind_down(queue, id, groups_in(queue, journal), releases or job.is_undone)
+  if releases then
+    release_cleanups(queue, id, journal, cause)
+  end
+  if releases and wind_down and not wind_down.key and key ~= "" then
+    wind_down.key = key
+    save_wind_down(queue, id, wind_down)
+    return true
+  end
+  return false
+end
+
+-- Derives `has_cleanups`, `children` and `cleanup_of` for a message that was imported or moved here, and returns the last. A
+-- cleanup that another topic sent here is an ordinary message.
 local function restore_cleanup_marks(queue, id, headers, journal)
   local cleanup_of = not has_dead_topic(headers) and cleanup_origin(headers) or nil
   local has_cleanups = has_cleanup(journal, "held") or nil
-  if cleanup_of or has_cleanups then
+  local children = groups_in(queue, journal)[1] and {}
+  if cleanup_of or has_cleanups or children then
     local job = read_packed(queue.messages, job_field .. id)
-    job.cleanup_of, job.has_cleanups = cleanup_of, has_cleanups
+    job.cleanup_of, job.has_cleanups, job.children = cleanup_of, has_cleanups, job.children or children
     mark_jobs(queue)
     redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
   end

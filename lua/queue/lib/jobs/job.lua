@@ -5,9 +5,8 @@
 --
 -- Nodes are notified of jobs on one channel: `e` or `c`, the queue's key `ready`, <nul>, and the id of a message that has ended or
 -- the consumer whose message is being cancelled (simpul_server/queue/jobs/job_notices.py).
---- @use limits, queue/lib/jobs/chain, queue/lib/jobs/cleanup, queue/lib/steps/child_checks, queue/lib/storage/due
---- @use queue/lib/storage/headers, queue/lib/storage/message, queue/lib/storage/read_budget, queue/lib/storage/record
---- @use queue/lib/storage/scores
+--- @use queue/lib/jobs/batches, queue/lib/jobs/chain, queue/lib/jobs/cleanup, queue/lib/steps/child_checks
+--- @use queue/lib/steps/children, queue/lib/storage/due, queue/lib/storage/record, queue/lib/storage/scores
 
 local jobs_channel = ":jobs"
 
@@ -28,62 +27,44 @@ local function first_finished(queue, until_ms, count)
   return redis.call("ZRANGEBYSCORE", queue.expiring, finished_band, finished_band + until_ms, "LIMIT", 0, count)
 end
 
--- Writes a batch. If it is closed and its last member has ended, the message that follows it stops waiting. That happens once,
--- because a closed batch gets no more members and each member is counted once.
-local function save_batch(queue, name, batch)
-  local messages, field, id = queue.messages, batch_field .. name, batch.then_id
-  redis.call("HSET", messages, field, cmsgpack.pack(batch))
-  if not id or batch.pending > 0 then
-    return
-  end
-  redis.call("ZADD", queue.expiring, queue.now_ms + batch_known_ms, field)
-  wake_owner_by(queue, queue.now_ms + batch_known_ms)
-  -- It waits with the field of the batch as its ordering key. It may have been removed, and its id used again.
-  local place = ordering_member(field, 0, id)
-  if redis.call("ZREM", queue.ordering_queue, place) == 1 then
-    local record = with_batch_counts(read_record(queue, id), batch.total, batch.failed)
-    local priority, _, key = attributes_of(record)
-    redis.call("HSET", messages, id, record)
-    redis.call("HDEL", messages, place_field .. id)
-    if acquire_key_slot(queue, id, key) then
-      make_ready_from_now(queue, id, priority)
-    end
-  end
-end
-
--- Starts what waits for the end of a job. It is one function, so that a script has one copy of what its parts share.
-local function start_followers(queue, id, how, job)
-  local messages = queue.messages
-  if job.has_cleanups and how ~= "done" and how ~= "removed" then -- rare
-    release_cleanups(queue, id, how == "buried" and "dead" or how)
-  end
-  if job.cleanup_of then
-    advance_chain(queue, id, job.cleanup_of)
-  end
+-- Starts what waits for the end of a job. Returns whether its slot of the ordering key stays taken.
+local function start_followers(queue, id, how, key, job)
+  local keeps_slot, is_deferred = false, false
+  local must_count, failed = job.batch and not job.is_counted, how == "done" and 0 or 1
   -- A job that was removed or moved may be about to return, so its children are left to their periodic check.
-  if how ~= "removed" and how ~= "dead" then
+  local has_ended = how ~= "removed" and how ~= "dead"
+  local may_release = job.has_cleanups and how ~= "done"
+  -- Without cleanups, only a parent would wait for the wind-down.
+  local may_be_awaited = job.children and (job.in_saga or job.has_cleanups and job.batch)
+  if has_ended and (may_release or may_be_awaited) then -- rare
+    keeps_slot = end_saga_run(queue, id, job, may_release and (how == "buried" and "dead" or how), key)
+    is_deferred = must_count and is_child_id(id) and is_unsettled(queue.messages, id) and defer_count(queue, id, job, failed)
+  elseif has_ended then
     check_children_of(queue, job)
   end
-  if job.batch and not job.is_counted then
+  if job.cleanup_of then -- rare
+    advance_chain(queue, id, job.cleanup_of)
+    count_if_settled(queue, job.cleanup_of)
+  end
+  if job.children and key ~= "" then -- rare
+    forget_key_holder(queue, id, key)
+  end
+  if must_count then
     job.is_counted = true
-    local batch = read_packed(messages, batch_field .. job.batch)
-    if batch.pending and batch.stem == job.stem then
-      batch.pending, batch.failed = batch.pending - 1, batch.failed + (how == "done" and 0 or 1)
-      if batch.check and batch.pending == 0 then
-        batch.has_ended = true
-        schedule_check(queue, batch.check, queue.now_ms)
-      end
-      save_batch(queue, job.batch, batch)
+    if not is_deferred then
+      count_member(queue, job, failed)
     end
     if how == "buried" then
-      redis.call("HSET", messages, job_field .. id, cmsgpack.pack(job))
+      redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
     end
   end
+  return keeps_slot
 end
 
--- What the end of a message means for jobs: its cleanups are released, its batch counts it, and its waiters are notified. `how` as
--- in end_message, or buried for a message that stays as a dead letter. Returns whether the message is kept as finished.
-local function end_job(queue, id, how, result)
+-- What the end of a message means for jobs: its cleanups are released, its batch counts it, and its waiters are notified. `how` and
+-- `key` as in end_message; `how` is buried for a message that stays as a dead letter. Returns whether the message is kept as
+-- finished, and the ordering key whose slot the caller must free, or an empty text.
+local function end_job(queue, id, how, key, result)
   local messages, now_ms = queue.messages, queue.now_ms
   local job = read_packed(messages, job_field .. id)
   local keep_ms = not job.state and (job.keep_ms or queue.config.keep_finished_ms) or 0
@@ -91,17 +72,17 @@ local function end_job(queue, id, how, result)
     redis.call("HDEL", messages, coalesce_field .. job.group)
   end
   if job.has_cleanups and how ~= "done" or job.cleanup_of or job.children or job.batch and not job.is_counted then -- rare
-    start_followers(queue, id, how, job)
+    key = start_followers(queue, id, how, key, job) and "" or key
   end
   if keep_ms == 0 then
-    return false
+    return false, key
   end
   queue.notices = queue.notices or wake_channel_of(queue.due) .. jobs_channel
   redis.pcall("PUBLISH", queue.notices, "e" .. queue.ready .. "\0" .. id)
   if how == "dropped" and job.has_cleanups then
     how = "expired" -- it stays known, or an outbox would publish the job that was just undone
   elseif how == "buried" or how == "removed" or how == "dropped" then
-    return false
+    return false, key
   end
   job.state, job.finished_ms, job.is_cancelled = how, now_ms, nil
   redis.call("HDEL", messages, reserve_field .. id)
@@ -116,5 +97,5 @@ local function end_job(queue, id, how, result)
     wake_owner_by(queue, until_ms)
   end
   redis.call("ZADD", queue.expiring, queue.kept_score, id)
-  return true
+  return true, key
 end

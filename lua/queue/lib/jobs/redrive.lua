@@ -1,22 +1,56 @@
--- What a redrive does with the journal of a job.
---- @use queue/lib/jobs/cleanup_entry, queue/lib/steps/child_checks, queue/lib/steps/journal, queue/lib/steps/journal_failures
---- @use queue/lib/storage/record
+-- Whether a dead job may run again, and with which journal. simpul_server/queue/dead_letters/skipped_jobs.py explains the reasons.
+--- @use queue/lib/jobs/cleanup_entry, queue/lib/jobs/wind_down, queue/lib/steps/child_checks, queue/lib/steps/journal
+--- @use queue/lib/steps/journal_failures, queue/lib/storage/read_budget, queue/lib/storage/record
 
--- Returns the text with which a job resumes; or nil, and why it cannot: its stored steps may have been undone.
-local function journal_to_resume(text)
-  if has_cleanup(text, "released") then
-    return nil, "cleanup_released"
+local function has_dead_cleanup(queue, journal)
+  for _, id in ipairs(cleanup_ids(journal, "released")) do
+    count_work(queue, cleanup_lookup_cost)
+    if redis.call("ZSCORE", queue.dead, id) then
+      return true
+    end
   end
-  return without_failures(text), "continued_after_failure"
+  return false
 end
 
--- Lets a job start from the beginning: it has no journal, and its unfinished children are cancelled.
-local function forget_run(queue, id)
+-- Returns the text of the journal with which a job runs again; or nil, and why it may not. `job`: the table of its job_field.
+local function journal_after_redrive(queue, job, journal, restarts)
+  if job.is_undone then
+    return nil, "parent_undone"
+  elseif job.is_superseded then
+    return nil, "job_restarted"
+  elseif restarts and has_dead_cleanup(queue, journal) then
+    return nil, "cleanup_dead"
+  elseif restarts then
+    return ""
+  elseif has_cleanup(journal, "released") then
+    return nil, "cleanup_released"
+  end
+  return without_failures(journal), "continued_after_failure"
+end
+
+-- The unfinished cleanups of a job that is restarted still run. But once dead, they would undo its new run.
+local function supersede_cleanups(queue, journal)
+  for _, id in ipairs(cleanup_ids(journal, "released")) do
+    count_work(queue, cleanup_lookup_cost)
+    local cleanup = read_packed(queue.messages, job_field .. id)
+    if cleanup.cleanup_of and not cleanup.state then
+      cleanup.is_superseded = true
+      redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(cleanup))
+    end
+  end
+end
+
+-- Lets a job start from the beginning: it has no journal, and its unfinished children are cancelled. In a saga, they count as undone,
+-- because no later wind-down could find them.
+local function forget_run(queue, id, job, journal)
+  supersede_cleanups(queue, journal)
+  if is_in_saga(job) then
+    begin_wind_down(queue, id, groups_in(queue, journal), true)
+  end
   delete_journal(queue, id)
-  local job = read_packed(queue.messages, job_field .. id)
-  if job.children then
+  if job.children or job.has_cleanups then
     check_children_of(queue, job)
-    job.children = {}
+    job.children, job.has_cleanups, job.lent_to = nil, false, nil -- an empty table would be packed as an array
     redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
   end
 end

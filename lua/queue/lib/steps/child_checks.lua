@@ -1,7 +1,8 @@
 -- When the partition owner next compares the children of a step with their parent (simpul_server/duties/children.py).
 --
 -- The two may be in different partitions, so a script on either side only schedules a check. A check is a member of `expiring`:
--- <nul>, the stem of the children's ids, and their topic. Its score is check_band + its time.
+-- <nul>, the stem of the children's ids, and their topic. Its score is check_band + its time. The check of a wind-down is
+-- the name of its field (see queue/lib/jobs/wind_down).
 --- @use limits, queue/lib/steps/journal_entry, queue/lib/storage/due, queue/lib/storage/read_budget, queue/lib/storage/record
 --- @use queue/lib/storage/scores
 
@@ -15,6 +16,10 @@ end
 -- The check of the children of a step, given its entry in the journal.
 local function check_of_step(entry)
   return "\0" .. head_of(entry)
+end
+
+local function stem_and_topic(check)
+  return string.sub(check, 2, 1 + stem_bytes), string.sub(check, 2 + stem_bytes)
 end
 
 local function schedule_check(queue, check, at)
@@ -36,17 +41,26 @@ local function check_children_of(queue, job)
 end
 
 local function batch_field_of(check)
-  return batch_field .. string.sub(check, 2, 1 + stem_bytes)
+  return batch_field .. (stem_and_topic(check))
 end
 
 -- Postpones the checks that are due, so that a failed one is repeated. Returns a list with the check, its new time, and the packed
--- batch of the children, which is empty if they are not in this queue.
+-- wind-down, or the packed batch of the children, which is empty if they are not in this queue.
 local function claim_checks(queue)
   local claimed, at = {}, queue.now_ms + check_claim_ms
   local due = redis.call("ZRANGEBYSCORE", queue.expiring, check_band, check_band + queue.now_ms, "LIMIT", 0, checks_at_once_max)
   for number, check in ipairs(due) do
+    if not has_read_budget(queue) then
+      break
+    end
+    local field = string.sub(check, 1, 1) == wind_down_field and check or batch_field_of(check)
     schedule_check(queue, check, at)
-    claimed[number] = { check, at, redis.call("HGET", queue.messages, batch_field_of(check)) or "" }
+    claimed[number] = { check, at, count_read(queue, redis.call("HGET", queue.messages, field)) }
   end
   return claimed
+end
+
+-- False if the check was asked for again since its claim, so that it must stay due.
+local function is_still_claimed(queue, check, until_ms)
+  return tonumber(redis.call("ZSCORE", queue.expiring, check)) == check_band + until_ms
 end

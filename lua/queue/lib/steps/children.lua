@@ -15,6 +15,33 @@ local function child_id(stem, index)
   return stem .. "-" .. index
 end
 
+local function is_child_id(id)
+  return string.find(id, "^child%-%x+%-%d+$") ~= nil
+end
+
+-- The queue and the id in a member of `parents`.
+local function parse_parent(parent)
+  return string.match(parent, "^(%Z*)%z(%Z*)")
+end
+
+-- How a child has ended, or unfinished; and the table of its job_field.
+local function state_of_child(queue, id)
+  local job = read_packed(queue.messages, job_field .. id)
+  if job.state then
+    return job.state, job
+  elseif redis.call("HEXISTS", queue.messages, id) == 0 then
+    return "vanished", job
+  end
+  return redis.call("ZSCORE", queue.dead, id) and "dead" or "unfinished", job
+end
+
+-- Call this when a job that holds an ordering key waits for no more children.
+local function forget_key_holder(queue, id, key)
+  if redis.call("HGET", queue.messages, key_holder_field .. key) == id then
+    redis.call("HDEL", queue.messages, key_holder_field .. key)
+  end
+end
+
 -- The batch of these children. An export or the deletion of the topic loses it; the parent then knows how many were `published`.
 local function read_children(queue, stem, published)
   local batch = read_packed(queue.messages, batch_field .. stem)

@@ -13,7 +13,7 @@
 --   e        the attempt  failed                         0                          the error
 --
 -- The four parts, with "\2" between them: the number of failed attempts, or the stem and topic of the children; hashes of the
--- steps that ran beside a failure; details as JSON, which only nodes read; the result. The states retrying and children are open:
+-- steps that ran beside a failure; details as JSON; the result. The states retrying and children are open:
 -- such a step moves to the end when it concludes, because a replay returns steps in the order of the journal.
 --
 -- The at_ms of a step that ran inside another one has a leading zero. Readers that do not know this mark get the same number.
@@ -51,6 +51,15 @@ end
 -- The second part.
 local function beside_of(entry)
   return string.match(entry, "\2([^\2]*)")
+end
+
+-- For a step with children: how many it has, and how many of them are known to be published. Nothing for any other step.
+local function child_counts(entry)
+  local state = state_of(entry)
+  if state == "children" or state == "collected" or state == "child_failed" then
+    local count, published = string.match(entry, '^[^\2]*\2[^\2]*\2.-,"count":(%d+),"published":(%d+)')
+    return tonumber(count), tonumber(published)
+  end
 end
 
 local function without_beside(entry)

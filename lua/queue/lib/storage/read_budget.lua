@@ -6,8 +6,9 @@
 --- @use limits
 
 -- Work that reads little counts as the bytes that Redis reads in about the same time. That grows with its commands: about ten to
--- release a cleanup, up to five to schedule a check, one to delete a page, and none to parse an entry of a journal.
-local cleanup_release_cost, check_cost, page_deletion_cost, journal_entry_cost = 8192, 4096, 1024, 256
+-- release a cleanup, up to five to schedule a check, one to delete a page or look up a cleanup, and none to parse an entry of a
+-- journal.
+local cleanup_release_cost, check_cost, page_deletion_cost, cleanup_lookup_cost, journal_entry_cost = 8192, 4096, 1024, 1024, 256
 
 -- A journal is read in small pages, which takes this many times as long as one value of its size.
 local journal_read_factor = 4

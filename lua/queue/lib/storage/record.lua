@@ -23,6 +23,7 @@
 --                         any; for a released cleanup cleanup_of, the id of its job
 --                         for a child own_keep_ms; for a parent children, the checks of its open steps (see
 --                         queue/lib/steps/children)
+--                         and lent_to (see queue.publish_children); the marks of a saga (see queue/lib/jobs/wind_down)
 --   result_field .. id    its result, empty if there is none. A message has this field exactly when it is finished
 --   progress_field .. id  what its consumer reported last
 --   journal_field .. id   the last page of its journal, which has its steps and signals (see queue/lib/steps/journal_pages)
@@ -30,7 +31,11 @@
 --   page_field(id, n)     those pages, from 1; the journal's errors, as errors_page; its index, from -1 to -index_pages
 --   coalesce_field .. group  the newest message that was published with `coalesce` for a task and key, until it ends or is
 --                         buried; packed, by name: id, first_ms, priority. Its job_field has the `group`
---   chain_field .. id     the active one of its released cleanups (see queue/lib/jobs/cleanup). It may outlive the job
+--   chain_field .. id     the active one of its released cleanups, or empty during its wind-down (see queue/lib/jobs/chain)
+--   wind_down_field .. id  the children that must end after it has ended (see queue/lib/jobs/wind_down)
+--   uncounted_field .. id  the batch in which it stays pending until it has settled (see queue/lib/jobs/batches). This field and the
+--                         two before may outlive the job
+--   key_holder_field .. key  the id of a job that holds this ordering key while it waits for children
 --   batch_field .. batch  a batch, packed, by name: total, pending, failed, and then_id once it is closed. If its id was chosen,
 --                         also stem, digest and positions (see queue.batch)
 --
@@ -40,6 +45,7 @@ local delivery_field, reason_field, place_field, reserve_field = "\1", "\2", "\3
 local job_field, result_field, progress_field, traceback_field, batch_field = "\4", "\5", "\6", "\7", "\8"
 local journal_field, pages_field = "\11", "\12"
 local coalesce_field = "\14"
+local wind_down_field, uncounted_field, key_holder_field = "\15", "\16", "\17"
 -- No ordering key has this byte, and it sorts last, so an export shows the active cleanup of a chain before the others.
 local chain_field = "\255"
 local errors_page, index_pages = 0, 16
@@ -49,7 +55,7 @@ local function page_field(id, number)
 end
 
 local function is_record_field(field)
-  return string.byte(field) >= 32
+  return string.byte(field) >= 32 and string.sub(field, 1, 1) ~= chain_field
 end
 
 -- The table in a packed field; an empty one if there is no such field.

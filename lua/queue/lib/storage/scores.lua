@@ -4,7 +4,7 @@
 --   a time                               a message that expires then, or the field of a batch that does
 --   finished_band + a time               a finished message that is kept until then
 --   cancelling_band + hash of consumer   a message in flight whose cancellation was requested
---   check_band + a time                  children that are checked then (see queue/lib/steps/child_checks)
+--   check_band + a time                  children or a wind-down that are checked then (see queue/lib/steps/child_checks)
 -- `urgent` has one band for each priority (see make_ready).
 
 -- 2^48. A band has room for any time in ms, and 32 bands stay below 2^53, up to which a score is an exact integer.

@@ -16,6 +16,7 @@ from simpul_server.limits import NACK_ERROR_LENGTH_MAX, NAME_BYTES_MAX, TRACEBAC
 from simpul_server.queue.admin.inspect import INSPECT
 from simpul_server.queue.admin.journal_header import with_journal_header
 from simpul_server.queue.admin.peek import MessageState
+from simpul_server.queue.admin.saga_header import with_saga_header
 from simpul_server.queue.admin.settings import is_subscription
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, KeepFinishedMs, Priority
@@ -55,7 +56,7 @@ class ExportedMessage(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=
     key: Name | None = None
     headers: dict[str, str] | None = None
     """Headers: strings by name, next to the payload. `simpul-journal` repeats parts of `journal` for older clients, and
-    an import removes it."""
+    `simpul-saga` has the job's place in its saga. An import removes both."""
     expires_ms: MomentMs | None = None
     """When it is removed and no longer delivered."""
     until_ms: Annotated[float, Meta(ge=1, le=_TIME_MS_MAX)] | None = None
@@ -127,6 +128,7 @@ class _Cursor(msgspec.Struct, array_like=True):
 
 class _Job(Job):
     keep_ms: int | None = None
+    cleanup_of: str = ""
 
 
 _decode_job = msgspec.msgpack.Decoder(_Job).decode
@@ -165,7 +167,7 @@ async def _page_at(queues: QueueContext, topic: Topic, cursor: _Cursor) -> Expor
         source, first = ("waiting", _FIRST_CLEANUP) if part == "released" else (part, b"")
         page = await queues.scripts.call(EXPORT, topic, part=source, member=cursor.member or first, place=place)
         began_ms = began_ms or page.now_ms
-        messages = [_exported(part, stored) for stored in page.messages]
+        messages = [_exported(topic, part, stored) for stored in page.messages]
         if part == "released":
             messages = [message for message in messages if message.published_ms >= began_ms]
         if page.more:
@@ -184,13 +186,18 @@ def _cursor_in(text: str) -> _Cursor:
         raise FieldInvalid(field="cursor", reason="is not the `cursor` of a previous page") from None
 
 
-def _exported(part: Part, stored: Record) -> ExportedMessage:
+def _exported(topic: Topic, part: Part, stored: Record) -> ExportedMessage:
     message, last = message_of(stored.record), last_delivery(stored.delivered)
     job = _decode_job(stored.job) if stored.job else _Job()
     journal = decode_journal(stored.journal) if stored.journal else UNSET
     part = "waiting" if part == "released" else part
     # A message that is held back by a rate, or claimed for a move, returns to the head of the ready ones.
     state: MessageState = "ready" if part == "urgent" or (part == "delayed" and stored.has_turn) else part
+    ended_id = stored.id
+    if stored.wind_down and part == "waiting" and job.cleanup_of:
+        # Its wind-down holds the ordering key, so it must be imported before the messages that wait for that key.
+        state, ended_id = "ready", job.cleanup_of
+    headers = with_journal_header(None if message.headers is None else msgspec.json.decode(message.headers), journal)
     return ExportedMessage(
         id=stored.id,
         state=state,
@@ -198,7 +205,7 @@ def _exported(part: Part, stored: Record) -> ExportedMessage:
         data=message.data,
         priority=message.priority,
         key=message.key,
-        headers=with_journal_header(None if message.headers is None else msgspec.json.decode(message.headers), journal),
+        headers=with_saga_header(headers, topic.name, stored.job, ended_id, stored.wind_down),
         expires_ms=stored.expires_at or None,
         until_ms=float(stored.score) if state in ("delayed", "dead", "finished") else None,
         keep_finished_ms=job.keep_ms,

@@ -19,12 +19,26 @@ def open_children(journal: ImportedJournal | UnsetType) -> dict[str, Children]:
     return {step.name: step.children for step in steps if step.children is not UNSET and step.state == "waiting"}
 
 
-def require_access_to_children(access: Access, topic: str, journal: ImportedJournal) -> None:
-    """A parent reads the results of the jobs that its journal names, and cancels them; failed ones after a redrive."""
+def may_manage_children(access: Access, topic: str, children_topic: str) -> bool:
+    return children_topic == topic or access.allows("queue:manage", children_topic)
+
+
+def require_managing_children(access: Access, topic: str, children_topic: str) -> None:
+    if children_topic != topic:
+        access.require("queue:read", children_topic)
+        access.require("queue:manage", children_topic)
+
+
+def limit_access_to_children(access: Access, topic: str, journal: ImportedJournal) -> None:
+    """A parent reads the results of the jobs that its journal names, and cancels them; failed ones after a redrive.
+
+    Children that were all done need no access. Without it they count as unpublished, so no wind-down reaches them.
+    """
     for step in journal.steps:
-        if step.children and step.children.topic != topic and (step.state == "waiting" or step.children.failures):
-            access.require("queue:read", step.children.topic)
-            access.require("queue:manage", step.children.topic)
+        if step.children and (step.state == "waiting" or step.children.failures):
+            require_managing_children(access, topic, step.children.topic)
+        elif step.children and not may_manage_children(access, topic, step.children.topic):
+            step.children.published = 0
 
 
 async def link_family(queues: QueueContext, topic: Topic, job_id: str, journal: ImportedJournal | UnsetType) -> None:

@@ -11,7 +11,7 @@ from simpul_server.api.names import Name, RequestId, encode_name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
 from simpul_server.api.response_guarantees import PUBLISHED
-from simpul_server.api.scope import Need
+from simpul_server.api.scope import Access, Need
 from simpul_server.error_registry import (
     FieldInvalid,
     FieldMissing,
@@ -21,14 +21,16 @@ from simpul_server.error_registry import (
 )
 from simpul_server.limits import HEADERS_BYTES_MAX, PROGRESS_BYTES_MAX
 from simpul_server.queue.admin.export import EXAMPLE, ExportedMessage
-from simpul_server.queue.admin.import_families import link_family, open_children, require_access_to_children
+from simpul_server.queue.admin.import_families import limit_access_to_children, link_family, open_children
 from simpul_server.queue.admin.journal_header import restore_from_header
+from simpul_server.queue.admin.saga_header import SAGA_HEADER, restore_saga
 from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT
 from simpul_server.queue.jobs.on_failure import ON_FAILURE
 from simpul_server.queue.publishing.outgoing import HEADERS_OF_DEAD_LETTERS
 from simpul_server.queue.records import RESULT_DROPPED
+from simpul_server.queue.steps.child_batch import PUBLISH_CHILDREN
 from simpul_server.queue.steps.journal import ImportedJournal, encode_journal
 from simpul_server.queue.steps.steps import STEPS
 from simpul_server.queue.steps.suspend import SUSPEND
@@ -103,17 +105,7 @@ async def import_messages(queues: QueueContext, request: ImportRequest, caller: 
     """
     messages, turn = [], TimeSlice()
     for position, message in enumerate(request.messages):
-        messages.append(_as_stored(f"messages[{position}].", message))
-        if isinstance(message.journal, ImportedJournal):  # older scripts would drop it
-            queues.scripts.require(STEPS, f"messages[{position}].journal")
-            if any(step.signals for step in message.journal.steps):  # they would not wake the job
-                queues.scripts.require_argument(SUSPEND, "signals")
-            if message.journal.cleanups or any(step.failed_attempts or step.children for step in message.journal.steps):
-                queues.scripts.require(ON_FAILURE, f"messages[{position}].journal")  # all three came with layout 7
-            require_access_to_children(caller.access, request.topic, message.journal)
-        # Whoever redrives such a letter publishes it there.
-        if message.headers and "dead-topic" in message.headers:
-            caller.access.require("queue:publish", message.headers["dead-topic"])
+        messages.append(_prepare(queues, caller.access, request.topic, f"messages[{position}].", message))
         if turn.is_over:
             await turn.yield_to_loop()
     topic, packed = queues.topics.get(request.topic, request.subscription), msgspec.msgpack.encode(messages)
@@ -141,11 +133,30 @@ async def import_messages(queues: QueueContext, request: ImportRequest, caller: 
     return ImportedPage(*counts, taken, unreserved or UNSET)
 
 
+def _prepare(queues: QueueContext, access: Access, topic: str, prefix: str, message: ImportedMessage) -> dict[str, Any]:
+    """Checks that the active scripts can store all of a message, and that the caller may. Returns its stored form."""
+    headers, journal = message.headers or {}, message.journal
+    if isinstance(journal, ImportedJournal):
+        restore_from_header(prefix, headers, journal)
+        queues.scripts.require(STEPS, f"{prefix}journal")
+        if any(step.signals for step in journal.steps):  # older scripts would not wake the job
+            queues.scripts.require_argument(SUSPEND, "signals")
+        if journal.cleanups or any(step.failed_attempts or step.children for step in journal.steps):
+            queues.scripts.require(ON_FAILURE, f"{prefix}journal")  # all three came with layout 7
+        limit_access_to_children(access, topic, journal)
+    saga = headers.pop(SAGA_HEADER, None)
+    stored = _as_stored(prefix, message)
+    if saga:
+        queues.scripts.require_argument(PUBLISH_CHILDREN, "in_saga")  # it came with layout 8
+        restore_saga(f"{prefix}headers.{SAGA_HEADER}", saga, topic, access, stored)
+    if "dead-topic" in headers:  # whoever redrives such a letter publishes it there
+        access.require("queue:publish", headers["dead-topic"])
+    return stored
+
+
 def _as_stored(prefix: str, message: ImportedMessage) -> dict[str, Any]:
     """The message as the script takes it. `prefix` is put before the field name in an error."""
     _check(prefix, message)
-    if isinstance(message.journal, ImportedJournal):
-        restore_from_header(prefix, message.headers, message.journal)
     state = "ready" if message.state in ("waiting", "inflight") else message.state
     at_ms, reason = message.until_ms, message.reason or "imported"
     if message.cancelling or message.follows_batch:

@@ -99,6 +99,7 @@ class _Claim(NamedTuple):
     may_be_ready: bool
     """Whether there may be more dead letters among the ready messages."""
     letters: list[_Letter]
+    restarts: bool
 
 
 class _Refused(NamedTuple):
@@ -252,7 +253,14 @@ class DeadLetterMoves:
         letters = [_letter(claimed) for claimed in reply.letters]
         may_be_ready = reply.more == _OTHERS_MAY_BE_READY
         return _Claim(
-            reply.claimed_until, requested_at_s, reply.count, reply.unexamined, reply.more > 0, may_be_ready, letters
+            reply.claimed_until,
+            requested_at_s,
+            reply.count,
+            reply.unexamined,
+            reply.more > 0,
+            may_be_ready,
+            letters,
+            restarts=bool(arguments.get("restart")),
         )
 
     async def _move(self, source: Topic, claim: _Claim, to: Topic, moves: list[_Move]) -> _Refused | None:
@@ -279,7 +287,10 @@ class DeadLetterMoves:
 
     async def _end_claim(self, source: Topic, claim: _Claim, letters: list[_Letter], *, has_moved: Any) -> None:
         ids = [letter.id for letter in letters]
-        await self._topics.call(END_CLAIM, source, items=ids, claimed_until=claim.until, has_moved=has_moved)
+        restarted = 1 if claim.restarts and self._scripts.accepts(END_CLAIM, "restarted") else b""
+        await self._topics.call(
+            END_CLAIM, source, items=ids, claimed_until=claim.until, has_moved=has_moved, restarted=restarted
+        )
 
     async def _store(self, source: Topic, claim: _Claim, to: Topic, moves: list[_Move]) -> None:
         """Store the letters in the other topic. Raises ClaimExpired, and what a publish raises."""

@@ -58,7 +58,7 @@ class Redriven(msgspec.Struct):
     left: int
     """Number of dead letters that are left. If not all ready messages could be checked, all of them are counted."""
     skipped: int | UnsetType = UNSET
-    """Number of durable jobs that were skipped, because they can only be restarted. They count in `left`, and not
+    """Number of durable jobs that were skipped, because their work may be undone. They count in `left`, and not
     towards `max`. Given only if there are any."""
     skipped_jobs: list[SkippedJob] | UnsetType = UNSET
     """The first 100 of them, each with the reason."""

@@ -1,29 +1,40 @@
-"""The jobs that a redrive skips, because they cannot resume (lua/queue/lib/jobs/redrive.lua)."""
+"""The jobs that a redrive skips, so that what was undone stays undone (lua/queue/lib/jobs/redrive.lua)."""
 
 import msgspec
 
 SKIPPED_MAX = 10_000
 """A request stops searching for other dead letters when it has skipped this many."""
 _SHOWN_MAX = 100
+_RESTART = "Redrive it with restart to run it from the beginning."
 _DETAILS = {
-    "cleanup_released": "Its cleanups were released, so its steps may have been undone.",
-    "continued_after_failure": "It ran further steps after a step or a child job had failed.",
+    "cleanup_released": f"Its cleanups were released, so its steps may have been undone. {_RESTART}",
+    "continued_after_failure": f"It ran further steps after a step or a child job had failed. {_RESTART}",
+    "cleanup_dead": (
+        "One of its cleanups was a dead letter, and could undo the new run. "
+        "Redrive or purge that cleanup if it is still dead, and then restart this job."
+    ),
+    "job_restarted": (
+        "It is a cleanup whose job was restarted, so it would undo the new run. "
+        "Check by hand what the earlier run has left, and purge this cleanup."
+    ),
+    "parent_undone": (
+        "Its parent, or a job above that, has been undone by its cleanups or was restarted. "
+        "Purge this child: a restart of that job starts new children."
+    ),
 }
 
 
 class SkippedJob(msgspec.Struct):
-    """A dead letter that can be redriven only with `restart`."""
+    """A dead letter that a redrive has left as it is."""
 
     id: str
     """Id of the dead letter."""
     reason: str
-    """`cleanup_released` or `continued_after_failure`."""
+    """`cleanup_released` or `continued_after_failure`, which need `restart`; `cleanup_dead`, `job_restarted` or
+    `parent_undone`."""
     detail: str
-    """The reason, for people."""
+    """The reason and what to do, for people."""
 
 
 def first_skipped(reasons_by_id: dict[str, str]) -> list[SkippedJob]:
-    return [
-        SkippedJob(job_id, reason, f"{_DETAILS[reason]} Redrive it with restart to run it from the beginning.")
-        for job_id, reason in list(reasons_by_id.items())[:_SHOWN_MAX]
-    ]
+    return [SkippedJob(job_id, reason, _DETAILS[reason]) for job_id, reason in list(reasons_by_id.items())[:_SHOWN_MAX]]

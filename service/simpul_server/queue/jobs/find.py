@@ -19,6 +19,7 @@ from simpul_server.queue.admin.peek import StoredMessage, stored_fields
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT
 from simpul_server.queue.jobs.job_notices import ended
+from simpul_server.queue.jobs.wind_down import AwaitedJob
 from simpul_server.queue.publishing.message import Message
 from simpul_server.queue.records import RESULT_DROPPED, job_of
 from simpul_server.queue.steps.journal import Journal, decode_journal
@@ -64,6 +65,9 @@ class Found(StoredMessage, kw_only=True):
     """Its steps and signals, and the errors of its last attempts, if it is a durable job."""
     journal_dropped: bool = False
     """Whether its journal was deleted when it was done, because Redis was nearly full."""
+    awaits: AwaitedJob | UnsetType = UNSET
+    """For a job in a saga that has ended, and for its waiting cleanups: a descendant or a cleanup that must end before
+    the family goes on. It may be some seconds out of date."""
 
 
 _WAITING = Found(
@@ -105,6 +109,7 @@ async def find(queues: QueueContext, request: FindRequest, caller: Caller = PRES
         progress=msgspec.Raw(reply.progress) if reply.progress else UNSET,
         journal=decode_journal(reply.journal) if reply.journal else UNSET,
         journal_dropped=job_of(reply.job).is_journal_dropped,
+        awaits=AwaitedJob(reply.awaited_topic or request.topic, reply.awaited_id) if reply.awaited_id else UNSET,
     )
 
 

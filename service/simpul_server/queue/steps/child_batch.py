@@ -20,8 +20,25 @@ from simpul_server.store.scripts.script_reply import Record, Reply
 PUBLISH_CHILDREN = Script("queue.publish_children", needs_memory=True, rank=Rank.ENDING)
 COLLECT_CHILDREN = Script("queue.collect_children", rank=Rank.ENDING)
 CHECK_PARENT = Script("queue.check_parent")
+FIND_BLOCKED_CHILD = Script("queue.find_blocked_child", rank=Rank.ENDING)
 NEARLY_FULL_PENDING_MAX = 10
 """Unfinished children of one step while Redis is nearly full. A parent frees its memory only after all have run."""
+
+
+class BlockedChild(msgspec.Struct):
+    """A child that waits for an ordering key whose holder waits for children. They may be waiting for each other."""
+
+    id: str
+    """Id of the child."""
+    key: str
+    """Its ordering key."""
+    holder: str
+    """Id of the job that holds the key, in the topic of the child."""
+
+
+def parent_name(topic: Topic, job_id: str, step: str) -> bytes:
+    """How a batch of children names its parent."""
+    return b"\0".join((topic.name_in_keys, job_id.encode(), step.encode()))
 
 
 class ChildBatch:
@@ -30,7 +47,7 @@ class ChildBatch:
     def __init__(self, queues: QueueContext, parent_topic: Topic, parent_id: str, step: str, stored: Children) -> None:
         self._queues = queues
         self._parent_topic, self._parent_id, self._step = parent_topic, parent_id, step
-        self._parent = b"\0".join((parent_topic.name_in_keys, parent_id.encode(), step.encode()))
+        self._parent = parent_name(parent_topic, parent_id, step)
         self._stored = stored
         self._topic = queues.topics.get(stored.topic)
         self._has_pending = False
@@ -95,6 +112,15 @@ class ChildBatch:
                     topic=self._parent_topic.name, id=self._parent_id, limit=JOURNAL_BYTES_MAX, unit="bytes"
                 )
         return None if self._has_pending else (b"[%b]" % b",".join(results), failures)
+
+    async def find_blocked(self) -> BlockedChild | UnsetType:
+        scripts, offset = self._queues.scripts, 0
+        while scripts.has(FIND_BLOCKED_CHILD):
+            page = await scripts.call(FIND_BLOCKED_CHILD, self._topic, stem=self._stored.stem, offset=offset)
+            if not page.next:
+                return BlockedChild(page.id, page.key, page.holder) if page.id else UNSET
+            offset = page.next
+        return UNSET
 
     async def link(self) -> None:
         """Add an imported parent, and wake it if its children have ended. Missing ones may be imported later."""

@@ -23,7 +23,7 @@ from simpul_server.queue.fields import TOPIC_DEFAULT, Receipt
 from simpul_server.queue.publishing import outgoing
 from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.refusals import DELIVERY_ERRORS
-from simpul_server.queue.steps.child_batch import ChildBatch
+from simpul_server.queue.steps.child_batch import BlockedChild, ChildBatch
 from simpul_server.queue.steps.journal import Step, decode_journal, encode_children
 from simpul_server.queue.steps.nesting import nested_argument
 from simpul_server.queue.steps.outcomes import ChildCount, Children, Digest, StepsBeside, hashes_of, new_stem
@@ -76,6 +76,8 @@ class ChildrenProgress(msgspec.Struct):
     """Send /queue/suspend with the kind `children` and this `duration_ms`, and this request again in the next run."""
     refused: str | UnsetType = UNSET
     """Code of the error for which the remaining children are published later, such as `topic_full`."""
+    blocked: BlockedChild | UnsetType = UNSET
+    """Given from a minute after the first request on, if a child may be in a deadlock. Log a warning."""
     needs_beside: bool | UnsetType = UNSET
     """A child has failed. Send the request again, with `beside` in place of `beside_on_demand`."""
 
@@ -120,6 +122,7 @@ async def children(queues: QueueContext, request: ChildrenRequest) -> ChildrenPr
     _check_fit(request, stored := step.children, job.key)
 
     batch = ChildBatch(queues, queues.topics.get(request.topic, request.subscription), job_id, step.name, stored)
+    messages["in_saga"] = 1 if job.in_saga else b""
     refused = await batch.publish(request.offset, len(request.messages), messages) if request.messages else UNSET
     if batch.published >= request.count:  # a run with fewer children cannot send the others, which count as vanished
         batch.published = stored.count
@@ -134,11 +137,11 @@ async def children(queues: QueueContext, request: ChildrenRequest) -> ChildrenPr
         return ChildrenProgress(step, needs_beside=needs_beside or UNSET)
     if batch.published != stored.published:
         step, _ = await _store(queues, request, replace(stored, published=batch.published))
-    if refused:
-        return ChildrenProgress(step, check_in_ms=REFUSED_CHECK_MS, refused=refused)
-    if batch.published < stored.count:
+    if not refused and batch.published < stored.count:
         return ChildrenProgress(step, next_offset=batch.published)
-    return ChildrenProgress(step, check_in_ms=CHILDREN_CHECK_MS_MAX)  # queue.suspend chooses an earlier time
+    blocked = UNSET if stored.stem == proposed.stem else await batch.find_blocked()
+    check_in_ms = REFUSED_CHECK_MS if refused else CHILDREN_CHECK_MS_MAX  # queue.suspend chooses an earlier time
+    return ChildrenProgress(step, check_in_ms=check_in_ms, refused=refused, blocked=blocked)
 
 
 async def _packed_messages(request: ChildrenRequest, job_id: str) -> dict[str, Any]:

@@ -15,6 +15,7 @@ _STEM = "child-[0-9a-f]{20}"
 STEM_LENGTH = 26
 is_child_id = re.compile(rf"{_STEM}-[0-9]{{1,4}}").fullmatch
 
+Stem = Annotated[str, Meta(pattern=f"^{_STEM}$", max_length=STEM_LENGTH)]
 AttemptNumber = Annotated[int, Meta(ge=1, le=10**9)]
 ErrorType = Annotated[str, Meta(max_length=200)]
 ErrorText = Annotated[str, Meta(max_length=NACK_ERROR_LENGTH_MAX)]
@@ -54,7 +55,7 @@ class Children(msgspec.Struct):
 
     topic: Name
     """Their topic."""
-    stem: Annotated[str, Meta(pattern=f"^{_STEM}$", max_length=STEM_LENGTH)]
+    stem: Stem
     """The id of a child is this text, a hyphen, and its position from 0."""
     count: ChildCount
     """Number of children."""

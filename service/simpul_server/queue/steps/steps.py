@@ -40,6 +40,8 @@ class RunJournal(Journal):
     """Given if a step waits for its next attempt: the time, in milliseconds since 1970 by the clock of Redis."""
     still_waiting: list[str] | UnsetType = UNSET
     """Steps whose children have not ended. This run may suspend for them without /queue/children."""
+    in_saga: bool | UnsetType = UNSET
+    """True if the job holds a cleanup, or if its parent was in a saga when it called the job."""
 
 
 @operation(
@@ -61,6 +63,7 @@ async def steps(queues: QueueContext, request: StepsRequest) -> RunJournal:
     stored = decode_journal(reply.journal)
     is_retrying = any(step.failure and not step.failure.final for step in stored.steps)
     journal = RunJournal(**msgspec.structs.asdict(stored), now_ms=reply.now_ms if is_retrying else UNSET)
+    journal.in_saga = bool(reply.in_saga or stored.cleanups) or UNSET
     # A failed attempt may have used up a wake-up without storing the outcomes.
     if any(step.children for step in stored.steps) and parse("receipt", request.receipt).delivery.startswith("1."):
         journal.still_waiting = _still_waiting(stored, wake_times(reply.journal), reply.now_ms) or UNSET

@@ -73,6 +73,33 @@ class Parent:
                 )
         return [child["message"]["data"] for child in taken]
 
+    async def take(self, topic: str) -> "Parent":
+        """The next job of a topic, delivered."""
+        other = Parent(self.node, self._server)
+        assert await other.resumes(topic=topic)
+        return other
+
+    async def drain(self, topic: str = "t") -> list[Any]:
+        """Acknowledge messages until none is ready. Returns their data."""
+        await self.advance()
+        ended = await self.run_children(topic=topic)
+        return ended and ended + await self.drain(topic)
+
+    async def hold(self, name: str, **options: Any) -> str:
+        """Store a cleanup with its name as data, and return its id."""
+        return str((await self.send("on-failure", name=name, message={"data": name, **options}))["id"])
+
+    async def cancel(self, job_id: str, topic: str = "t") -> None:
+        await self.ask("/queue/cancel", topic=topic, id=job_id)
+
+    async def awaited_by(self, job_id: str, topic: str = "t") -> Any:
+        return (await self.ask("/queue/find", topic=topic, id=job_id)).get("awaits")
+
+    async def skipped(self, topic: str, **options: Any) -> list[str]:
+        """Redrive, and return the reason for each job that was skipped."""
+        response = await self.ask("/queue/redrive", topic=topic, **options)
+        return [job["reason"] for job in response.get("skipped_jobs", ())]
+
     async def step_names(self) -> list[str]:
         return [step["name"] for step in (await self.send("steps"))["steps"]]
 
@@ -82,7 +109,7 @@ class Parent:
         except MessageUnknown:
             return None
 
-    async def export_and_import(self, *topics: str) -> None:
+    async def export_and_import(self, *topics: str, pause_ms: int = 0) -> None:
         exports = {}
         for topic in topics:
             pages = [await self.ask("/queue/export", topic=topic)]
@@ -91,7 +118,10 @@ class Parent:
             exports[topic] = [message for page in pages for message in page["messages"]]
             await self.ask("/queue/delete", topic=topic, force=True)
         for topic, messages in exports.items():
+            messages.sort(key=lambda message: message["state"] == "waiting")  # as in an export file
             await self.ask("/queue/import", topic=topic, messages=messages)
+            if pause_ms:
+                await self.advance(pause_ms)
 
     async def leaves_nothing(self) -> bool:
         await self.advance()

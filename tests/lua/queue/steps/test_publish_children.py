@@ -3,8 +3,10 @@
 import pytest
 
 from simpul_server.api.memory_classes import BEGUN, REFUSED_FROM
+from simpul_server.queue.delivery.admit import ADMIT
 from simpul_server.queue.steps.child_batch import NEARLY_FULL_PENDING_MAX
 from simpul_server.queue.steps.children import REFUSED_CHECK_MS
+from simpul_server.queue.steps.steps import StepsRequest
 from tests.lua.queue.steps.parent import Parent
 
 
@@ -55,3 +57,32 @@ async def test_delayed_request_does_not_publish_released_children_again(job: Par
     job.node.scripts.before["queue.publish_children"] = finish_through_another_request
     assert (await job.children(1))["step"]["result"] == [0]
     assert await job.run_children() == []
+
+
+async def test_parent_in_its_own_full_topic_lends_its_place_to_one_child_at_a_time(job: Parent) -> None:
+    await job.ask("/queue/settings", topic="t", max_length=1)
+    await job.start()
+    assert (await job.children(2, topic="t"))["step"]["children"]["published"] == 1
+    assert (await job.children(1, "beside", topic="t"))["refused"] == "topic_full"
+    child = await job.take("t")
+    assert "refused" not in await child.children(1, topic="t")
+    assert await job.drain() == [0]
+    await child.send("ack")
+    assert "refused" not in await job.children(2, topic="t")
+
+
+async def test_child_and_cleanup_are_admitted_behind_their_job_at_maxmemory(job: Parent) -> None:
+    async def is_admitted(delivered: Parent) -> bool:
+        reply = await job.node.queues.call_on_delivery(ADMIT, StepsRequest(**delivered.delivery), is_full=1)
+        return bool(reply.is_admitted)
+
+    await job.start()
+    assert await is_admitted(job)
+    await job.hold("refund")
+    await job.children(2, topic="t")
+    children = [await job.take("t"), await job.take("t")]
+    assert [await is_admitted(child) for child in children] == [True, False]
+    for child in children:
+        await child.send("ack")
+    await job.send("bury")
+    assert await is_admitted(await job.take("t"))

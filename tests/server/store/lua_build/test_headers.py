@@ -56,6 +56,8 @@ OF_CHILDREN = {
     "queue.release_children",
     "queue.check_parent",
     "queue.schedule_check",
+    "queue.stop_children",
+    "queue.advance_wind_down",
 }
 """Children are known by the ids that their parent's step has fixed."""
 KNOWN_OTHERWISE = (

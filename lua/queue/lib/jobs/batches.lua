@@ -1,0 +1,56 @@
+-- Counts the ends of the members of a batch. The children of a step are a batch, too (see queue/lib/steps/children).
+--- @use limits, queue/lib/jobs/chain, queue/lib/steps/child_checks, queue/lib/storage/due, queue/lib/storage/headers
+--- @use queue/lib/storage/message, queue/lib/storage/read_budget, queue/lib/storage/record
+
+-- Writes a batch. If it is closed and its last member has ended, the message that follows it stops waiting. That happens once,
+-- because a closed batch gets no more members and each member is counted once.
+local function save_batch(queue, name, batch)
+  local messages, field, id = queue.messages, batch_field .. name, batch.then_id
+  redis.call("HSET", messages, field, cmsgpack.pack(batch))
+  if not id or batch.pending > 0 then
+    return
+  end
+  redis.call("ZADD", queue.expiring, queue.now_ms + batch_known_ms, field)
+  wake_owner_by(queue, queue.now_ms + batch_known_ms)
+  -- It waits with the field of the batch as its ordering key. It may have been removed, and its id used again.
+  local place = ordering_member(field, 0, id)
+  if redis.call("ZREM", queue.ordering_queue, place) == 1 then
+    local record = with_batch_counts(read_record(queue, id), batch.total, batch.failed)
+    local priority, _, key = attributes_of(record)
+    redis.call("HSET", messages, id, record)
+    redis.call("HDEL", messages, place_field .. id)
+    if acquire_key_slot(queue, id, key) then
+      make_ready_from_now(queue, id, priority)
+    end
+  end
+end
+
+-- Takes one member from the pending ones. `member` has the name of its `batch` and that batch's `stem`. `failed`: 1 or 0.
+local function count_member(queue, member, failed)
+  local batch = read_packed(queue.messages, batch_field .. member.batch)
+  if not batch.pending or batch.stem ~= member.stem then
+    return
+  end
+  batch.pending, batch.failed = batch.pending - 1, batch.failed + failed
+  if batch.check and batch.pending == 0 then
+    batch.has_ended = true
+    schedule_check(queue, batch.check, queue.now_ms)
+  end
+  save_batch(queue, member.batch, batch)
+end
+
+-- Leaves the count of a child that has ended to count_if_settled. Returns false if one is left to it already.
+local function defer_count(queue, id, member, failed)
+  local deferred = read_packed(queue.messages, uncounted_field .. id)
+  redis.call("HSET", queue.messages, uncounted_field .. id, cmsgpack.pack({ batch = member.batch, stem = member.stem, failed = failed }))
+  return deferred.stem ~= member.stem
+end
+
+-- Call this when the chain of a job has advanced.
+local function count_if_settled(queue, id)
+  local deferred = read_packed(queue.messages, uncounted_field .. id)
+  if deferred.batch and not is_unsettled(queue.messages, id) then
+    redis.call("HDEL", queue.messages, uncounted_field .. id)
+    count_member(queue, deferred, deferred.failed)
+  end
+end

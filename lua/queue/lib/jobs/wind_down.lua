@@ -1,0 +1,112 @@
+-- The wind-down of a job in a saga: after its end, its children are cancelled and awaited. Only then do its cleanups begin, and
+-- only after those has the job settled, so that its parent may go on.
+--
+-- A wind-down needs nothing else of its job, whose record may be gone. The partition owner checks it until it is over
+-- (simpul_server/duties/wind_downs.py). Its field is packed, by name:
+--   groups          for each step with children: their stem, topic and count, and the `step`'s name if it is open
+--   undoes          the run is being undone, so its children get the mark is_undone
+--   key             the ordering key of which it keeps a slot for the cleanups
+--   revision        changes when it begins again, so that a check which read it before stores nothing
+--   since_ms        when it began
+--   grace_until_ms  after an import: until when missing children may still be imported
+--   progress        stopped and settled: how many children, from the last, were cancelled and have settled; has_dead: a dead letter
+--                   is among them or below them; awaited: topic and id of a job that has not ended
+--
+-- The marks in the job_field:
+--   in_saga               its parent was in a saga. A job that has cleanups is in one without this mark
+--   is_undone             a job above it was undone or restarted, so no redrive may run it
+--   has_dead_descendants  it is kept like a dead letter, so that a later wind-down finds them
+--   is_awaited            of a cleanup: its job's parent waits for it
+--   is_superseded         of a cleanup: its job was restarted, so no redrive may run it
+--- @use limits, queue/lib/jobs/chain, queue/lib/steps/child_checks, queue/lib/steps/journal_entry, queue/lib/storage/read_budget
+--- @use queue/lib/storage/record
+
+-- The messages of an import come in several requests.
+local import_pause_ms = 1000
+
+local function is_in_saga(job)
+  return job.in_saga or job.has_cleanups
+end
+
+local function groups_in(queue, journal)
+  local groups = {}
+  for _, entry in ipairs(entries_in(journal, step_section)) do
+    count_work(queue, journal_entry_cost)
+    local count, published = child_counts(entry)
+    local step = state_of(entry) == "children" and parse_entry(entry) or nil
+    if step or count and published > 0 then
+      local stem, topic = stem_and_topic(check_of_step(entry))
+      groups[#groups + 1] = { stem = stem, topic = topic, count = step and count or published, step = step }
+    end
+  end
+  return groups
+end
+
+local function read_wind_down(queue, id)
+  local packed = redis.call("HGET", queue.messages, wind_down_field .. id)
+  return packed and cmsgpack.unpack(count_read(queue, packed))
+end
+
+local function save_wind_down(queue, id, wind_down)
+  redis.call("HSET", queue.messages, wind_down_field .. id, cmsgpack.pack(wind_down))
+end
+
+-- Begins a wind-down and returns it; nothing if there are no children. One that is in progress begins again with the groups of both.
+local function begin_wind_down(queue, id, groups, undoes)
+  local wind_down, is_listed = read_wind_down(queue, id) or { groups = {} }, {}
+  for _, group in ipairs(wind_down.groups) do
+    is_listed[group.stem] = true
+  end
+  for _, group in ipairs(groups) do
+    if not is_listed[group.stem] then
+      table.insert(wind_down.groups, group)
+    end
+  end
+  if not wind_down.groups[1] then
+    return
+  end
+  wind_down.undoes, wind_down.since_ms, wind_down.progress = wind_down.undoes or undoes or nil, queue.now_ms, nil
+  wind_down.revision = redis.call("HINCRBY", queue.flow, "places", 1)
+  save_wind_down(queue, id, wind_down)
+  redis.call("HSETNX", queue.messages, chain_field .. id, "")
+  schedule_check(queue, wind_down_field .. id, queue.now_ms)
+  count_work(queue, check_cost)
+  return wind_down
+end
+
+-- Gives the wind-down of an imported job, if it has one, time for the rest of the import, and a slot of `key` if one is free.
+local function adjust_imported_wind_down(queue, id, key)
+  local wind_down = read_wind_down(queue, id)
+  if not wind_down then
+    return
+  end
+  local used_slots = tonumber(redis.call("HGET", queue.keys_in_flight, key) or 0)
+  if key ~= "" and not wind_down.key and used_slots < (queue.config.key_concurrency or 1) then
+    redis.call("HINCRBY", queue.keys_in_flight, key, 1)
+    wind_down.key = key
+  end
+  wind_down.grace_until_ms = queue.now_ms + children_check_ms_min
+  save_wind_down(queue, id, wind_down)
+  schedule_check(queue, wind_down_field .. id, queue.now_ms + import_pause_ms)
+end
+
+-- The checks of the children of its open steps, as a set. These children are not released before the wind-down is over.
+local function open_checks(wind_down)
+  local checks = {}
+  for _, group in ipairs(wind_down.groups) do
+    checks[check_of(group.stem, group.topic)] = group.step and true
+  end
+  return checks
+end
+
+-- The id and topic of the job that keeps this one from settling, as far as it is known. The topic of its own cleanup is empty.
+local function awaited_job(queue, id)
+  local is_waiting, cleanup = is_unsettled(queue.messages, id)
+  if is_waiting and cleanup then
+    return cleanup, ""
+  end
+  local progress = is_waiting and read_wind_down(queue, id).progress
+  if progress and progress.awaited then
+    return progress.awaited.id, progress.awaited.topic
+  end
+end

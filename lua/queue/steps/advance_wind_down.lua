@@ -1,0 +1,65 @@
+--- queue.advance_wind_down: store what a check of a wind-down has found, and end the wind-down if all children have settled.
+-- Promises: at its end, the first cleanup gets the slot of the ordering key. Until then it is checked again, without a timeout. A
+--   check of an earlier revision stores nothing.
+-- KEYS: fence queue
+-- ARGV:
+--   id: of the job
+--   revision: of the wind-down that was checked (see queue/lib/jobs/wind_down)
+--   claimed_until: the time of its check, from claim_checks
+--   progress: packed, as in the wind-down
+-- Replies:
+--   OK: done
+-- Complexity: O(s log m) with s steps that have children, at most 1000, and m messages of the topic
+-- Retry: always safe
+--- @use lib/memory, queue/lib/delivery/waiting_consumers, queue/lib/jobs/batches, queue/lib/jobs/chain, queue/lib/jobs/wind_down
+--- @use queue/lib/steps/child_checks, queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/record
+local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+if refusal then
+  return refusal
+end
+local id, field, now_ms = ARGV.id, wind_down_field .. ARGV.id, queue.now_ms
+-- The end of an open step's children asks for a check at once. Polling finds all other ends.
+local poll_ms_min, poll_ms_max = 100, 10000
+local wind_down = read_wind_down(queue, id)
+ignore_maxmemory(queue.messages)
+if not wind_down then
+  redis.call("ZREM", queue.expiring, field)
+  return { OK }
+elseif wind_down.revision ~= tonumber(ARGV.revision) then
+  return { OK }
+end
+local progress, total = cmsgpack.unpack(ARGV.progress), 0
+for _, group in ipairs(wind_down.groups) do
+  total = total + group.count
+end
+
+local function check_again()
+  wind_down.progress = progress
+  save_wind_down(queue, id, wind_down)
+  if is_still_claimed(queue, field, ARGV.claimed_until) then
+    local poll_ms = math.min(math.max(math.floor((now_ms - wind_down.since_ms) / 4), poll_ms_min), poll_ms_max)
+    schedule_check(queue, field, progress.awaited and now_ms + poll_ms or now_ms)
+  end
+end
+
+local function end_wind_down()
+  redis.call("HDEL", queue.messages, field)
+  redis.call("ZREM", queue.expiring, field)
+  local job = read_packed(queue.messages, job_field .. id)
+  if progress.has_dead and job.in_saga and not wind_down.undoes then
+    job.has_dead_descendants = true
+    redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
+  end
+  advance_chain(queue, "", id)
+  release_key_slot(queue, wind_down.key or "")
+  count_if_settled(queue, id)
+  check_children_of(queue, { children = open_checks(wind_down) })
+  wake_consumers(queue)
+end
+
+if progress.settled < total then
+  check_again()
+else
+  end_wind_down()
+end
+return { OK }

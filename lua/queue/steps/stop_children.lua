@@ -1,0 +1,75 @@
+--- queue.stop_children: cancel a page of the children of a job that winds down, and find whether they have settled.
+-- Promises: a missing child has ended, and is not published afterwards. The last child goes first, because cancelling an earlier one
+--   of an ordering key would start the next. A child that is marked as undone passes that on to its own children before it settles.
+-- KEYS: fence queue
+-- ARGV:
+--   stem: of the children's ids
+--   topic_name: of this topic
+--   parent?: see queue/lib/steps/children; empty = the step is concluded, so all children were published
+--   count: of all children
+--   offset: how many of the last children to skip
+--   undoes?: 1 = mark them as undone (see queue/lib/jobs/wind_down)
+--   awaits_missing?: 1 = a missing child has not settled, because it may still be imported
+-- Replies:
+--   OK stopped settled has_dead awaited_id:text awaited_topic:text: how many children the call has reached, and how many of these
+--     before the first unsettled one; 1 if a dead letter is among the latter or below them; the job that the unsettled one waits for, or
+--     itself. The topic is empty if it is this one
+-- Complexity: O(n log m) with n children, at most 200, within the read budget, and m messages of the topic
+-- Retry: always safe
+--- @use lib/memory, limits, queue/lib/delivery/ending, queue/lib/delivery/waiting_consumers, queue/lib/jobs/chain
+--- @use queue/lib/jobs/wind_down, queue/lib/steps/children, queue/lib/steps/journal, queue/lib/storage/queue
+--- @use queue/lib/storage/read_budget, queue/lib/storage/record
+local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+if refusal then
+  return refusal
+end
+local stem, count, undoes = ARGV.stem, tonumber(ARGV.count), ARGV.undoes == "1"
+
+local function mark(id, job)
+  job.in_saga, job.is_undone = true, job.is_undone or undoes or nil
+  mark_jobs(queue)
+  redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
+end
+
+local function stop(id)
+  local state, job = state_of_child(queue, id)
+  if state == "unfinished" then
+    mark(id, job)
+    if not job.is_cancelled then
+      cancel_message(queue, id, job)
+    end
+  elseif undoes and state == "vanished" then
+    local wind_down = read_wind_down(queue, id)
+    if wind_down and not wind_down.undoes then
+      begin_wind_down(queue, id, {}, true)
+    end
+  elseif undoes and not job.is_undone and (state == "dead" or job.children) then
+    mark(id, job)
+    begin_wind_down(queue, id, groups_in(queue, count_read(queue, (read_journal(queue.messages, id)))), true)
+  end
+end
+
+ignore_maxmemory(queue.messages)
+if ARGV.parent ~= "" then
+  save_children(queue, read_children(queue, stem, count), stem, ARGV.topic_name, ARGV.parent) -- all count as published
+end
+local stopped, settled, has_dead, unsettled_id = 0, 0, false, nil
+while stopped < math.min(count - ARGV.offset, jobs_at_once_max) and has_read_budget(queue) do
+  stopped = stopped + 1
+  local id = child_id(stem, count - ARGV.offset - stopped)
+  stop(id)
+  if not unsettled_id then
+    local state, job = state_of_child(queue, id)
+    if state == "unfinished" or state == "vanished" and ARGV.awaits_missing == "1" or is_unsettled(queue.messages, id) then
+      unsettled_id = id
+    else
+      settled, has_dead = settled + 1, has_dead or state == "dead" or job.has_dead_descendants
+    end
+  end
+end
+wake_consumers(queue)
+local awaited_id, awaited_topic
+if unsettled_id then
+  awaited_id, awaited_topic = awaited_job(queue, unsettled_id)
+end
+return { OK, stopped, settled, has_dead and 1 or 0, awaited_id or unsettled_id or "", awaited_topic or "" }

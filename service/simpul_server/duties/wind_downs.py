@@ -1,0 +1,66 @@
+"""Cancels and awaits the children of a job in a saga that has ended (lua/queue/lib/jobs/wind_down.lua).
+
+A first pass cancels all children. A second one stops at the first child that has not settled, and the next check
+continues there. Every call can be repeated, and a check that fails is due again.
+"""
+
+import msgspec
+
+from simpul_server.queue.jobs.wind_down import AwaitedJob, Group, wind_down_of
+from simpul_server.queue.steps.child_batch import parent_name
+from simpul_server.queue.topics import Topic, Topics
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.scripts import Scripts
+
+STOP_CHILDREN = Script("queue.stop_children")
+ADVANCE_WIND_DOWN = Script("queue.advance_wind_down")
+_PAGES_PER_CHECK_MAX = 10
+"""The other topics of the partition wait meanwhile."""
+
+
+async def check_wind_down(
+    scripts: Scripts, topics: Topics, topic: Topic, job_id: str, packed: bytes, *, claimed_until: int
+) -> None:
+    """Raises what the store raises."""
+    wind_down = wind_down_of(packed)
+    progress, total = wind_down.progress, sum(group.count for group in wind_down.groups)
+    progress.awaited = None
+    for _ in range(_PAGES_PER_CHECK_MAX):
+        if progress.settled >= total or progress.awaited:
+            break
+        position = progress.stopped if progress.stopped < total else progress.settled
+        group, offset = _locate(wind_down.groups, position)
+        page = await scripts.call(
+            STOP_CHILDREN,
+            topics.get(group.topic),
+            stem=group.stem,
+            topic_name=group.topic,
+            parent=parent_name(topic, job_id, group.step) if group.step else b"",
+            count=group.count,
+            offset=offset,
+            undoes=1 if wind_down.undoes else b"",
+            awaits_missing=1 if group.step and claimed_until < wind_down.grace_until_ms else b"",
+        )
+        progress.stopped = max(progress.stopped, position + page.stopped)
+        if position == progress.settled:
+            progress.settled += page.settled
+            progress.has_dead |= bool(page.has_dead)
+            if page.awaited_id and progress.stopped == total:
+                progress.awaited = AwaitedJob(page.awaited_topic or group.topic, page.awaited_id)
+    await scripts.call(
+        ADVANCE_WIND_DOWN,
+        topic,
+        id=job_id,
+        revision=wind_down.revision,
+        claimed_until=claimed_until,
+        progress=msgspec.msgpack.encode(progress),
+    )
+
+
+def _locate(groups: list[Group], position: int) -> tuple[Group, int]:
+    """The group of a child and its position in that group. Both positions count from the end."""
+    for group in reversed(groups):
+        if position < group.count:
+            return group, position
+        position -= group.count
+    raise IndexError(position)

@@ -1,0 +1,72 @@
+"""The wait of a job's cleanups outlasts the job's record, a failed check and an export."""
+
+import pytest
+
+from tests.lua.queue.steps.parent import MINUTE_MS, Parent
+
+
+async def cancel_family(job: Parent) -> tuple[str, str]:
+    """Cancels a job with two cleanups, whose child has one. Returns the ids of the first to run of each."""
+    await job.start(key="k")
+    await job.ask("/queue/publish", topic="t", data="next", key="k")
+    await job.hold("second")
+    first = await job.hold("first")
+    await job.await_children(1)
+    child = await job.take("c")
+    release = await child.hold("release")
+    await child.send("nack")
+    await job.cancel("j")
+    return first, release
+
+
+async def test_cancel_of_the_first_cleanup_passes_the_wait_on_and_that_of_the_awaited_job_ends_it(job: Parent) -> None:
+    first, release = await cancel_family(job)
+    await job.advance()
+    assert await job.awaited_by(first) == {"topic": "c", "id": release}
+    await job.cancel(first)
+    assert await job.drain() == []
+    await job.cancel(release, "c")
+    assert await job.drain() == ["second", "next"]
+    assert await job.leaves_nothing()
+
+
+async def test_deletion_of_the_topic_of_the_children_ends_the_wait(job: Parent) -> None:
+    await cancel_family(job)
+    await job.advance()
+    await job.ask("/queue/delete", topic="c")
+    await job.advance(1_000)
+    assert await job.drain() == ["first", "second", "next"]
+    assert await job.leaves_nothing()
+
+
+@pytest.mark.parametrize("script", ["stop_children", "advance_wind_down"])
+async def test_check_that_stops_before_any_script_is_repeated(job: Parent, script: str) -> None:
+    async def crash() -> None:
+        raise ConnectionError
+
+    await cancel_family(job)
+    job.node.scripts.before[f"queue.{script}"] = crash
+    with pytest.raises(ConnectionError):
+        await job.advance()
+    await job.advance(2_000)
+    assert await job.drain() + await job.drain("c") + await job.drain() == ["release", "first", "second", "next"]
+
+
+@pytest.mark.parametrize("topics", [("t", "c"), ("c", "t")])
+@pytest.mark.parametrize("was_checked", [False, True])
+async def test_wait_survives_an_export(job: Parent, topics: tuple[str, str], was_checked: bool) -> None:
+    await cancel_family(job)
+    if was_checked:
+        await job.advance()
+    await job.export_and_import(*topics, pause_ms=5_000)
+    assert not await job.resumes(2 * MINUTE_MS)
+    assert await job.drain("c") == ["release"]
+    await job.advance(10_000)
+    assert await job.drain() == ["first", "second", "next"]
+    assert await job.leaves_nothing()
+
+
+async def test_search_finds_a_waiting_cleanup(job: Parent) -> None:
+    await cancel_family(job)
+    found = await job.ask("/queue/search", topic="t", text="second")
+    assert [message["state"] for message in found["messages"]] == ["waiting"]
