@@ -202,7 +202,9 @@ def test_the_settings_of_the_cluster_have_these_bounds() -> None:
 
 
 def test_the_metrics_are_those_of_a_node(tmp_path: Path) -> None:
-    metrics = assemble(config.load({"SIMPUL_DATA": str(tmp_path)})).metrics
+    context = assemble(config.load({"SIMPUL_DATA": str(tmp_path)}))
+    context.member.writer.stop(0)  # closes the Raft file
+    metrics = context.metrics
     found = {}
     for family in metrics.registry.collect():
         if family.name.startswith("simpul_"):
