@@ -36,7 +36,7 @@ from simpul.transport.nodes import REFRESH_TIMEOUT_S, Headers, nodes_at
 from simpul.transport.response_errors import ConnectionFailed
 from simpul.transport.retry_policy import Exchange
 from simpul.worker.hooks import AsyncJobHook, Hooks, PublishHook
-from simpul.worker.registration import RegisteredWorker
+from simpul.worker.registration import OutboxRelay, RegisteredWorker
 
 if TYPE_CHECKING:
     from typing import Self
@@ -112,6 +112,7 @@ class AsyncBaseClient:
         self._headers = Headers(self._nodes, find_key(key))
         self._loops: dict[asyncio.AbstractEventLoop, _LoopState] = {}
         self._workers: list[RegisteredWorker] = []
+        self._relays: list[OutboxRelay] = []
         self._declared = Declarations()
         self._hooks = Hooks()
         self._local_cache = LocalCache(local_cache)

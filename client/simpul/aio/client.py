@@ -6,7 +6,6 @@ from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from contextlib import AbstractAsyncContextManager  # async only
 
 # blocking only: from contextlib import AbstractContextManager
-from functools import cached_property
 from types import UnionType
 from typing import Any, Unpack, overload
 
@@ -29,7 +28,6 @@ from simpul.queue.topic_settings import TopicSettings
 from simpul.tasks.functions import TaskCall, call_by_name
 from simpul.tasks.jobs import require_topic_name
 from simpul.transport import tracing
-from simpul.worker.registration import OutboxRelay
 
 
 @explains_arguments
@@ -306,10 +304,6 @@ class AsyncSimpul(AsyncCacheClient):
 
     def _topic_of(self, topic: str | AsyncTopic[Any]) -> AsyncTopic[Any]:
         return topic if isinstance(topic, AsyncTopic) else self.topic(require_topic_name(topic))
-
-    @cached_property
-    def _relays(self) -> list[OutboxRelay]:
-        return []
 
     async def run_workers(self) -> None:
         """Run the tasks and the functions of `topic.worker` until SIGTERM, Ctrl-C, or a cancel of this task.

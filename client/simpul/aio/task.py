@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import functools
 from collections.abc import Awaitable, Callable, Iterable, Mapping
-from typing import TYPE_CHECKING, Any, Generic, ParamSpec, TypeVar, Unpack
+from typing import TYPE_CHECKING, Any, Generic, ParamSpec, TypeVar, Unpack, cast
 
 from simpul.aio.background import run_later
 from simpul.aio.lock import Function
@@ -72,7 +72,7 @@ class AsyncJob(Generic[Result]):
         try:
             return await self._topic.cancel(self.id)
         except MessageUnknown:
-            for relay in getattr(self._topic._client, "_relays", ()):
+            for relay in self._topic._client._relays:
                 relay.on_unknown_cancel(self.topic, self.id)
             return False
 
@@ -163,7 +163,7 @@ async def enqueue(topic: AsyncTopic[Any], call: TaskCall, options: JobOptions, k
 async def batch(calls: Iterable[TaskCall], then: TaskCall, topic: AsyncTopic[Any] | None, id: str | None) -> AsyncBatch:
     all_calls = [then, *calls]
     origins = [origin_of(call) for call in all_calls]
-    topic = topic or next((origin.topic for origin in origins if origin), None)
+    topic = topic or next((cast("AsyncTopic[Any]", origin.topic) for origin in origins if origin), None)
     if topic is None:
         raise TypeError("batch: name the `topic` of calls that no task has made")
     messages, kinds = list[OutgoingMessage](), list[Any]()

@@ -35,7 +35,7 @@ from simpul.transport.nodes import REFRESH_TIMEOUT_S, Headers, nodes_at
 from simpul.transport.response_errors import ConnectionFailed
 from simpul.transport.retry_policy import Exchange
 from simpul.worker.hooks import Hooks, JobHook, PublishHook
-from simpul.worker.registration import RegisteredWorker
+from simpul.worker.registration import OutboxRelay, RegisteredWorker
 
 if TYPE_CHECKING:
     from typing import Self
@@ -88,6 +88,7 @@ class BaseClient:
         self._tls = tls if tls is None or isinstance(tls, ssl.SSLContext) else os.path.abspath(tls)
         self._processes: dict[str, _ProcessState] = {}
         self._workers: list[RegisteredWorker] = []
+        self._relays: list[OutboxRelay] = []
         self._declared = Declarations()
         self._hooks = Hooks()
         self._local_cache = LocalCache(local_cache)

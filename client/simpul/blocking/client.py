@@ -6,7 +6,6 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 
 from contextlib import AbstractContextManager
-from functools import cached_property
 from types import UnionType
 from typing import Any, Unpack, overload
 
@@ -28,7 +27,6 @@ from simpul.queue.topic_settings import TopicSettings
 from simpul.tasks.functions import TaskCall, call_by_name
 from simpul.tasks.jobs import require_topic_name
 from simpul.transport import tracing
-from simpul.worker.registration import OutboxRelay
 
 
 @explains_arguments
@@ -301,10 +299,6 @@ class Simpul(CacheClient):
 
     def _topic_of(self, topic: str | Topic[Any]) -> Topic[Any]:
         return topic if isinstance(topic, Topic) else self.topic(require_topic_name(topic))
-
-    @cached_property
-    def _relays(self) -> list[OutboxRelay]:
-        return []
 
     def run_workers(self) -> None:
         """Run the tasks and the functions of `topic.worker` until SIGTERM or Ctrl-C.

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 import functools
 from collections.abc import Callable, Iterable, Mapping
-from typing import TYPE_CHECKING, Any, Generic, ParamSpec, TypeVar, Unpack
+from typing import TYPE_CHECKING, Any, Generic, ParamSpec, TypeVar, Unpack, cast
 
 from simpul.api_types import OutgoingMessage
 from simpul.blocking.background import run_later
@@ -73,7 +73,7 @@ class Job(Generic[Result]):
         try:
             return self._topic.cancel(self.id)
         except MessageUnknown:
-            for relay in getattr(self._topic._client, "_relays", ()):
+            for relay in self._topic._client._relays:
                 relay.on_unknown_cancel(self.topic, self.id)
             return False
 
@@ -163,7 +163,7 @@ def enqueue(topic: Topic[Any], call: TaskCall, options: JobOptions, kind: Any) -
 def batch(calls: Iterable[TaskCall], then: TaskCall, topic: Topic[Any] | None, id: str | None) -> Batch:
     all_calls = [then, *calls]
     origins = [origin_of(call) for call in all_calls]
-    topic = topic or next((origin.topic for origin in origins if origin), None)
+    topic = topic or next((cast("Topic[Any]", origin.topic) for origin in origins if origin), None)
     if topic is None:
         raise TypeError("batch: name the `topic` of calls that no task has made")
     messages, kinds = list[OutgoingMessage](), list[Any]()

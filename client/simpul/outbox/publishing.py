@@ -7,13 +7,13 @@ import sys
 import time
 from collections.abc import Sequence
 from http import HTTPStatus
-from typing import Any
 
 from simpul.error import NoAnswer, SimpulError
 from simpul.outbox.lookup import Lookup, Queue
 from simpul.outbox.rows import Row, grouped
 from simpul.outbox.store import Postponed
 from simpul.queue.publishing import publish_all
+from simpul.tasks.runtime_client import RuntimeClient
 from simpul.transport.call import Flow
 
 _OUTAGE_PAUSE_S = 10.0
@@ -26,7 +26,7 @@ class RowPublisher:
     `keep` applies to the rows that name none, and `least_keep` to all.
     """
 
-    def __init__(self, client: Any, keep: float | None, least_keep: float) -> None:
+    def __init__(self, client: RuntimeClient, keep: float | None, least_keep: float) -> None:
         self._client = client
         self._keep = keep
         self._least_keep = least_keep

@@ -16,7 +16,10 @@ from simpul.outbox.lookup import Lookup
 from simpul.outbox.publishing import RowPublisher, affects_all_rows, described, log_bad_row
 from simpul.outbox.rows import Item, Row, grouped
 from simpul.outbox.store import Postponed, Store
+from simpul.tasks.runtime_client import RuntimeClient
 from simpul.transport.call import Flow
+from simpul.worker.registration import WorkerClient
+from simpul.worker.sender import Sender
 
 SWEEP_INTERVAL_S = 2.0
 _DELETE_INTERVAL_S = 0.25
@@ -128,7 +131,9 @@ class Sweeper:
             await self._query(partial(self._store.delete, topic, batch))
 
 
-def check_blocking(store: Store, publisher: RowPublisher, client: Any, topic: str, ids: Sequence[str]) -> None:
+def check_blocking(
+    store: Store, publisher: RowPublisher, client: RuntimeClient, topic: str, ids: Sequence[str]
+) -> None:
     """`Sweeper.check` in the calling thread, with a blocking client. It sees that thread's open transaction."""
 
     async def send(flow: Flow[Any]) -> Any:
@@ -144,7 +149,7 @@ def check_blocking(store: Store, publisher: RowPublisher, client: Any, topic: st
 class Relay:
     """Runs beside the workers of `client`, however they are started."""
 
-    def __init__(self, client: Any, store: Store, publisher: RowPublisher) -> None:
+    def __init__(self, client: WorkerClient, store: Store, publisher: RowPublisher) -> None:
         self._store = store
         self._publisher = publisher
         self._runs: dict[asyncio.AbstractEventLoop, _Run] = {}
@@ -152,7 +157,7 @@ class Relay:
         client._relays.append(self)
 
     @asynccontextmanager
-    async def running(self, sender: Any, topics: Sequence[str]) -> AsyncIterator[None]:
+    async def running(self, sender: Sender, topics: Sequence[str]) -> AsyncIterator[None]:
         loop = asyncio.get_running_loop()
         self._runs[loop] = run = _Run(self._store, self._publisher, sender._run, topics)
         try:

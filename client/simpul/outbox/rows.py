@@ -15,6 +15,7 @@ from simpul.common.payload import encode
 from simpul.common.seconds import Seconds, to_ms, to_seconds
 from simpul.queue.publish_options import JobOptions, outgoing
 from simpul.tasks.functions import TaskCall
+from simpul.tasks.runtime_client import RuntimeClient
 
 Key = TypeVar("Key")
 Item = TypeVar("Item")
@@ -107,7 +108,7 @@ class Row(NamedTuple):
         return max(time.time() - self.enqueued_at, 0)  # the caller's clock may be ahead
 
 
-def new_row(client: Any, topic: str, call: TaskCall, options: JobOptions) -> Row:
+def new_row(client: RuntimeClient, topic: str, call: TaskCall, options: JobOptions) -> Row:
     """Raises ValueError for a job that the cluster would never accept, while the caller can still roll back.
 
     The client's hooks run now: at the commit and in a relay, the caller's context is gone.

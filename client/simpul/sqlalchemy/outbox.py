@@ -7,7 +7,7 @@ import logging
 import weakref
 from datetime import timedelta
 from functools import cached_property, lru_cache
-from typing import TYPE_CHECKING, Any, Generic, TypeVar, overload
+from typing import TYPE_CHECKING, Any, Generic, TypeVar, cast, overload
 
 from sqlalchemy import Connection, Engine, MetaData, Table
 from sqlalchemy.orm import Session, scoped_session
@@ -28,6 +28,7 @@ from simpul.tasks.functions import TaskCall
 from simpul.tasks.jobs import require_topic_name
 from simpul.tasks.origin import Origin, origin_of
 from simpul.transport.call import Flow
+from simpul.worker.registration import WorkerClient
 
 if TYPE_CHECKING:
     from sqlalchemy.ext.asyncio import AsyncConnection, AsyncEngine, AsyncSession, async_scoped_session
@@ -149,7 +150,7 @@ class Outbox(Generic[AnyJob]):
             return Origin(self._client.topic(require_topic_name(topic)), {}, None)
         if topic not in (None, origin.topic.name):
             raise ValueError(f"topic: {call.task} is a task of {origin.topic.name}, not of {topic}")
-        if not origin.topic._client._relays and not self._has_warned_of_client:
+        if not cast(WorkerClient, origin.client)._relays and not self._has_warned_of_client:
             self._has_warned_of_client = True
             _log.warning(
                 "The workers of %s run no outbox relay, because the task belongs to another client than the outbox. "

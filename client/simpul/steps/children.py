@@ -82,7 +82,7 @@ class ChildCalls:
         known = stored.children if stored else None
         count, offset = (known.count, None) if known else (len(self._calls), 0)
         if known is None and (origin := next(filter(None, self._origins), None)):
-            yield from self._journal.writer.submit(step, origin.topic._client._declared.send(origin.topic))
+            yield from self._journal.writer.submit(step, origin.send_settings())
         while True:
             request = ChildrenRequest(
                 name=step.name,

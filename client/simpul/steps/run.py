@@ -22,6 +22,7 @@ from simpul.steps.pitfalls import Pitfalls
 from simpul.steps.run_states import Phase, Status, after
 from simpul.steps.suspension import Suspended, Suspension
 from simpul.steps.waits import Waiters
+from simpul.tasks.runtime_client import RuntimeClient
 from simpul.transport.call import Flow
 from simpul.transport.flow_driver import run_flow, run_flow_async
 
@@ -63,7 +64,7 @@ class Run:
     _refused_step: str | None = None
     """The step that has failed because Redis refused a write for lack of memory."""
 
-    def __init__(self, attempt: Attempt, client: Any, visibility_s: float) -> None:
+    def __init__(self, attempt: Attempt, client: RuntimeClient, visibility_s: float) -> None:
         self.attempt = attempt
         self.client = client
         self.patience_s = max(visibility_s, PATIENCE_S_MIN)

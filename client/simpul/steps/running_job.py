@@ -25,6 +25,7 @@ from simpul.steps.retrying import RetryPolicy, StepCall, run_with_retries
 from simpul.steps.run import Misfit, Run, RunEnded
 from simpul.steps.step_order import current
 from simpul.tasks.functions import TaskCall
+from simpul.tasks.runtime_client import is_async_client
 from simpul.transport.call import Flow
 from simpul.transport.flow_driver import run_flow, run_flow_async
 
@@ -267,7 +268,7 @@ class RunningJob:
 
     def _start(self, name: str, kind: str) -> Activity:
         self._check_before(name, kind)
-        if inspect.iscoroutinefunction(self._run.client._run):
+        if is_async_client(self._run.client):
             raise TypeError(
                 "This is an async job: await job.astep(), job.asleep(), job.await_signal(), job.await_any_signal(), "
                 "job.achild(), job.achildren() or job.aon_failure()."

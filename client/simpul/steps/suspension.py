@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Callable
-from typing import Any, cast
+from typing import cast
 
 from simpul.error import SimpulError
 from simpul.steps.run_states import Status, after
 from simpul.steps.waits import Pending, Start, Wait, Waiters
+from simpul.tasks.runtime_client import RuntimeClient
 from simpul.transport.call import Flow, Result
 
 
@@ -25,7 +26,7 @@ class Suspension:
     store_error: SimpulError | None = None
     """The error with which a step could not be stored."""
 
-    def __init__(self, client: Any, lock: threading.Lock, waiters: Waiters) -> None:
+    def __init__(self, client: RuntimeClient, lock: threading.Lock, waiters: Waiters) -> None:
         self._client = client
         self._lock = lock
         self._waiters = waiters

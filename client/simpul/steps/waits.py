@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import inspect
 import math
 import threading
 from collections.abc import Callable
@@ -12,6 +11,7 @@ from functools import partial
 from typing import Any, Generic, NamedTuple, cast
 
 from simpul.common.clock import steady_s
+from simpul.tasks.runtime_client import RuntimeClient, is_async_client
 from simpul.transport.call import Flow, Result
 from simpul.transport.flow_driver import Sleep
 
@@ -80,7 +80,7 @@ class Start(NamedTuple):
     send their requests only in this way, because they may have a blocking client, as in Django.
     """
 
-    client: Any
+    client: RuntimeClient
     flow: Flow[None]
 
     def perform(self) -> None:
@@ -89,7 +89,7 @@ class Start(NamedTuple):
     async def perform_async(self) -> None:
         future: asyncio.Future[None] = (
             asyncio.create_task(self.client._run(self.flow))
-            if inspect.iscoroutinefunction(self.client._run)
+            if is_async_client(self.client)
             else asyncio.get_running_loop().run_in_executor(None, copy_context().run, self.perform)
         )
         _background.add(future)

@@ -7,14 +7,24 @@ from typing import Any, NamedTuple
 from simpul.api_types import OutgoingMessage
 from simpul.queue.publish_options import JobOptions, outgoing
 from simpul.tasks.functions import TaskCall
+from simpul.tasks.runtime_client import BoundTopic, RuntimeClient
+from simpul.transport.call import Flow
 
 
 class Origin(NamedTuple):
     """What a TaskCall knows besides its data, if a task has made it."""
 
-    topic: Any
+    topic: BoundTopic[RuntimeClient]
     options: JobOptions
     result_type: Any
+
+    @property
+    def client(self) -> RuntimeClient:
+        return self.topic._client
+
+    def send_settings(self) -> Flow[None]:
+        """Sends the declared settings of the topic, unless nodes have them."""
+        return self.client._declared.send(self.topic)
 
 
 def origin_of(call: object) -> Origin | None:
@@ -28,8 +38,8 @@ def origin_of(call: object) -> Origin | None:
     return origin
 
 
-def message_of(call: TaskCall, topic: str, client: Any) -> OutgoingMessage:
+def message_of(call: TaskCall, topic: str, client: RuntimeClient) -> OutgoingMessage:
     """With the options and publish hooks of its task. A call that no task has made gets the hooks of `client`."""
     if origin := origin_of(call):
-        return outgoing(topic, call, origin.topic._client._hooks, **origin.options)
+        return outgoing(topic, call, origin.client._hooks, **origin.options)
     return outgoing(topic, call, client._hooks)

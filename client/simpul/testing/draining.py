@@ -109,11 +109,11 @@ class Drain:
                 try:
                     result = run(worker, attempt)
                 except Exception as error:
-                    worker.topic._client._run(self._policy.settling(attempt, error))
+                    worker.client._run(self._policy.settling(attempt, error))
                     if self._policy.is_raised(attempt, error):
                         raise
                 else:
-                    worker.topic._client._run(self._policy.settling(attempt, result))
+                    worker.client._run(self._policy.settling(attempt, result))
                 self._handled += 1
 
     async def _run_async(self) -> None:
@@ -123,18 +123,18 @@ class Drain:
                 try:
                     result = result_or_raise(await start_async(worker, attempt))
                 except Exception as error:
-                    await worker.topic._client._run(self._policy.settling(attempt, error))
+                    await worker.client._run(self._policy.settling(attempt, error))
                     if self._policy.is_raised(attempt, error):
                         raise
                 else:
-                    await worker.topic._client._run(self._policy.settling(attempt, result))
+                    await worker.client._run(self._policy.settling(attempt, result))
                 self._handled += 1
 
     async def _run_in_own_loop(self) -> None:
         try:
             await self._run_async()
         finally:
-            for client in {worker.topic._client for worker in _async_workers()}:
+            for client in {worker.client for worker in _async_workers()}:
                 await client.close()
 
     def _catch_up(self) -> None:
@@ -152,7 +152,7 @@ class Drain:
     def _declare_schedules(self) -> None:
         for worker in _blocking_workers() + _async_workers():
             for task in task_schedules.scheduled_tasks(worker):
-                if not worker.topic._client._declared.has_schedule(worker.topic.name, task.name):
+                if not worker.client._declared.has_schedule(worker.topic.name, task.name):
                     self._fixture._run(task_schedules.declare(worker, task))
 
     def _prepare_next_round(self) -> bool:

@@ -168,7 +168,7 @@ async def _call_async(worker: RegisteredWorker, job: RunningJob) -> bytes | None
 
 
 def _begin(worker: RegisteredWorker, attempt: Attempt) -> RunningJob:
-    return make_current(Run(attempt, worker.topic._client, worker.options.visibility))
+    return make_current(Run(attempt, worker.client, worker.options.visibility))
 
 
 def _invocation(worker: RegisteredWorker, attempt: Attempt) -> Invocation:

@@ -15,7 +15,9 @@ from simpul.common.argument_names import ARGUMENTS_OF
 from simpul.common.seconds import require_time_limit, to_ms, warn_of_hours
 from simpul.queue.message import Attempt, Delivered
 from simpul.tasks.functions import Invocation, TaskTable
+from simpul.tasks.runtime_client import BoundTopic, RuntimeClient
 from simpul.worker.hooks import Hooks
+from simpul.worker.sender import Sender
 
 _log = logging.getLogger("simpul")
 
@@ -46,7 +48,7 @@ ARGUMENTS_OF["worker({}=...)"] = WorkerOptions.__dataclass_fields__
 
 
 def options_of(
-    topic: Any, concurrency: int | None, visibility: float | None, time_limit: float | None = None
+    topic: BoundTopic[WorkerClient], concurrency: int | None, visibility: float | None, time_limit: float | None = None
 ) -> WorkerOptions:
     """The options of a topic's worker. Without a `concurrency` it handles one message at a time. Without a
     `visibility`, that which the program names with the topic applies.
@@ -67,8 +69,8 @@ def options_of(
 class OutboxRelay(Protocol):
     """The relay of an outbox, as the workers of its client see it."""
 
-    def running(self, sender: Any, topics: Sequence[str]) -> AbstractAsyncContextManager[None]:
-        """Runs the relay beside the workers of these topics. `sender` is an async client."""
+    def running(self, sender: Sender, topics: Sequence[str]) -> AbstractAsyncContextManager[None]:
+        """Runs the relay beside the workers of these topics."""
 
     def on_ended(self, topic: str, ids: Collection[str], ended_at: float) -> None:
         """Notes that the cluster has confirmed the end of these jobs. It must not block."""
@@ -77,24 +79,36 @@ class OutboxRelay(Protocol):
         """Notes that a cancel has returned False for a job that the cluster lacks, and that may have a row."""
 
 
+class WorkerClient(RuntimeClient, Protocol):
+    """A client with what the program has registered for its workers."""
+
+    _workers: list[RegisteredWorker]
+    _relays: list[OutboxRelay]
+
+    @property
+    def _hooks(self) -> Hooks: ...
+
+
 class RegisteredWorker(NamedTuple):
     """A function that handles the messages of a topic."""
 
-    topic: Any
+    topic: BoundTopic[WorkerClient]
     """The topic, from the client with which the function was registered."""
     handler: Callable[[Any], Any] | TaskTable
     """The function that gets each message, or the tasks if the messages are jobs."""
     options: WorkerOptions
 
     @property
+    def client(self) -> WorkerClient:
+        return self.topic._client
+
+    @property
     def hooks(self) -> Hooks:
-        hooks: Hooks = self.topic._client._hooks
-        return hooks
+        return self.client._hooks
 
     @property
     def relays(self) -> list[OutboxRelay]:
-        relays: list[OutboxRelay] = self.topic._client._relays
-        return relays
+        return self.client._relays
 
     def on_ended(self, ids: Collection[str], ended_at: float | None = None) -> None:
         """Reports messages whose end the cluster has confirmed: they are done, dead, cancelled or expired."""
@@ -111,8 +125,7 @@ class RegisteredWorker(NamedTuple):
                 self.on_ended([job_id], min(attempt.message.published_at, time.time()))
 
     def message_of(self, delivery: Delivery) -> Delivered:
-        message: Delivered = self.topic._message(delivery)
-        return message
+        return self.topic._message(delivery)
 
     def invocation(self, attempt: Attempt) -> Invocation:
         """Raises Reject for a job that cannot be run."""
@@ -128,7 +141,7 @@ def _no_result(_: object) -> None:
     """What the function of `topic.worker` returns is not stored."""
 
 
-clients_with_workers: WeakSet[Any] = WeakSet()
+clients_with_workers: WeakSet[WorkerClient] = WeakSet()
 """The clients of this process with which a worker or a task was registered."""
 
 
@@ -142,11 +155,11 @@ def register(worker: RegisteredWorker) -> None:
             f"{topic.name} has a worker in this program, and each message goes to one of them. So that both get every "
             "message, give each a subscription: topic(name, subscription=...)"
         )
-    topic._client._workers.append(worker)
-    clients_with_workers.add(topic._client)
+    worker.client._workers.append(worker)
+    clients_with_workers.add(worker.client)
 
 
-def tasks_of(topic: Any, concurrency: int | None) -> TaskTable:
+def tasks_of(topic: BoundTopic[WorkerClient], concurrency: int | None) -> TaskTable:
     """The tasks of a topic. They share one worker, which has the largest `concurrency` among them."""
     options = options_of(topic, 1 if concurrency is None else concurrency, None)
     known = _worker_of(topic)
@@ -160,7 +173,7 @@ def tasks_of(topic: Any, concurrency: int | None) -> TaskTable:
     return known.handler
 
 
-def _worker_of(topic: Any) -> RegisteredWorker | None:
-    workers: list[RegisteredWorker] = topic._client._workers
+def _worker_of(topic: BoundTopic[WorkerClient]) -> RegisteredWorker | None:
+    workers = topic._client._workers
     queue = topic.name, topic.subscription
     return next((worker for worker in workers if (worker.topic.name, worker.topic.subscription) == queue), None)

@@ -6,7 +6,6 @@ import itertools
 import math
 from bisect import bisect_right
 from collections import defaultdict
-from typing import Any
 from uuid import uuid4
 
 from simpul.api_types import HEARTBEAT_TOPICS_MAX, HeartbeatRequest, RunTimes, TaskReport, TaskRuns
@@ -14,6 +13,7 @@ from simpul.error import SimpulError
 from simpul.queue.failure import encodable
 from simpul.queue.message import Ending as Ending  # noqa: PLC0414 - for the integration with Celery
 from simpul.transport.call import call
+from simpul.transport.flow_driver import Caller
 
 REPORT_EVERY_S = 5.0
 _TASKS_MAX = 100
@@ -84,7 +84,7 @@ class TaskReports:
         self._unconfirmed = []
 
 
-def send_unlisted(client: Any, reports: list[TaskReport]) -> None:
+def send_unlisted(client: Caller, reports: list[TaskReport]) -> None:
     """Sends reports with a blocking client, for a worker that sends no other heartbeats. Raises SimpulError."""
     for start in range(0, len(reports), HEARTBEAT_TOPICS_MAX):
         batch = reports[start : start + HEARTBEAT_TOPICS_MAX]

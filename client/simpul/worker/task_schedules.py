@@ -71,7 +71,7 @@ def _retry(flow: Callable[[], Flow[None]]) -> Flow[None]:
 
 
 def declare(worker: RegisteredWorker, task: TaskFunction) -> Flow[None]:
-    topic, client = worker.topic.name, worker.topic._client
+    topic, client = worker.topic.name, worker.client
     headers = {**(worker.hooks.publish_headers(topic, None) or {}), **_MARK}
     request = schedules.request(topic, task.name, TaskCall(task.name), headers=headers, **task.schedule)
     yield from client._declared.send(worker.topic)

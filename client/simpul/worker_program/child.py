@@ -144,7 +144,7 @@ def _handle(
         parent.send(frames.Reporting())
         # The job may have left this process unable to send anything. Then the parent reports the failure.
         with suppress(Exception):
-            reporting = worker.topic._client._run(settling.report_failure(attempt.message, outcome))
+            reporting = worker.client._run(settling.report_failure(attempt.message, outcome))
             if loop is not None:
                 loop.run(reporting)
     ended = Ended.of(attempt, outcome)

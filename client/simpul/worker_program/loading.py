@@ -12,6 +12,7 @@ import msgspec
 
 from simpul.common.journal_priority import stderr_handler
 from simpul.common.terminal_text import EscapingFormatter
+from simpul.tasks.runtime_client import is_async_client
 from simpul.worker.job_log import job_log
 from simpul.worker.registration import RegisteredWorker, clients_with_workers
 
@@ -77,4 +78,4 @@ def _imported(path: str) -> Any:
 
 
 def is_async(worker: RegisteredWorker) -> bool:
-    return inspect.iscoroutinefunction(worker.topic._client._run)
+    return is_async_client(worker.client)

@@ -92,7 +92,7 @@ async def _run(
 ) -> None:
     by_client: dict[Any, list[RegisteredWorker]] = {}
     for worker in workers:
-        by_client.setdefault(worker.topic._client, []).append(worker)
+        by_client.setdefault(worker.client, []).append(worker)
     health = Health(UNAUTHENTICATED_EXIT_S)
     async with AsyncExitStack() as stack:
         if health_address is not None:
