@@ -3,6 +3,7 @@
 import pytest
 
 from simpul_server.decisions.leader.membership import LEARNER_SILENT_S
+from simpul_server.decisions.replicated.rules.owners import owners_among
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 
@@ -80,7 +81,19 @@ def test_a_learner_that_is_silent_for_a_day_is_removed_and_costs_nothing(cluster
     silent.node.restart()
     cluster.wait_until(lambda: silent.get("/readyz").status == 200, "it to join again")
     assert silent.post("/lock/acquire", {"resource": "b", "owner": "me"}).json["granted"]
-    cluster.wait_until(lambda: _partitions(leader, silent), "the node to own partitions again")
+    # Its new name is random, so its share of the simulator's four partitions may be empty.
+    cluster.wait_until(lambda: _assigned_among(cluster, leader) == 3, "the node to get its share of partitions again")
+
+
+def _assigned_among(cluster: TimedCluster, leader: TimedNode) -> int:
+    """Return among how many nodes the partitions are divided, or 0 while an assignment is pending."""
+
+    async def count() -> int:
+        state = leader.node.context.member.machine.state
+        able = leader.node.context.authority.reconciler.node_statuses.able_owners(state)
+        return len(able) if state.owners == owners_among(able) else 0
+
+    return cluster.result(leader.node.machine.start(count()))
 
 
 def _partitions(leader: TimedNode, node: TimedNode) -> list[int]:
