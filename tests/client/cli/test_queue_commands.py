@@ -241,7 +241,7 @@ def test_selectors_that_match_nothing_get_a_hint_and_keep_the_output(queue, sp: 
 def test_find_names_the_awaited_signals_and_signal_sends_one(queue, sp: Simpul, name: Name) -> None:
     @sp.task(name(), keep=600)
     def approve() -> list[object]:
-        return [current_job().wait_for("paid"), current_job().wait_for_any(["yes", "no"], name="verdict").data]
+        return [current_job().wait_for("paid"), current_job().wait_for_any(["no", "yes"], name="verdict").data]
 
     def is_suspended_at(step: str) -> bool:
         status = job.status()
@@ -253,7 +253,7 @@ def test_find_names_the_awaited_signals_and_signal_sends_one(queue, sp: Simpul, 
         assert json.loads(queue("find", job.topic, job.id, "--json").stdout)["awaited_signals"] == ["paid"]
         queue("signal", job.topic, job.id, "paid")
         wait_until(lambda: is_suspended_at("verdict"), "the second wait")
-        assert 'state       delayed\nawaits      signal "yes" or "no"\n' in queue("find", job.topic, job.id).stdout
+        assert 'state       delayed\nawaits      signal "no" or "yes"\n' in queue("find", job.topic, job.id).stdout
         assert "will not get the signal" in queue("signal", job.topic, job.id, "paid", code=1).stderr
         queue("signal", job.topic, job.id, "yes", '{"by": "ops"}')
         assert job.result(DEADLINE_S) == [None, {"by": "ops"}]
