@@ -56,6 +56,18 @@ test("a misfit job outside a saga becomes a dead letter", async (t) => {
   await assert.rejects(job.result(), OTHER_KIND);
 });
 
+test("a misfit child that has begun in a saga uses no attempt", async (t) => {
+  shorten(t, "queue/misfits", "MISFIT_DELAY_MS", 1);
+  const versions = [(job) => job.step("charge", () => 0).then(() => job.sleep("nap", 1)), newKind];
+  const pay = () => versions.shift()?.(currentJob()) ?? currentJob().attempt;
+  const parent = async ({ onFailure, child }) => {
+    await onFailure("refund", tasks.call("refund", []));
+    return child("pay", tasks.call("pay", []));
+  };
+  const { job, tasks } = await durable(t, parent, { pay });
+  assert.equal(await job.result(), 1);
+});
+
 test("a misfit lets running steps finish, and hooks see a return", async (t) => {
   const { sp, deploy, steps, events } = await approvedOrder(t);
   sp.aroundJob((_, run) => run().then(() => events.push("commit")));

@@ -25,7 +25,7 @@ class Misfits:
     def on_loaded(self, stored: RunJournal) -> None:
         self._earlier_steps = {step.name for step in stored.steps}
         holds_cleanup = any(not cleanup.released for cleanup in stored.cleanups or ())
-        self._would_be_undone = holds_cleanup
+        self._would_be_undone = holds_cleanup or bool(stored.in_saga and stored.steps)
 
     def on_cleanup(self) -> None:
         self._would_be_undone = True

@@ -265,3 +265,30 @@ def test_misfit_run_counts_as_failed_in_the_task_statistics(shop: Shop, monkeypa
     with shop.client.running_workers():
         wait_until(lambda: job.status().error, "the postponement")
     assert {call.args[2:4] for call in count_run.call_args_list} == {("order", "failed")}
+
+
+@pytest.mark.parametrize(
+    ("in_saga", "has_begun", "expected"),
+    [(True, True, ["charge", "ship"]), (True, False, ["release"]), (False, True, ["charge"])],
+)
+def test_misfit_child_waits_only_if_it_has_begun_in_a_saga(
+    shop: Shop, in_saga: bool, has_begun: bool, expected: list[str]
+) -> None:
+    def parent() -> None:
+        if in_saga:
+            current_job().on_failure("release", TaskCall("release"))
+        current_job().child("order", TaskCall("order", [False]))
+
+    def child(_: bool) -> None:
+        current_job().step("charge", charge)
+        current_job().sleep("nap", 3600)
+        effects.append("ship")
+
+    shop.client.enqueue("orders", "parent")
+    versions: list[Any] = [child if has_begun else new_argument, new_argument, child]
+    for version in versions:
+        shop.deploy(version)
+        shop.client.task("orders")(parent)
+        shop.client.task("orders", name="release")(lambda: effects.append("release"))
+        shop.run_after(3600)
+    assert effects == expected

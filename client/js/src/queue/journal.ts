@@ -253,7 +253,8 @@ export class Journal {
       const response = await this.requests.post("/queue/steps", { receipt });
       const { steps, signals, cleanups = [], postpone_ms, now_ms = 0 } = response;
       this.cleanups = cleanups;
-      this.wouldBeUndone = cleanups.some(({ released }) => !released);
+      const holdsCleanup = cleanups.some(({ released }) => !released);
+      this.wouldBeUndone = holdsCleanup || (response.in_saga === true && steps.length > 0);
       this.stillWaiting = new Set(response.still_waiting);
       const clockOffset = now() - now_ms;
       steps.forEach((step, position) =>
