@@ -41,6 +41,22 @@ def test_backlog_behind_a_delayed_retry_is_listed(page: Page, node: NodeProcess)
     expect(stuck(page, "orders")).to_contain_text("281 messages")
 
 
+def test_waiting_cleanup_names_the_awaited_job_in_the_list_and_on_its_page(page: Page, node: NodeProcess) -> None:
+    node.ok("/queue/publish", topic="sagas", id="order-7", data=1, key="customer-7")
+    delivery = {"topic": "sagas", "receipt": node.ok("/queue/consume", topic="sagas", visibility_ms=600_000)["receipt"]}
+    node.ok("/queue/on-failure", **delivery, name="refund", message={"data": 1})
+    node.ok("/queue/children", **delivery, name="reserve", children_topic="parts", count=1, messages=[{"data": 1}])
+    child = node.ok("/queue/consume", topic="parts", visibility_ms=600_000)["id"]
+    node.ok("/queue/bury", **delivery)
+    expect(stuck(page, "order-7")).to_contain_text(f"when the job {child} of parts has ended")
+    assert stuck(page, "sagas has a backlog").count() == 0
+    page.get_by_role("link", name="See the awaited job").click()
+    page.get_by_role("link", name="order-7").click()
+    expect(page.get_by_text("must end before this family goes on")).to_contain_text(child)
+    for topic in ("sagas", "parts"):
+        node.ok("/queue/delete", topic=topic, force=True)
+
+
 def test_blocking_job_and_its_backlog_are_one_problem(page: Page, node: NodeProcess) -> None:
     node.ok("/queue/publish", topic="reports", messages=[{"data": 1}] * 3)
     node.ok("/queue/consume", topic="reports", consumer="worker-7", visibility_ms=600_000)

@@ -21,7 +21,7 @@ function stateOfStep({ state, signals, signal, failure, children }) {
   return state === "waiting" && signals ? `waiting for ${anyOf(signals)}` : state.replace("_", " ");
 }
 
-function whereIs({ state, until_ms, now_ms, delivered_ms, finished_ms, cancelling, ahead, journal, message }) {
+function whereIs({ state, until_ms, now_ms, delivered_ms, finished_ms, cancelling, ahead, awaits, journal, message }) {
   switch (state) {
     case "ready":
       return `It is ready${ahead ? `, behind ${plural(ahead, "message")}` : ""}.`;
@@ -30,6 +30,7 @@ function whereIs({ state, until_ms, now_ms, delivered_ms, finished_ms, cancellin
     case "delayed":
       return waitsOf(journal?.steps, now_ms) || `It is delayed: it can be delivered in ${duration(until_ms - now_ms)}.`;
     case "waiting":
+      if (awaits) return "It waits for a job of its family.";
       if (ahead == null || (message.headers?.batch && !message.headers["batch-total"])) return "It waits for its batch to end.";
       return message.key ? `It waits behind ${plural(ahead, "message")} of its ordering key.` : `It waits for ${plural(ahead, "cleanup")} to end.`;
     case "dead":
@@ -53,6 +54,7 @@ function Facts({ about, job }) {
     ["Call", call && code(call)],
     ["Parent", parent.topic && headers["parent-id"] && html`<${JobLink} topic=${parent} id=${headers["parent-id"]} />`],
     ["Cleanup of", headers["cleanup-of"] && html`<${JobLink} topic=${originOf(about, job)} id=${headers["cleanup-of"]} /> (${headers["cleanup-cause"]})`],
+    ["Awaited job", job.awaits && html`<${JobLink} topic=${job.awaits.topic === about.topic ? about : { topic: job.awaits.topic }} id=${job.awaits.id} /> must end before this family goes on. Cancel it if it never will.`],
     ["Published", moment(ts * 1000)],
     ["Expires", job.expires_ms && moment(job.expires_ms)],
     ["Ordering key", key && code(key)],

@@ -11,6 +11,7 @@ const BLOCKING_MS = 30_000;
 const LONG_DELIVERY_MS = 600_000;
 const SHOWN = 5;
 const TOPICS_CHECKED = 25;
+const PEEK_MAX = 100;
 
 const Bold = ({ children }) => html`<strong><${Whole}>${children}<//></strong>`;
 export const isSameTopic = (topic, other) => topic.topic === other.topic && (topic.subscription ?? null) === (other.subscription ?? null);
@@ -52,6 +53,11 @@ function blockingJob({ topic, job, ranMs, isAheadOfKey }) {
     <${Link} class="button" to=${pathOfJob(topic, job.id)}>See the job<//></li>`;
 }
 
+function waitingCleanup({ topic, jobId, awaits, waitedMs }) {
+  return html`<li>The cleanups of the job <${Bold}>${jobId}<//> of <${Bold}>${titleOf(topic)}<//> have waited ${duration(waitedMs)}. They begin when the job <${Bold}>${awaits.id}<//> of <${Bold}>${awaits.topic}<//> has ended. Cancel that job if it never will.
+    <${Link} class="button" to=${pathOfJob({ topic: awaits.topic }, awaits.id)}>See the awaited job<//></li>`;
+}
+
 function blockedLock([wait, ...others]) {
   const holder = wait.held_by[0]?.owner;
   return html`<li><${Bold}>${wait.owner}<//> has waited ${duration(wait.waits_ms)} for <${Bold}>${wait.waits_for}<//>${holder && html`, which <${Whole}>${holder}<//> has held for ${duration(heldFor(wait))}`}.
@@ -76,9 +82,10 @@ function Kind({ items, line, title, isCut, page = "topics" }) {
 
 export function Stuck({ value, error, failing }) {
   if (!value) return html`<${Problem} error=${error} />`;
-  const { blocking, dead, backlogs, longDeliveries, blockedLocks, standbys, paused, isCut } = value;
+  const { blocking, cleanups, dead, backlogs, longDeliveries, blockedLocks, standbys, paused, isCut } = value;
   const kinds = [
     { items: blocking, line: blockingJob, title: "jobs that block others", isCut: isCut.blocking },
+    { items: cleanups, line: waitingCleanup, title: "topics with waiting cleanups" },
     { items: failing.value?.tasks ?? [], line: failingTask, title: "tasks that mostly fail", isCut: failing.value?.more },
     { items: dead, line: deadLetters, title: "topics with dead letters", isCut: isCut.dead },
     { items: backlogs, line: backlog, title: "topics with a backlog", isCut: isCut.backlogs },
@@ -107,6 +114,27 @@ async function findBlocking(topic) {
     .filter((item) => now_ms - item.delivered_ms > BLOCKING_MS && (isAheadOfKey(item) || lacksWorkers))
     .sort((item, other) => item.delivered_ms - other.delivered_ms);
   return job && { topic, job, ranMs: now_ms - job.delivered_ms, isAheadOfKey: isAheadOfKey(job) };
+}
+
+/** The oldest cleanup of a topic that waits for another job of its family; nothing if there is none. */
+async function findWaitingCleanup(topic) {
+  // Cleanups are the last of the waiting messages.
+  const offset = Math.max(topic.waiting - PEEK_MAX, 0);
+  const { messages, now_ms } = await post("/queue/peek", { ...requestAbout(topic), state: "waiting", offset, max: PEEK_MAX });
+  const old = messages
+    .map(({ id, message }) => ({ id, jobId: message.headers?.["cleanup-of"], waitedMs: now_ms - message.ts * 1000 }))
+    .filter((cleanup) => cleanup.jobId && cleanup.waitedMs > OLD_MS)
+    .sort((cleanup, other) => other.waitedMs - cleanup.waitedMs);
+  const oneOfEachJob = [...new Map(old.map((cleanup) => [cleanup.jobId, cleanup])).values()];
+  for (const cleanup of oneOfEachJob.slice(0, SHOWN)) {
+    try {
+      const { awaits } = await post("/queue/find", { ...requestAbout(topic), id: cleanup.id });
+      if (awaits) return { ...cleanup, topic, awaits };
+    } catch (error) {
+      if (error.code !== "message_unknown") throw error;
+    }
+  }
+  return undefined;
 }
 
 /** The topic with its settings and the age of its next message; nothing if that is not old. */
@@ -139,13 +167,16 @@ export async function loadStuck() {
   ]);
   const blocking = await findAll(running, findBlocking);
   const hasNoBlockingJob = (topic) => !blocking.some((item) => isSameTopic(item.topic, topic));
+  const cleanups = await findAll(deepest.filter((topic) => topic.waiting), findWaitingCleanup);
   const old = oldest.filter((topic) => topic.ready_age_ms > OLD_MS);
-  const onlyWaiting = deepest.filter((topic) => topic.waiting && !topic.ready && !old.some((other) => isSameTopic(topic, other)));
+  const explained = [...old, ...cleanups.map((cleanup) => cleanup.topic)];
+  const onlyWaiting = deepest.filter((topic) => topic.waiting && !topic.ready && !explained.some((other) => isSameTopic(topic, other)));
   const backlogs = await findAll([...old, ...onlyWaiting.slice(0, SHOWN)].filter(hasNoBlockingJob), findBacklog);
   const blockedLocks = groupByLock(waits.filter((wait) => !wait.is_standby)).filter(([longest]) => longest.waits_ms > LONG_WAIT_MS);
   const lastRunningMs = running[TOPICS_CHECKED - 1]?.longest_delivery_ms;
   return {
     blocking,
+    cleanups,
     dead: dead.filter((topic) => topic.dead),
     backlogs: backlogs.filter((topic) => !topic.settings.paused_out).sort((topic, other) => other.ageMs - topic.ageMs),
     paused: backlogs.filter((topic) => topic.settings.paused_out),
