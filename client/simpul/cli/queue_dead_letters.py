@@ -108,7 +108,9 @@ def redrive(
     for total, jobs in reports:
         for job in jobs:
             echo(f"simpul: skipped {job.id}: {job.detail}", err=True)
-        echo(f"simpul: {counted(total, 'job')} skipped. With --restart, jobs run from their beginning", err=True)
+        needs_restart = any(job._needs_restart for job in jobs)
+        advice = ". With --restart, jobs run from their beginning" if needs_restart else ""
+        echo(f"simpul: {counted(total, 'job')} skipped{advice}", err=True)
     matched = count + sum(total for total, _jobs in reports)
     if count < most:
         _explain_unmatched_ids(ids, matched, "dead letter")

@@ -21,13 +21,18 @@ _REDRIVEN_MAX = 1000
 
 
 class SkippedJob(NamedTuple):
-    """A durable job that stays a dead letter, because it can only be restarted."""
+    """A durable job that stays a dead letter, because its work may have been undone."""
 
     id: str
     reason: str
-    """`cleanup_released` or `continued_after_failure`."""
+    """`cleanup_released` or `continued_after_failure`, which need `restart=True`; `cleanup_dead`, `job_restarted` or
+    `parent_undone`."""
     detail: str
-    """The reason as a sentence."""
+    """The reason and what to do, for people."""
+
+    @property
+    def _needs_restart(self) -> bool:
+        return self.reason in ("cleanup_released", "continued_after_failure")
 
 
 class Skipped(NamedTuple):
@@ -107,8 +112,9 @@ class Redrive:
 
     def _warn(self, skipped: Skipped) -> None:
         first = skipped.jobs[0]
-        text = "Redrive of %r skipped %d job(s), which need restart=True. The first is %r: %s"
-        _log.warning(text, self._source.name, skipped.total, first.id, first.detail)
+        advice = " Use restart=True." if first._needs_restart else ""
+        text = "Redrive of %r skipped %d job(s). The first is %r: %s%s"
+        _log.warning(text, self._source.name, skipped.total, first.id, first.detail, advice)
 
 
 def _ids_with(source: Source, reason: str, limit: int, excluded: set[str]) -> Flow[list[str]]:

@@ -38,7 +38,7 @@ export interface RedriveOptions {
 export interface Redriven {
   redriven: number;
   left: number;
-  /** How many durable jobs stay dead letters, because they can only be restarted. */
+  /** How many durable jobs stay dead letters, because their work may have been undone. */
   skipped: number;
   /** The first 100 of them, with the reasons. */
   skippedJobs: Schemas["SkippedJob"][];
