@@ -14,8 +14,8 @@
 --     unfinished, vanished, or how the child has ended
 -- Complexity: O(n) with n children, at most 200, within the read budget
 -- Retry: always safe
---- @use lib/memory, limits, queue/lib/jobs/batches, queue/lib/jobs/chain, queue/lib/steps/children, queue/lib/storage/queue
---- @use queue/lib/storage/read_budget, queue/lib/storage/record
+--- @use lib/memory, limits, queue/lib/jobs/batches, queue/lib/jobs/chain, queue/lib/jobs/wind_down, queue/lib/steps/children
+--- @use queue/lib/storage/queue, queue/lib/storage/read_budget, queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -65,7 +65,8 @@ local function collect_page()
     local id = child_id(stem, index)
     local state, job = state_of_child(queue, id)
     adopt_if_uncounted(id, state, job)
-    if state ~= "unfinished" and is_unsettled(messages, id) then
+    local may_be_unsettled = state ~= "unfinished" and (state ~= "done" or is_in_saga(job))
+    if may_be_unsettled and is_unsettled(messages, id) then
       keep_pending(id)
       state = "unfinished"
     end

@@ -31,16 +31,10 @@ local entries, new_entries, is_listed = {}, {}, {}
 for at = -1, #steps, 2 do
   local name = steps[at]
   if not is_listed[name] then
-    local entry = find_step(journal, name)
-    if not entry then
-      entry = step_entry(name, "done", queue.now_ms, 0, steps[at + 1], ARGV.nested == "1")
-      new_entries[#new_entries + 1] = entry
-    elseif state_of(entry) == "retrying" then
-      replace_step(journal, entry, "")
-      entry = step_entry(name, "recovered", queue.now_ms, 0, recovered_value(entry, steps[at + 1]), ARGV.nested == "1")
-      new_entries[#new_entries + 1] = entry
-    end
-    entries[#entries + 1], is_listed[name] = entry, true
+    local stored = find_step(journal, name)
+    local entry = result_entry(journal, stored, name, steps[at + 1], ARGV.nested == "1")
+    new_entries[#new_entries + 1] = entry
+    entries[#entries + 1], is_listed[name] = entry or stored, true
   end
 end
 if new_entries[1] then

@@ -3,6 +3,8 @@
 -- queue/lib/steps/journal_pages writes single entries.
 --- @use limits, queue/lib/steps/journal_entry, queue/lib/storage/read_budget, queue/lib/storage/record
 
+local pages_per_command = 500
+
 -- Returns the text of a job's journal, or false if it has none, and its full pages.
 local function read_journal(messages, id)
   local last, packed = unpack(redis.call("HMGET", messages, journal_field .. id, pages_field .. id))
@@ -10,8 +12,15 @@ local function read_journal(messages, id)
   if not packed then
     return last, pages
   end
-  for number = 1, cmsgpack.unpack(packed).pages do
-    pages[number] = redis.call("HGET", messages, page_field(id, number))
+  local count = cmsgpack.unpack(packed).pages
+  for first = 1, count, pages_per_command do
+    local fields = {}
+    for number = first, math.min(first + pages_per_command - 1, count) do
+      fields[#fields + 1] = page_field(id, number)
+    end
+    for _, page in ipairs(redis.call("HMGET", messages, unpack(fields))) do
+      pages[#pages + 1] = page
+    end
   end
   return table.concat(pages) .. last .. (redis.call("HGET", messages, page_field(id, errors_page)) or ""), pages
 end

@@ -90,6 +90,16 @@ local function put_step(journal, stored, entry, concludes)
   return add_entries(journal, step_section, (concludes or not stored) and { entry } or {})
 end
 
+-- The entry to add for the result of a step; nil if its `stored` entry stays. One that waits for its next attempt is removed.
+local function result_entry(journal, stored, name, result, is_nested)
+  if not stored then
+    return step_entry(name, "done", journal.queue.now_ms, 0, result, is_nested)
+  elseif state_of(stored) == "retrying" then -- rare
+    replace_step(journal, stored, "")
+    return step_entry(name, "recovered", journal.queue.now_ms, 0, recovered_value(stored, result), is_nested)
+  end
+end
+
 -- Ends a sleep or a wait, and returns its new entry.
 local function set_step_state(journal, stored, state)
   local entry = with_step_state(stored, (parse_entry(stored)), state)
