@@ -276,7 +276,19 @@ def release_and_skip_large_journals(run: Runner) -> None:
     assert run.call("queue.claim", "topic", claim_ms=1_000, which="all", max=1, items=[{"id": ""}]).code == "ok"
 
 
+def stop_large_children(run: Runner) -> None:
+    for index in range(len(IDS)):
+        run.publish(Message(f"c-{index}", LARGEST))
+    offset = 0
+    while offset < len(IDS):
+        offset += run.call(
+            "queue.stop_children", "topic", stem="c", topic_name="topic", count=len(IDS), offset=offset
+        ).fields[0]
+    assert run.counted()["ready"] == 0
+
+
 SCENARIOS = [
+    stop_large_children,
     *(time_out_with_large_journals, release_and_skip_large_journals, remove_journals_with_many_pages),
     *(redrive, kick_delayed_by_id, move_dead_letters_by_id, end_delays, expire, consume_behind_expired),
     *(consume_behind_held_back, consume_large_behind_small, ack_before_large, ack_last_members_of_batches),

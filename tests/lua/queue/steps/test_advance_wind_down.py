@@ -2,7 +2,10 @@
 
 import pytest
 
+from simpul_server.api.caller import Caller
+from simpul_server.api.scope import Access, parse_scopes
 from tests.lua.queue.steps.parent import MINUTE_MS, Parent
+from tests.server.queue.jobs.test_cleanups import export
 
 
 async def cancel_family(job: Parent) -> tuple[str, str]:
@@ -64,6 +67,32 @@ async def test_wait_survives_an_export(job: Parent, topics: tuple[str, str], was
     await job.advance(10_000)
     assert await job.drain() == ["first", "second", "next"]
     assert await job.leaves_nothing()
+
+
+class Importer(Caller):
+    access = Access("key", parse_scopes(["queue:manage:other", "queue:publish:other"]))
+
+
+async def test_import_of_a_wait_needs_access_to_the_children_and_an_intact_header(job: Parent) -> None:
+    await cancel_family(job)
+    first, *_ = await export(job.node)
+    assert (
+        await job.node.refusal("/queue/import", Importer(), topic="other", messages=[first])
+    ).code == "scope_missing"
+    first["headers"]["simpul-saga"] = first["headers"]["simpul-saga"].replace('"count":1', '"count":-1')
+    assert (await job.node.refusal("/queue/import", topic="other", messages=[first])).code == "field_invalid"
+
+
+async def test_job_that_was_imported_without_access_to_its_done_children_leaves_them_alone(job: Parent) -> None:
+    await job.start()
+    await job.hold("refund")
+    await job.children(1)
+    await job.run_children()
+    await job.children(1)
+    await job.ask("/queue/import", Importer(), topic="other", messages=await export(job.node))
+    await job.cancel("j", "other")
+    assert await job.drain("other") == ["refund"]
+    assert "queue.stop_children" not in job.node.scripts.calls
 
 
 async def test_search_finds_a_waiting_cleanup(job: Parent) -> None:

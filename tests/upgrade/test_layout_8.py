@@ -1,0 +1,65 @@
+"""A family that the scripts of 0.7.0 began follows the rules of sagas from the activation on."""
+
+from pathlib import Path
+
+import pytest
+
+from simpul_server.store.lua_build.bundle import shipped
+from tests.cluster.releases import activate, stage
+from tests.harness.support import RedisServer, running, wait_until
+from tests.upgrade.releases import Release
+from tests.upgrade.stored_data import StoredData
+
+_COPY_WITH_OLD_CLIENT = """
+import io, sys, simpul
+assert "a41d4839" in simpul.__file__
+client, file = simpul.Simpul(sys.argv[1]), io.BytesIO()
+client.topic("top").export_to(file)
+file.seek(0)
+client.topic("top copy").import_from(file)
+"""
+
+
+@pytest.mark.slow
+def test_cleanup_of_an_old_family_waits_for_its_grandchild_also_in_the_export_of_an_old_client(
+    tmp_path: Path, server: RedisServer
+) -> None:
+    stored = StoredData("a41d4839", tmp_path / "stored")
+    stored.into_redis(lambda _: server.kept_client())
+    node = stored.node("log", server.url)
+    stored.keep_redis_running(server.kept_client())
+
+    def deliver(topic: str) -> dict[str, str]:
+        return {"topic": topic, "receipt": node.ok("/queue/consume", topic=topic, visibility_ms=3_600_000)["receipt"]}
+
+    def call_child(parent: dict[str, str], topic: str) -> dict[str, str]:
+        for _ in range(2):  # a repeat also searches for a blocked child
+            node.ok("/queue/children", **parent, name="s", children_topic=topic, count=1, messages=[{"data": 1}])
+        node.ok("/queue/suspend", **parent, name="s", kind="children", duration_ms=3_600_000)
+        return deliver(topic)
+
+    def cleanups() -> set[tuple[str, str | None]]:
+        found = [node.ok("/queue/find", topic=topic, id=refund) for topic in ("top", "top copy")]
+        return {(cleanup["state"], cleanup.get("awaits", {}).get("topic")) for cleanup in found}
+
+    with running([node]):
+        node.ok("/queue/publish", topic="first", data=1)
+        node.ok("/queue/bury", **deliver("first"))
+        assert node.ok("/queue/redrive", topic="first", to="top", restart=True)["redriven"] == 1
+        order = deliver("top")
+        refund = node.ok("/queue/on-failure", **order, name="refund", message={"data": 1})["id"]
+        assert node.ok("/queue/steps", **order)["in_saga"]
+        grandchild = call_child(call_child(order, "middle"), "bottom")
+        (job,) = node.ok("/queue/export", topic="top")["messages"]
+        job["headers"]["simpul-saga"] = '{"is_undone":true}'
+        assert node.post("/queue/import", {"topic": "first", "messages": [job]}).json["code"] == "script_absent"
+
+        assert stage(node, shipped()).status == 200
+        wait_until(lambda: activate(node, shipped()).status == 200, "the scripts to be loaded")
+        wait_until(lambda: node.get("/scripts").json["version"] == shipped().version, "the scripts to be active")
+        assert node.post("/scripts/rollback", {}).status == 409
+        node.ok("/queue/cancel", topic="top", id=job["id"])
+        Release("a41d4839", tmp_path).run(_COPY_WITH_OLD_CLIENT, node.url)
+        wait_until(lambda: cleanups() == {("waiting", "bottom")}, "both cleanups to await the grandchild")
+        node.ok("/queue/ack", **grandchild)
+        wait_until(lambda: cleanups() == {("ready", None)}, "both cleanups to begin")
