@@ -1,6 +1,8 @@
 // Connections, timeouts, secrets and shutdown. test_package.py runs this beside the installed package.
 import assert from "node:assert/strict";
+import dns from "node:dns";
 import { once } from "node:events";
+import http from "node:http";
 import https from "node:https";
 import { createServer } from "node:net";
 import { test } from "node:test";
@@ -28,6 +30,7 @@ import {
 } from "./helpers.mjs";
 
 const log = recordingLog();
+const UNAVAILABLE = { code: "store_unavailable", retry: "later" };
 const GRANT = { resource: "a", owner: "me", token: 1, ttl_ms: 60_000, waited_ms: 0 };
 
 test("a private authority is trusted only if it is named", async (t) => {
@@ -68,9 +71,37 @@ test("requests share a bounded pool, behind which waits, renewals and acks do no
   const all = Promise.all(range(300).map(() => sp.cache.get("a")));
   await until(() => requests.length >= 4);
   await sp.withLock("a", () => Promise.all([sp.call("/lock/renew", GRANT), sp.call("/queue/ack", { id: "a" })]));
+  await sp.withLock("a", { waitMs: 0 }, () => sp.call("/atomic", { operations: [{ op: "queue.ack" }] }));
+  await sp.call("/cache/invalidate", { key: "a", fill_token: "t" });
   reads.open([200, {}]);
   await all;
   assert.ok(new Set(requests.map(({ port }) => port)).size <= 12); // with room for attempts that timed out
+});
+
+test("a retry does not queue behind later requests", async (t) => {
+  const refusals = [[503, UNAVAILABLE]];
+  const sent = [];
+  const respond = ({ body }) => {
+    sent.push(body.key);
+    return refusals.pop() ?? [200, { version: 1 }];
+  };
+  const urls = [(await mockNode(t, respond)).address, (await mockNode(t, respond)).address];
+  const { cache } = client(t, { urls, maxConnections: 1 }).sp;
+  await Promise.all(range(100).map((key) => cache.put(`${key}`, 1)));
+  assert.ok(sent.lastIndexOf("0") < sent.indexOf("99"));
+});
+
+test("a program that intercepts node:http uses the next address of a host name after a 503", async (t) => {
+  const { address, requests } = await mockNode(t, () => [503, UNAVAILABLE]);
+  const port = Number(address.split(":")[1]);
+  const healthy = http.createServer((_, response) => response.end('{"version":7}'));
+  await once(healthy.listen(port, "127.0.0.2"), "listening");
+  t.after(() => healthy.close());
+  const resolved = ["127.0.0.1", "127.0.0.2"].map((ip) => ({ address: ip, family: 4 }));
+  t.mock.method(dns, "lookup", (_name, _options, callback) => process.nextTick(callback, null, resolved));
+  t.mock.method(http, "request");
+  assert.equal(await client(t, { urls: `localhost:${port}` }).sp.cache.put("a", 1), 7);
+  assert.equal(requests.length, 1);
 });
 
 test("time in the queue does not count while responses arrive", async (t) => {
