@@ -57,12 +57,13 @@ class Held(Hold):
         try:
             self._client._call(request, timeout_s=timeout_s)
         except SimpulError as error:
-            self._apply_failed_release(error)
+            self._apply_failed_release(request, error)
         except BaseException:
+            self._is_release_repeated = True  # the request may or may not have been sent
             try:
-                self._client._call(self._resend_release(), timeout_s=RELEASE_TIMEOUT_S)
+                self._client._call(request, timeout_s=RELEASE_TIMEOUT_S)
             except SimpulError as error:
-                self._apply_failed_release(error)
+                self._apply_failed_release(request, error)
             raise
         self._require_kept()
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+import math
 import random
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
@@ -219,8 +220,8 @@ def _read_grant(names: tuple[str, ...], reply: Reply) -> _Grant:
 class Hold:
     """One or several locks that were granted together."""
 
-    _release: Call
-    _released_at: float
+    _failed_release: Call
+    _release_id_expires_at = math.inf
     _is_release_unconfirmed = False
     """Whether the last call of `release` has ended without a node's decision."""
     _is_release_repeated = False
@@ -404,38 +405,31 @@ class Hold:
     @property
     def _may_repeat_release(self) -> bool:
         """Once nodes have forgotten its id, a repeat could end the hold of an outer block."""
-        return self._is_release_unconfirmed and (
-            not self._options.reentrant or steady_s() < self._released_at + _RELEASE_ID_VALID_S
-        )
+        return self._is_release_unconfirmed and steady_s() < self._release_id_expires_at
 
     def _begin_release(self, timeout_s: float) -> tuple[Call, float]:
         """Marks the lock as released, so that nobody relies on it any more. Returns the request and its timeout. Raises
         LockLost if there is nothing to release.
         """
-        now = steady_s()
-        left_s = self._ends_at - now
+        left_s = self._ends_at - steady_s()
         if self._is_released and self._may_repeat_release:
             self._is_release_unconfirmed, self._is_release_repeated = False, True
-            return self._release, min(max(left_s, RELEASE_TIMEOUT_S), timeout_s)
+            return self._failed_release, min(max(left_s, RELEASE_TIMEOUT_S), timeout_s)
         self._require_unreleased()
-        self._is_released, self._released_at = True, now
+        self._is_released = True
+        if self._options.reentrant:
+            self._release_id_expires_at = steady_s() + _RELEASE_ID_VALID_S
         if left_s <= 0:
             # The program was suspended, so that nothing in the background has noticed the end of the lease.
             self._lose_by_time()
         if left_s <= 0 or not self._is_refused or len(self.names) == 1:
             self._require_kept()
         # If only one of several locks has ended, the others are released.
-        self._release = self._release_request()
-        return self._release, min(left_s, timeout_s)
+        return self._release_request(), min(left_s, timeout_s)
 
-    def _resend_release(self) -> Call:
-        """The request for a caller that was interrupted, possibly before it was sent."""
-        self._is_release_repeated = True
-        return self._release
-
-    def _apply_failed_release(self, error: SimpulError) -> None:
+    def _apply_failed_release(self, request: Call, error: SimpulError) -> None:
         if not isinstance(error, (LockNotHeld, TokenStale)):
-            self._is_release_unconfirmed = True
+            self._failed_release, self._is_release_unconfirmed = request, True
             left_s = max(self._ends_at - steady_s(), 0)
             _log.warning("%s stays locked for up to %.0f s: %s", " and ".join(self.names), left_s, error)
         elif not error.is_repeat and not self._is_release_repeated:
