@@ -244,3 +244,12 @@ for (const [feature, path, use] of [
     assert.match((await sent("/queue/nack")).body.error, new RegExp(`job.${feature}\\(\\) needs release 0.7.0`));
   });
 }
+
+test("a parent warns if its child waits for the key of a job that waits for children", async (t) => {
+  const blocked = { id: "child-0", key: "b", holder: "transfer-2" };
+  const progress = { step: { name: "credit", state: "waiting" }, check_in_ms: HOUR_MS, blocked };
+  const transfer = ({ child }) => child("credit", sp.tasks("t").call("credit", [], { key: "b" }));
+  const { sp, log, sent } = await mockWorker(t, transfer, { "/queue/children": () => [200, progress] });
+  await sent("/queue/suspend");
+  assert.match(log.warnings.join(), /deadlock: its child child-0 of t .* key "b".* the job transfer-2/);
+});

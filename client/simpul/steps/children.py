@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import logging
 from collections.abc import Iterable
 from functools import cached_property
 from typing import Any, ClassVar
@@ -28,6 +29,7 @@ _ENDS = {
     "cancelled": "is cancelled",
     "result_dropped": "is done, but Redis had no room for its result",
 }
+_log = logging.getLogger("simpul")
 _decode_progress = msgspec.json.Decoder(api_types.ChildrenProgress).decode
 
 
@@ -100,6 +102,17 @@ class ChildCalls:
                 self._attempt.warn_once(
                     "enqueues the rest of its children %r later, because %s takes no more now: %s.",
                     *(step.name, request.children_topic, progress.refused),
+                )
+            if blocked := progress.blocked:
+                _log.warning(
+                    "%s may be in a deadlock: its child %s of %s waits for the ordering key %r. That key is held by "
+                    "the job %s, which also waits for children. If they wait for each other, cancel one of them, and "
+                    "give such children another key.",
+                    self._attempt,
+                    blocked.id,
+                    request.children_topic,
+                    blocked.key,
+                    blocked.holder,
                 )
             if (offset := progress.next_offset) is None:
                 return progress

@@ -53,6 +53,14 @@ export class Children {
     } while (offset !== undefined && !this.parent.interruption);
     if (progress.refused)
       this.warn("refused", `are not all enqueued yet (${progress.refused}). The rest follow later.`);
+    if (progress.blocked) {
+      const { id, key, holder } = progress.blocked;
+      this.log.warn(
+        `${this.parent.label} may be in a deadlock: its child ${id} of ${topic} waits for the ordering key "${key}". ` +
+          `That key is held by the job ${holder}, which also waits for children. ` +
+          "If they wait for each other, cancel one of them, and give such children another key.",
+      );
+    }
     return progress;
   }
 
