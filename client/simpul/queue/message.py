@@ -224,6 +224,8 @@ class Attempt:
     interruption: JobCancelled | TimeLimitExceeded | None = None
     """Why the function must stop."""
     time_limit_s: float | None = None
+    is_in_saga = False
+    """Whether its run has learned that the job, or one of its ancestors, holds a cleanup."""
     is_finished = False
     """Whether the cluster has confirmed that no retry follows."""
     ending: Ending = "done"
@@ -263,6 +265,11 @@ class Attempt:
     def report_wait(self, topic: str | None) -> None:
         """The function waits for a job that is ready in this topic, or no longer does."""
         self.awaits_slot = topic == self.message.topic
+
+    def extend_time_limit(self, seconds: float) -> None:
+        """Called by the run. A child process sends it to its parent here."""
+        if (limit_s := self.time_limit_s) is not None:
+            self.time_limit_s = limit_s + seconds
 
     def step_backoff_s(self, seconds: float) -> float:
         """How long a step waits for its next attempt. In a test, `drain` decides that."""

@@ -1,4 +1,4 @@
-"""Stores the call that the cluster enqueues if the job fails, and keeps a caught cancel from discarding it."""
+"""Stores the call that the cluster enqueues if the job fails, and decides what that means for an interrupted run."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ import msgspec
 from simpul.api_types import OnFailureRequest, RunJournal, StepsRequest
 from simpul.error import JobCancelled, SimpulError
 from simpul.queue.failure import Reject
+from simpul.queue.message import Attempt
 from simpul.queue.settling import delivery_of
 from simpul.steps.activities import Activity
 from simpul.steps.journal import Journal
@@ -33,9 +34,23 @@ def store_cleanup(journal: Journal, cleanup: Activity, task_call: TaskCall) -> F
             yield from journal.writer.submit(cleanup, writing)
         elif stored.released:
             raise Reject(f"cleanup {name} was released when the job failed. Redrive the job with restart")
-        run.pitfalls.has_cleanup = True
+        run.pitfalls.has_cleanup = run.attempt.is_in_saga = True
     finally:
         run.steps.end(cleanup)
+
+
+def may_precede_cleanup(attempt: Attempt) -> Flow[bool]:
+    """Whether a cleanup may wait for the job's end. A child without steps has not learned that from its journal."""
+    if attempt.is_in_saga or attempt.cleanup_of:
+        return True
+    if "parent-id" not in attempt.message.headers:
+        return False
+    try:
+        reply = yield call(StepsRequest(**delivery_of(attempt.message)))
+    except SimpulError as error:
+        return error.retry != "no"  # otherwise the delivery is lost
+    journal = msgspec.json.decode(reply.body, type=RunJournal)
+    return bool(journal.in_saga or journal.postpone_ms)  # a postponement does not say it
 
 
 def raise_caught_cancel(run: Run, *, is_async: bool) -> Flow[None]:

@@ -275,6 +275,7 @@ class Journal:
         self.open_steps = {step.name: step for step in stored.steps if is_open(step)}
         self.still_waiting = set(stored.still_waiting or ())
         self._cleanups = {cleanup.name: cleanup for cleanup in stored.cleanups or ()}
+        self.run.attempt.is_in_saga = bool(stored.in_saga or stored.cleanups)
         self._redis_ahead_s = (stored.now_ms or 0) / 1000 - steady_s()
         placed = (name for name in self._steps if name not in self.open_steps)
         self._positions.update((name, position) for position, name in enumerate(placed))

@@ -61,13 +61,14 @@ class Run:
     """Why this worker cannot run the job. Once it is set, the job is postponed whatever its function does."""
     function_error: type[BaseException] | None = None
     _rejection: str | None = None
+    _has_extended_time_limit = False
     _refused_step: str | None = None
     """The step that has failed because Redis refused a write for lack of memory."""
 
     def __init__(self, attempt: Attempt, client: RuntimeClient, visibility_s: float) -> None:
         self.attempt = attempt
         self.client = client
-        self.patience_s = max(visibility_s, PATIENCE_S_MIN)
+        self.patience_s = patience_s(visibility_s)
         self.pitfalls = Pitfalls(attempt)
         self._began_at = steady_s()
         self._lock = threading.Lock()
@@ -176,9 +177,20 @@ class Run:
         has_waited = False
         while self.steps.awaited_by(pause) and not is_needless():
             has_waited, began_at, (left_s, margin_s) = True, steady_s(), self._time_left()
-            if late := (yield from self.steps.wait(pause, min(self.patience_s, left_s - margin_s), is_needless)):
+            late = yield from self.steps.wait(pause, min(self.patience_s, left_s - margin_s), is_needless)
+            if self._must_outwait_time_limit(late) and (rest_s := began_at + self.patience_s - steady_s()) > 0:
+                self._has_extended_time_limit = True
+                self.attempt.extend_time_limit(rest_s)
+                late = yield from self.steps.wait(pause, rest_s, is_needless)
+            if late:
                 self._abandon(late, steady_s() - began_at)
         return has_waited
+
+    def _must_outwait_time_limit(self, late: list[Activity]) -> bool:
+        """A thread cannot be stopped, and a cleanup must not overtake it. The limit is extended only once."""
+        if self._has_extended_time_limit or all(step.task is not None for step in late):
+            return False
+        return self.attempt.is_in_saga or self.attempt.cleanup_of is not None
 
     @property
     def _is_out_of_time(self) -> bool:
@@ -292,6 +304,11 @@ class Run:
         if tasks:
             left_s, margin_s = self._time_left()
             await asyncio.wait(tasks, timeout=max(min(_UNWIND_S, left_s - margin_s / 2), 0))
+
+
+def patience_s(visibility_s: float) -> float:
+    """The bound on a wait for running steps."""
+    return max(visibility_s, PATIENCE_S_MIN)
 
 
 def retrieve_unwinding(task: asyncio.Task[Any]) -> None:

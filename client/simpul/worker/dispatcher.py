@@ -3,12 +3,16 @@
 from __future__ import annotations
 
 import asyncio
+import logging
 from functools import partial
 
 from simpul.api_types import CONSUME_BATCH_MAX
 from simpul.common.clock import steady_s
 from simpul.error import TimeLimitExceeded
-from simpul.queue.message import cancelled
+from simpul.queue.failure import Failure
+from simpul.queue.message import cancelled, in_job_context
+from simpul.steps import run
+from simpul.steps.cleanup import may_precede_cleanup
 from simpul.worker.delivery import Deliveries, Delivery
 from simpul.worker.execution import Outcome
 from simpul.worker.fetcher import Fetcher
@@ -26,6 +30,11 @@ STUCK_S = 1.0
 _ACKS_GATHER_S = 0.02
 _CHECK_EVERY_S = 0.1
 """How often running functions are checked for their time limits and for new progress."""
+_THREAD_OUTLIVES_SAGA = (
+    "%s has waited %.0f s for its thread after the time limit, and fails without it. The thread may have its effect "
+    "after a cleanup. Give its calls a timeout, or use `simpul worker --processes`."
+)
+_log = logging.getLogger("simpul")
 
 
 class Dispatcher:
@@ -96,6 +105,19 @@ class Dispatcher:
         delivery.run_s = run_s = ended_at - delivery.began_at
         self._pace.add(run_s)
         self._settler.settle(delivery, outcome)
+
+    def abandoned(self, delivery: Delivery, failure: Failure, thread_ended: asyncio.Event) -> None:
+        self._deliveries.spawn(self._fail_abandoned(delivery, failure, thread_ended))
+
+    async def _fail_abandoned(self, delivery: Delivery, failure: Failure, thread_ended: asyncio.Event) -> None:
+        """In a saga, the worker keeps the delivery until the thread ends, because the failure may start a cleanup."""
+        patience_s = run.patience_s(self._deliveries.worker.options.visibility)
+        try:
+            if await self._deliveries.client._run(may_precede_cleanup(delivery)):
+                await asyncio.wait_for(thread_ended.wait(), patience_s)
+        except TimeoutError:
+            in_job_context(delivery.message, lambda: _log.warning(_THREAD_OUTLIVES_SAGA, delivery, patience_s))
+        self.handled(delivery, failure, steady_s())
 
     def cancel(self, delivery: Delivery) -> None:
         cancelled(delivery.message)

@@ -43,6 +43,9 @@ class Owner(Protocol):
 
     def handled(self, delivery: Delivery, outcome: Outcome, ended_at: float) -> None: ...
 
+    def abandoned(self, delivery: Delivery, failure: Failure, thread_ended: asyncio.Event) -> None:
+        """Like `handled`, for a function that has failed and is still running."""
+
     def wake(self) -> None:
         """The concurrency of the pool may have grown."""
 
@@ -153,6 +156,7 @@ class Threads(HandlerPool):
         self._running: dict[Delivery, int] = {}
         """The thread of each function. Whoever removes an entry reports the end."""
         self._ended: deque[tuple[Delivery, Outcome, float]] = deque()
+        self._abandoned: dict[Delivery, asyncio.Event] = {}
         self._is_woken = False
         self._numbers = itertools.count(1)
         for _ in range(self.concurrency):
@@ -174,7 +178,8 @@ class Threads(HandlerPool):
         stack = encodable("".join(traceback.format_stack(frame))) if frame else None
         text = f"{described(error)} Its thread keeps running, because only a process can be stopped."
         in_job_context(delivery.message, lambda: log_failed(delivery, f"{text} See `simpul worker --processes`."))
-        self.owner.handled(delivery, Failure(text, stack, exception=error), steady_s())
+        self._abandoned[delivery] = asyncio.Event()
+        self.owner.abandoned(delivery, Failure(text, stack, exception=error), self._abandoned[delivery])
 
     def withdraw_waiting(self) -> Iterator[Delivery]:
         with contextlib.suppress(Empty):
@@ -206,13 +211,21 @@ class Threads(HandlerPool):
                 free_locals(error)
         if self._running.pop(delivery, None) is None:
             _log.info("%s: the abandoned thread has ended", delivery)
-            release(delivery, outcome)
+            try:
+                self._loop.call_soon_threadsafe(self._on_abandoned_ended, delivery)
+            except RuntimeError:  # the loop is closed
+                release(delivery, outcome)
             return False
         self._ended.append((delivery, outcome, steady_s()))
         if not self._is_woken:
             self._is_woken = True
             self._loop.call_soon_threadsafe(self._collect)
         return True
+
+    def _on_abandoned_ended(self, delivery: Delivery) -> None:
+        self._abandoned.pop(delivery).set()
+        if delivery.state == "ended":  # otherwise the settler still needs the job's context for its log
+            release(delivery, None)
 
     def _collect(self) -> None:
         self._is_woken = False

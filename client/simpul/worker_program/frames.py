@@ -37,6 +37,8 @@ class Load(Frame):
     """A child that lacks one of these leaves its failures to the parent, so that dead letters are logged there."""
     watches_slots: bool = False
     """False in a parent of 0.6.0 that keeps running during an upgrade. It cannot read AwaitsSlot."""
+    extends_time_limits: bool = False
+    """The same for a parent of 0.7.0 and ExtendTimeLimit."""
 
 
 class Ready(Frame):
@@ -60,6 +62,10 @@ class Progress(Frame):
 
 class AwaitsSlot(Frame):
     value: bool
+
+
+class ExtendTimeLimit(Frame):
+    seconds: float
 
 
 class Reporting(Frame):
@@ -92,7 +98,9 @@ class Ended(Frame):
         return msgspec.structs.replace(self.failure, exception=self.exception and self.exception.rebuilt())
 
 
-_decode = msgspec.json.Decoder(Load | Ready | Work | Cancel | Progress | AwaitsSlot | Reporting | Ended).decode
+_decode = msgspec.json.Decoder(
+    Load | Ready | Work | Cancel | Progress | AwaitsSlot | ExtendTimeLimit | Reporting | Ended
+).decode
 
 
 class Reader:

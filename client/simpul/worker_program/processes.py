@@ -31,6 +31,7 @@ from simpul.worker_program.frames import (
     AwaitsSlot,
     Cancel,
     Ended,
+    ExtendTimeLimit,
     Load,
     Progress,
     Reader,
@@ -87,7 +88,13 @@ class _Child(asyncio.BufferedProtocol):
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         self._transport = cast("asyncio.Transport", transport)
-        load = Load(self._pool.program, list(map(str, sys.path)), log_destinations(), watches_slots=True)
+        load = Load(
+            self._pool.program,
+            list(map(str, sys.path)),
+            log_destinations(),
+            watches_slots=True,
+            extends_time_limits=True,
+        )
         self._transport.write(load.encoded())
 
     def connection_lost(self, exc: Exception | None) -> None:
@@ -106,6 +113,8 @@ class _Child(asyncio.BufferedProtocol):
                 self.job.attempt.progress = bytes(frame.value)
             elif isinstance(frame, AwaitsSlot) and self.job is not None:
                 self.job.attempt.awaits_slot = frame.value
+            elif isinstance(frame, ExtendTimeLimit) and self.job is not None:
+                self.job.attempt.extend_time_limit(frame.seconds)
             elif isinstance(frame, Reporting) and self.job is not None:
                 # From now on an extension may be refused, and a kill would lose the report.
                 self.job.attempt.message.is_settled, self.job.attempt.time_limit_s = True, None

@@ -20,6 +20,7 @@ export class Delivery {
   /** Why its function should stop, or not start. */
   interruption: SimpulError | undefined;
   hasNoticedCancel = false;
+  isInSaga = false;
   /** As JSON. */
   unsentProgress: string | undefined;
   private run: Run | undefined;
@@ -106,6 +107,16 @@ export class Delivery {
 
   onReturned(): void {
     this.startedSteps?.onJobReturned();
+  }
+
+  async mayPrecedeCleanup(): Promise<boolean> {
+    const { headers, receipt } = this.message;
+    if (this.isInSaga || ("cleanup-cause" in headers && !("dead-topic" in headers))) return true;
+    if (!("parent-id" in headers)) return false;
+    return await this.requests.post("/queue/steps", { receipt }).then(
+      ({ in_saga, postpone_ms }) => Boolean(in_saga ?? postpone_ms), // a postponement does not say it
+      (error: SimpulError) => error.retry !== "no", // otherwise the delivery is lost
+    );
   }
 
   cancel(): void {

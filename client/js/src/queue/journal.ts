@@ -253,6 +253,7 @@ export class Journal {
       const response = await this.requests.post("/queue/steps", { receipt });
       const { steps, signals, cleanups = [], postpone_ms, now_ms = 0 } = response;
       this.cleanups = cleanups;
+      this.owner.isInSaga = response.in_saga ?? cleanups.length > 0;
       const holdsCleanup = cleanups.some(({ released }) => !released);
       this.wouldBeUndone = holdsCleanup || (response.in_saga === true && steps.length > 0);
       this.stillWaiting = new Set(response.still_waiting);

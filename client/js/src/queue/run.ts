@@ -23,6 +23,8 @@ export const UNWIND_MS = 2_000;
 const TIME_LIMIT_MARGIN_MS = 1_000;
 /** The delay of a job whose step could not write, because Redis is nearly full. */
 const STORE_FULL_DELAY_MS = 10_000;
+/** The interruptions after which the worker still has the delivery. */
+const KEEP_DELIVERY = ["job_cancelled", "time_limit_exceeded"];
 
 export interface RunSettings {
   handler: Handler;
@@ -43,6 +45,10 @@ export interface RunOwner {
   /** Sets `misfit` of the run if the job must wait for a worker that has its task. */
   onUnknownTask(error: Error): Promise<void>;
   onReturned(): void;
+  /** Whether the journal has said that the job, or one of its ancestors, holds a cleanup. */
+  isInSaga: boolean;
+  /** Whether a cleanup may wait for the job's end. For a child without steps, this asks the cluster. */
+  mayPrecedeCleanup(): Promise<boolean>;
   interrupt(reason: SimpulError): void;
   /** Stores the last progress, within a bounded time. Undefined if there is none to wait for. */
   flushProgress(): Promise<void> | undefined;
@@ -77,6 +83,10 @@ export class Run {
   private readonly phases = new Map<Scope, Phase>();
   private readonly lockReleases: Promise<void>[] = [];
   private interruptedAt = Infinity;
+  /** Since when the run has waited for code that a cancel or the time limit has made it leave behind. */
+  private leftBehindAt: number | undefined;
+  /** What the handler, or the hooks around it, have returned. The time limit does not settle it. */
+  private rootWork: Promise<unknown> | undefined;
   /** A step that outlasted the function has a result that cannot be stored. A retry would only repeat its work. */
   private leftoverRejection: Reject | undefined;
   /** The errors that have escaped from steps because Redis is nearly full, with the names of those steps. */
@@ -120,6 +130,8 @@ export class Run {
       this.pitfalls?.onJobError(error);
       throw error;
     } finally {
+      if (this.leftBehindAt !== undefined) await this.outlastWorkOfSaga(this.leftBehindAt);
+      this.rootWork = undefined;
       this.pitfalls = undefined;
       this.isOver = true;
       this.phases.clear();
@@ -182,7 +194,8 @@ export class Run {
     try {
       const result = await new Promise((resolve, reject) => {
         this.phases.set(scope, { resolve, reject });
-        Promise.resolve(scope.enter(work)).then(resolve, reject);
+        const working = Promise.resolve(scope.enter(work)).then(resolve, reject);
+        if (scope === this.root) this.rootWork = working;
       });
       scope.outcome = "returned";
       if (scope.open.size > 0) await this.finishSteps(scope);
@@ -216,6 +229,26 @@ export class Run {
     // The next run may need the locks around those steps.
     const areReleased = () => locks.every((lock) => lock.isBlocked || lock.isClosed);
     if (!areReleased() && !this.hasAbandonedSteps) await waitAtMost(UNWIND_MS, phase.changed.until(areReleased));
+  }
+
+  /** Code may ignore its signal. In a saga the worker keeps the delivery meanwhile, because its end starts cleanups. */
+  private async outlastWorkOfSaga(since: number): Promise<void> {
+    const { owner, root } = this;
+    let isInFunction = this.rootWork !== undefined;
+    void this.rootWork?.then(() => {
+      isInFunction = false;
+      root.changed.notify();
+    });
+    const hasDelivery = () => !owner.interruption || KEEP_DELIVERY.includes(owner.interruption.code);
+    const hasSteps = () => [...root.open].some(({ kind, isBlocked }) => kind === "step" && !isBlocked);
+    const isOver = () => !hasDelivery() || !(hasSteps() || (isInFunction && !root.isBlocked));
+    if (isOver() || !(this.pitfalls?.hasCleanup || (await owner.mayPrecedeCleanup()))) return;
+    await waitAtMost(Math.max(since + this.stepWaitMs - now(), 0), root.changed.until(isOver));
+    if (isOver()) return;
+    this.log.warn(
+      `${owner.label} has waited ${Math.round(this.stepWaitMs / 1000)} s for code that is still running, and ends ` +
+        "without it. That code may have its effect after a cleanup. Pass the job's signal to its calls.",
+    );
   }
 
   /** Includes the sleeps and waits whose request is in flight. */
@@ -254,6 +287,7 @@ export class Run {
   private abandon(scopes: Scope[], waitedMs: number): void {
     scopes.forEach((scope) => (scope.isAbandoned = true));
     this.hasAbandonedSteps = true;
+    this.leftBehindAt ??= now() - waitedMs;
     if (this.owner.interruption) return;
     const names = scopes.map(({ kind, name }) => `${kind === "lock" ? "the function under lock" : kind} "${name}"`);
     this.log.warn(
@@ -272,6 +306,7 @@ export class Run {
   private exceedTimeLimit(): void {
     const detail = `The function ran for more than ${this.settings.timeLimitMs} ms.`;
     const error = new SimpulError("time_limit_exceeded", detail, "");
+    this.leftBehindAt = now();
     this.phases.get(this.root)?.reject(error);
     this.owner.interrupt(error);
   }

@@ -1,0 +1,78 @@
+// The worker of a saga waits for code that ignores its signal. test_package.py runs this with a real node.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { currentJob, Reject } from "simpul";
+
+import { durable, gate, internals, NEVER, shorten, until } from "./helpers.mjs";
+
+const { Run } = internals("queue/run");
+
+/** Runs `order` after it has stored a refund. Each job has one attempt. */
+async function shop(t, order, { hasRefund = true } = {}) {
+  shorten(t, "queue/run", "UNWIND_MS", 0);
+  const runs = new Map();
+  const { execute } = Run.prototype;
+  t.mock.method(Run.prototype, "execute", function () {
+    runs.set(this.owner.message, this);
+    return execute.call(this);
+  });
+  const exceedTimeLimit = () => runs.get(currentJob()).exceedTimeLimit();
+  /** Takes several round trips, in which a worker that did not wait would end the delivery. */
+  const charge = async () => {
+    const { topic, id } = currentJob();
+    let status;
+    for (let count = 0; count < 10; count++) status = await context.sp.job(topic, id).status();
+    context.events.push(`charge while ${status.state}`);
+  };
+  const functions = {
+    refund: () => context.events.push("refund"),
+    chargeLate: () => (exceedTimeLimit(), charge()),
+    hang: () => (exceedTimeLimit(), NEVER),
+  };
+  const run = async (message) => {
+    await context.tasks.topic.configure({ max_deliveries: 1 });
+    if (hasRefund) await message.onFailure("refund", context.tasks.call("refund", []));
+    await order({ ...context, ...message, ...functions, charge });
+  };
+  const context = await durable(t, run, functions);
+  return context;
+}
+
+const orders = {
+  "a step that exceeds the time limit": ({ step, chargeLate }) => step("charge", chargeLate),
+  "a child without steps that exceeds it": ({ child, tasks }) => child("charge", tasks.call("chargeLate", [])),
+  "a later cleanup that exceeds it": async ({ onFailure, tasks }) => {
+    await onFailure("fee", tasks.call("chargeLate", []));
+    throw new Reject("out of stock");
+  },
+  "a concurrent step that ignores a cancel": async ({ step, signal, job, charge }) => {
+    const cancelled = gate();
+    signal.onabort = cancelled.open;
+    void step("charge", () => Promise.all([job.cancel(), cancelled.opened]).then(charge));
+    await cancelled.opened;
+    signal.throwIfAborted();
+  },
+};
+
+for (const [title, order] of Object.entries(orders)) {
+  test(`a cleanup begins after ${title}`, async (t) => {
+    const { events } = await shop(t, order);
+    await until(() => events.length === 2);
+    assert.deepEqual(events, ["charge while inflight", "refund"]);
+  });
+}
+
+test("a step that outlives the bound is given up with a warning", async (t) => {
+  const { events, log } = await shop(t, ({ step, hang }) => {
+    t.mock.getter(Run.prototype, "stepWaitMs", () => 1);
+    return step("charge", hang);
+  });
+  await until(() => events.length === 1);
+  assert.equal(log.warnings.filter((line) => line.includes("may have its effect after a cleanup")).length, 1);
+});
+
+test("a child outside a saga fails at its time limit while its function runs", async (t) => {
+  const { job } = await shop(t, ({ child, tasks }) => child("scan", tasks.call("hang", [])), { hasRefund: false });
+  await assert.rejects(job.result(), { message: /TimeLimitExceeded/ });
+});
