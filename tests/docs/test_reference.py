@@ -80,6 +80,7 @@ OTHER_WORDS = {
     *("incr_version", "key_prefix", "replace_ttl", "CACHE_URL", "CLIENT_CLASS", "IGNORE_EXCEPTIONS"),
     "SIMPUL_WORKER_CHILD",  # what a worker sets for its children
     *("after_commit", "before_commit", "begin_nested", "schema_translate_map"),  # of SQLAlchemy
+    "binlog_format",  # of MySQL
     "search_path",  # of PostgreSQL
     "TYPE_CHECKING",  # of Python
     "SSL_CERT_FILE",  # of OpenSSL
