@@ -12818,8 +12818,7 @@ components:
           description: 'As in /queue/fail-step. Default: `[]`.'
         beside_on_demand:
           type: boolean
-          description: 'Whether `beside` was left out to save bytes. A failure that needs it is then not stored: see `needs_beside`.
-            Default: `false`.'
+          description: 'Whether `beside` was left out to save bytes. A failure that needs it is then not stored: see `needs_beside`.'
         topic:
           pattern: ^[^\x00-\x1f\x7f-\x9f]+$
           type: string

@@ -56,7 +56,7 @@ class ChildrenRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Whether the job takes failures as a result. A redrive then leaves the step as it is."""
     beside: StepsBeside = []
     """As in /queue/fail-step."""
-    beside_on_demand: bool = False
+    beside_on_demand: bool | UnsetType = UNSET
     """Whether `beside` was left out to save bytes. A failure that needs it is then not stored: see `needs_beside`."""
     topic: Name = TOPIC_DEFAULT
     subscription: Name | None = None
@@ -131,7 +131,7 @@ async def children(queues: QueueContext, request: ChildrenRequest) -> ChildrenPr
         tolerates = request.return_failures or UNSET
         ended = replace(stored, published=stored.count, failures=failures or UNSET, return_failures=tolerates)
         hashes = hashes_of(beside) if failures and not tolerates else ""
-        needs_beside = bool(failures) and not tolerates and request.beside_on_demand
+        needs_beside = bool(failures) and not tolerates and request.beside_on_demand is True
         if not needs_beside:
             step, _ = await _store(queues, request, ended, results, hashes, is_open=False)
         return ChildrenProgress(step, needs_beside=needs_beside or UNSET)
