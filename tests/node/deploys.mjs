@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { test } from "node:test";
 
-import { currentJob, Reject } from "simpul";
+import { currentJob, JobFailed, Reject } from "simpul";
 
 import { durable, mockWorker, range, shorten } from "./helpers.mjs";
 
@@ -66,6 +66,11 @@ test("a misfit child that has begun in a saga uses no attempt", async (t) => {
   };
   const { job, tasks } = await durable(t, parent, { pay });
   assert.equal(await job.result(), 1);
+});
+
+test("the message of JobFailed has the last error only if that has ended the child", () => {
+  assert.doesNotMatch(new JobFailed("t", "a", "no stock", "unknown task").message, /unknown task/);
+  assert.match(new JobFailed("t", "a", "max_deliveries", "unknown task").message, /unknown task/);
 });
 
 test("a misfit lets running steps finish, and hooks see a return", async (t) => {

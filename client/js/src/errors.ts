@@ -65,7 +65,9 @@ export class JobFailed extends SimpulError {
     readonly error: string | undefined,
     ofResult?: Pick<SimpulError, "detail" | "action" | "fields">,
   ) {
-    const detail = `The child job ${id} of ${topic} has failed (${reason})${error ? `: ${error}` : "."}`;
+    // With any other reason, the last error is that of an earlier run, and did not end the job.
+    const why = error && reason === "max_deliveries" ? `: ${error}` : ".";
+    const detail = `The child job ${id} of ${topic} has failed (${reason})${why}`;
     super("job_failed", ofResult?.detail ?? detail, ofResult?.action ?? "", ofResult?.fields ?? { reason, error });
     // The declared type stays narrow, because programs may tell the errors of `child` apart by it.
     this.name = (ofResult ? "SimpulError" : "JobFailed") as "JobFailed";
