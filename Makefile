@@ -7,7 +7,8 @@ JS := client/js
 PIP_INSTALL := tools/pip-install $(VENV) "$(MAKECMDGOALS)"
 SETS := pyproject.toml constraints.txt
 
-# If the command names another version of Python than the environment has, the environment is made again.
+# If the command names another version of Python than the environment has, a new environment is made.
+# The old one is moved into build/, because it may hold packages that the user has installed.
 ifeq ($(origin PYTHON),command line)
 version_of = $(shell $(1) -c 'import sys; print(sys.version_info[:2], sys.abiflags)' 2> /dev/null)
 ifneq ($(call version_of,$(PYTHON)),$(call version_of,$(BIN)/python))
@@ -182,7 +183,9 @@ clean:  ## Remove the virtual environment and caches; the data in .simpul stays
 $(VENV)/bin/python:
 	@command -v $(PYTHON) > /dev/null || { echo "There is no $(PYTHON). Install it, or give a path: make $(MAKECMDGOALS) PYTHON=/path/to/python"; exit 1; }
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' || { echo "Simpul needs Python 3.11 or later: make $(MAKECMDGOALS) PYTHON=python3.13"; exit 1; }
-	@if [ -f $(VENV)/pyvenv.cfg ]; then echo "removing $(VENV), which has another Python"; rm -rf $(VENV); fi
+	@$(PYTHON) -c 'import ensurepip' 2> /dev/null || { echo "$(PYTHON) cannot make $(VENV): on Debian, apt-get install python3-venv"; exit 1; }
+	@if [ -f $(VENV)/pyvenv.cfg ]; then mkdir -p build && old=$$(mktemp -d build/replaced.XXXXXX)/venv \
+	&& echo "moving $(VENV), which has another Python, to $$old" && mv $(VENV) $$old; fi
 	@echo "making $(VENV) with $$($(PYTHON) --version)"
 	@$(PYTHON) -m venv $(VENV) || { echo "cannot make $(VENV): on Debian, apt-get install python3-venv"; rm -rf $(VENV); exit 1; }
 

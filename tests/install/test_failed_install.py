@@ -51,3 +51,14 @@ def test_failed_install_names_its_cause_and_another_python_then_works(tmp_path: 
     assert install(tmp_path, "python3.13").returncode == 0
     assert "There is no ./misspelt" in install(tmp_path, "misspelt").stdout
     assert "up to date" in install(tmp_path, "python3.13").stdout
+
+    (tmp_path / ".venv/own-package").touch()
+    broken = tmp_path / "without-venv"
+    broken.write_text('#!/bin/sh\ncase "$*" in *ensurepip* | "-m venv"*) exit 1 ;; esac\n')
+    broken.chmod(0o755)
+    assert "python3-venv" in install(tmp_path, broken.name).stdout
+    assert (tmp_path / ".venv/own-package").exists()
+
+    replaced = install(tmp_path, "python3.15")
+    (kept,) = tmp_path.rglob("own-package")
+    assert str(kept.parent.relative_to(tmp_path)) in replaced.stdout
