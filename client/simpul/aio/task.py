@@ -6,7 +6,6 @@ import functools
 from collections.abc import Awaitable, Callable, Iterable, Mapping
 from typing import TYPE_CHECKING, Any, Generic, ParamSpec, TypeVar, Unpack, cast
 
-from simpul.aio.background import run_later
 from simpul.aio.lock import Function
 from simpul.aio.topic import AsyncTopic
 from simpul.api_types import OutgoingMessage
@@ -19,7 +18,6 @@ from simpul.tasks import jobs
 from simpul.tasks.functions import TaskCall, TaskFunction, name_of_task
 from simpul.tasks.jobs import BatchStatus, JobStatus
 from simpul.tasks.origin import Origin, origin_of
-from simpul.tasks.worker_check import WorkerCheck
 from simpul.worker.registration import tasks_of
 from simpul.worker.result_wait import wait_for_result
 
@@ -52,9 +50,8 @@ class AsyncJob(Generic[Result]):
         Raises JobFailed, JobCancelled, or JobPending if the job is still pending. Raises MessageNotKept or
         MessageUnknown if neither the task nor the topic has a `keep`, or that time is over.
         """
-        client, wait_s = self._topic._client, to_seconds(wait)
-        with WorkerCheck(self._topic, self.id, wait_s, functools.partial(run_later, client)):
-            result: Result = await client._run(wait_for_result(self._topic, self.id, wait_s, self._kind))
+        flow = wait_for_result(self._topic, self.id, to_seconds(wait), self._kind)
+        result: Result = await self._topic._client._run(flow)
         return result
 
     async def status(self) -> JobStatus:

@@ -8,7 +8,6 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import TYPE_CHECKING, Any, Generic, ParamSpec, TypeVar, Unpack, cast
 
 from simpul.api_types import OutgoingMessage
-from simpul.blocking.background import run_later
 from simpul.blocking.lock import Function
 from simpul.blocking.topic import Topic
 from simpul.common import function_checks
@@ -20,7 +19,6 @@ from simpul.tasks import jobs
 from simpul.tasks.functions import TaskCall, TaskFunction, name_of_task
 from simpul.tasks.jobs import BatchStatus, JobStatus
 from simpul.tasks.origin import Origin, origin_of
-from simpul.tasks.worker_check import WorkerCheck
 from simpul.worker.registration import tasks_of
 from simpul.worker.result_wait import wait_for_result
 
@@ -53,9 +51,8 @@ class Job(Generic[Result]):
         Raises JobFailed, JobCancelled, or JobPending if the job is still pending. Raises MessageNotKept or
         MessageUnknown if neither the task nor the topic has a `keep`, or that time is over.
         """
-        client, wait_s = self._topic._client, to_seconds(wait)
-        with WorkerCheck(self._topic, self.id, wait_s, functools.partial(run_later, client)):
-            result: Result = client._run(wait_for_result(self._topic, self.id, wait_s, self._kind))
+        flow = wait_for_result(self._topic, self.id, to_seconds(wait), self._kind)
+        result: Result = self._topic._client._run(flow)
         return result
 
     def status(self) -> JobStatus:

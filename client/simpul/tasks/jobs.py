@@ -28,6 +28,7 @@ from simpul.queue.message import Source
 from simpul.queue.publishing import Published, in_requests
 from simpul.queue.topic_admin import batch_state, cancel_state
 from simpul.tasks.functions import TaskCall
+from simpul.tasks.worker_check import WorkerCheck
 from simpul.transport.call import Call, Flow, call
 from simpul.transport.request_id import new_request_id
 
@@ -80,15 +81,20 @@ class JobStatus:
     """Whether `steps` is empty because they were deleted at the job's end, when Redis was nearly full."""
 
 
-def finding(source: Source, message_id: str, wait: float | None) -> Flow[bytes]:
+def finding(source: Source, message_id: str, wait: float | None, check: WorkerCheck | None = None) -> Flow[bytes]:
     """The response about a message, once it has finished or the wait has timed out."""
     left_s = seconds_to_wait(wait)
     ends_at = steady_s() + left_s
     while True:
-        reply = yield _find(source, message_id, min(left_s, CONSUME_WAIT_S_MAX))
-        left_s = ends_at - steady_s()
-        if left_s < 0.001 or _decode(reply.body).state in _ENDED:
+        wait_s = min(left_s, CONSUME_WAIT_S_MAX)
+        poll_s = wait_s if check is None else check.limit_poll(wait_s)
+        # During an outage, a shortened poll is retried for as long as a full one.
+        reply = yield _find(source, message_id, poll_s).with_longer_timeout(wait_s - poll_s)
+        if ends_at - steady_s() < 0.001 or (state := _decode(reply.body).state) in _ENDED:
             return reply.body
+        if check is not None:
+            yield from check.after_poll(state)
+        left_s = max(ends_at - steady_s(), 0)
 
 
 def has_ended(source: Source, message_id: str) -> Flow[bool]:
@@ -103,9 +109,9 @@ def _find(source: Source, message_id: str, wait_s: float) -> Call:
     return call(request, wait_s, with_wait=lambda left_s: _find(source, message_id, left_s))
 
 
-def _finding_job(source: Source, job_id: str, wait: float | None) -> Flow[bytes]:
+def _finding_job(source: Source, job_id: str, wait: float | None, check: WorkerCheck | None = None) -> Flow[bytes]:
     try:
-        return (yield from finding(source, job_id, wait))
+        return (yield from finding(source, job_id, wait, check))
     except MessageUnknown as error:
         action = "A job is known after its end only for as long as `keep` of its task or its topic says."
         SimpulError.__init__(error, f"{source.name} has no job {job_id}.", action, error.fields)
@@ -146,8 +152,8 @@ def _state_of(step: api_types.Step) -> str:
     return step.state if step.failure is None else "failed" if step.failure.final else "retrying"
 
 
-def result(source: Source, job_id: str, wait: float | None, kind: Any) -> Flow[Any]:
-    body = yield from _finding_job(source, job_id, wait)
+def result(source: Source, job_id: str, wait: float | None, kind: Any, check: WorkerCheck | None = None) -> Flow[Any]:
+    body = yield from _finding_job(source, job_id, wait, check)
     found = _decode(body)
     job = f"The job {job_id} of {source.name}"
     if found.state == "done" and not found.result_dropped:

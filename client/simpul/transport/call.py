@@ -51,7 +51,7 @@ class Call(msgspec.Struct, frozen=True):
     is_in_step: bool = False
     """Whether it was made inside a step of a job."""
     spent_s: float = 0.0
-    """How many seconds of the timeout an earlier request for the same call has used."""
+    """How many seconds of the timeout an earlier request for the same call has used. Negative for extra time."""
     may_get_lost: bool = False
     """Whether it waits for a lock at an address that may be a load balancer: see `lost_waits`."""
     lane: str = ""
@@ -67,6 +67,9 @@ class Call(msgspec.Struct, frozen=True):
 
     def as_optional(self) -> Call:
         return msgspec.structs.replace(self, is_optional=True)
+
+    def with_longer_timeout(self, extra_s: float) -> Call:
+        return msgspec.structs.replace(self, spent_s=self.spent_s - extra_s)
 
     def in_lane(self, lane: str) -> Call:
         return msgspec.structs.replace(self, lane=lane)

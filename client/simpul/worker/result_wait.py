@@ -9,6 +9,7 @@ from simpul.queue.message import Source
 from simpul.queue.topic_admin import found
 from simpul.steps.running_job import current_run
 from simpul.tasks import jobs
+from simpul.tasks.worker_check import WorkerCheck
 from simpul.transport.call import Flow
 
 NO_SLOT = (
@@ -21,8 +22,9 @@ _UNSTARTED_S = 3.0
 
 
 def wait_for_result(source: Source, job_id: str, wait: float | None, kind: Any) -> Flow[Any]:
+    check = WorkerCheck(source, job_id)
     if (run := current_run()) is None:
-        return (yield from jobs.result(source, job_id, wait, kind))
+        return (yield from jobs.result(source, job_id, wait, kind, check))
     attempt, ends_at = run.attempt, steady_s() + seconds_to_wait(wait)
     key = attempt.message.key if attempt.message.topic == source.name else None
     try:
@@ -32,6 +34,7 @@ def wait_for_result(source: Source, job_id: str, wait: float | None, kind: Any) 
             except JobPending as pending:
                 state = pending.state
             attempt.report_wait(source.name if state == "ready" else None)
+            yield from check.after_poll(state)
             if key is not None and state == "waiting":
                 if found((yield from jobs.finding(source, job_id, 0)), None).message.key == key:
                     attempt.warn_once(_SAME_KEY, job_id, key)
