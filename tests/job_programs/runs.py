@@ -46,6 +46,14 @@ class Run:
         return bool(self.find("abandoned")) or (self.is_out_of_time and self.begin.pool in _CANNOT_BE_STOPPED)
 
     @property
+    def is_awaited(self) -> bool:
+        """Whether a cleanup must follow its steps. Near the time limit, a suspension waits only for threads."""
+        has_left_step = self.find("abandoned") and self.find("settled", how="suspend")
+        if has_left_step and self.begin.pool in ("async", "typescript"):
+            return False
+        return not (self.is_lost or self.find("outlived"))
+
+    @property
     def has_planned_failure(self) -> bool:
         return bool(self.find("failure")) or any(end.outcome in ("fail", "reject") for end in self.find("step_end"))
 
@@ -76,7 +84,8 @@ class Rules:
 
     def replays_ask_for_all_stored_steps(self) -> Iterator[str]:
         """The programs are deterministic, so this warning is false, also for nested steps and the losers of races."""
-        yield from (unasked.text for unasked in self._history.find("unasked"))
+        if not any(worker.is_old for worker in self._scenario.workers):  # those do not mark nested steps
+            yield from (unasked.text for unasked in self._history.find("unasked"))
 
     def _faults(self, name: str, **fields: object) -> list[Event]:
         return self._history.find("fault", name=name, **fields)

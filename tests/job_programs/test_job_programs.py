@@ -48,15 +48,15 @@ def _step(name: str, *failures: str) -> dict[str, object]:
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("kind", ["async", "typescript"])
 def test_model_finds_that_a_saga_of_plain_steps_compensates_and_completes(
-    shared: trial.Servers, tmp_path: Path
+    kind: str, shared: trial.Servers, tmp_path: Path
 ) -> None:
     saga = {"op": "catch", "name": "saga", "body": [_step("ship", "fail")], "undo": [_step("refund")]}
     job = Job("job", [saga | {"is_saga": True, "any_error": True}])
-    violations, _ = trial.run(Scenario(0, [job], [Worker("typescript")], []), shared, tmp_path)
-    assert violations == [
-        ("no_job_compensates_and_completes", "job#1 has compensated with refund, and its job is done")
-    ]
+    violations, _ = trial.run(Scenario(0, [job], [Worker(kind)], []), shared, tmp_path)
+    assert [rule for rule, _ in violations] == ["no_job_compensates_and_completes", "replays_ask_for_all_stored_steps"]
+    assert all("refund" in text for _, text in violations)
 
 
 @pytest.mark.slow

@@ -36,7 +36,7 @@ class Life:
     @property
     def effects(self) -> list[Event]:
         """Where they begin and end. Nobody can wait for a worker that has lost its delivery, or given up a step."""
-        awaited = {run.begin.receipt for run in self.runs if not (run.is_lost or run.find("outlived"))}
+        awaited = {run.begin.receipt for run in self.runs if run.is_awaited}
         return [effect for effect in self.find("step", "step_end") if effect.receipt in awaited]
 
     @property

@@ -11,7 +11,8 @@ from tests.job_programs.model import Violation
 from tests.job_programs.runs import Rules
 from tests.job_programs.scenario import Scenario
 
-_UNFIT_CODE = re.compile("unknown task|added_by_deploy")
+_UNFIT_CODE = re.compile("^(?!JobFailed).*(unknown task|added_by_deploy)")
+"""The error of a parent may quote that of its child."""
 _PLANNED_ERROR = re.compile("fails as planned|JobFailed|for more than|[Cc]ancel")
 
 
@@ -103,7 +104,9 @@ class _FamilyRules(Rules):
         for job, other in itertools.permutations(jobs, 2):
             for cleanup in job.cleanups if job.key == other.key else ():
                 held_from = job.find("registered")[0].index
-                following = [effect for effect in other.effects if effect.index > held_from]
+                # Outside a saga, the thread of an earlier run may outlast its time limit.
+                later_runs = {run.receipt for run in other.find("run") if run.index > held_from}
+                following = [effect for effect in other.effects if effect.receipt in later_runs]
                 yield from self._late(self._before_redrive(cleanup), following)
 
     def cleanups_run_exactly_if_their_job_failed(self) -> Iterator[str]:

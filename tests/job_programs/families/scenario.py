@@ -36,7 +36,7 @@ class DeadLetterPlan:
 
 @dataclass(frozen=True)
 class FamilyScenario(Scenario):
-    topic_settings: dict[str, int] = field(default_factory=dict)
+    topic_settings: dict[str, int] = field(default_factory=lambda: {"max_deliveries": 3})
     plans: dict[str, DeadLetterPlan] = field(default_factory=dict)
     """By the name of the job."""
 
