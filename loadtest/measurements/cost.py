@@ -16,10 +16,12 @@ from loadtest.cpu import Cost
 from loadtest.operations import OPERATIONS, Crowd, Operation, costs_in_turns, near_get
 from loadtest.rounds import figure, ratio, spread, table
 from loadtest.stage import BenchError, Stage, new_name, program
-from tests.harness.support import ROOT, RedisServer
+from tests.harness.support import DEADLINE_S, ROOT, RedisServer
 
 STARTS = 5
 COUNTED_WAVES = 20
+LONGEST_TIMEOUTS = {"SIMPUL_STORE_WAIT_MS": "60000", "SIMPUL_STORE_TIMEOUT_MS": "60000"}
+"""Under callgrind on a busy machine, Redis needs many seconds for a wave of batches, or to compile the scripts."""
 
 
 class CountedRedis(RedisServer):
@@ -34,7 +36,8 @@ class CountedRedis(RedisServer):
         return [program("valgrind"), "--tool=callgrind", *counting, *output, *super().command(*options)]
 
     def instructions(self) -> int:
-        self.kept_client().echo("")
+        with self.client(socket_timeout=DEADLINE_S) as client:
+            client.echo("")
         dumps = list(self.folder.glob("count.*"))
         if not dumps:
             raise BenchError(f"callgrind finds no symbols in {self.binary}: install a server with `make servers`")
@@ -96,7 +99,7 @@ def counted(stage: Stage, trees: dict[str, Path]) -> dict[str, list[float]]:
     def count(side: str) -> list[float]:
         with Stage(stage.options) as own:
             redis = own.redis(kind=CountedRedis)
-            crowd = Crowd(own, own.node(redis, trees[side], SIMPUL_STORE_WAIT_MS="10000"), redis)
+            crowd = Crowd(own, own.node(redis, trees[side], **LONGEST_TIMEOUTS), redis)
             return [instructions(crowd, OPERATIONS[title], name) for title, name in names.items()]
 
     with ThreadPoolExecutor() as pool:  # a count does not depend on what else runs
