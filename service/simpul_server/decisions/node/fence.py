@@ -7,7 +7,7 @@ again once.
 
 import asyncio
 import logging
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 from typing import Protocol
 
@@ -44,6 +44,8 @@ REFUSED_S = 0.25
 """Seconds for which the leader's last response is reused for calls that Redis refuses."""
 _LOADED_AT_ONCE = 60
 """Many, because Redis may be far away, but few enough for a small SIMPUL_STORE_IN_FLIGHT."""
+_BATCH_BYTES_MAX = 128 * 1024
+"""On a connection that carries traffic, clients' calls wait while Redis compiles a batch of scripts."""
 _LOADED = ""
 
 
@@ -294,12 +296,25 @@ class Fence:
         return error
 
 
+def _batches(scripts: list[LuaScript], link: Link) -> Iterator[list[LuaScript]]:
+    """The scripts in the groups that are sent together. Groups are small once the link carries traffic."""
+    batch: list[LuaScript] = []
+    batch_bytes = 0
+    for script in scripts:
+        is_too_large = link.is_up and batch_bytes + len(script.source) > _BATCH_BYTES_MAX
+        if batch and (is_too_large or len(batch) == _LOADED_AT_ONCE):
+            yield batch
+            batch, batch_bytes = [], 0
+        batch.append(script)
+        batch_bytes += len(script.source)
+    yield batch
+
+
 async def _load_all(scripts: list[LuaScript], link: Link) -> tuple[SimpulError | None, str]:
     """Returns the error and its reason for the leader, if a script cannot be loaded."""
     replies = []
     try:
-        for first in range(0, len(scripts), _LOADED_AT_ONCE):
-            batch = scripts[first : first + _LOADED_AT_ONCE]
+        for batch in _batches(scripts, link):
             replies += await link.execute_all(("SCRIPT", "LOAD", script.source) for script in batch)
     except SimpulError as error:
         return error, f"{link.address}: {error.detail}"

@@ -183,13 +183,15 @@ class Link(background.Daemon, work="redis link"):
         return await self._attached.send(hiredis.pack_command(parts))
 
     async def execute_all(self, calls: Iterable[Sequence[Any]]) -> list[Any]:
-        """The same for many calls at once, which costs much less than a task for each."""
+        """The same for many calls at once, which costs much less than a task for each. They take no room from
+        clients in the congestion window.
+        """
         if self._attached is None:
             raise self.refusal.with_traceback(None)
         sent: list[asyncio.Future[Any]] = []
         try:
             for parts in calls:
-                sent.append(self._attached.send(hiredis.pack_command(tuple(parts))))
+                sent.append(self._attached.send(hiredis.pack_command(tuple(parts)), Rank.BULK))
             return await asyncio.gather(*sent)
         except SimpulError:
             for call in sent:
