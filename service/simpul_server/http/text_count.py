@@ -48,20 +48,25 @@ def _only_payloads(kinds: tuple[types.Type, ...]) -> type[msgspec.Struct]:
                 elif isinstance(member, types.StructType):
                     fields[field.encode_name] = _only_payloads((member,)) | UnsetType | None
                 elif isinstance(member, types.ListType) and (items := _structs(member.item_type)):
-                    fields[field.encode_name] = (
-                        _list_of(_only_payloads(items), member.max_length or 0) | UnsetType | None
-                    )
+                    item = _only_payloads(items)
+                    if item.__struct_fields__ or any(map(_may_be_empty, items)):
+                        fields[field.encode_name] = _list_of(item, member.max_length or 0) | UnsetType | None
     return msgspec.defstruct("Payloads", [(name, kind, UNSET) for name, kind in fields.items()])
+
+
+def _may_be_empty(kind: types.StructType) -> bool:
+    """Whether `{}` is valid. Such an object has no text, so the count of texts does not limit a list of them."""
+    return not any(field.required for field in kind.fields)
 
 
 def _list_of(item: type[msgspec.Struct], most: int) -> type[msgspec.Struct]:
     """A list type with a maximum length. The decoder refuses the first item beyond it."""
-    # A union with UnsetType would decode the same, but evaluating thousands of unions delays the start of a node.
+    # A union with UnsetType would decode the same, but evaluating thousands of unions blocks the node.
     places = [(f"at_{place}", item, UNSET) for place in range(most)]
     return msgspec.defstruct("Items", places, array_like=True, forbid_unknown_fields=True)
 
 
-def _structs(kind: types.Type) -> tuple[types.Type, ...]:
+def _structs(kind: types.Type) -> tuple[types.StructType, ...]:
     return tuple(member for member in alternatives(kind) if isinstance(member, types.StructType))
 
 

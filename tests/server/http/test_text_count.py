@@ -1,6 +1,6 @@
 """Texts in payloads do not count towards the limit of a request, however deep in the request a payload is."""
 
-from typing import Any
+from typing import Annotated, Any
 
 import msgspec
 import pytest
@@ -12,6 +12,7 @@ from simpul_server.http.text_count import TextCount
 from simpul_server.limits import TEXTS_MAX
 from simpul_server.queue.admin.import_messages import ImportRequest
 from simpul_server.queue.jobs.batch import BatchRequest
+from simpul_server.queue.jobs.heartbeat import HeartbeatRequest
 
 TEXTS = [""] * (TEXTS_MAX + 1)
 
@@ -40,3 +41,21 @@ def test_checks_that_are_built_on_first_use_work_for_every_operation() -> None:
         assert checks.loose.normalized(b"{}") == b"{}"
         assert checks.hints.explained(refusal) is refusal
         assert isinstance(checks.may_be_long, bool)
+
+
+def test_list_of_objects_without_payloads_is_limited_by_its_texts_alone() -> None:
+    """A type with a field for each of its items would block the node while it is built."""
+    count = TextCount(HeartbeatRequest)
+    with pytest.raises(FieldInvalid, match="outside of payloads"):
+        count.check(msgspec.json.encode({"known": [{"topic": "t", "id": "i"}] * TEXTS_MAX}))
+
+
+def test_list_of_objects_that_may_be_empty_is_refused_beyond_its_length() -> None:
+    class Item(msgspec.Struct):
+        name: str = ""
+
+    class Request(msgspec.Struct):
+        items: Annotated[list[Item], msgspec.Meta(max_length=2)]
+
+    with pytest.raises(msgspec.ValidationError, match="at most length 2"):
+        TextCount(Request).check(b'{"items":[{},{},{}]}')
