@@ -1,7 +1,6 @@
 """`simpul keys`: manages API keys. The secret of a key is created here, and only its digest is sent to the cluster."""
 
 import json
-import sys
 import time
 from typing import Any
 
@@ -179,8 +178,8 @@ def _confirm_enforcement(node: Node, *, is_agreed: bool) -> None:
     click.echo("\n".join(table(rows)))
     if is_agreed:
         return
-    # For compatibility, a script needs --yes only for the clients of nodes that it reaches at their own URLs.
-    if (sys.stdin and sys.stdin.isatty()) or any(page and page["without_key"] for page in pages.values()):
+    # For compatibility, --yes is needed only for the clients of nodes that this shell reaches at their own URLs.
+    if any(page and page["without_key"] for page in pages.values()):
         click.confirm("Refuse them?", abort=True)
     else:
         note("to admit them again, run `simpul keys enforce --off` beside a node")

@@ -1,5 +1,6 @@
 """Operator commands in a shell that reaches one node, and not at its own URL: as with Compose or a port forward."""
 
+import io
 import json
 import re
 import shlex
@@ -35,6 +36,8 @@ _LOCAL_COMMANDS = {"certs", "config", "init", "node", "scripts dump", "scripts s
 """These ask no running cluster."""
 _HOST_COMMANDS = {f"host {name}" for name in ("backup", "rollback", "schedule-backups", "start", "stop", "upgrade")}
 """These run on a node's own machine, and say so elsewhere."""
+_CLIENT_COMMANDS = {"queue", "cache", "locks", "unlock"}
+"""These leave the choice of a node to the client library."""
 _COVERED: dict[str, tuple[str, ...]] = {}
 """The commands of each test."""
 
@@ -47,6 +50,13 @@ def covers(*commands: str) -> Callable[[Any], Any]:
         return pytest.mark.slow(test)
 
     return register
+
+
+class Terminal(io.BytesIO):
+    """Standard input at which nobody types, as in a script that runs with `ssh -t`."""
+
+    def isatty(self) -> bool:
+        return True
 
 
 class Shell:
@@ -70,7 +80,9 @@ class Shell:
         self.history.append(line)
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(socket, "getaddrinfo", resolve_localhost)
-            return CliRunner().invoke(cli, shlex.split(line), env=self.env, catch_exceptions=False, prog_name="simpul")
+            return CliRunner().invoke(
+                cli, shlex.split(line), Terminal(), env=self.env, catch_exceptions=False, prog_name="simpul"
+            )
 
     def ok(self, line: str) -> str:
         """The standard output on one line."""
@@ -103,7 +115,7 @@ def _operator_commands(command: click.Command, *path: str) -> Iterator[str]:
 
 
 def test_every_operator_command_is_tested_with_one_reachable_node() -> None:
-    assert set(_operator_commands(cli)) == _LOCAL_COMMANDS.union(_HOST_COMMANDS, *_COVERED.values())
+    assert set(_operator_commands(cli)) | _CLIENT_COMMANDS == _LOCAL_COMMANDS.union(_HOST_COMMANDS, *_COVERED.values())
 
 
 @covers("status", "scripts list", "scripts diff", "scripts stage", "scripts activate", "scripts rollback")
@@ -165,6 +177,29 @@ def test_keys_are_managed_and_keyless_clients_of_all_nodes_are_listed(
         assert enforced.exit_code == 0, enforced.output
         assert "n1 127.0.0.1 1 /queue/publish" in " ".join(enforced.stdout.split())
         assert re.findall(r"(\w+) does not respond", enforced.stderr) == ["n3"]
+
+
+@covers(*_CLIENT_COMMANDS)
+def test_queues_caches_and_locks_of_other_nodes_are_managed(shell: Shell, tmp_path: Path, server: RedisServer) -> None:
+    with shared_cluster(tmp_path, server.url, nodes=2) as (leader, reachable):
+        shell.forward(reachable)
+        shell.ok("queue publish mail 41 --id first")
+        assert "mail" in shell.ok("queue list")
+        for command in ("status", "peek", "dead", "workers", "schedules", "settings", "pause", "resume", "redrive"):
+            shell.ok(f"queue {command} mail")
+        assert "first" in shell.ok("queue search mail 41 --state ready")
+        shell.ok(f"queue export mail {tmp_path}/mail")
+        shell.ok("queue purge mail --state ready --yes")
+        shell.ok(f"queue import mail {tmp_path}/mail")
+        assert "41" in shell.ok("queue consume mail")
+
+        shell.ok("cache put price 42")
+        assert shell.ok("cache get price") == "42"
+        shell.ok("cache invalidate price")
+
+        leader.ok("/lock/acquire", resource="report", owner="alice", ttl_ms=60_000)
+        assert "alice" in shell.ok("locks")
+        assert "alice" in shell.ok("unlock report --reason stuck")
 
 
 @covers("waits", "cache audit", "evalsha", "check")
