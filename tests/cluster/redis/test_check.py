@@ -86,6 +86,7 @@ def test_check_reports_a_probe_that_could_not_run(server, word, name):
 
 @pytest.mark.slow
 def test_node_serves_and_warns_if_its_permission_probe_cannot_run(tmp_path, server):
+    ask(server, "ACL", "SETUSER", "default", "-xadd")
     with proxied(server) as proxy:
         proxy.refuses = is_keyless_script
         with cluster(tmp_path, proxy.url, nodes=1) as (node,):
