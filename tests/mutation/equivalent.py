@@ -31,7 +31,7 @@ _REASONS = {
     "decisions/leader/reconciler.py:Reconciler._step_down_without_redis:boundary:1": "two readings are never equal",
     "decisions/leader/rollout.py:Rollout.go_back:drop:2": "the decision is refused for the same reason",
     "decisions/member.py:Member._join:never:3": "a proposal waits for a leader, too",
-    "decisions/node/delegation.py:Delegation.lower_if_due:boundary:3": "the next report lowers it",
+    "decisions/node/delegation.py:Delegation.lower_if_due:boundary:4": "the next report lowers it",
     "decisions/recovery/forced_releases.py:ForcedReleases._follow:boundary:1": "an ended hold is ended again",
     "decisions/recovery/forced_releases.py:ForcedReleases._follow:drop:2": "ended holds are ended again",
     "decisions/recovery/grant_times.py:GrantTimes.sample:boundary:1": "the earlier of two equal ones is found",

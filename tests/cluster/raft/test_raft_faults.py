@@ -118,3 +118,14 @@ def test_a_single_node_commits_without_waiting_for_an_election(cluster: TimedClu
     node = cluster.replace_with_one_node()
     assert decide(node, 99).status == 200
     assert cluster.now_s - began_s < 0.5
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("write_ms", [300, 500, 900])
+@on_virtual_time
+def test_follower_with_a_slow_disk_grants_a_long_lease_with_one_decision(cluster: TimedCluster, write_ms: int) -> None:
+    leader, slow, _ = cluster.leader_and_followers()
+    slow.node.machine.disk.slow_us = 1_000 * write_ms
+    before = decided(leader)["applied_index"]
+    response = slow.post("/lock/acquire", {"resource": "r", "owner": "o", "ttl_ms": 600_000})
+    assert (response.status, decided(leader)["applied_index"] - before) == (200, 1)

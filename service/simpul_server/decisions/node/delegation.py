@@ -24,6 +24,8 @@ LEADERLESS_START_S = 5.0
 """How long a starting node that knows no leader stays unready. Afterwards it serves the requests that need none."""
 START_WITH_LEADER_S = 30.0
 """The same for a node that follows a leader. Its first delegation needs a write to its disk, which may be slow."""
+GRANT_GRACE_S = 2.0
+"""How long an announcement is kept after a request has waited for it. Its lease is recorded only when Redis replies."""
 _ANNOUNCED_AT_MOST = 2
 """How often a length is announced. A second attempt is needed if a shorter announcement was decided first."""
 
@@ -45,6 +47,7 @@ class Delegation:
         self._lowering: asyncio.Task[None] | None = None
         self._wanted: Counter[int] = Counter()
         """How many requests wait for the announcement of each length. No shorter one is proposed meanwhile."""
+        self._grace_ends_at = 0.0
         self.ends_at = 0.0
         """The time, by simpul_server.runtime.clock, after which nothing is granted."""
         self._refusal: SimpulError | None = None
@@ -106,6 +109,7 @@ class Delegation:
                     await self._announcement.replace(max(+self._wanted))
         finally:
             self._wanted[step_ms] -= 1
+            self._grace_ends_at = steady_s() + GRANT_GRACE_S
         if ttl_ms > self._announcement.lease_ms:
             reason = "no leader decided it in time"
             raise LeaseNotCovered(ttl_ms=ttl_ms, cap_ms=self._announcement.lease_ms, reason=reason)
@@ -118,6 +122,8 @@ class Delegation:
         This happens only while the delegation is valid. Once this node is unreachable from the leader, the leader uses
         the length that was announced at that time.
         """
+        if steady_s() < self._grace_ends_at:
+            return
         is_high = self._announcement.is_possible and self._announcement.decided.lease_ms > self._usual_ms
         is_in_flight = any(self._wanted.values()) or (self._lowering is not None and not self._lowering.done())
         if is_high and not is_in_flight and self.left_s() > 0 and self._leases.left_ms() <= self._covered_ms():

@@ -7,7 +7,7 @@ from typing import Any, cast
 import pytest
 
 from simpul_server.decisions.decide import Decisions
-from simpul_server.decisions.node.delegation import LEADERLESS_START_S, START_WITH_LEADER_S, Delegation
+from simpul_server.decisions.node.delegation import GRANT_GRACE_S, LEADERLESS_START_S, START_WITH_LEADER_S, Delegation
 from simpul_server.decisions.recovery.announcement import LeaseAnnouncement
 from simpul_server.decisions.recovery.leases import Leases
 from simpul_server.decisions.replicated import commands
@@ -91,6 +91,7 @@ async def test_announcement_is_lowered_only_if_longer_than_usual_and_delegated(c
     assert await proposed() == 0
     await made.obtain(600_000)
     assert not made.covers(600_001), "the shortest length that is enough"
+    assert await proposed() == 1, "Redis may not have granted the lease yet"
     clock[0] += 11
     assert await proposed() == 1
     made.extend(steady_s(), 10_000)
@@ -138,10 +139,11 @@ def test_a_node_whose_delegation_ended_while_it_announced_a_lease_grants_nothing
         asyncio.run(made.obtain(600_000))
 
 
-def test_a_shorter_announcement_that_is_decided_late_leaves_no_long_lease_uncovered() -> None:
+def test_a_shorter_announcement_that_is_decided_late_leaves_no_long_lease_uncovered(clock: list[float]) -> None:
     async def lease_beside_a_late_decision() -> Delegation:
         made, decisions = delegation(LateDecisions)
         await made.obtain(600_000)
+        clock[0] += GRANT_GRACE_S
         decisions.is_late = True
         made.lower_if_due()
         await decisions.has_given_up.wait()
@@ -153,9 +155,10 @@ def test_a_shorter_announcement_that_is_decided_late_leaves_no_long_lease_uncove
     assert asyncio.run(lease_beside_a_late_decision()).covers(600_000)
 
 
-async def test_pending_shorter_announcement_counts_despite_a_later_longer_proposal() -> None:
+async def test_pending_shorter_announcement_counts_despite_a_later_longer_proposal(clock: list[float]) -> None:
     made, decisions = delegation(LogBehind)
     await made.obtain(600_000)
+    clock[0] += GRANT_GRACE_S
     decisions.catches_up = False
     made.lower_if_due()
     await asyncio.sleep(0)

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from simpul_server.decisions.node.delegation import Delegation
+from simpul_server.decisions.node.delegation import GRANT_GRACE_S, Delegation
 from simpul_server.decisions.node.fence import Fence
 from simpul_server.decisions.node.reporter import LEADERLESS_S, Reporter
 from simpul_server.decisions.node.reports import Answer, Report, encoder, report_decoder
@@ -173,7 +173,7 @@ async def test_a_longer_lease_is_announced_only_while_it_runs(node: Node) -> Non
     await asyncio.sleep(0.05)
     await node.delegation.obtain(600_000)
     assert node.log.machine.state.cover(ME).lease_ms == 600_000
-    await until(lambda: node.log.machine.state.cover(ME).lease_ms == 60_000, 2)
+    await until(lambda: node.log.machine.state.cover(ME).lease_ms == 60_000, GRANT_GRACE_S + 2)
 
 
 async def test_leases_of_an_earlier_process_are_reported(servers: dict[str, RedisServer], tmp_path: Path) -> None:
