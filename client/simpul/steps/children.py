@@ -64,14 +64,21 @@ class ChildCalls:
 
     def run(self, step: Activity) -> Flow[list[Any]]:
         if (stored := (yield from self._journal.begin(step))) is not None:
-            return self._outcomes(step, stored)
+            return self._replay(step, stored)
         with self._journal.running(step):
             if step.name in self._journal.still_waiting:
                 yield from self._journal.await_children(step, None)
             while is_open((progress := (yield from self._advance(step))).step):
                 yield from self._journal.await_children(step, progress.check_in_ms)
-        yield from self._journal.conclude(step)
-        return self._outcomes(step, progress.step)
+        return (yield from self._journal.conclude(step, lambda: self._outcomes(progress.step)))
+
+    def _replay(self, step: Activity, stored: Step) -> list[Any]:
+        try:
+            return self._outcomes(stored)
+        except Exception as error:
+            if not isinstance(error, JobFailed):
+                self._journal.misfits.on_replay_error(step, error)
+            raise
 
     @cached_property
     def _messages(self) -> list[OutgoingMessage]:
@@ -125,7 +132,7 @@ class ChildCalls:
                 self._journal.misfits.on_entry_error(step, Reject(problem))
                 raise Reject(problem)
 
-    def _outcomes(self, step: Activity, stored: Step) -> list[Any]:
+    def _outcomes(self, stored: Step) -> list[Any]:
         children = stored.children
         if children is None or stored.result is msgspec.UNSET:
             raise Reject(f"stored step {stored.name} has no outcomes of children")
@@ -139,11 +146,7 @@ class ChildCalls:
         if failures and not self._return_failures:
             raise failures.pop(min(failures))
         results = msgspec.json.decode(stored.result, type=list[msgspec.Raw])
-        try:
-            return [failures.get(index) or self._result(stored.name, index, raw) for index, raw in enumerate(results)]
-        except Exception as error:
-            self._journal.misfits.on_entry_error(step, error)
-            raise
+        return [failures.get(index) or self._result(stored.name, index, raw) for index, raw in enumerate(results)]
 
     def _result(self, name: str, index: int, raw: msgspec.Raw) -> Any:
         origin = self._origins[min(index, len(self._origins) - 1)] if self._origins else None

@@ -21,11 +21,11 @@ from simpul.common.seconds import to_ms
 from simpul.errors import FieldUnknown, ScriptAbsent
 from simpul.former_modules import pickled_by_former_name
 from simpul.queue import settling
-from simpul.queue.failure import Failure, Reject
+from simpul.queue.failure import Failure, Reject, stored_failure_in
 from simpul.steps.activities import Activity, enclosing_steps
 from simpul.steps.entries import WAIT_FOR_ANY, is_open, kind_of, result_of
 from simpul.steps.failure_writer import FailureWriter
-from simpul.steps.misfits import Misfits
+from simpul.steps.misfits import Misfits, invalid_result_marker
 from simpul.steps.pauses import Pauses
 from simpul.steps.replay_check import ReplayCheck
 from simpul.steps.run import Run
@@ -96,7 +96,7 @@ class Journal:
             return result_of(stored, function)
         except Exception as error:
             if stored.failure is None:
-                self.misfits.on_entry_error(step, error)
+                self.misfits.on_replay_error(step, error)
             raise
 
     def on_call_error(self, error: Exception) -> Flow[None]:
@@ -127,13 +127,15 @@ class Journal:
                 enclosing_steps.reset(enclosing)
                 in_step.reset(was_in_step)
 
-    def store(self, step: Activity, result: Any) -> Flow[Step]:
-        """Raises Reject for a result that cannot be stored: the work is done, and a retry would only repeat it."""
+    def store(self, step: Activity, function: Callable[..., Any], result: Any) -> Flow[Any]:
+        """Returns the result in the form that a replay gets.
+
+        Raises Reject for a result that cannot be stored: the work is done, and a retry would only repeat it.
+        """
         try:
             stored = yield from self.writer.store(step, result)
             self.open_steps.pop(step.name, None)
-            yield from self._in_order(step)
-            return stored
+            return (yield from self._first_outcome(step, lambda: result_of(stored, function, result)))
         finally:
             self.run.steps.end(step)
 
@@ -159,12 +161,21 @@ class Journal:
 
         return self.writer.submit(step, send())
 
-    def conclude(self, step: Activity) -> Flow[None]:
+    def conclude(self, step: Activity, read_outcome: Callable[[], Result]) -> Flow[Result]:
         """Ends a step whose outcome `update` has stored."""
         try:
-            yield from self._in_order(step)
+            return (yield from self._first_outcome(step, read_outcome))
         finally:
             self.run.steps.end(step)
+
+    def _first_outcome(self, step: Activity, read_outcome: Callable[[], Result]) -> Flow[Result]:
+        yield from self._in_order(step)
+        try:
+            return read_outcome()
+        except Exception as error:
+            if stored_failure_in(error) is None:
+                yield from self.writer.store_marker(step, invalid_result_marker(step))
+            raise
 
     def backoff_left_s(self, step: Activity) -> float:
         """Of a backoff that an earlier run has begun."""

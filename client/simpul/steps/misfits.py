@@ -8,10 +8,13 @@ from __future__ import annotations
 
 from simpul.api_types import RunJournal
 from simpul.error import SimpulError
+from simpul.errors import ScriptAbsent
 from simpul.queue.failure import MISFIT_DELAY_S, Reject, described
 from simpul.steps.activities import Activity
 from simpul.steps.run import Run
 from simpul.transport.call import Flow
+
+_MARKED_NAME_BYTES_MAX = 480
 
 
 class Misfits:
@@ -34,9 +37,15 @@ class Misfits:
         if step.name in self._earlier_steps:
             self._decide(error, step.parents)
 
+    def on_replay_error(self, step: Activity, error: Exception) -> None:
+        if invalid_result_marker(step) not in self._earlier_steps:
+            self.on_entry_error(step, error)
+
     def on_call_error(self, error: Exception, load_journal: Flow[None]) -> Flow[None]:
         try:
             yield from load_journal
+        except ScriptAbsent:
+            return  # the active scripts are older than durable jobs
         except SimpulError as refusal:
             self._would_be_undone |= refusal.retry != "no"  # in an outage, assume that it holds cleanups
         self._decide(error, ())
@@ -53,3 +62,12 @@ class Misfits:
             MISFIT_DELAY_S,
         )
         raise self._run.unwind(enclosing)
+
+
+def invalid_result_marker(step: Activity) -> str:
+    """The name of an entry which records that the step's result did not fit in the run that stored it.
+
+    No deploy has caused that, and no rollback repairs it. So later runs get the same error as the first.
+    """
+    name = step.name.encode()[:_MARKED_NAME_BYTES_MAX].decode(errors="ignore")
+    return f"{name} (invalid result)"

@@ -107,8 +107,11 @@ def run_with_retries(journal: Journal, step: Activity, policy: RetryPolicy, step
             free_locals(error)
             yield from journal.back_off(step, delay_s, is_long=delay_s >= LONG_BACKOFF_S)
     if error is None or stored is None:
-        return result_of((yield from journal.store(step, result)), step_call.function, result)
-    yield from journal.conclude(step)
+        return (yield from journal.store(step, step_call.function, result))
+    return (yield from journal.conclude(step, lambda: _outcome_after(error, stored, step_call)))
+
+
+def _outcome_after(error: Exception, stored: Step, step_call: StepCall) -> Any:
     if stored.failure is not None:
         raise failure_of_step(stored, stored.failure) from error
     return result_of(stored, step_call.function)

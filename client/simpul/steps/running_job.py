@@ -19,7 +19,7 @@ from simpul.queue.message import task_name_of
 from simpul.steps.activities import Activity, enclosing_steps
 from simpul.steps.children import ChildCalls
 from simpul.steps.cleanup import store_cleanup
-from simpul.steps.entries import CHILDREN, WAIT_FOR_ANY, result_of
+from simpul.steps.entries import CHILDREN, WAIT_FOR_ANY
 from simpul.steps.journal import Journal, Signal, name_of_wait, signal_names
 from simpul.steps.retrying import RetryPolicy, StepCall, run_with_retries
 from simpul.steps.run import Misfit, Run, RunEnded
@@ -119,8 +119,7 @@ class RunningJob:
         if (stored := run_flow(self._run.client, self._journal.begin(step))) is None:
             with self._journal.running(step):
                 result = finished(function, function(*args, **kwargs))
-            stored = run_flow(self._run.client, self._journal.store(step, result))
-            return cast(Result, result_of(stored, function, result))
+            return cast(Result, run_flow(self._run.client, self._journal.store(step, function, result)))
         return cast(Result, self._journal.replay(step, stored, function))
 
     def retrying(self, attempts: int = 5, *, backoff: Seconds = 1, max_backoff: Seconds | None = None) -> RetryingSteps:
@@ -198,8 +197,7 @@ class RunningJob:
                 with self._journal.running(step):
                     called: Any = function(*args, **kwargs)
                     result = await called if inspect.isawaitable(called) else called
-                stored = await run_flow_async(self._run.client, self._journal.store(step, result))
-                return cast(Result, result_of(stored, function, result))
+                return cast(Result, await run_flow_async(self._run.client, self._journal.store(step, function, result)))
             return cast(Result, self._journal.replay(step, stored, function))
         except Misfit:
             await self._delay_refusal()

@@ -65,6 +65,13 @@ class StepWriter:
         yield from self._enqueue(step, write)
         return cast(Step, (yield write.stored))
 
+    def store_marker(self, step: Activity, name: str) -> Flow[None]:
+        """Stores an empty entry inside the step. An async step does not wait for that, so it returns in order."""
+        marker = Activity(name, "step", step.task)
+        marker.parents = (*step.parents, step)
+        self._run.steps[marker] = 0
+        yield from self._enqueue(marker, _Write(marker, msgspec.Raw(b"null"), Pending()))
+
     def submit(self, step: Activity, requests: Flow[Result]) -> Flow[Result]:
         """Like `store`, for any other requests of a step."""
         response: Pending[Result] = Pending()

@@ -3,7 +3,7 @@
 import asyncio
 import inspect
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager, nullcontext, suppress
 from dataclasses import dataclass
 from typing import Any
 from unittest.mock import create_autospec
@@ -12,6 +12,7 @@ import pytest
 from simpul import AsyncSimpul, Job, JobFailed, Reject, RunningJob, TaskCall, UnknownTask, current_job
 from simpul.api_types import StepsRequest
 from simpul.error import NoAnswer
+from simpul.errors import NotFound, ScriptAbsent
 from simpul.testing import SimpulFixture
 from simpul.transport.call import Call, Reply
 from simpul.worker.task_reports import TaskReports
@@ -190,11 +191,53 @@ def test_misfit_job_outside_a_saga_becomes_a_dead_letter(shop: Shop, code: Any, 
         job.result(0)
 
 
-def test_result_that_does_not_fit_in_its_own_run_fails_the_job(shop: Shop) -> None:
-    job = shop.approved_order()
-    shop.deploy(lambda _: current_job().step("tip", new_charge))
+def invalid_step(_: Any) -> None:
+    current_job().step("tip", new_charge)
+
+
+def invalid_for_validator(_: Any) -> None:
+    def tip() -> CheckedPayment:
+        return charge()  # type: ignore[return-value]
+
+    current_job().retrying().step("é" * 256, tip)
+
+
+def invalid_child(tip: Any) -> None:
+    current_job().child("tip", tip.call())
+
+
+@pytest.mark.parametrize("is_caught", [False, True])
+@pytest.mark.parametrize("call", [invalid_step, invalid_for_validator, invalid_child])
+def test_result_that_was_invalid_in_its_own_run_is_an_ordinary_error_in_every_run(
+    shop: Shop, caplog: Log, call: Any, is_caught: bool
+) -> None:
+    def tipped_order() -> None:
+        current_job().on_failure("refund", TaskCall("refund"))
+        with suppress(Exception) if is_caught else nullcontext():
+            call(tip)
+        current_job().sleep("nap", 3600)
+        effects.append("ship")
+
+    shop.deploy(tipped_order)
+    tip = shop.client.task("payments")(new_charge)
+    shop.client.enqueue("orders", "order")
+    for _ in range(2):
+        shop.run_after(3600)
+    assert effects == ["charge", "ship" if is_caught else "refund"]
+    assert "never asked for" not in caplog.text
+
+
+def test_result_that_was_invalid_in_its_own_run_fails_the_job_through_a_task_group(shop: Shop) -> None:
+    async def tipped_order() -> None:
+        job: Any = current_job()
+        await job.aon_failure("refund", TaskCall("refund"))
+        async with asyncio.TaskGroup() as group:
+            group.create_task(job.astep("tip", new_charge))
+
+    shop.deploy(tipped_order)
+    shop.client.enqueue("orders", "order")
     shop.run_after(0)
-    assert (job.status().state, effects[-1]) == ("dead", "refund")
+    assert effects == ["charge", "refund"]
 
 
 @pytest.mark.parametrize("end", ["cancelled", "expired"])
@@ -231,30 +274,34 @@ def test_misfit_lets_running_steps_finish_and_hooks_see_a_return(shop: Shop) -> 
     assert (job.status().steps["label"], effects) == ("done", ["charge", "commit"])
 
 
-def test_misfit_job_is_postponed_if_its_journal_cannot_be_read(shop: Shop, monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize(("error", "state"), [(NoAnswer, "delayed"), (NotFound, "dead"), (ScriptAbsent, "dead")])
+def test_misfit_job_with_an_unreadable_journal_is_postponed_unless_the_cluster_has_no_steps(
+    shop: Shop, monkeypatch: pytest.MonkeyPatch, error: type[Exception], state: str
+) -> None:
     def send(call: Call, **options: Any) -> Reply:
         if call.path == StepsRequest.path:
-            raise NoAnswer
+            raise error
         return SimpulFixture._call(shop.client, call, **options)
 
-    job = shop.approved_order()
+    job = shop.approved_order(holds_cleanup=False)
     shop.deploy(new_argument)
     monkeypatch.setattr(shop.client, "_call", send)
     shop.run_after(0)
-    assert (job.status().attempts, effects) == (0, ["charge"])
+    assert job.status().state == state
 
 
-def test_parent_with_a_cleanup_waits_if_the_result_of_its_child_does_not_fit(shop: Shop) -> None:
-    def parent() -> Payment:
+def test_parent_with_a_cleanup_waits_if_an_earlier_result_of_its_child_does_not_fit(shop: Shop) -> None:
+    def parent() -> None:
         current_job().on_failure("refund", TaskCall("refund"))
-        return current_job().child("pay", child.call())
+        current_job().child("pay", child.call())
+        current_job().sleep("nap", 3600)
 
     job = shop.client.enqueue("orders", "order", keep=10**6)
-    for function, state in ((new_charge, "delayed"), (charge, "done")):
+    for function, is_done in ((charge, False), (new_charge, False), (charge, True)):
         shop.deploy(parent)
         child = shop.client.task("payments", name="charge")(function)
-        shop.run_after(10)
-        assert (job.status().state, effects) == (state, ["charge"])
+        shop.run_after(3600)
+        assert (job.status().state == "done", effects) == (is_done, ["charge"])
 
 
 def test_misfit_run_counts_as_failed_in_the_task_statistics(shop: Shop, monkeypatch: pytest.MonkeyPatch) -> None:
