@@ -1,6 +1,6 @@
 --- queue.dead_groups: group a page of the dead letters by their reason and error.
--- Promises: changes nothing. Errors that differ only in numbers and ids form one group, but an HTTP status sets them apart.
---   Letters that come or go between pages may be missed or counted twice.
+-- Promises: changes nothing. Errors that differ only in numbers, ids and email addresses form one group, but an HTTP status
+--   sets them apart. Letters that come or go between pages may be missed or counted twice.
 -- KEYS: fence messages dead
 -- ARGV:
 --   offset: number of letters to skip, from the oldest
@@ -12,9 +12,21 @@
 --- @use queue/lib/storage/record
 local page_max, compared_bytes_max = 400, 100
 
+-- The quotes around an address count as part of it, because Python chooses them by its characters.
+local address_character = "[%w%.%+%-_'\"\128-\255]"
+local email_address = "%f" .. address_character .. address_character .. "+@[%w%-\128-\255]+%." .. address_character .. "+"
+
+-- The user and host of a URL stay, so that errors of different servers are different groups.
+local function without_addresses(word)
+  return string.find(word, "://", 1, true) and word or (string.gsub(word, email_address, "@"))
+end
+
 -- What the errors of a group have in common.
 local function pattern_of(text)
   text = string.sub(text, 1, 4 * compared_bytes_max)
+  if string.find(text, "@", 1, true) then
+    text = string.gsub(text, "%S+", without_addresses)
+  end
   local lower = string.lower(text)
   local is_http = string.find(lower, "http", 1, true) or string.find(lower, "status", 1, true)
   local status = is_http and string.match(text, "%f[%w][45]%d%d%f[%W]") or ""

@@ -206,6 +206,15 @@ def test_errors_that_differ_in_numbers_and_ids_are_one_group_and_an_http_status_
     assert (found["total"], found["examined"], found["others"]) == (10, 10, 0)
 
 
+def test_errors_that_differ_in_email_addresses_are_one_group(node: NodeProcess, topic: str) -> None:
+    addresses = ("ann@example.com", "b.o+b7@mail.example.org", "zoë@bücher.example", "o'neil@a.test", "status@a.test")
+    unknown = [f"Refused: {{{address!r}: (550, '<{address}> is unknown')}}" for address in addresses]
+    full = "Refused: {'ann@example.com': (552, 'mailbox full')}"
+    servers = [f"cannot reach amqp://app@{host}.example" for host in ("billing", "stock")]
+    fail(node, topic, [*unknown, full, *servers])
+    assert [group["count"] for group in node.ok("/queue/dead-groups", topic=topic)["groups"]] == [5, 1, 1, 1]
+
+
 @pytest.mark.parametrize(("path", "counted"), [("/queue/redrive", "redriven"), ("/queue/purge", "purged")])
 def test_one_group_is_redriven_or_removed_across_pages_and_only_once(
     node: NodeProcess, topic: str, path: str, counted: str
