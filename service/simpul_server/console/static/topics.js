@@ -6,7 +6,7 @@ import { DeadGroups } from "./dead.js";
 import { Job } from "./job.js";
 import { Messages, STATE_TITLES } from "./messages.js";
 import { Action, Chart, Excerpt, JobLink, Link, Name, Problem, Table, TopicLink, backlogOf, count, duration, moment, pathOf, plural, titleOf, useCursor, useLive } from "./parts.js";
-import { ConflictsOfTopic } from "./workers.js";
+import { SettingConflicts, useWorkers, workerCountOf } from "./workers.js";
 import { Search, SearchField } from "./search.js";
 import { Settings } from "./settings.js";
 import { Tasks } from "./tasks.js";
@@ -24,6 +24,7 @@ export function Topics() {
   const [sort, setSort] = useState("name");
   const [cursor, pager] = useCursor([prefix, sort]);
   const { value, error } = useLive(() => get("/queues", { prefix, sort, cursor }), [prefix, sort, cursor]);
+  const listed = useWorkers();
   return html`<form class="filters" onSubmit=${(event) => event.preventDefault()}>
       <label>Begins with <input value=${prefix} onInput=${(event) => setPrefix(event.target.value)} /></label>
       <label>First <select value=${sort} onChange=${(event) => setSort(event.target.value)}>
@@ -31,7 +32,7 @@ export function Topics() {
         <option value="ready_age">longest wait</option><option value="dead">most dead letters</option>
         <option value="finished">most finished jobs</option></select></label>
     </form>
-    <${Problem} error=${error} />
+    <${Problem} error=${error ?? listed.error} />
     <${Table} label="Topics" rows=${value?.topics} none="No topics yet: publishing a message makes one." idOf=${titleOf} columns=${[
       ["Topic", (item) => html`<${TopicLink} topic=${item} />${item.is_full && html` <strong>full</strong>`}`],
       ["Ready", (item) => count(item.ready), true],
@@ -43,7 +44,7 @@ export function Topics() {
       ["Next has waited", (item) => duration(item.ready_age_ms), true],
       ["In/s", (item) => count(item.published_per_s), true],
       ["Done/s", (item) => count(item.acknowledged_per_s), true],
-      ["Consumers", (item) => count(item.consumers), true],
+      ["Workers", (item) => workerCountOf(item, listed.value), true],
     ]} />
     ${pager(value?.cursor)}`;
 }
@@ -61,13 +62,14 @@ export function Topic({ names: [topic, ...rest] }) {
 function Queue({ about, state }) {
   const [changes, setChanges] = useState(0);
   const { value: found, error, reload } = useLive(() => get(nameIn("/queue", about.topic), { subscription: about.subscription }), []);
+  const { value: listed } = useWorkers(about.topic);
   const onChange = () => {
     reload();
     setChanges((before) => before + 1);
   };
   return html`<div><${Problem} error=${error} />
-    ${found && html`<${State} about=${about} found=${found} />`}
-    ${found && html`<${ConflictsOfTopic} about=${about} settings=${found.settings} />`}
+    ${found && html`<${State} about=${about} found=${found} listed=${listed} />`}
+    ${found && listed && html`<${SettingConflicts} about=${about} settings=${found.settings} workers=${listed.workers} />`}
     <${Course} about=${about} />
     <div class="actions">
       ${found && html`<${Pause} about=${about} settings=${found.settings} onDone=${reload} /><${Settings} about=${about} settings=${found.settings} onDone=${reload} />`}
@@ -86,11 +88,12 @@ function Queue({ about, state }) {
     ]} /></section>`}</div>`;
 }
 
-function State({ about, found }) {
+function State({ about, found, listed }) {
   const { paused_in, paused_out } = found.settings;
   return html`<div>${about.subscription && html`<p>The subscription <strong><${Name}>${about.subscription}<//></strong> of <${TopicLink} topic=${{ topic: about.topic }} />.</p>`}
     ${!found.exists && html`<p role="alert"><strong>It has no messages, and nothing was set for it.</strong> Is that its name?</p>`}
-    <p>${found.consumers ? `${plural(found.consumers, "request", "wait")} for a message.` : "No request waits for a message."}
+    <p>Workers: ${workerCountOf(found, listed)}.
+      ${found.consumers > 0 && ` ${plural(found.consumers, "request", "wait")} for a message.`}
       ${found.waiting > 0 && ` The backlog is ${backlogOf(found)}.`}
       ${found.oldest_age_ms != null && ` The next message was published ${duration(found.oldest_age_ms)} ago and has been ready for ${duration(found.ready_age_ms)}.`}
       ${paused_out && html` <strong>Deliveries are paused.</strong>`}${paused_in && html` <strong>Publishing is paused.</strong>`}

@@ -3,11 +3,14 @@
 import { html, useRef, useState } from "./vendor/htm-preact.js";
 import { get, nameIn } from "./api.js";
 import { describe } from "./messages.js";
-import { Call, JobLink, Link, Name, Problem, Table, TopicLink, duration, pathOfJob, useCursor, useLive } from "./parts.js";
+import { Call, JobLink, Link, Name, Problem, Table, TopicLink, count, duration, pathOfJob, useCursor, useLive } from "./parts.js";
 
 const JOBS_SHOWN = 5;
 const CONFLICTS_EVERY_MS = 10_000;
 const DESCRIBED_AT_ONCE = 100;
+const WORKERS_EVERY_MS = 10_000;
+const WORKERS_PER_PAGE = 100;
+const PAGES_COUNTED = 3;
 const QUEUES_DESCRIBED = 20;
 
 const keyOf = (subscription, { topic, id, since_ms }) => JSON.stringify([topic, subscription, id, since_ms]);
@@ -42,7 +45,7 @@ function Running({ worker: { running, subscription }, calls, nowMs }) {
 }
 
 /** Compares what `workers` declare but may not apply with the present `settings` of the topic `about`. */
-function SettingConflicts({ about, settings, workers }) {
+export function SettingConflicts({ about, settings, workers }) {
   const conflicts = workers
     .filter((worker) => worker.subscription === (about.subscription || null))
     .flatMap((worker) => worker.unapplied_settings ?? [])
@@ -53,9 +56,30 @@ function SettingConflicts({ about, settings, workers }) {
     <p>Change the settings of the topic, or give the worker's API key queue:read and queue:manage and restart it.</p></div>`;
 }
 
-export function ConflictsOfTopic({ about, settings }) {
-  const { value } = useLive(() => get("/workers", { topic: about.topic }), [], CONFLICTS_EVERY_MS);
-  return value && html`<${SettingConflicts} about=${about} settings=${settings} workers=${value.workers} />`;
+async function loadWorkers(topic) {
+  const workers = [];
+  let after = "";
+  for (let pages = 0; pages < PAGES_COUNTED && after !== null; pages++) {
+    const page = await get("/workers", { topic, after, limit: WORKERS_PER_PAGE });
+    workers.push(...page.workers);
+    after = page.next;
+  }
+  return { workers, isCut: after !== null };
+}
+
+/** The workers of a topic, or of all topics. */
+export const useWorkers = (topic) => useLive(() => loadWorkers(topic), [], WORKERS_EVERY_MS);
+
+/** How many of the `listed` workers a queue has, and how many run its jobs. The API's `consumers` counts only idle requests. */
+export function workerCountOf(queue, listed) {
+  if (!listed) return "–";
+  const own = listed.workers.filter(({ topics, subscription }) => topics.includes(queue.topic) && subscription === (queue.subscription ?? null));
+  if (listed.isCut) return own.length ? `at least ${count(own.length)}` : "–";
+  // Celery workers and plain consumers are not listed.
+  if (!own.length && queue.consumers) return `${count(queue.consumers)}\u00a0idle`;
+  if (!own.length) return queue.inflight ? "none idle" : "0";
+  const busy = own.filter((worker) => worker.running.some((job) => job.topic === queue.topic));
+  return `${count(own.length)}\u00a0(${count(busy.length)}\u00a0busy)`;
 }
 
 function ConflictsOfWorkers({ about, workers }) {
