@@ -11,6 +11,7 @@ from playwright.sync_api import Page, Route, expect
 from tests.harness.support import NodeProcess
 
 WINDOW: Any = {"width": 1200, "height": 800}
+HOUR_MS = 3_600_000
 BIG = 12345678901234567890
 """A number that JavaScript would round."""
 
@@ -28,6 +29,13 @@ def lock_waiter(node: NodeProcess, resource: str, owner: str, timeout_s: float) 
         body = {"resource": resource, "owner": owner, "timeout": timeout_s}
         connection.request("POST", "/lock/acquire", json.dumps(body))
         yield
+
+
+def start(node: NodeProcess, topic: str, name: str) -> dict[str, Any]:
+    """The fields that name the delivery of a new job."""
+    data = {"task": "fulfil", "args": [4711], "kwargs": {"express": True}}
+    node.ok("/queue/publish", topic=topic, id=name, data=data, keep_finished_ms=HOUR_MS)
+    return {"topic": topic, "receipt": node.ok("/queue/consume", topic=topic, visibility_ms=HOUR_MS)["receipt"]}
 
 
 def ready_count(node: NodeProcess, topic: str) -> int:

@@ -318,8 +318,8 @@ def test_job_page_shows_steps_errors_and_the_awaited_signal(page: Page, node: No
     open_page(page, "topics", "durable", "delayed")
     page.get_by_role("link", name="order-7").first.click()
     expect(page.get_by_role("status")).to_contain_text("It waits for the signal “approved”")
-    expect(page.get_by_role("row", name="<b>charge</b>")).to_contain_text("payment-1")
-    expect(page.get_by_role("region", name="Failed attempts")).to_contain_text("no stock")
+    expect(page.get_by_role("listitem").filter(has_text="<b>charge</b>")).to_contain_text("payment-1")
+    expect(page.get_by_role("region", name="History")).to_contain_text("no stock")
     node.post("/queue/delete", {"topic": "durable"})
 
 
@@ -433,7 +433,7 @@ def test_job_page_shows_a_wait_for_several_signals_and_its_winner(page: Page, no
     expect(page.get_by_role("status")).to_have_text("It waits for one of the signals “approved” or “rejected”.")
     node.ok("/queue/signal", topic="votes", id="vote", name="rejected", data=1)
     node.ok("/queue/suspend", topic="votes", receipt=node.ok("/queue/consume", topic="votes")["receipt"], **wait)
-    expect(page.get_by_role("region", name="Steps").locator('[data-title="State"]')).to_have_text("received “rejected”")
+    expect(page.get_by_role("region", name="History")).to_contain_text("received “rejected”")
     node.ok("/queue/delete", topic="votes", force=True)
 
 
@@ -442,7 +442,7 @@ def test_job_page_explains_a_dropped_journal(page: Page, node: NodeProcess) -> N
     node.ok("/queue/ack", topic="dropped", receipt=node.ok("/queue/consume", topic="dropped")["receipt"])
     with changed_response(page, "**/queue/find", journal_dropped=True):
         open_page(page, "topics", "dropped", "job", "done")
-        expect(page.get_by_role("region", name="Steps")).to_contain_text("because Redis was nearly full")
+        expect(page.get_by_role("region", name="History")).to_contain_text("because Redis was nearly full")
 
 
 def test_chart_does_not_widen_the_page_before_it_is_resized(page: Page, node: NodeProcess) -> None:

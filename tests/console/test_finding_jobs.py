@@ -1,22 +1,12 @@
 """The search, the rows of jobs, and the page of a durable job."""
 
-from typing import Any
-
 import pytest
 from playwright.sync_api import Page, Route, expect
 
-from tests.console.helpers import BIG, add_dead_letters, confirm, open_page, ready_count
+from tests.console.helpers import BIG, HOUR_MS, add_dead_letters, confirm, open_page, ready_count, start
 from tests.harness.support import NodeProcess, wait_until
 
 pytestmark = pytest.mark.slow
-HOUR_MS = 3_600_000
-
-
-def start(node: NodeProcess, topic: str, name: str) -> dict[str, Any]:
-    """The fields that name the delivery of a new job."""
-    data = {"task": "fulfil", "args": [4711], "kwargs": {"express": True}}
-    node.ok("/queue/publish", topic=topic, id=name, data=data, keep_finished_ms=HOUR_MS)
-    return {"topic": topic, "receipt": node.ok("/queue/consume", topic=topic, visibility_ms=HOUR_MS)["receipt"]}
 
 
 def search(page: Page, text: str) -> None:
@@ -90,7 +80,8 @@ def test_delayed_jobs_say_what_they_wait_for_and_the_page_sends_a_signal(page: P
         expect(page.get_by_role("row", name=name)).to_contain_text(wait)
     expect(page.get_by_role("row", name="ships")).to_contain_text("OSError: down")
     page.get_by_role("link", name="ships").click()
-    expect(page.get_by_role("row", name="ship retrying 1 failed")).to_contain_text("OSError: down")
+    expect(page.get_by_role("listitem").filter(has_text="retrying")).to_contain_text("1 failed attempt")
+    expect(page.get_by_role("status")).to_contain_text("OSError: down")
     open_page(page, "topics", "waits", "job", "asks")
     confirm(page, "Send signal", Data=str(BIG))
     expect(page.get_by_role("status")).to_contain_text("It is ready")
@@ -104,9 +95,10 @@ def test_parent_and_children_link_each_other(page: Page, node: NodeProcess) -> N
     node.ok("/queue/suspend", **delivery, name="scans", kind="children", duration_ms=HOUR_MS)
     open_page(page, "topics", "albums", "delayed")
     page.get_by_role("row", name="waits for the 12 children").get_by_role("link").click()
+    expect(page.locator(".child .state")).to_have_text(["ready"] * 10)
     page.get_by_role("button", name="Show more").click()
     expect(page.get_by_role("button", name="Send signal")).to_have_count(0)
-    page.get_by_role("region", name="Child jobs").get_by_role("link").nth(11).click()
+    page.get_by_role("region", name="History").get_by_role("link").nth(11).click()
     expect(page.get_by_text("scan(11)")).to_be_visible()
     page.get_by_role("link", name="album", exact=True).click()
     page.get_by_role("link", name="List with states").click()
@@ -121,8 +113,8 @@ def test_parent_shows_why_its_child_failed(page: Page, node: NodeProcess) -> Non
     node.ok("/queue/bury", topic="pages", receipt=child["receipt"], reason="blurred")
     node.ok("/queue/children", **delivery, **step)
     open_page(page, "topics", "books", "job", "book")
-    expect(page.get_by_role("region", name="Child jobs")).to_contain_text("dead: blurred")
-    expect(page.get_by_role("region", name="Stored results")).to_contain_text("1 child failed")
+    expect(page.get_by_role("region", name="History")).to_contain_text("dead blurred")
+    expect(page.get_by_role("region", name="History")).to_contain_text("1 child in pages, 1 failed")
 
 
 def test_job_with_a_released_cleanup_links_it_is_skipped_by_redrive_and_restarts(page: Page, node: NodeProcess) -> None:
@@ -130,7 +122,7 @@ def test_job_with_a_released_cleanup_links_it_is_skipped_by_redrive_and_restarts
     cleanup = node.ok("/queue/on-failure", **delivery, name="refund", message={"data": {"task": "refund"}})
     node.ok("/queue/bury", **delivery)
     open_page(page, "topics", "sagas", "job", "order")
-    page.get_by_role("region", name="Cleanup jobs").get_by_role("link").click()
+    page.get_by_role("region", name="History").get_by_role("link").click()
     expect(page.get_by_role("heading", name=cleanup["id"])).to_be_visible()
     page.get_by_role("link", name="order", exact=True).click()
     page.get_by_role("button", name="Redrive").click()

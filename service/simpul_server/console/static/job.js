@@ -1,34 +1,28 @@
 // One message: its state, progress and outcome.
 
-import { html, useState } from "./vendor/htm-preact.js";
+import { html } from "./vendor/htm-preact.js";
 import { parse, post, stringify } from "./api.js";
-import { Cancel, ForSome, RESTART_EFFECT, describe, failureOf, listOf, redrive } from "./messages.js";
-import { Action, JobLink, Json, Link, Name, Problem, Table, Whole, duration, moment, pathOf, plural, titleOf, useLive } from "./parts.js";
-import { anyOf, childCount, errorOfStep, signalsOf, waitsOf } from "./waits.js";
+import { Cancel } from "./cancel.js";
+import { History, UNFINISHED } from "./history.js";
+import { ForSome, RESTART_EFFECT, describe, failureOf, listOf, redrive } from "./messages.js";
+import { Action, Excerpt, JobLink, Json, Link, Name, Problem, Whole, duration, moment, pathOf, plural, titleOf, useLive } from "./parts.js";
+import { originOf } from "./relatives.js";
+import { Traceback, errorFirst } from "./traceback.js";
+import { errorOfStep, isOpen, retryErrorOf, signalsOf, waitsOf } from "./waits.js";
 
-const UNFINISHED = ["ready", "delayed", "waiting", "inflight"];
 const NOT_SIGNALLED = { duplicate: "it has an earlier signal of this name", late: "its wait has timed out", ended: "it has ended" };
 const RELATIONS = /^(parent-(topic|subscription|id)|cleanup-(of|name|cause))$/;
-const CHILDREN_SHOWN = 10;
 // Only coalescing changes the call of a job.
 const CALL_EVERY_MS = 30_000;
 
-function stateOfStep({ state, signals, signal, failure, children }) {
-  if (failure) return failure.final ? "failed" : "retrying";
-  if (children && state === "waiting") return `waiting for ${childCount(children.count)}`;
-  if (children?.failures?.length) return `${childCount(children.failures.length)} failed`;
-  if (signal) return `received “${signal}”`;
-  return state === "waiting" && signals ? `waiting for ${anyOf(signals)}` : state.replace("_", " ");
-}
-
-function whereIs({ state, until_ms, now_ms, delivered_ms, finished_ms, cancelling, ahead, awaits, journal, message }) {
+function whereIs({ state, until_ms, now_ms, delivered_ms, finished_ms, cancelling, ahead, awaits, journal, message }, isRetried) {
   switch (state) {
     case "ready":
       return `It is ready${ahead ? `, behind ${plural(ahead, "message")}` : ""}.`;
     case "inflight":
       return `It has run for ${duration(now_ms - delivered_ms)}. ${cancelling ? "It is cancelled, and its worker has not stopped yet." : `Unless its worker responds, the delivery expires in ${duration(until_ms - now_ms)}.`}`;
     case "delayed":
-      return waitsOf(journal?.steps, now_ms) || `It is delayed: it can be delivered in ${duration(until_ms - now_ms)}.`;
+      return waitsOf(journal?.steps, now_ms) || `It is ${isRetried ? "retried" : "delayed: it can be delivered"} in ${duration(until_ms - now_ms)}.`;
     case "waiting":
       if (awaits) return "It waits for a job of its family.";
       if (ahead == null || (message.headers?.batch && !message.headers["batch-total"])) return "It waits for its batch to end.";
@@ -40,8 +34,19 @@ function whereIs({ state, until_ms, now_ms, delivered_ms, finished_ms, cancellin
   }
 }
 
-/** The queue in which a job ran. A dead letter may have moved here from another. */
-const originOf = (about, { message: { headers = {} } }) => (headers["dead-topic"] ? { topic: headers["dead-topic"], subscription: headers["dead-subscription"] } : about);
+/** The error after which a job, or one of its steps, awaits its retry. */
+function pendingErrorOf(job) {
+  if (job.state !== "delayed") return undefined;
+  const steps = job.journal?.steps;
+  return waitsOf(steps, job.now_ms) ? steps.filter(isOpen).map(errorOfStep).findLast(Boolean) : retryErrorOf(job);
+}
+
+function Status({ job }) {
+  const error = pendingErrorOf(job);
+  const needsAttention = error || job.state === "cancelled" || job.state === "expired";
+  const tone = job.state === "dead" ? "problem" : needsAttention ? "notice" : "good";
+  return html`<div role="status" class=${tone}>${whereIs(job, Boolean(error))}${error && html`<${Excerpt}>${error}<//>`}</div>`;
+}
 
 const code = (text) => html`<code><${Whole}>${text}<//></code>`;
 
@@ -97,49 +102,16 @@ function Actions({ about, job, onDone }) {
   </div>`;
 }
 
-const table = (label, titles, rows) =>
-  rows?.length > 0 && html`<${Table} label=${label} columns=${titles.map((title, at) => [title, ({ cells }) => cells[at]])} rows=${rows.map((cells, id) => ({ id, cells }))} />`;
-
 const json = (value) => value != null && html`<${Json} value=${value} />`;
 
-function Steps({ steps }) {
-  const attemptsOf = ({ failed_attempts, state }) => failed_attempts && `${failed_attempts} failed${state === "done" ? ", 1 done" : ""}`;
-  const columns = [
-    ["Step", (step) => code(step.name)],
-    ["State", stateOfStep],
-    steps.some(attemptsOf) && ["Attempts", (step) => attemptsOf(step) || ""],
-    ["Stored", (step) => moment(step.at_ms)],
-    ["Until", (step) => step.until_ms && moment(step.until_ms)],
-    ["Result", (step) => (step.failure ? code(errorOfStep(step)) : step.state === "done" && json(step.result))],
-  ];
-  return html`<${Table} label="Stored results" rows=${steps} idOf=${(step) => step.name} columns=${columns.filter(Boolean)} />`;
-}
-
-/** Links to the children of one step, those that failed first. */
-function Children({ step: { state, children: { topic, stem, published, failures = [] } } }) {
-  const [shown, setShown] = useState(CHILDREN_SHOWN);
-  const failed = new Map(state === "done" ? failures.map((failure) => [failure.index, failure]) : []);
-  const indexes = [...new Set([...failed.keys(), ...Array(published).keys()])];
-  const outcomeOf = (failure) => failure && ` ${[failure.state, failure.error || failure.reason].filter(Boolean).join(": ")}`;
-  return html`${indexes.slice(0, shown).map((index) => html`<div><${JobLink} topic=${{ topic }} id=${`${stem}-${index}`} />${outcomeOf(failed.get(index))}</div>`)}
-    <div class="actions">${indexes.length > shown && html`<button onClick=${() => setShown(shown * 10)}>Show more</button>`}
-      <${Link} class="button" to=${pathOf({ topic }, "search", `${stem}-`)}>List with states<//></div>`;
-}
-
 function Details({ about, job }) {
-  const { steps = [], cleanups } = job.journal ?? {};
-  const held = UNFINISHED.includes(job.state) ? "Runs if the job fails" : "Not run";
   const { error, traceback } = failureOf(job);
   const parts = [
     ["Result", job.result_dropped ? html`<p>It was not stored, because Redis was nearly full.</p>` : json(job.result)],
     ["Progress", json(job.progress)],
-    ["Steps", job.journal_dropped ? html`<p>Its steps and signals were deleted when it finished, because Redis was nearly full.</p>` : steps.length > 0 && html`<${Steps} steps=${steps} />`],
-    ["Children", table("Child jobs", ["Step", "Topic", "Enqueued", "Jobs"], steps.filter((step) => step.children).map((step) => [code(step.name), code(step.children.topic), `${step.children.published} of ${step.children.count}`, html`<${Children} step=${step} />`]))],
-    ["Cleanups", table("Cleanup jobs", ["Cleanup", "Stored", "Job"], cleanups?.map(({ name, at_ms, id, released }) => [code(name), moment(at_ms), released ? html`<${JobLink} topic=${originOf(about, job)} id=${id} />` : held]))],
-    ["Signals", table("Received data", ["Signal", "Sent", "Data"], job.journal?.signals.map((signal) => [code(signal.name), moment(signal.at_ms), json(signal.data)]))],
-    ["Failed attempts", table("Errors", ["Attempt", "Failed", "Error"], job.journal?.errors.map((failed) => [String(failed.attempt), moment(failed.at_ms), code(failed.error)]))],
-    ["Last error", error && html`<pre class="json"><${Whole}>${error}<//></pre>`],
-    ["Traceback", traceback && html`<pre class="json lines" tabindex="0">${traceback}</pre>`],
+    ["Last error", error && !errorFirst(traceback ?? "").includes(error) && html`<pre class="json"><${Whole}>${error}<//></pre>`],
+    ["Traceback", traceback && html`<${Traceback} text=${traceback} />`],
+    ["History", job.journal_dropped ? html`<p>Its steps and signals were deleted when it finished, because Redis was nearly full.</p>` : job.journal && html`<${History} about=${about} job=${job} />`],
     ["Data", html`<${Json} value=${job.message.data} />`],
     ["Headers", json(job.message.headers)],
   ];
@@ -152,7 +124,7 @@ export function Job({ about, id }) {
   return html`<div><p><${Link} to=${pathOf(about, list ?? "ready")}>Back to <${Name}>${titleOf(about)}<//><//></p>
     <h2>Job <${Whole}>${id}<//></h2>
     <${Problem} error=${error} />
-    ${job && html`<p role="status" class=${job.state === "dead" ? "problem" : "good"}>${whereIs(job)}</p>
+    ${job && html`<${Status} job=${job} />
       <${Actions} about=${about} job=${job} onDone=${reload} />
       <${Facts} about=${about} job=${job} />
       <${Details} about=${about} job=${job} />`}</div>`;

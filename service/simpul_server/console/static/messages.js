@@ -2,8 +2,9 @@
 
 import { html, useMemo, useState } from "./vendor/htm-preact.js";
 import { post, stringify } from "./api.js";
-import { Action, Excerpt, JobLink, Json, Name, Problem, Table, duration, moment, plural, titleOf, useCursor, useLive } from "./parts.js";
-import { errorOfStep, waitsOf } from "./waits.js";
+import { Cancel } from "./cancel.js";
+import { Action, Excerpt, JobLink, Json, Name, Problem, Table, duration, moment, plural, preciseDuration, titleOf, useCursor, useLive } from "./parts.js";
+import { errorOfStep, retryErrorOf, waitsOf } from "./waits.js";
 
 export const STATE_TITLES = { ready: "Ready", delayed: "Delayed", inflight: "In flight", waiting: "Behind an ordering key", dead: "Dead letters", finished: "Finished" };
 const NO_MESSAGES = {
@@ -16,6 +17,7 @@ const NO_MESSAGES = {
 };
 const TIME_TITLES = { dead: "Died", inflight: "Running for", delayed: "Status", finished: "Ended" };
 const PER_REQUEST = 1000;
+const PEEK_MAX = 100;
 const PAYLOAD_SHOWN = 500;
 const SKIPPED_SHOWN = 5;
 // The node sorts finished messages for each request.
@@ -78,7 +80,33 @@ export async function purge(which, most = Infinity) {
   }
 }
 
-const kick = async (which) => `${plural((await post("/queue/kick", which)).kicked, "message")} can be delivered now.`;
+/** For the id of each of the first delayed messages, or of those in `ids`: whether it is a job that waits in a step. */
+async function readSuspended(about, ids) {
+  const suspended = new Map(ids?.map((id) => [id, false]));
+  let offset = 0;
+  while (offset < (ids?.length ?? PER_REQUEST)) {
+    const which = ids ? { ids: ids.slice(offset, offset + PEEK_MAX) } : { state: "delayed", offset };
+    const { messages, next, now_ms } = await describe(about, { ...which, max: PEEK_MAX });
+    for (const row of messages) suspended.set(row.id, waitsOf(row.waits, now_ms) !== "");
+    if (next == null) break;
+    offset = ids ? offset + next : next;
+  }
+  return [...suspended].slice(0, PER_REQUEST);
+}
+
+const KICK_LIMIT = "This does not end a job's sleep, a step's backoff, or a wait for a signal or for children.";
+
+/** A kicked job that waits in a step runs up to that step, and is suspended again. So these are counted separately. */
+async function kick(about, chosen) {
+  const messages = await readSuspended(about, chosen);
+  const kickThose = async (areSuspended) => {
+    const ids = messages.filter(([, isSuspended]) => isSuspended === areSuspended).map(([id]) => id);
+    return (await post("/queue/kick", { ...about, ids })).kicked;
+  };
+  const ended = `Ended the delay of ${plural(await kickThose(false), "message")}.`;
+  const suspended = await kickThose(true);
+  return suspended ? `${ended} ${plural(suspended, "job")} will go on sleeping or waiting, after a check by a worker.` : ended;
+}
 
 /** Why it failed. A dead letter that another topic sent here has that in its headers. */
 export const failureOf = ({ reason, error, traceback, waits, message: { headers = {} } }) => ({
@@ -89,6 +117,8 @@ export const failureOf = ({ reason, error, traceback, waits, message: { headers 
 
 export const Failure = ({ reason, error }) => html`<${Excerpt}>${error || reason}<//>${error && reason && html`<small><${Excerpt}>${reason}<//></small>`}`;
 
+const removalNote = (state) => (state === "dead" || state === "finished" ? "" : " Unlike a cancel, this does not start a job's cleanups.");
+
 /** The buttons for the messages with these `ids`, all in one state. `suffix` ends each label. */
 export function ForSome({ about, state, ids, suffix = "", onDone }) {
   const which = { ...about, ids };
@@ -96,25 +126,16 @@ export function ForSome({ about, state, ids, suffix = "", onDone }) {
   const shared = { onDone, disabled: !ids.length };
   return html`
     ${state === "dead" && html`<${Redrive} label=${`Redrive${suffix}`} question=${`Deliver ${them} again?`} which=${which} ...${shared} />`}
-    ${state === "delayed" && html`<${Action} label=${`Deliver${suffix} now`} question=${`Make ${them} ready now?`} run=${() => kick(which)} ...${shared} />`}
-    ${state !== "inflight" && html`<${Action} label=${`Remove${suffix}`} danger question=${`Remove ${them} permanently?`} run=${() => purge(which)} ...${shared} />`}`;
-}
-
-export function Cancel({ about, id, onDone }) {
-  const cancel = async () => {
-    const { cancelled, state } = await post("/queue/cancel", { ...about, id });
-    if (!cancelled) return `Too late: it is ${state}.`;
-    return state === "cancelling" ? "Its worker is asked to stop. It is not delivered again." : "It is cancelled.";
-  };
-  return html`<${Action} label="Cancel job" danger question=${`Cancel ${id}? It will not be delivered again.`} run=${cancel} onDone=${onDone} />`;
+    ${state === "delayed" && html`<${Action} label=${`Deliver${suffix} now`} question=${`Make ${them} ready now? ${KICK_LIMIT}`} run=${() => kick(about, ids)} ...${shared} />`}
+    ${state !== "inflight" && html`<${Action} label=${`Remove${suffix}`} danger question=${`Remove ${them} permanently?${removalNote(state)}`} run=${() => purge(which)} ...${shared} />`}`;
 }
 
 function ForAll({ about, state, total, onDone }) {
   const all = total == null ? "all finished messages" : `${plural(total, state === "dead" ? "dead letter" : `${state} message`)}`;
   return html`
     ${state === "dead" && html`<${Redrive} label="Redrive all" question=${`Deliver ${all} of ${titleOf(about)} again?`} which=${about} most=${total} onDone=${onDone} disabled=${!total} />`}
-    ${state === "delayed" && html`<${Action} label="Deliver all now" question=${`Deliver the delayed messages of ${titleOf(about)} now, up to ${PER_REQUEST} at a time?`} run=${() => kick(about)} onDone=${onDone} />`}
-    <${Action} label="Purge" danger question=${`Remove ${all} of ${titleOf(about)} permanently? This cannot be undone.`} run=${() => purge({ ...about, state }, total)} onDone=${onDone} disabled=${total === 0} />`;
+    ${state === "delayed" && html`<${Action} label="Deliver all now" question=${`Deliver the delayed messages of ${titleOf(about)} now, up to ${PER_REQUEST} at a time? ${KICK_LIMIT}`} run=${() => kick(about)} onDone=${onDone} />`}
+    <${Action} label="Purge" danger question=${`Remove ${all} of ${titleOf(about)} permanently? This cannot be undone.${removalNote(state)}`} run=${() => purge({ ...about, state }, total)} onDone=${onDone} disabled=${total === 0} />`;
 }
 
 function timeOf(state, row, nowMs) {
@@ -123,7 +144,11 @@ function timeOf(state, row, nowMs) {
   if (state === "inflight") return html`${duration(nowMs - row.delivered_ms)}<small>on <${Name}>${row.consumer}<//></small>`;
   if (state !== "delayed") return moment(row.message.ts * 1000);
   const waits = waitsOf(row.waits, nowMs);
-  return waits ? html`<div class="wait">${waits}</div>` : `Due\u00a0in\u00a0${duration(row.until_ms - nowMs)}`;
+  if (waits) return html`<div class="wait">${waits}</div>`;
+  const retryError = retryErrorOf(row);
+  const due = `${retryError ? "Retry" : "Due"}\u00a0in\u00a0${duration(row.until_ms - nowMs)}`;
+  // An error that the node knows has its own column.
+  return retryError && !row.error ? html`${due}<small class="wait">${retryError}</small>` : due;
 }
 
 function stateOf(row, nowMs) {
@@ -133,7 +158,7 @@ function stateOf(row, nowMs) {
 
 /** The last run, and the time since the publication. Only a job that is done has certainly run until its end. */
 function durationOf({ state, delivered_ms, finished_ms, message }) {
-  const since = (ms) => (finished_ms - ms < 1000 ? `${Math.round(finished_ms - ms)}\u00a0ms` : duration(finished_ms - ms));
+  const since = (ms) => preciseDuration(finished_ms - ms);
   return finished_ms && html`<span title="From its last delivery to its end">${state === "done" && delivered_ms ? since(delivered_ms) : "–"}</span>
     <small title="From its publication to its end">${since(message.ts * 1000)}\u00a0in\u00a0total</small>`;
 }

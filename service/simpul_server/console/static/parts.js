@@ -56,6 +56,8 @@ export function duration(ms) {
   return `${amount < 10 && unit === "s" ? Math.max(amount, 0).toFixed(1) : Math.floor(amount)}\u00a0${unit}`;
 }
 
+export const preciseDuration = (ms) => (ms < 1000 ? `${Math.round(ms)}\u00a0ms` : duration(ms));
+
 /** After a loss of data; nothing at other times. `ms`: for how long locks may have holders that Redis forgot. */
 export const ForgottenHolders = ({ ms }) => ms > 0 && html`<p class="problem" role="alert">
   <strong>Redis lost data.</strong> Holders whose locks were lost are not listed. They may still be working until ${moment(Date.now() + Number(ms))}.</p>`;

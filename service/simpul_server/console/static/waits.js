@@ -9,6 +9,13 @@ export const signalsOf = (step) => (step.state === "waiting" && !step.children ?
 
 export const errorOfStep = ({ failure }) => failure && `${failure.type}: ${failure.error}`;
 
+/** Why a delayed message is retried; nothing if it has not failed. Celery retries with a new message, which has only a counter. */
+export function retryErrorOf({ error, message }) {
+  const { task, retries } = message.data?.headers ?? {};
+  if (error || !task || !(retries > 0)) return error;
+  return `This is Celery's retry ${retries}. Its message has no error; see the worker's log.`;
+}
+
 export const anyOf = (names) => new Intl.ListFormat("en", { type: "disjunction" }).format(names.map((name) => `“${name}”`));
 
 export const childCount = (number) => `${count(number)} ${number === 1 ? "child" : "children"}`;

@@ -1,0 +1,46 @@
+// The button that cancels a job, and what a cancel does to the job's family.
+
+import { html } from "./vendor/htm-preact.js";
+import { post } from "./api.js";
+import { Action, Problem, plural, useLive } from "./parts.js";
+import { childCount, isOpen } from "./waits.js";
+
+const NAMED_MAX = 10;
+
+function listed(texts, separator) {
+  const hidden = texts.length - NAMED_MAX;
+  return texts.slice(0, NAMED_MAX).join(separator) + (hidden > 0 ? `${separator}${hidden} more` : "");
+}
+
+function effectsOf({ state, journal: { steps = [], cleanups = [] } = {}, message: { headers = {} } }) {
+  const held = cleanups.filter((cleanup) => !cleanup.released).map(({ name }) => `“${name}”`);
+  const groups = steps
+    .filter((step) => step.children && isOpen(step))
+    .map(({ name, children }) => `“${name}” (${childCount(children.count)} in ${children.topic})`);
+  const effects = [
+    state === "inflight" && "Its worker is asked to stop. If the job finishes first, it is done, and the cancel has no effect.",
+    groups.length > 0 && `The unfinished children of ${listed(groups, ", ")} are cancelled too, and any cleanups that they hold start.`,
+    held.length > 0 && html`<strong>This starts ${plural(held.length, "cleanup")} of this job: ${listed(held.toReversed(), ", then ")}.</strong>`,
+    headers["parent-id"] && `Its parent ${headers["parent-id"]} gets a failed child. If the parent then fails, its cleanups start.`,
+    headers["cleanup-of"] && `This job is the cleanup “${headers["cleanup-name"]}” of ${headers["cleanup-of"]}. Without it, that work is not undone.`,
+  ];
+  return effects.filter(Boolean);
+}
+
+/** Reads the job when the dialog opens, because the rows of a list have no journal. */
+function Effects({ about, id }) {
+  const { value: job, error } = useLive(() => post("/queue/find", { ...about, id }), []);
+  if (error) return html`<${Problem} error=${error} />`;
+  if (!job) return html`<p class="quiet">Checking for cleanups and children…</p>`;
+  return effectsOf(job).map((effect) => html`<p>${effect}</p>`);
+}
+
+export function Cancel({ about, id, onDone }) {
+  const cancel = async () => {
+    const { cancelled, state } = await post("/queue/cancel", { ...about, id });
+    if (!cancelled) return `Too late: it is ${state}.`;
+    return state === "cancelling" ? "Its worker is asked to stop. It is not delivered again." : "It is cancelled.";
+  };
+  return html`<${Action} label="Cancel job" danger question=${`Cancel ${id}? It will not be delivered again.`} run=${cancel} onDone=${onDone}>
+    <div><${Effects} about=${about} id=${id} /></div><//>`;
+}

@@ -1,0 +1,129 @@
+"""The history and the traceback on a job's page."""
+
+import re
+import traceback
+
+import pytest
+from playwright.sync_api import Locator, Page, expect
+from simpul import Simpul, current_job
+
+from tests.console.helpers import HOUR_MS, open_page, ready_count, start
+from tests.harness.support import NodeProcess, wait_until
+
+pytestmark = pytest.mark.slow
+
+
+def event(page: Page, subject: str) -> Locator:
+    return page.get_by_role("region", name="History").get_by_role("listitem").filter(has_text=subject)
+
+
+def deliver(node: NodeProcess, topic: str) -> dict[str, str]:
+    delivered = node.ok("/queue/consume", topic=topic, visibility_ms=HOUR_MS)
+    return {"topic": topic, "receipt": delivered["receipt"]}
+
+
+def test_events_of_all_kinds_are_in_time_order_with_gaps_and_coloured_states(page: Page, node: NodeProcess) -> None:
+    now_ms = node.ok("/queue/peek", topic="shop")["now_ms"]
+    began = now_ms - HOUR_MS
+    children = {"topic": "parts", "stem": "child-" + "0" * 20, "count": 2, "published": 2, "digest": ""}
+    children["failures"] = [{"index": 1, "state": "dead", "error": "no box"}]
+    steps = [
+        {"name": "charge", "state": "done", "at_ms": began + 40, "result": "payment-1", "failed_attempts": 2},
+        {"name": "cool-off", "state": "slept", "at_ms": began + 5040, "until_ms": began + 65_040},
+        {"name": "approved", "state": "received", "at_ms": began + 65_040},
+        {"name": "pack", "state": "done", "at_ms": began + 700_040, "children": children, "result": [1, None]},
+        {"name": "returned", "state": "waiting", "at_ms": began + 700_050},
+    ]
+    refund = {"name": "refund", "id": "refund-1", "at_ms": began + 10, "released": False}
+    journal = {
+        "steps": steps,
+        "signals": [{"name": "approved", "at_ms": began + 665_040, "data": "ops"}],
+        "errors": [{"attempt": 1, "at_ms": began + 2040, "error": "no stock"}],
+        "cleanups": [refund | {"message": {"data": 1, "headers": {}}}],
+    }
+    job = {"id": "order", "data": 1, "state": "delayed", "published_ms": began, "until_ms": now_ms + HOUR_MS}
+    node.ok("/queue/import", topic="shop", messages=[job | {"journal": journal, "keep_finished_ms": HOUR_MS}])
+    open_page(page, "topics", "shop", "job", "order")
+    expected = [
+        ("published", "Job", ""),
+        ("stored", "Cleanup refund", "+10 ms"),
+        ("done", "Step charge", "+30 ms"),
+        ("failed", "Attempt 1", "+2.0 s"),
+        ("slept", "Sleep cool-off", "+3.0 s"),
+        ("received", "Wait approved", "+1 min"),
+        ("sent", "Signal approved", "+10 min"),
+        ("failed", "Children pack", "+35 s"),
+        ("waiting", "Wait returned", "+10 ms"),
+    ]
+    for column, texts in zip(("state", "subject", "gap"), zip(*expected, strict=True), strict=True):
+        expect(page.locator(f".history li > .{column}")).to_have_text(list(texts))
+    colours = page.locator(".state").evaluate_all("states => states.map(state => getComputedStyle(state).color)")
+    assert len(set(colours)) == 4
+    node.ok("/queue/cancel", topic="shop", id="order")
+    expect(event(page, "Wait returned")).to_contain_text("interrupted")
+
+
+def test_each_released_cleanup_shows_its_outcome(page: Page, node: NodeProcess) -> None:
+    outcomes = {"refund": "succeeded", "notify": "ended", "restock": "failed", "void": "retrying", "close": "waiting"}
+    delivery = start(node, "sagas", "order")
+    for name in reversed(outcomes):
+        message = {"data": 1, "keep_finished_ms": HOUR_MS if name == "refund" else None}
+        node.ok("/queue/on-failure", **delivery, name=name, message=message)
+    node.ok("/queue/bury", **delivery)
+    for _ in range(2):
+        node.ok("/queue/ack", **deliver(node, "sagas"))
+    node.ok("/queue/bury", **deliver(node, "sagas"), error="no shelf")
+    node.ok("/queue/nack", **deliver(node, "sagas"), error="carrier is down", delay_ms=HOUR_MS)
+    open_page(page, "topics", "sagas", "job", "order")
+    expect(event(page, "Cleanup job").locator(".state")).to_have_text(list(outcomes.values()))
+    expect(event(page, "Cleanup job notify")).to_contain_text("it succeeded, unless it was cancelled or removed")
+    expect(event(page, "Cleanup job restock")).to_contain_text("no shelf")
+
+
+def test_cleanup_in_a_dead_letter_topic_is_shown_as_failed(page: Page, node: NodeProcess) -> None:
+    node.ok("/queue/settings", topic="moving", dead_letter_topic="graves")
+    delivery = start(node, "moving", "order")
+    node.ok("/queue/on-failure", **delivery, name="refund", message={"data": 1})
+    node.ok("/queue/bury", **delivery)
+    node.ok("/queue/bury", **deliver(node, "moving"), error="bank is closed")
+    wait_until(lambda: ready_count(node, "graves") == 2 and not node.get("/queue/moving").json["dead"], "the move")
+    open_page(page, "topics", "graves")
+    page.get_by_role("link", name="order~").click()
+    expect(event(page, "Cleanup job")).to_contain_text(re.compile(r"^failed.*~.*bank is closed"))
+
+
+def ship() -> None:
+    raise ConnectionError("the carrier is down")
+
+
+def test_traceback_of_a_step_begins_at_the_error_without_client_frames(page: Page, node: NodeProcess) -> None:
+    with Simpul(node.url) as client:
+
+        @client.task("shipments")
+        def fulfil() -> None:
+            current_job().retrying(attempts=1).step("ship", ship)
+
+        job = fulfil.enqueue()
+        with client.running_workers():
+            wait_until(lambda: job.status().state == "dead", "the job to fail")
+    open_page(page, "topics", "shipments", "job", job.id)
+    shown, original = (page.get_by_role("region", name="Traceback").locator("pre").nth(index) for index in range(2))
+    expect(shown).to_have_text(re.compile(r"^\S*StepFailed.*in fulfil.*Caused by: ConnectionError.*in ship", re.DOTALL))
+    expect(shown).not_to_contain_text("simpul/steps")
+    expect(original).to_contain_text("simpul/steps")
+
+
+def test_exception_groups_cut_tracebacks_and_other_languages_begin_at_the_error(page: Page) -> None:
+    def shown(text: str) -> str:
+        return str(page.evaluate("async text => (await import('/console/traceback.js')).errorFirst(text)", text))
+
+    with pytest.raises(ConnectionError) as member:
+        ship()
+    with pytest.raises(ExceptionGroup) as group:
+        raise ExceptionGroup("steps", [member.value])
+    text = shown("".join(traceback.format_exception(group.value)))
+    assert re.match(r"ExceptionGroup: steps.*\nConnectionError: the carrier is down\n[^\n]*in ship", text, re.DOTALL)
+    frame = '  File "/home/simpul/shop.py", line 1, in ship\n'
+    assert shown(f"ne 7, in cut\n{frame}OSError: two\nlines") == f"OSError: two\nlines\n{frame}"
+    stack = "Error: down\n    at ship (/app/shop.js:1:1)\n"
+    assert shown(stack + "    at run (/app/node_modules/simpul/dist/run.js:1:1)") == stack
