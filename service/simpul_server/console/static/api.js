@@ -81,6 +81,14 @@ export async function get(path, parameters = {}, signal) {
   return bodyOf(await send(query ? `${path}?${query}` : path, {}, signal));
 }
 
+/** This node's metrics, by their name with its labels. */
+export async function getMetrics() {
+  const response = await send("/metrics", {});
+  if (!response.ok) return bodyOf(response);
+  const samples = (await response.text()).matchAll(/^(simpul_.*) (\S+)$/gm);
+  return new Map([...samples].map(([, name, value]) => [name, Number(value)]));
+}
+
 export async function post(path, body) {
   return bodyOf(await send(path, { method: "POST", body: stringify(body) }));
 }

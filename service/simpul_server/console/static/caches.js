@@ -1,8 +1,36 @@
-// Values of the cache, by key.
+// The page of the cache: this node's statistics, and values by key.
 
-import { html, useState } from "./vendor/htm-preact.js";
-import { post } from "./api.js";
-import { Action, Json, Problem, plural } from "./parts.js";
+import { html, useRef, useState } from "./vendor/htm-preact.js";
+import { getMetrics, post } from "./api.js";
+import { CacheKeys } from "./cache-keys.js";
+import { Action, Json, Problem, count, plural, useLive } from "./parts.js";
+
+// The node renders all its metrics for each request.
+const METRICS_EVERY_MS = 15_000;
+
+const percent = (part, total) => (total ? `${Math.floor((1000 * part) / total) / 10}\u00a0%` : "–");
+
+function figuresOf(metrics) {
+  const readsFrom = (source) => metrics.get(`simpul_cache_reads_total{source="${source}"}`);
+  const hits = readsFrom("local") + readsFrom("unchanged") + readsFrom("redis");
+  const reads = hits + readsFrom("none");
+  const skipped = plural(metrics.get("simpul_cache_writes_skipped_total"), "write");
+  const held = plural(metrics.get("simpul_near_cache_entries"), "key");
+  return [
+    ["Hit rate", percent(hits, reads), `${count(hits)} of ${plural(reads, "read")} found a value`],
+    ["Near cache hit rate", percent(readsFrom("local"), reads), `${plural(readsFrom("local"), "read")} needed no request to Redis`],
+    ["Evicted from Redis", count(metrics.get("simpul_cache_evictions_total")), `${skipped} skipped for lack of memory`],
+    ["Evicted from the near cache", count(metrics.get("simpul_near_cache_evictions_total")), `it holds ${held} now`],
+  ];
+}
+
+function Statistics() {
+  const { value, error } = useLive(getMetrics, [], METRICS_EVERY_MS);
+  return html`<section aria-label="This node"><h2>This node, since it started</h2>
+    <${Problem} error=${error} />
+    ${value && html`<dl class="figures">${figuresOf(value).map(([title, figure, note]) => html`
+      <div><dt>${title}</dt><dd><strong>${figure}</strong><small>${note}</small></dd></div>`)}</dl>`}</section>`;
+}
 
 function Value({ cacheKey, found, onDone }) {
   const remove = async () => {
@@ -18,6 +46,8 @@ const SELECTORS = [["tag", "Tag"], ["prefix", "Prefix"]];
 
 export function Caches() {
   const [asked, setAsked] = useState({});
+  const [changes, setChanges] = useState(0);
+  const keyField = useRef();
   const find = async (cacheKey) => {
     try {
       setAsked({ cacheKey, found: await post("/cache/get", { key: cacheKey, consistency: "strong" }) });
@@ -29,11 +59,23 @@ export function Caches() {
     event.preventDefault();
     find(new FormData(event.target).get("key"));
   };
-  return html`<form class="filters" onSubmit=${onSubmit}><label>Cache key <input name="key" required /></label><button>Find</button></form>
+  const onKey = (cacheKey) => {
+    keyField.current.value = cacheKey;
+    keyField.current.scrollIntoView({ block: "center" });
+    find(cacheKey);
+  };
+  const refresh = () => {
+    setChanges((before) => before + 1);
+    if (asked.cacheKey) find(asked.cacheKey);
+  };
+  return html`<div><${Statistics} />
+    <section><h2>Find a value</h2>
+    <form class="filters" onSubmit=${onSubmit}><label>Cache key <input name="key" ref=${keyField} required /></label><button>Find</button></form>
     <${Problem} error=${asked.error} />
-    ${asked.found && html`<${Value} cacheKey=${asked.cacheKey} found=${asked.found} onDone=${() => find(asked.cacheKey)} />`}
+    ${asked.found && html`<${Value} cacheKey=${asked.cacheKey} found=${asked.found} onDone=${refresh} />`}</section>
+    <${CacheKeys} changes=${changes} onRefresh=${refresh} onKey=${onKey} />
     <h2>Remove many</h2>
     <div class="actions">${SELECTORS.map(([name, title]) => html`<${Action} label=${`Invalidate by ${name}`} danger fields=${[{ name, title }]}
-      question=${`Remove all values with this ${name} from all nodes?`}
-      run=${async (values) => `${plural((await post("/cache/invalidate", values)).invalidated, "value")} removed.`} />`)}</div>`;
+      question=${`Remove all values with this ${name} from all nodes?`} onDone=${refresh}
+      run=${async (values) => `${plural((await post("/cache/invalidate", values)).invalidated, "value")} removed.`} />`)}</div></div>`;
 }

@@ -1,0 +1,61 @@
+// The keys of the cache that begin with a prefix.
+
+import { html, useEffect, useState } from "./vendor/htm-preact.js";
+import { get } from "./api.js";
+import { Problem, Whole, count, plural } from "./parts.js";
+
+const KEYS_AT_ONCE = 100;
+// Each page scans about 1,000 keys of Redis, and may have no match.
+const PAGES_AT_ONCE = 50;
+const PREFIXES_SHOWN = 12;
+const START = { keys: [], cursor: "", wanted: KEYS_AT_ONCE, pagesLeft: PAGES_AT_ONCE };
+
+/** The most frequent longer prefixes, each up to the next separator, with the number of its keys. */
+function longerPrefixes(prefix, keys) {
+  const counts = new Map();
+  for (const key of keys) {
+    const [segment] = /^.+?[:/.]/s.exec(key.slice(prefix.length)) ?? [];
+    if (segment) counts.set(prefix + segment, (counts.get(prefix + segment) ?? 0) + 1);
+  }
+  const shared = [...counts].filter(([, number]) => number > 1);
+  return shared.sort(([, number], [, other]) => other - number).slice(0, PREFIXES_SHOWN);
+}
+
+function KeyList({ prefix, onPrefix, onKey }) {
+  const [scan, setScan] = useState(START);
+  const { keys, cursor, wanted, pagesLeft, error } = scan;
+  const isDone = cursor === null;
+  const isRunning = !isDone && !error && pagesLeft > 0 && keys.length < wanted;
+  useEffect(() => {
+    if (!isRunning) return;
+    get("/cache-keys", { prefix, cursor }).then(
+      (page) => setScan({ ...scan, keys: [...new Set([...keys, ...page.keys])].sort(), cursor: page.cursor, pagesLeft: pagesLeft - 1 }),
+      (refusal) => setScan({ ...scan, error: refusal }),
+    );
+  }, [scan]);
+  const shown = keys.slice(0, wanted);
+  const hasMore = !isDone || shown.length < keys.length;
+  const showMore = () => setScan({ ...START, keys, cursor, wanted: shown.length + KEYS_AT_ONCE });
+  return html`<div><${Problem} error=${error} />
+    <p class="quiet">Found ${plural(keys.length, "key")}${isDone ? "." : " so far; there may be more."}
+      ${shown.length < keys.length && ` ${count(shown.length)} are shown.`}</p>
+    <div class="actions prefixes">${longerPrefixes(prefix, keys).map(([longer, number]) => html`
+      <button onClick=${() => onPrefix(longer)}><code>${longer}</code> (${count(number)}${!isDone && "+"})</button>`)}</div>
+    <ul class="keys" aria-label="Listed keys">${shown.map((key) => html`
+      <li key=${key}><button onClick=${() => onKey(key)}><code><${Whole}>${key}<//></code></button></li>`)}</ul>
+    ${hasMore && html`<button disabled=${isRunning} onClick=${showMore}>Show more</button>`}</div>`;
+}
+
+/** The list is not polled, because it scans Redis. It is read again when `changes` changes. */
+export function CacheKeys({ changes, onRefresh, onKey }) {
+  const [prefix, setPrefix] = useState("");
+  const refresh = (event) => {
+    event.preventDefault();
+    onRefresh();
+  };
+  return html`<section><h2>Keys</h2>
+    <form class="filters" onSubmit=${refresh}>
+      <label>Begins with <input value=${prefix} onInput=${(event) => setPrefix(event.target.value)} /></label><button>Refresh</button>
+    </form>
+    <${KeyList} key=${`${changes} ${prefix}`} prefix=${prefix} onPrefix=${setPrefix} onKey=${onKey} /></section>`;
+}
