@@ -16698,7 +16698,7 @@ components:
       - examined
     DeadGroup:
       type: object
-      description: Dead letters with the same reason and error, apart from numbers and ids.
+      description: Dead letters with the same reason and error, apart from numbers, ids and email addresses.
       properties:
         group:
           type: string

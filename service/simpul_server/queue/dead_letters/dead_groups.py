@@ -40,7 +40,7 @@ class DeadGroupsRequest(msgspec.Struct, forbid_unknown_fields=True):
 
 
 class DeadGroup(msgspec.Struct):
-    """Dead letters with the same reason and error, apart from numbers and ids."""
+    """Dead letters with the same reason and error, apart from numbers, ids and email addresses."""
 
     group: str
     """Name of the group, for /queue/redrive and /queue/purge."""
