@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { test } from "node:test";
 
-import { currentJob, JobFailed, Reject } from "simpul";
+import { currentJob, JobFailed, Reject, SimpulError } from "simpul";
 
-import { durable, mockWorker, range, shorten } from "./helpers.mjs";
+import { durable, internals, mockWorker, range, shorten } from "./helpers.mjs";
 
 /** An order that is paid and approved, and has no worker. */
 async function approvedOrder(t, { holdsCleanup = true } = {}) {
@@ -99,6 +99,18 @@ test("a parent with a cleanup is postponed if it lacks the calls for its remaini
   });
   const { delay_ms, count_attempt, error } = (await sent("/queue/nack")).body;
   assert.deepEqual([delay_ms, count_attempt, /2 other calls/.test(error)], [10_000, false, true]);
+});
+
+test("an unknown task with an unreadable journal is postponed unless the active scripts have no steps", async () => {
+  const { Misfits } = internals("queue/misfits");
+  const isPostponed = async (code) => {
+    const refusal = Object.assign(new SimpulError(code, "", ""), { retry: "later" });
+    const run = { owner: { message: {} } };
+    const journal = { load: () => Promise.reject(refusal) };
+    await new Misfits(run, journal, { warnOnce() {} }).onUnknownTask(new Error("unknown task"));
+    return run.misfit !== undefined;
+  };
+  assert.deepEqual([await isPostponed("node_stopping"), await isPostponed("script_absent")], [true, false]);
 });
 
 const fail = () => Promise.reject(new Reject("no"));
