@@ -38,7 +38,8 @@ class ReplayCheck:
             names += f" and {len(unasked) - _NAMES_MAX} more"
         _log.warning(
             "%s has returned, but this run never asked for its stored steps %s. A deploy has renamed or removed them, "
-            "or the function branches on something that is not stored. Check whether work was done twice.",
+            "or the function branches on something that is not stored. Check whether work was done twice. "
+            "Ignore steps that ran inside another step before the upgrade to 0.8.0.",
             attempt,
             names,
         )

@@ -28,7 +28,8 @@ export class ReplayCheck {
     if (unasked.length > NAMES_MAX) names += ` and ${unasked.length - NAMES_MAX} more`;
     log.warn(
       `${label} has returned, but this run never asked for its stored steps ${names}. A deploy has renamed or removed ` +
-        "them, or the function branches on something that is not stored. Check whether work was done twice.",
+        "them, or the function branches on something that is not stored. Check whether work was done twice. " +
+        "Ignore steps that ran inside another step before the upgrade to 0.8.0.",
     );
   }
 
