@@ -1,4 +1,9 @@
 # Alerts for Prometheus. `page` links to the runbook section.
+#
+# A series is missing from a scrape that fails, or for which Redis is too slow. The rules bridge such a gap:
+# * The window of last_over_time() is shorter than `for`, so that a single bad sample raises no alert.
+# * `x or last_over_time(x[...])` also works if the scrape interval is longer than the window.
+# * If `for` is too short for a window, a gap is bridged only after two bad samples.
 groups:
   - name: simpul
     rules:
@@ -10,34 +15,34 @@ groups:
           summary: "{{ $labels.instance }} does not respond"
           page: docs/operate/runbook.md#simpulnodedown
       - alert: SimpulVoterUnreachable
-        expr: max by (peer) (simpul_voter_unreachable) > 0
+        expr: max by (peer) (last_over_time(simpul_voter_unreachable[2m])) > 0
         for: 5m
         labels: { severity: page }
         annotations:
           summary: "The voter {{ $labels.peer }} is unreachable from the leader"
           page: docs/operate/runbook.md#simpulvoterunreachable
       - alert: SimpulRedisAway
-        expr: simpul_store_up == 0
+        expr: simpul_store_up == 0 or (max_over_time(simpul_store_up[45s]) == 0 and count_over_time(simpul_store_up[45s]) > 1)
         for: 30s
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.instance }} has no usable Redis"
           page: docs/operate/runbook.md#simpulredisaway
       - alert: SimpulRedisEvictsLocks
-        expr: max(simpul_store_risk{risk="evicts_any_key"}) > 0
+        expr: max(last_over_time(simpul_store_risk{risk="evicts_any_key"}[2m])) > 0
         labels: { severity: page }
         annotations:
           summary: "Redis may evict any key (maxmemory-policy allkeys-*): mutual exclusion is not guaranteed"
           page: docs/operate/runbook.md#simpulredisevictslocks
       - alert: SimpulRedisMemoryHigh
-        expr: max(simpul_store_warning{kind="memory"}) > 0
+        expr: max(simpul_store_warning{kind="memory"} or last_over_time(simpul_store_warning{kind="memory"}[45s])) > 0
         for: 1m
         labels: { severity: page }
         annotations:
           summary: "Data that cannot be evicted nearly fills Redis: publishes will be refused"
           page: docs/operate/runbook.md#simpulredismemoryhigh
       - alert: SimpulNoFailover
-        expr: max(simpul_store_warning{kind="no_failover"}) > 0
+        expr: max(last_over_time(simpul_store_warning{kind="no_failover"}[2m])) > 0
         for: 5m
         labels: { severity: page }
         annotations:
@@ -51,27 +56,27 @@ groups:
           summary: "A Redis replica does not keep up: a failover to it may lose writes"
           page: docs/operate/runbook.md#simpulreplicaslow
       - alert: SimpulNoLeader
-        expr: simpul_raft_has_leader == 0
+        expr: simpul_raft_has_leader == 0 or (max_over_time(simpul_raft_has_leader[45s]) == 0 and count_over_time(simpul_raft_has_leader[45s]) > 1)
         for: 15s
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.instance }} has no leader and grants no locks"
           page: docs/operate/runbook.md#simpulnoleader
       - alert: SimpulLocksHeldBack
-        expr: simpul_quarantine_left_seconds > 0
+        expr: (simpul_quarantine_left_seconds or last_over_time(simpul_quarantine_left_seconds[45s])) > 0
         for: 90s
         labels: { severity: page }
         annotations:
           summary: "No new lock is granted for another {{ $value | humanizeDuration }}"
           page: docs/operate/runbook.md#simpullocksheldback
       - alert: SimpulDataLost
-        expr: max(simpul_recent_data_losses) > 0
+        expr: max(last_over_time(simpul_recent_data_losses[2m])) > 0
         labels: { severity: page }
         annotations:
           summary: "Redis was emptied or rolled back within the last hour: messages are gone"
           page: docs/operate/runbook.md#simpuldatalost
       - alert: SimpulRedisRestarted
-        expr: max(simpul_recent_generations) - max(simpul_recent_data_losses) > 0
+        expr: max(last_over_time(simpul_recent_generations[2m])) - max(last_over_time(simpul_recent_data_losses[2m])) > 0
         labels: { severity: page }
         annotations:
           summary: "Redis was restarted or replaced within the last hour: its latest writes may be gone"
@@ -84,15 +89,15 @@ groups:
           summary: "{{ $labels.instance }} fails more than 1% of requests"
           page: docs/operate/runbook.md#simpulrequestsfail
       - alert: SimpulTopicStuck
-        expr: max by (topic, subscription) (simpul_topic_ready_age_seconds) > 300
+        expr: max by (topic, subscription) (last_over_time(simpul_topic_ready_age_seconds[2m])) > 300
         for: 5m
         labels: { severity: page }
         annotations:
           summary: "The next message of {{ $labels.topic }} has been ready for {{ $value | humanizeDuration }}"
           page: docs/operate/runbook.md#simpultopicstuck
       - alert: SimpulTopicWithoutWorker
-        expr: max by (topic, subscription) (simpul_topic_without_worker) > 0
-        for: 1m
+        expr: max by (topic, subscription) (simpul_topic_without_worker or last_over_time(simpul_topic_without_worker[1m])) > 0
+        for: 2m
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.topic }} has a backlog and no worker"
@@ -112,7 +117,7 @@ groups:
           summary: "A consumer of {{ $labels.topic }} has had a message for {{ $value | humanizeDuration }}"
           page: docs/operate/runbook.md#simpuldeliverylasts
       - alert: SimpulDeadLetters
-        expr: max by (topic, subscription) (simpul_topic_dead_letters) > 0
+        expr: max by (topic, subscription) (last_over_time(simpul_topic_dead_letters[2m])) > 0
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.topic }} has {{ $value }} dead letters"
@@ -145,7 +150,7 @@ groups:
           summary: "Clients take locks in different orders"
           page: docs/operate/runbook.md#simpuldeadlocks
       - alert: SimpulGenerationsRise
-        expr: max(simpul_recent_generations) > 2
+        expr: max(last_over_time(simpul_recent_generations[2m])) > 2
         labels: { severity: page }
         annotations:
           summary: "Redis was restarted or lost data {{ $value }} times within an hour"
@@ -157,26 +162,26 @@ groups:
           summary: "{{ $labels.instance }} served stale cached values beyond the staleness bound"
           page: docs/operate/runbook.md#simpulnearcachestale
       - alert: SimpulCertificateExpiring
-        expr: min by (certificate) (simpul_certificate_left_seconds) < 30 * 86400
+        expr: min by (certificate) (last_over_time(simpul_certificate_left_seconds[2m])) < 30 * 86400
         labels: { severity: ticket }
         annotations:
           summary: "A {{ $labels.certificate }} certificate expires in {{ $value | humanizeDuration }}"
           page: docs/operate/runbook.md#simpulcertificateexpiring
       - alert: SimpulCertificateExpiryImminent
-        expr: min by (certificate) (simpul_certificate_left_seconds) < 3 * 86400
+        expr: min by (certificate) (last_over_time(simpul_certificate_left_seconds[2m])) < 3 * 86400
         labels: { severity: page }
         annotations:
           summary: "A {{ $labels.certificate }} certificate expires in {{ $value | humanizeDuration }}: new connections will fail"
           page: docs/operate/runbook.md#simpulcertificateexpiryimminent
       - alert: SimpulLeaseFileUnwritable
-        expr: simpul_node_warning{kind="lease_file"} > 0
+        expr: (simpul_node_warning{kind="lease_file"} or last_over_time(simpul_node_warning{kind="lease_file"}[45s])) > 0
         for: 1m
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.instance }} cannot write its lease file: a restart will count as a crash"
           page: docs/operate/runbook.md#simpulleasefileunwritable
       - alert: SimpulBackupFailed
-        expr: simpul_node_warning{kind="backup"} > 0
+        expr: last_over_time(simpul_node_warning{kind="backup"}[2m]) > 0
         for: 5m
         labels: { severity: ticket }
         annotations:

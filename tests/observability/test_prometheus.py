@@ -69,7 +69,8 @@ class Watched(NamedTuple):
 
 
 def impatient(rules: str) -> str:
-    """The same alerts, without the time for which something must last."""
+    """The same alerts, without the time for which something must last, and with short windows over gaps."""
+    rules = re.sub(r"(_over_time\([^()]+)\[(?:45s|1m|2m)\]", r"\1[3s]", rules)
     return re.sub(r"> (300|1800)\b", "> 2", re.sub(r"\n +for: .*", "", rules))
 
 
