@@ -7,7 +7,7 @@ import threading
 import time
 from typing import Any
 
-from celery.exceptions import Ignore, Terminated
+from celery.exceptions import Ignore, Retry, Terminated
 from celery.signals import task_received, worker_shutdown
 
 from simpul import SimpulError
@@ -90,7 +90,9 @@ def _observed(base: Any) -> type:
             return super().on_success(failed__retval__runtime, **options)
 
         def on_failure(self, exc_info: Any, *args: Any, **options: Any) -> Any:
-            _count(self, "unfinished" if exc_info.type in (Ignore, Terminated) else "failed")
+            # With some result backends, this task retries until the other tasks of its chord have ended.
+            is_polling = exc_info.type is Retry and self.type == "celery.chord_unlock"
+            _count(self, "unfinished" if is_polling or exc_info.type in (Ignore, Terminated) else "failed")
             return super().on_failure(exc_info, *args, **options)
 
         def on_timeout(self, soft: bool, timeout: float) -> Any:

@@ -4,6 +4,7 @@ import threading
 from unittest.mock import Mock
 
 import pytest
+from celery import chord
 from kombu import Connection
 from kombu.common import Broadcast
 from simpul.celery import task_stats
@@ -25,6 +26,16 @@ def test_celery_worker_reports_results_retries_and_time_limits(nodes, tmp_path, 
             result.get(DEADLINE_S, propagate=False)
         expected = {"divide": (1, 1, 0), "third_time": (1, 2, 0), "noted": (0, 1, 0)}
         wait_until(lambda: table(nodes[0], project.prefix + "celery") == expected, "the report")
+
+
+@pytest.mark.slow
+def test_retries_of_chord_unlock_are_no_failures(nodes, tmp_path):
+    project = Project(tmp_path, url_of(nodes), result_backend=f"file://{tmp_path}")
+    header = [project.task("divide", 1, 1).set(queue="no worker")]
+    with project.worker("-c", "1", "--without-mingle"):
+        chord(header, project.task("divide", 1), app=project.app).apply_async(countdown=0, interval=0.1)
+        wait_until(lambda: table(nodes[0], project.prefix + "celery"), "the report")
+        assert table(nodes[0], project.prefix + "celery") == {"celery.chord_unlock": (0, 0, 0)}
 
 
 def test_broadcast_tasks_count_in_the_topic_of_their_exchange(nodes):
