@@ -14362,9 +14362,9 @@ components:
           type: string
           maxLength: 2000
           minLength: 1
-          description: Text in the id, the ordering key, the task, the arguments, the last error or the reason; for a message
-            that is no job, anywhere in its data. Case and the escapes of JSON do not matter, and no character has a special
-            meaning.
+          description: Text in the id, the ordering key, the task, the arguments, a header's value, the last error or the
+            reason; for a message that is no job, anywhere in its data. Case and the escapes of JSON do not matter, and there
+            are no wildcards.
         topic:
           pattern: ^[^\x00-\x1f\x7f-\x9f]+$
           type: string
@@ -14378,8 +14378,18 @@ components:
           minLength: 1
           description: 'Subscription of the topic. Without it: the topic''s own queue.'
         state:
-          $ref: '#/components/schemas/MessageState'
-          description: Finds only messages in this state.
+          type: string
+          enum:
+          - cancelled
+          - dead
+          - delayed
+          - done
+          - expired
+          - finished
+          - inflight
+          - ready
+          - waiting
+          description: Finds only messages in this state. `finished` includes `done`, `cancelled` and `expired`.
         cursor:
           type: string
           maxLength: 2048

@@ -26,7 +26,7 @@ from simpul.queue.redrive import Redrive, Skipped
 from simpul.queue.schedules import Missed, Schedule
 from simpul.queue.search import searching
 from simpul.queue.settling import send, settle
-from simpul.queue.topic_admin import DeadGroups, Found, Peeked, RestingState, State
+from simpul.queue.topic_admin import DeadGroups, Found, FoundState, Peeked, RestingState, State
 from simpul.queue.topic_settings import TopicSettings, read_topic
 from simpul.queue.topic_status import TopicStatus
 from simpul.queue.transfer import Exported, Imported
@@ -276,13 +276,14 @@ class AsyncTopic(Generic[Data]):
         self,
         text: str,
         *,
-        state: State | None = None,
+        state: State | FoundState | None = None,
         max: int = 100,
         progress: Callable[[int, int], object] | None = None,
     ) -> list[Found]:
-        """Find up to `max` messages with `text` in their id, ordering key, task, arguments or error, ignoring case.
+        """Find up to `max` messages with `text` in their id, ordering key, task, arguments, headers or error.
 
-        This scans the whole topic, in no order. `progress` gets the number of messages scanned so far, and of all.
+        This ignores case, and scans the whole topic in no order. `progress` gets the number of messages scanned so far,
+        and of all.
         """
         return await self._client._run(searching(self, text, self._kind, state=state, limit=max, progress=progress))
 

@@ -19,7 +19,7 @@ from simpul.cli.queue_options import check_topic_name, counted, in_utc, moment_o
 
 if TYPE_CHECKING:
     from simpul.blocking.topic import Message
-    from simpul.queue.topic_admin import Found, ListedTopic, Peeked, State, TopicOrder
+    from simpul.queue.topic_admin import Found, FoundState, ListedTopic, Peeked, State, TopicOrder
 
 _STATES = ("ready", "delayed", "waiting", "inflight", "dead", "finished")
 state_option = click.option(
@@ -232,7 +232,11 @@ def peek(
 @queue.command()
 @click.argument("topic")
 @click.argument("text")
-@click.option("--state", type=click.Choice(_STATES, case_sensitive=False), help="Only messages in this state.")
+@click.option(
+    "--state",
+    type=click.Choice((*_STATES, "done", "cancelled", "expired"), case_sensitive=False),
+    help="Only messages in this state.",
+)
 @click.option(
     "--max", "most", type=click.IntRange(1), default=100, show_default=True, help="Maximum number of messages."
 )
@@ -240,15 +244,22 @@ def peek(
 @url_option
 @json_option
 def search(
-    topic: str, text: str, state: State | None, most: int, subscription: str | None, url: str | None, as_json: bool
+    topic: str,
+    text: str,
+    state: State | FoundState | None,
+    most: int,
+    subscription: str | None,
+    url: str | None,
+    as_json: bool,
 ) -> None:
-    """Find the messages with TEXT in their id, ordering key, task, arguments or error, ignoring case.
+    """Find the messages with TEXT in their id, ordering key, task, arguments, headers or error, ignoring case.
 
     This scans the whole topic, and prints matches as it finds them. The exit code is 1 if there is none.
 
     \b
     Examples:
       simpul queue search orders 4711
+      simpul queue search orders user_id=4712 --state done
       simpul queue search orders TimeoutError --state dead
     """
     from simpul.queue.search import searching  # noqa: PLC0415

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, cast
+from typing import Any, Literal, cast
 
 import msgspec
 
@@ -18,14 +18,14 @@ def searching(
     text: str,
     kind: type[Any] | None,
     *,
-    state: State | None,
+    state: State | FoundState | None,
     limit: int,
     progress: Callable[[int, int], object] | None = None,
     on_match: Callable[[Found], object] | None = None,
 ) -> Flow[list[Found]]:
     """The first `limit` matches, each once."""
     if state is not None:
-        check_state(state)
+        check_state(state, Literal[State, FoundState])
     if limit < 1:
         raise ValueError(f"max: {limit!r} is less than 1")
     matches, scanned, cursor = dict[str, Found](), 0, None

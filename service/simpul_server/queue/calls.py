@@ -7,24 +7,93 @@ import json
 import re
 from base64 import b64decode
 from collections.abc import Iterator
-from itertools import chain
-from typing import NamedTuple
+from contextlib import suppress
 
 import msgspec
 
 _SHOWN_MAX = 500
-_STRING = r""""(?:[^"\\]|\\.)*"?|'(?:[^'\\]|\\.)*'?"""
+_REPR_MAX = 4096
+"""How much of a header with Celery's arguments is searched in the form of a call. Celery cuts it at 1024 by default."""
+_STRING = r""""(?:[^"\\]++|\\.)*+"?|'(?:[^'\\]++|\\.)*+'?"""
+_STRINGS = re.compile(f"({_STRING})")
 _TOKEN = re.compile(rf"({_STRING})(: )?|[\[\](){{}}]|\b(?:true|false|null)\b")
 _NON_ASCII = re.compile(r"\\\\|((?:\\u(?!00[0-7])[0-9a-fA-F]{4}|\\/)+)")
 _CONSTANTS = {"true": "True", "false": "False", "null": "None"}
 _decode_string = json.JSONDecoder(strict=False).decode
+_decode_members = msgspec.json.Decoder(dict[str, msgspec.Raw]).decode
+_CELERY_HEADERS = {
+    "argsrepr",
+    "compression",
+    "eta",
+    "expires",
+    "group",
+    "group_index",
+    "id",
+    "ignore_result",
+    "kwargsrepr",
+    "lang",
+    "origin",
+    "parent_id",
+    "redelivered",
+    "replaced_task_nesting",
+    "retries",
+    "root_id",
+    "shadow",
+    "stamped_headers",
+    "stamps",
+    "task",
+    "timelimit",
+}
 
 
-class Call(NamedTuple):
-    text: str
-    """For people: `fulfil(4711, express=True)`. A long one is cut."""
-    parts: Iterator[str]
-    """The task and all arguments, without the escapes of JSON; for Celery also the task's id. Computed lazily."""
+class Call(msgspec.Struct):
+    task: str
+    args: str
+    """JSON, like `kwargs`; empty if the body cannot be read."""
+    kwargs: str
+    celery_id: str = ""
+    reprs: tuple[str, str] | None = None
+    """The arguments in Celery's headers, in which a caller may have hidden secret ones. They may be cut."""
+    celery_headers: msgspec.Raw | None = None
+
+    @property
+    def text(self) -> str:
+        """For people: `fulfil(4711, express=True)`. A long one is cut."""
+        return _format(self.task, *(self.reprs or (self.args, self.kwargs)), _SHOWN_MAX)
+
+    def parts(self) -> list[str]:
+        """Celery's id, and the task and all arguments in the order of a call, without the escapes of JSON."""
+        parts = [self.celery_id, self.task, unescaped(self.args), unescaped(self.kwargs)]
+        if self.reprs:
+            parts += (self.task, *self.reprs)
+        args, kwargs = self.reprs or (self.args, self.kwargs)
+        if "\\" in args or "\\" in kwargs:
+            parts.append(self.text)  # it keeps some escapes
+        return parts
+
+    def uncut_texts(self) -> Iterator[str]:
+        """Like `text`, with all arguments and without the escapes of JSON."""
+        members: dict[str, msgspec.Raw] = {}
+        with suppress(ValueError, RecursionError):  # `kwargs` may be any JSON
+            members = _decode_members(self.kwargs)
+        named = (f"{name}={_readable(str(value, 'utf-8'))}" for name, value in members.items())
+        positional = _readable(self.args).removeprefix("[").removesuffix("]")
+        text = f"{self.task}({', '.join(filter(None, (positional, *named)))})"
+        yield text
+        if self.reprs:
+            yield text.replace('"', "'")
+            yield _format(self.task, *self.reprs, _REPR_MAX)
+
+    def custom_headers(self) -> list[tuple[str, str]]:
+        """The names and values of the headers that Celery has not set itself, except for nested objects."""
+        if self.celery_headers is None:
+            return []
+        try:
+            headers = _decode_members(self.celery_headers)
+        except ValueError:  # a name is not UTF-8
+            return []
+        values = ((name, spaced(headers[name])) for name in headers.keys() - _CELERY_HEADERS)
+        return [(name, unescaped(value)) for name, value in values if not value.startswith("{")]
 
 
 class _CeleryHeaders(msgspec.Struct):
@@ -46,7 +115,7 @@ class _Properties(msgspec.Struct):
 class _Envelope(msgspec.Struct):
     """A message of kombu."""
 
-    headers: _CeleryHeaders
+    headers: msgspec.Raw
     body: str
     properties: _Properties
 
@@ -70,7 +139,8 @@ class _CeleryTask(_TaskCall):
 def call_of(data: msgspec.Raw) -> Call | None:
     """None if the payload is no call."""
     try:
-        return _task_call(msgspec.json.decode(data, type=_Job))
+        job = msgspec.json.decode(data, type=_Job)
+        return Call(job.task, spaced(job.args), spaced(job.kwargs))
     except ValueError:
         try:
             return _celery_call(msgspec.json.decode(data, type=_Envelope))
@@ -91,34 +161,36 @@ def unescaped(text: str) -> str:
     return str(_decode_string(f'"{escaped}"'))
 
 
-def _task_call(call: _TaskCall, *other_parts: str) -> Call:
-    args, kwargs = spaced(call.args), spaced(call.kwargs)
-    return Call(_format(call.task, args, kwargs), chain((call.task, *other_parts), map(unescaped, (args, kwargs))))
+def _readable(text: str) -> str:
+    """JSON without escapes, and with `None` for `null`. Unlike `_arguments`, this is fast enough for any size."""
+    if "null" in text:
+        pieces = _STRINGS.split(text)
+        pieces[::2] = [piece.replace("null", "None") for piece in pieces[::2]]
+        text = "".join(pieces)
+    return unescaped(text)
 
 
 def _celery_call(envelope: _Envelope) -> Call:
-    """The text prefers the headers, in which a caller may have hidden secret arguments. They may be cut."""
-    headers = envelope.headers
+    headers = msgspec.json.decode(envelope.headers, type=_CeleryHeaders)
     encoded = b64decode(envelope.body) if envelope.properties.body_encoding == "base64" else envelope.body
     if not headers.task:
         task = msgspec.json.decode(encoded, type=_CeleryTask)
-        return _task_call(task, task.id)
+        return Call(task.task, spaced(task.args), spaced(task.kwargs), task.id, celery_headers=envelope.headers)
     try:
         body = msgspec.json.decode(encoded, type=_CeleryBody)
         args, kwargs = spaced(body.args), spaced(body.kwargs)
     except (ValueError, RecursionError):  # compressed, too deeply nested, or of another serializer
         args = kwargs = ""
-    shown = headers.argsrepr or args, headers.kwargsrepr or kwargs
-    parts = chain((headers.task, headers.id or "", *shown), map(unescaped, (args, kwargs)))
-    return Call(_format(headers.task, *shown), parts)
+    reprs = headers.argsrepr or args, headers.kwargsrepr or kwargs
+    return Call(headers.task, args, kwargs, headers.id or "", reprs, envelope.headers)
 
 
-def _format(task: str, args: str, kwargs: str) -> str:
-    text = f"{task}({', '.join(filter(None, (_arguments(args), _arguments(kwargs))))})"
-    return text if len(text) <= _SHOWN_MAX else text[: _SHOWN_MAX - 1] + "…"
+def _format(task: str, args: str, kwargs: str, length_max: int) -> str:
+    text = f"{task}({', '.join(filter(None, (_arguments(args, length_max), _arguments(kwargs, length_max))))})"
+    return text if len(text) <= length_max else text[: length_max - 1] + "…"
 
 
-def _arguments(container: str) -> str:
+def _arguments(container: str, length_max: int) -> str:
     """The items of a list or a dictionary, given as JSON or as Python's repr, as they are written in a call."""
     if container[:1] + container[-1:] in ("[]", "()", "{}"):
         container = container[1:-1].removesuffix(",")
@@ -132,8 +204,8 @@ def _arguments(container: str) -> str:
         return _CONSTANTS.get(token[0], token[0])
 
     # The escapes of one character have up to 12 characters, and a name loses half of its characters at most.
-    readable = _NON_ASCII.sub(_characters, container[: 24 * _SHOWN_MAX]) if "\\" in container else container
-    return _TOKEN.sub(rewrite, readable[: 2 * _SHOWN_MAX])
+    readable = _NON_ASCII.sub(_characters, container[: 24 * length_max]) if "\\" in container else container
+    return _TOKEN.sub(rewrite, readable[: 2 * length_max])
 
 
 def _characters(escapes: re.Match[str]) -> str:

@@ -185,6 +185,9 @@ def test_search_prints_the_state_and_call_of_each_match(queue, sp: Simpul, name:
     assert (json.loads(cut.stdout)["call"], "--max" in cut.stderr) == ("resize()", True)
     assert len(topic.search("resize", max=1000, progress=lambda *counts: progress.append(counts))) == 450
     assert progress[0] < progress[-1] == (451, 451)
+    sp.enqueue(kept := name(), "fulfil", [4711], id="order", keep=3600)
+    sp.topic(kept).consume(1)[0].ack()
+    assert queue("search", kept, '"args":[4711]', "--state", "done").stdout.startswith("order, done")
 
 
 def test_redrive_reports_skipped_jobs_and_restart_takes_them(
@@ -215,8 +218,10 @@ def test_search_finds_and_formats_a_task_that_celery_sent(
     pytest.importorskip("simpul.celery")
     with pytest.importorskip("celery").Celery(broker=urls[0].replace("http", "simpul"), set_as_current=False) as app:
         app.conf.update(settings)
-        sent = app.send_task("fulfil", [4711], {"express": True, "to": "Zoë"}, queue=(queue := name()))
-    for text in ("zoë", sent.id):
+        sent = app.send_task(
+            "fulfil", [4711], {"express": True, "to": "Zoë"}, queue=(queue := name()), headers={"tenant": "acme"}
+        )
+    for text in ("zoë", sent.id, "express=True", "acme"):
         (found,) = sp.topic(f"celery:{queue}").search(text)
         assert str(found.message.call).replace("'", '"') == 'fulfil(4711, express=True, to="Zoë")'
 

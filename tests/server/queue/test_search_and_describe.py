@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from msgspec import Raw
 
-from simpul_server.queue.admin import peek, search
+from simpul_server.queue.admin import peek, search, search_text
 from simpul_server.queue.calls import Call, call_of
 from simpul_server.runtime.time_slices import TimeSlice
 from tests.harness.direct_node import DirectNode
@@ -73,6 +73,9 @@ async def test_search_finds_messages_in_every_state(node: DirectNode) -> None:
     assert (len(page["messages"]), page["scanned"], page["total"]) == (7, 7, 7)
     assert all((match["state"], match["call"]) == (match["id"], "fulfil(4711)") for match in page["messages"])
     assert set(await found(node, "FULFIL", state="finished")) == {"done", "cancelled"}
+    for state in ("done", "cancelled", "dead"):
+        assert await found(node, "fulfil", state=state) == {state: state}
+    assert await found(node, "fulfil", state="expired") == {}
     assert set(await found(node, "customer-7")) == {"inflight", "waiting"}
     for text in ("no paper", "reject", "dea", "dead"):
         assert set(await found(node, text)) == {"dead"}
@@ -93,6 +96,48 @@ async def test_search_ignores_how_the_payload_spells_a_text(node: DirectNode) ->
     await node.ask("/queue/publish", topic="t", messages=[{"data": Raw(payload)} for payload in payloads])
     for text in (name, "ZOË", "Zoe\u0308"):
         assert len(await found(node, text)) == len(payloads)
+
+
+async def test_search_finds_arguments_as_lists_and_peek_print_them(node: DirectNode) -> None:
+    args = ["x" * 600, 7]
+    kwargs = {"user_id": 4712, "to": 'Zoë "Z"', "city": "Ulm", "items": [1, None], "note": "a null, b"}
+    payloads = {
+        "job": job(*args, **kwargs),
+        "celery": celery([args, kwargs, {}], task="fulfil", argsrepr="(...)", kwargsrepr="{...}"),
+        "pickle": celery(b"\x80", task="fulfil", argsrepr=repr(args), kwargsrepr=repr(kwargs)),
+        "plain": kwargs,
+        "other": job(4712, user_id=47, then=12),
+    }
+    messages = [{"id": name, "data": Raw(json.dumps(data))} for name, data in payloads.items()]
+    await node.ask("/queue/publish", topic="t", messages=messages)
+    expected = {
+        "user_id=4712": "celery job pickle",
+        "7, user_id=4712,": "celery job pickle",
+        "items=[1, None]": "celery job pickle",
+        "city='Ulm'": "celery pickle",
+        'note="a null, b")': "celery job",
+        r'to="Zoë \"Z\""': "celery job",
+        '"user_id":4712': "celery job plain",
+        '"user_id": 4712': "celery job plain",
+        r'"to":"Zo\u00eb \"Z\""': "celery job plain",
+        "[1,null]": "celery job plain",
+        '7],"kwargs":{"user_id":4712': "job",
+        "xx…": "job pickle",
+        "a None": "",
+        "user_id=47,12": "",
+        r"\ud800 \x": "",
+    }
+    assert {text: " ".join(sorted(await found(node, text))) for text in expected} == expected
+
+
+async def test_search_finds_header_values_except_those_of_simpul_celery_and_tracing(node: DirectNode) -> None:
+    tracing = dict.fromkeys(("traceparent", "Baggage", "sentry-trace", "X-B3-TraceId"), "4712")
+    own = dict.fromkeys(("parent-id", "scheduled-ms", "batch-total", "cleanup-name"), "4712")
+    task = celery([[], {}, {}], task="t", tenant="Acmé", root_id="4712", **tracing)
+    await node.ask("/queue/publish", topic="t", id="job", data=job(), headers={"tenant": "Acmé", **tracing, **own})
+    await node.ask("/queue/publish", topic="t", id="celery", data=Raw(json.dumps(task)))
+    assert set(await found(node, "acmé")) == {"job", "celery"}
+    assert await found(node, "4712") == await found(node, "tenant") == {}
 
 
 async def test_search_finds_jobs_that_change_state_during_the_scan(
@@ -183,7 +228,7 @@ async def test_search_and_describe_yield_to_the_event_loop_between_payloads(
 
     await node.ask("/queue/publish", topic="t", messages=[{"data": job()}] * 3)
     monkeypatch.setattr(TimeSlice, "is_over", True)
-    for module in (peek, search):
+    for module in (peek, search_text):
         monkeypatch.setattr(module, "call_of", record)
     await node.ask("/queue/peek", topic="t", describe=True)
     await found(node, "fulfil")

@@ -96,8 +96,8 @@ export class Topic<Data = unknown> {
   }
 
   /**
-   * Yields the messages with `text` in their id, ordering key, task, arguments or error, ignoring case. It scans the
-   * whole topic, in no order, until you leave the loop.
+   * Yields the messages with `text` in their id, ordering key, task, arguments, headers or error, ignoring case. It
+   * scans the whole topic, in no order, until you leave the loop.
    */
   async *search(text: string, options: SearchOptions = {}): AsyncGenerator<Schemas["SearchMatch"], void> {
     checkOptions(options, ["state", "onProgress", "signal"]);

@@ -8,6 +8,8 @@ import { JobLink, Link, Name, Problem, count, hashOf, pathOf, plural, titleOf } 
 const MATCHES_AT_ONCE = 100;
 const START = { rows: [], cursor: "", scanned: 0, wanted: MATCHES_AT_ONCE };
 
+const searchStates = () => ({ ...STATE_TITLES, done: "Done", cancelled: "Cancelled", expired: "Expired" });
+
 /** `onRepeat` is called if the search is that of the present page. */
 export function SearchField({ about, text = "", state = "", onRepeat }) {
   const submit = (event) => {
@@ -18,9 +20,9 @@ export function SearchField({ about, text = "", state = "", onRepeat }) {
   };
   const [chosen, setChosen] = useState(state);
   return html`<form class="key" role="search" onSubmit=${submit}>
-    <input type="search" name="text" aria-label="Search jobs" placeholder="Id, key, task, argument or error" required pattern=".*\\S.*" defaultValue=${text} />
+    <input type="search" name="text" aria-label="Search jobs" placeholder="Id, key, task, argument, header, error" required pattern=".*\\S.*" defaultValue=${text} />
     <select name="state" aria-label="Search in" value=${chosen} onChange=${(event) => setChosen(event.target.value)}>
-      <option value="">All states</option>${Object.entries(STATE_TITLES).map(([name, title]) => html`<option value=${name}>${title}</option>`)}</select>
+      <option value="">All states</option>${Object.entries(searchStates()).map(([name, title]) => html`<option value=${name}>${title}</option>`)}</select>
     <button>Search</button></form>`;
 }
 

@@ -3,10 +3,8 @@
 The scan reads the hash of all records and not the sets of the states, so a change of state hides no message.
 """
 
-import unicodedata
 from base64 import urlsafe_b64decode, urlsafe_b64encode
-from collections.abc import Iterator
-from typing import Annotated, Literal
+from typing import Annotated, Literal, cast
 
 import msgspec
 from msgspec import Meta
@@ -20,12 +18,10 @@ from simpul_server.error_registry import FieldInvalid, SubscriptionUnknown
 from simpul_server.limits import NACK_ERROR_LENGTH_MAX, NAME_BYTES_MAX, PEEK_MAX, SCRIPT_READ_BYTES_MAX
 from simpul_server.queue.admin.inspect import check_known
 from simpul_server.queue.admin.peek import DescribedMessage, MessageState, described_fields, peek_ids
-from simpul_server.queue.calls import call_of, spaced, unescaped
+from simpul_server.queue.admin.search_text import SearchText
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT
 from simpul_server.queue.publishing.message import Message
-from simpul_server.queue.records import message_of
-from simpul_server.queue.steps.journal import decode_journal
 from simpul_server.queue.topics import Topic
 from simpul_server.runtime.time_slices import TimeSlice
 from simpul_server.store.connection.congestion import Rank
@@ -34,21 +30,22 @@ from simpul_server.store.scripts.script_reply import Record
 
 SEARCH = Script("queue.search", rank=Rank.BEGINNING)
 _CALLS_MAX = 40
-_SEPARATOR = "A"
-"""No text has this letter after case folding, so none matches across two fields."""
-_DEAD_LETTER_HEADERS = ("dead-id", "dead-error", "dead-reason")
+_ENDINGS = ("done", "cancelled", "expired")
+
+SearchState = Literal[MessageState, "done", "cancelled", "expired"]
 
 
 class SearchRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Which text to search for, and where to continue."""
 
     text: Annotated[str, Meta(min_length=1, max_length=NACK_ERROR_LENGTH_MAX)]
-    """Text in the id, the ordering key, the task, the arguments, the last error or the reason; for a message that is
-    no job, anywhere in its data. Case and the escapes of JSON do not matter, and no character has a special meaning."""
+    """Text in the id, the ordering key, the task, the arguments, a header's value, the last error or the reason; for a
+    message that is no job, anywhere in its data. Case and the escapes of JSON do not matter, and there are no
+    wildcards."""
     topic: Name = TOPIC_DEFAULT
     subscription: Name | None = None
-    state: MessageState | None = None
-    """Finds only messages in this state."""
+    state: SearchState | None = None
+    """Finds only messages in this state. `finished` includes `done`, `cancelled` and `expired`."""
     cursor: Annotated[str, Meta(max_length=4 * NAME_BYTES_MAX, pattern="^[A-Za-z0-9_=-]*$")] = ""
     """Value of `cursor` in the previous page."""
 
@@ -103,7 +100,7 @@ async def search(queues: QueueContext, request: SearchRequest) -> SearchPage:
     It may come twice.
     """
     topic, cursor = queues.topics.get(request.topic, request.subscription), _decode_cursor(request.cursor)
-    spellings = _spellings(request.text)
+    text = SearchText(request.text)
     # Other fields of the hash begin with a control character, and <nul> separates ids.
     ids = [request.text] if not request.cursor and min(request.text) >= " " else []
     matches, scanned, bytes_read = list[SearchMatch](), 0, 0
@@ -112,7 +109,7 @@ async def search(queues: QueueContext, request: SearchRequest) -> SearchPage:
         cursor = _Cursor(int(page.cursor), page.after)
         scanned += len(page.messages)
         bytes_read += sum(len(stored.record) + len(stored.retries) for stored in page.messages)
-        ids += [found for found in await _matching_ids(page.messages, spellings) if found != request.text]
+        ids += [found for found in await _matching_ids(page.messages, text) if found != request.text]
         is_last = cursor == _Cursor() or calls == _CALLS_MAX or bytes_read > SCRIPT_READ_BYTES_MAX
         if is_last or len(matches) + len(ids) >= PEEK_MAX:
             in_state, now_ms = await _read_matches(queues, topic, ids, request.state)
@@ -132,47 +129,28 @@ def _decode_cursor(text: str) -> _Cursor:
         raise FieldInvalid(field="cursor", reason="is not the `cursor` of a previous page") from None
 
 
-def _spellings(text: str) -> set[str]:
-    """With composed and with combining accents. Normalizing the payloads instead could take quadratic time."""
-    return {form.casefold() for form in (text, unicodedata.normalize("NFC", text), unicodedata.normalize("NFD", text))}
-
-
-async def _matching_ids(messages: list[Record], spellings: set[str]) -> list[str]:
+async def _matching_ids(messages: list[Record], text: SearchText) -> list[str]:
     ids, time_slice = [], TimeSlice()
     for stored in messages:
-        content = _SEPARATOR.join(map(str.casefold, _searched_texts(stored)))
-        if any(spelling in content for spelling in spellings):
+        if text.is_in(stored):
             ids.append(stored.id)
         if time_slice.is_over:
             await time_slice.yield_to_loop()
     return ids
 
 
-def _searched_texts(stored: Record) -> Iterator[str]:
-    message = message_of(stored.record)
-    yield from (stored.id, message.key or "", stored.error, stored.reason)
-    if call := call_of(message.data):
-        yield from (call.text, *call.parts)
-    else:
-        yield from (bytes(message.data).decode(errors="replace"), unescaped(spaced(message.data)))
-    if stored.retries:
-        failures = (step.failure for step in decode_journal(stored.retries).steps)
-        yield from (f"{failure.type}: {failure.error}" for failure in failures if failure)
-    if message.headers is not None:
-        headers = msgspec.json.decode(message.headers)
-        yield from (headers[name] for name in _DEAD_LETTER_HEADERS if name in headers)
-
-
 async def _read_matches(
-    queues: QueueContext, topic: Topic, ids: list[str], state: MessageState | None
+    queues: QueueContext, topic: Topic, ids: list[str], state: SearchState | None
 ) -> tuple[list[SearchMatch], int]:
     """The messages that still exist, and the time of Redis."""
     matches = []
+    listed_as = "finished" if state in _ENDINGS else cast("MessageState | None", state)
     while True:
         page = await peek_ids(queues, topic, ids)
-        for listed_state, fields in await described_fields(page, state):
+        for listed_state, fields in await described_fields(page, listed_as):
             fields["state"] = fields["state"] or listed_state
-            matches.append(SearchMatch(**fields))
+            if state in (listed_as, fields["state"]):
+                matches.append(SearchMatch(**fields))
         if page.next < 0:
             return matches, page.now_ms
         ids = ids[page.next :]
