@@ -320,6 +320,6 @@ async def _load_all(scripts: list[LuaScript], link: Link) -> tuple[SimpulError |
         return error, f"{link.address}: {error.detail}"
     for script, reply in zip(scripts, replies, strict=True):
         if isinstance(reply, hiredis.ReplyError):
-            why = f"{script.name} at {link.address}: {explain_error(str(reply))}"
-            return refusal(str(reply), link.address), why
+            text = f"{reply} (while loading the script {script.name})"
+            return refusal(text, link.address), f"{script.name} at {link.address}: {explain_error(text)}"
     return None, _LOADED

@@ -167,6 +167,15 @@ class TestAdmission:
         assert "it is lost" in await node.admit()
         assert "it is lost" in node.fence.loaded()[SET.version]
 
+    async def test_script_with_a_syntax_error_is_named_in_the_log(
+        self, node: Node, caplog: pytest.LogCaptureFixture
+    ) -> None:
+        node.log.decide(raised(1, ACCEPTED))
+        node.connect()
+        node.link.errors["SCRIPT"] = "ERR Error compiling script (new function): user_script:86: '<eof>' expected"
+        assert "see this node's log" in await node.admit()
+        assert "'<eof>' expected (while loading the script cache.get)" in caplog.text
+
     async def test_a_removed_node_uses_no_redis_until_it_is_a_member_again(self, node: Node) -> None:
         node.log.decide(raised(1, ACCEPTED))
         node.connect()
