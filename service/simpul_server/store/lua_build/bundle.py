@@ -78,20 +78,28 @@ def sources_dir() -> Path:
     return installed if installed.is_dir() else package.parents[1] / "lua"
 
 
-_prebuilt: ScriptSet | None = None
+@dataclass(frozen=True, slots=True)
+class _Prebuilt:
+    """A set in both forms. A starting node needs both, and converting one to the other would delay it."""
+
+    script_set: ScriptSet
+    packed: bytes
+
+
+_prebuilt: _Prebuilt | None = None
 
 
 def use_prebuilt(packed: bytes) -> None:
     """Make `shipped` return the set that another process of this installation has just built. Raises BundleError."""
     global _prebuilt  # noqa: PLW0603
-    _prebuilt = unpack(packed)
+    _prebuilt = _Prebuilt(unpack(packed), packed)
 
 
 @cache
 def shipped() -> ScriptSet:
     """The script set of this installation."""
     if _prebuilt is not None:
-        return _prebuilt
+        return _prebuilt.script_set
     found = build(sources_dir())
     return _with_prelude(movable_time.BEGINNING, found) if movable_time.IS_ON else found
 
@@ -144,12 +152,16 @@ class _Packed(msgspec.Struct, array_like=True):
 
 def pack(script_set: ScriptSet) -> bytes:
     """The set in the form for the Raft log, with everything that is needed to run and to call it."""
+    if _prebuilt is not None and script_set is _prebuilt.script_set:
+        return _prebuilt.packed
     packed = _Packed(script_set.layout, script_set.reads, list(script_set.scripts.values()))
     return zlib.compress(msgspec.msgpack.encode(packed))
 
 
 def unpack(data: bytes) -> ScriptSet:
     """Unpack a set. Hashes are computed again, not trusted. Raises BundleError."""
+    if _prebuilt is not None and data == _prebuilt.packed:
+        return _prebuilt.script_set
     decompressor = zlib.decompressobj()
     try:
         found = msgspec.msgpack.decode(decompressor.decompress(data, UNPACKED_BYTES_MAX), type=_Packed)

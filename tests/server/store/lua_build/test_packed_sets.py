@@ -11,6 +11,7 @@ from simpul_server.decisions.decide import REQUEST_BYTES_MAX
 from simpul_server.store.lua_build import bundle
 from simpul_server.store.lua_build.bundle import UNPACKED_BYTES_MAX, pack, shipped, unpack
 from simpul_server.store.lua_build.lua_header import BundleError
+from tests.harness.small_script_set import small_set
 
 PUT = shipped().scripts["cache.put"]
 
@@ -19,6 +20,14 @@ def test_a_packed_set_is_the_same_set_again_with_all_that_a_caller_needs() -> No
     again = unpack(pack(shipped()))
     assert again == shipped()
     assert again.scripts["cache.put"].args == PUT.args
+
+
+def test_prebuilt_set_is_neither_packed_nor_unpacked_again(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(bundle, "_prebuilt", None)
+    packed = pack(small_set(1))
+    bundle.use_prebuilt(packed)
+    assert pack(unpack(packed)) is packed
+    assert unpack(pack(small_set(2))).version == small_set(2).version
 
 
 def test_shipped_set_is_small_enough_for_nodes_of_0_7_0() -> None:
