@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from simpul_server.keys import Partition
 from simpul_server.store.lua_build.bundle import script_files, sources_dir
-from simpul_server.store.lua_build.lua_modules import Library
+from simpul_server.store.lua_build.lua_modules import Library, without_texts
 from tests.docs.pages import page
 
 PAGE = page("docs/reference/data.md").prose
@@ -46,6 +46,13 @@ def test_every_hash_field_that_a_script_spells_out_is_on_the_page() -> None:
     fields = set(map(as_on_the_page, re.findall(r'"H[A-Z]+", [\w.]+, ("[^"]+")', sources)))
     assert fields, "the search finds them"
     assert [field for field in fields if not re.search(rf"\| `{re.escape(field)}[`<]", PAGE)] == []
+
+
+def test_every_packed_value_of_a_job_or_batch_is_on_the_page() -> None:
+    sources = "".join(path.read_text() for path in LUA_FILES)
+    values = set(re.findall(r"\b(?:job|batch)\.(\w+)", without_texts(sources)))
+    assert "keep_ms" in values, "the search finds them"
+    assert [value for value in values if f"`{value}`" not in PAGE] == []
 
 
 def test_every_key_of_a_partition_is_on_the_page() -> None:
