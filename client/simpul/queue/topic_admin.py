@@ -131,7 +131,7 @@ class ListedTopic(ExtendedTuple, _ListedTopicFields):
 
 
 class DeadGroup(NamedTuple):
-    """Dead letters with the same reason and error, apart from numbers and ids."""
+    """Dead letters with the same reason and error, apart from numbers, ids and email addresses."""
 
     group: str
     """Its name, for `redrive` and `purge`."""
