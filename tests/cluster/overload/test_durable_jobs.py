@@ -11,7 +11,7 @@ from simpul import Simpul, current_job
 from simpul_server.limits import SMALL_REQUEST_BYTES_MAX
 from tests.client.worker.running import result_of, workers_of
 from tests.cluster.overload.levels import ballasted_node, filled_to, used_percent
-from tests.harness.support import DEADLINE_S, HttpNode, NodeProcess, RedisServer
+from tests.harness.support import DEADLINE_S, HttpNode, NodeProcess, RedisServer, eventually
 
 pytestmark = pytest.mark.slow
 
@@ -128,3 +128,31 @@ async def test_worker_drains_a_backlog_and_pays_once(server: RedisServer, node: 
             async with workers_of(sp):
                 assert [await result_of(job) for job in jobs] == [1] * len(jobs)
     assert payments == dict.fromkeys(range(len(jobs)), 1)
+
+
+async def test_family_with_steps_is_undone_in_order_above_maxmemory(server: RedisServer, node: HttpNode) -> None:
+    ledger: list[str] = []
+    with Simpul(node.url) as sp:
+
+        @sp.task("orders")
+        def undo(effect: str) -> None:
+            current_job().step("undo", ledger.append, effect)
+
+        @sp.task("orders")
+        def reserve(order_id: str) -> None:
+            current_job().on_failure("release", undo.call("release"))
+            current_job().step("reserve", ledger.append, "reserve")
+            sp.job("orders", order_id).cancel()
+            current_job().wait_for("picked")
+
+        @sp.task("orders")
+        def order() -> None:
+            current_job().on_failure("refund", undo.call("refund"))
+            current_job().step("charge", ledger.append, "charge")
+            current_job().child("reserve", reserve.call(current_job().id))
+
+        order.enqueue()
+        with filled_to(server, node, 110):
+            async with workers_of(sp):
+                await eventually(lambda: "refund" in ledger, "the refund")
+    assert ledger == ["charge", "reserve", "release", "refund"]
