@@ -8,7 +8,7 @@
 --   claimed_until: the time of its check, from claim_checks
 --   progress: packed, as in the wind-down
 -- Replies:
---   OK: done
+--   OK waiter?:text: if the wind-down has ended, the parent whose own should be checked now
 -- Complexity: O(s log m) with s steps that have children, at most 1000, and m messages of the topic
 -- Retry: always safe
 --- @use lib/memory, queue/lib/delivery/waiting_consumers, queue/lib/jobs/batches, queue/lib/jobs/chain, queue/lib/jobs/wind_down
@@ -18,7 +18,7 @@ if refusal then
   return refusal
 end
 local id, field, now_ms = ARGV.id, wind_down_field .. ARGV.id, queue.now_ms
--- The end of an open step's children asks for a check at once. Polling finds all other ends.
+-- The end of an open step's children, or of a child's wind-down, asks for a check at once. Polling finds all other ends.
 local poll_ms_min, poll_ms_max = 100, 10000
 local wind_down = read_wind_down(queue, id)
 ignore_maxmemory(queue.messages)
@@ -59,7 +59,7 @@ end
 
 if progress.settled < total then
   check_again()
-else
-  end_wind_down()
+  return { OK }
 end
-return { OK }
+end_wind_down()
+return { OK, wind_down.waiter }

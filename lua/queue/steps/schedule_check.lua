@@ -1,4 +1,4 @@
---- queue.schedule_check: end a claimed check of a step's children and schedule the next, or ask for a check now.
+--- queue.schedule_check: end a claimed check of a step's children and schedule the next, or ask for any check now.
 -- Promises: a check that was asked for since the claim stays due. Children are checked until all are released. Their batch stays a
 --   little longer, so that a delayed request does not publish them again.
 -- KEYS: fence queue
@@ -20,7 +20,8 @@ local check, field, now_ms = ARGV.check, batch_field_of(ARGV.check), queue.now_m
 local batch = read_packed(queue.messages, field)
 
 local function request_check()
-  if batch.check == check then
+  local is_wind_down = string.sub(check, 1, 1) == wind_down_field and redis.call("HEXISTS", queue.messages, check) == 1
+  if is_wind_down or batch.check == check then
     schedule_check(queue, check, now_ms)
   end
 end

@@ -5,7 +5,8 @@
 -- ARGV:
 --   stem: of the children's ids
 --   topic_name: of this topic
---   parent?: see queue/lib/steps/children; empty = the step is concluded, so all children were published
+--   parent: see queue/lib/steps/children
+--   is_concluded?: 1 = the step is concluded, so all children were published
 --   count: of all children
 --   offset: how many of the last children to skip
 --   undoes?: 1 = mark them as undone (see queue/lib/jobs/wind_down)
@@ -49,8 +50,17 @@ local function stop(id)
   end
 end
 
+-- A batch reports only the first end of a child, and not that of a wind-down which began later.
+local function await_wind_down(id)
+  local wind_down = read_wind_down(queue, id)
+  if wind_down and wind_down.waiter ~= ARGV.parent then
+    wind_down.waiter = ARGV.parent
+    save_wind_down(queue, id, wind_down)
+  end
+end
+
 ignore_maxmemory(queue.messages)
-if ARGV.parent ~= "" then
+if ARGV.is_concluded ~= "1" then
   save_children(queue, read_children(queue, stem, count), stem, ARGV.topic_name, ARGV.parent) -- all count as published
 end
 local stopped, settled, has_dead, unsettled_id = 0, 0, false, nil
@@ -70,6 +80,7 @@ end
 wake_consumers(queue)
 local awaited_id, awaited_topic
 if unsettled_id then
+  await_wind_down(unsettled_id)
   awaited_id, awaited_topic = awaited_job(queue, unsettled_id)
 end
 return { OK, stopped, settled, has_dead and 1 or 0, awaited_id or unsettled_id or "", awaited_topic or "" }

@@ -15,7 +15,7 @@ from simpul_server.errors import SimpulError
 from simpul_server.limits import JOBS_AT_ONCE_MAX
 from simpul_server.queue.jobs.cancel import CANCEL
 from simpul_server.queue.jobs.wind_down import WIND_DOWN_FIELD
-from simpul_server.queue.steps.child_batch import CHECK_PARENT
+from simpul_server.queue.steps.child_batch import CHECK_PARENT, SCHEDULE_CHECK
 from simpul_server.queue.steps.outcomes import STEM_LENGTH
 from simpul_server.queue.topics import Topic, Topics
 from simpul_server.store.scripts.script_call import Script
@@ -24,7 +24,6 @@ from simpul_server.store.scripts.scripts import Scripts
 log = logging.getLogger("simpul.duties")
 
 RELEASE_CHILDREN = Script("queue.release_children")
-SCHEDULE_CHECK = Script("queue.schedule_check")
 _CANCELS_AT_ONCE_MAX = 25
 
 

@@ -6,8 +6,8 @@ continues there. Every call can be repeated, and a check that fails is due again
 
 import msgspec
 
-from simpul_server.queue.jobs.wind_down import AwaitedJob, Group, wind_down_of
-from simpul_server.queue.steps.child_batch import parent_name
+from simpul_server.queue.jobs.wind_down import WIND_DOWN_FIELD, AwaitedJob, Group, wind_down_of
+from simpul_server.queue.steps.child_batch import SCHEDULE_CHECK, parent_name
 from simpul_server.queue.topics import Topic, Topics
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.scripts import Scripts
@@ -35,7 +35,8 @@ async def check_wind_down(
             topics.get(group.topic),
             stem=group.stem,
             topic_name=group.topic,
-            parent=parent_name(topic, job_id, group.step) if group.step else b"",
+            parent=parent_name(topic, job_id, group.step),
+            is_concluded=b"" if group.step else 1,
             count=group.count,
             offset=offset,
             undoes=1 if wind_down.undoes else b"",
@@ -47,7 +48,7 @@ async def check_wind_down(
             progress.has_dead |= bool(page.has_dead)
             if page.awaited_id and progress.stopped == total:
                 progress.awaited = AwaitedJob(page.awaited_topic or group.topic, page.awaited_id)
-    await scripts.call(
+    reply = await scripts.call(
         ADVANCE_WIND_DOWN,
         topic,
         id=job_id,
@@ -55,6 +56,9 @@ async def check_wind_down(
         claimed_until=claimed_until,
         progress=msgspec.msgpack.encode(progress),
     )
+    if reply.is_ok and reply.waiter:
+        queue, parent_id, _ = reply.waiter.rsplit("\0", 2)
+        await scripts.call(SCHEDULE_CHECK, topics.stored_as(queue), check=WIND_DOWN_FIELD + parent_id.encode())
 
 
 def _locate(groups: list[Group], position: int) -> tuple[Group, int]:

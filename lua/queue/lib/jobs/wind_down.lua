@@ -7,6 +7,7 @@
 --   undoes          the run is being undone, so its children get the mark is_undone
 --   key             the ordering key of which it keeps a slot for the cleanups
 --   revision        changes when it begins again, so that a check which read it before stores nothing
+--   waiter          the parent whose wind-down awaits this one, as in `parents` (see queue/lib/steps/children)
 --   since_ms        when it began
 --   grace_until_ms  after an import: until when missing children may still be imported
 --   progress        stopped and settled: how many children, from the last, were cancelled and have settled; has_dead: a dead letter

@@ -20,6 +20,7 @@ from simpul_server.store.scripts.script_reply import Record, Reply
 PUBLISH_CHILDREN = Script("queue.publish_children", needs_memory=True, rank=Rank.ENDING)
 COLLECT_CHILDREN = Script("queue.collect_children", rank=Rank.ENDING)
 CHECK_PARENT = Script("queue.check_parent")
+SCHEDULE_CHECK = Script("queue.schedule_check")
 FIND_BLOCKED_CHILD = Script("queue.find_blocked_child", rank=Rank.ENDING)
 NEARLY_FULL_PENDING_MAX = 10
 """Unfinished children of one step while Redis is nearly full. A parent frees its memory only after all have run."""

@@ -99,3 +99,34 @@ async def test_search_finds_a_waiting_cleanup(job: Parent) -> None:
     await cancel_family(job)
     found = await job.ask("/queue/search", topic="t", text="second")
     assert [message["state"] for message in found["messages"]] == ["waiting"]
+
+
+async def test_cleanup_begins_without_a_pause_when_three_levels_are_done(job: Parent) -> None:
+    """`drain()` in a user's test does only the work that is due."""
+    await job.start()
+    await job.hold("refund")
+    await job.children(1, each={"keep_finished_ms": MINUTE_MS})
+    child = await job.take("c")
+    await child.children(1, topic="other")
+    await job.run_children(topic="other")
+    await child.children(1, topic="other")
+    await child.send("ack")
+    await job.advance()
+    assert (await job.children(1))["step"]["state"] == "done"
+    await job.send("bury")
+    assert await job.drain() == ["refund"]
+
+
+@pytest.mark.parametrize(("operation", "options"), [("purge", {"state": "delayed"}), ("delete", {})])
+async def test_removal_of_the_old_copy_of_a_moved_saga_cancels_no_child(
+    job: Parent, operation: str, options: dict[str, str]
+) -> None:
+    await job.start()
+    await job.hold("refund")
+    await job.await_children(1)
+    await job.ask("/queue/import", topic="other", messages=await export(job.node))
+    await job.ask(f"/queue/{operation}", topic="t", **options)
+    await job.advance(10 * MINUTE_MS)
+    assert await job.drain("c") == [0]
+    assert await job.resumes(topic="other")
+    assert (await job.children(1))["step"]["result"] == [0]
