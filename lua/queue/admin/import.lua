@@ -8,7 +8,7 @@
 --   messages: packed, each by name: id, data, state (ready, delayed, dead or finished), published_ms, priority, expires_at,
 --     key, headers; at_ms: when it is due, when it died, or until when it is kept. If it has them: attempts, consumer,
 --     delivered_ms, error; reason, traceback, job, result, progress, journal as in queue/lib/storage/record
---     wind_down: its groups, undoes and key, and the id of its job (see queue/lib/jobs/wind_down)
+--     wind_down: its groups, undoes, supersedes and key, and the id of its job (see queue/lib/jobs/wind_down)
 --   reserves?: as in queue.publish; queue.release_reserves can take them away again
 -- Replies:
 --   OK stored[]: for each message 1; 0 when it is there already; -1 when another message has its id; -2 when it has expired.
@@ -102,7 +102,7 @@ end
 
 local function restore_wind_down(wind_down)
   mark_jobs(queue)
-  begin_wind_down(queue, wind_down.id, wind_down.groups, wind_down.undoes)
+  begin_wind_down(queue, wind_down.id, wind_down.groups, wind_down.undoes, wind_down.supersedes)
   adjust_imported_wind_down(queue, wind_down.id, wind_down.key)
 end
 

@@ -35,7 +35,7 @@ for at = math.min(#ARGV, FIRST.id + 99), FIRST.id, -1 do
   if reason and claimed_until(reason) == tonumber(ARGV.claimed_until) then
     if ARGV.has_moved == "1" and queue.config.has_jobs and redis.call("ZSCORE", queue.dead, id) then
       if ARGV.restarted == "1" then
-        supersede_cleanups(queue, read_journal(queue.messages, id) or "")
+        supersede_run(queue, id, read_packed(queue.messages, job_field .. id), read_journal(queue.messages, id) or "")
       end
       restore(id, reason)
       discard(queue, id, "dead")

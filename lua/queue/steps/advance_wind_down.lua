@@ -45,10 +45,8 @@ end
 local function end_wind_down()
   redis.call("HDEL", queue.messages, field)
   redis.call("ZREM", queue.expiring, field)
-  local job = read_packed(queue.messages, job_field .. id)
-  if progress.has_dead and job.in_saga and not wind_down.undoes then
-    job.has_dead_descendants = true
-    redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
+  if progress.has_dead and not wind_down.supersedes then
+    keep_for_dead_descendants(queue, id)
   end
   advance_chain(queue, "", id)
   release_key_slot(queue, wind_down.key or "")

@@ -1,6 +1,6 @@
 --- queue.release_children: stop keeping a page of a step's children for their parent.
 -- Promises: each child is then kept as long as any other job. A dead one stays kept at least as long as dead letters are, so that
---   its parent finds the result if both are redriven. So does one in a saga with a dead letter below it, which may yet be undone.
+--   its parent finds the result if both are redriven. So does one in a saga with a dead letter below it, which may yet be marked.
 -- KEYS: fence queue
 -- ARGV:
 --   stem: of the children's ids
@@ -26,7 +26,7 @@ for index = tonumber(ARGV.first), math.min(ARGV.last, ARGV.first + jobs_at_once_
     job.keep_ms = job.own_keep_ms or config.keep_finished_ms or 0
     if not job.state and ARGV.is_orphaned == "1" and not redis.call("ZSCORE", queue.dead, id) then
       reply[#reply + 1] = id
-    elseif not job.state or job.state == "dead" or job.has_dead_descendants and not job.is_undone then
+    elseif not job.state or job.state == "dead" or job.has_dead_descendants and not job.is_superseded then
       job.keep_ms = math.max(job.keep_ms, config.dead_retention_ms or dead_retention_ms_default)
     end
     redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))

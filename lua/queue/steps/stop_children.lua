@@ -10,6 +10,7 @@
 --   count: of all children
 --   offset: how many of the last children to skip
 --   undoes?: 1 = mark them as undone (see queue/lib/jobs/wind_down)
+--   supersedes?: 1 = also mark their cleanups as superseded
 --   awaits_missing?: 1 = a missing child has not settled, because it may still be imported
 -- Replies:
 --   OK stopped settled has_dead awaited_id:text awaited_topic:text: how many children the call has reached, and how many of these
@@ -18,13 +19,14 @@
 -- Complexity: O(n log m) with n children, at most 200, within the read budget, and m messages of the topic
 -- Retry: always safe
 --- @use lib/memory, limits, queue/lib/delivery/ending, queue/lib/delivery/waiting_consumers, queue/lib/jobs/chain
---- @use queue/lib/jobs/wind_down, queue/lib/steps/children, queue/lib/steps/journal, queue/lib/storage/queue
+--- @use queue/lib/jobs/redrive, queue/lib/jobs/wind_down, queue/lib/steps/children, queue/lib/steps/journal, queue/lib/storage/queue
 --- @use queue/lib/storage/read_budget, queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
 end
-local stem, count, undoes = ARGV.stem, tonumber(ARGV.count), ARGV.undoes == "1"
+local stem, count = ARGV.stem, tonumber(ARGV.count)
+local undoes, supersedes = ARGV.undoes == "1", ARGV.supersedes == "1"
 
 local function mark(id, job)
   job.in_saga, job.is_undone = true, job.is_undone or undoes or nil
@@ -41,9 +43,13 @@ local function stop(id)
     end
   elseif undoes and state == "vanished" then
     local wind_down = read_wind_down(queue, id)
-    if wind_down and not wind_down.undoes then
-      begin_wind_down(queue, id, {}, true)
+    if wind_down and (not wind_down.undoes or supersedes and not wind_down.supersedes) then
+      begin_wind_down(queue, id, {}, true, supersedes)
     end
+  elseif supersedes and not job.is_superseded and (state ~= "done" or job.children) then
+    job.is_superseded = true
+    mark(id, job)
+    supersede_run(queue, id, job, count_read(queue, (read_journal(queue.messages, id))))
   elseif undoes and not job.is_undone and (state == "dead" or job.children) then
     mark(id, job)
     begin_wind_down(queue, id, groups_in(queue, count_read(queue, (read_journal(queue.messages, id)))), true)

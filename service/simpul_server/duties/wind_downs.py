@@ -40,6 +40,7 @@ async def check_wind_down(
             count=group.count,
             offset=offset,
             undoes=1 if wind_down.undoes else b"",
+            supersedes=1 if wind_down.supersedes else b"",
             awaits_missing=1 if group.step and claimed_until < wind_down.grace_until_ms else b"",
         )
         progress.stopped = max(progress.stopped, position + page.stopped)

@@ -43,7 +43,7 @@ end
 local function end_saga_run(queue, id, job, cause, key)
   local journal = count_read(queue, (read_journal(queue.messages, id)))
   local releases = cause and has_cleanup(journal, "held")
-  local wind_down = begin_wind_down(queue, id, groups_in(queue, journal), releases or job.is_undone)
+  local wind_down = begin_wind_down(queue, id, groups_in(queue, journal), releases or job.is_undone or job.is_superseded)
   if releases then
     release_cleanups(queue, id, journal, cause)
   end

@@ -5,7 +5,7 @@
 --
 -- Nodes are notified of jobs on one channel: `e` or `c`, the queue's key `ready`, <nul>, and the id of a message that has ended or
 -- the consumer whose message is being cancelled (simpul_server/queue/jobs/job_notices.py).
---- @use queue/lib/jobs/batches, queue/lib/jobs/chain, queue/lib/jobs/cleanup, queue/lib/steps/child_checks
+--- @use queue/lib/jobs/batches, queue/lib/jobs/chain, queue/lib/jobs/cleanup, queue/lib/jobs/wind_down, queue/lib/steps/child_checks
 --- @use queue/lib/steps/children, queue/lib/storage/due, queue/lib/storage/record, queue/lib/storage/scores
 
 local jobs_channel = ":jobs"
@@ -34,8 +34,8 @@ local function start_followers(queue, id, how, key, job)
   -- A job that was removed or moved may be about to return, so its children are left to their periodic check.
   local has_ended = how ~= "removed" and how ~= "dead"
   local may_release = job.has_cleanups and how ~= "done"
-  -- Without cleanups, only a parent would wait for the wind-down.
-  local may_be_awaited = job.children and (job.in_saga or job.has_cleanups and job.batch)
+  -- Without cleanups, a wind-down serves only a waiting parent, or passes a mark on.
+  local may_be_awaited = job.children and (job.in_saga or job.is_superseded or job.has_cleanups and job.batch)
   if has_ended and (may_release or may_be_awaited) then -- rare
     keeps_slot = end_saga_run(queue, id, job, may_release and (how == "buried" and "dead" or how), key)
     is_deferred = must_count and is_child_id(id) and is_unsettled(queue.messages, id) and defer_count(queue, id, job, failed)
@@ -43,6 +43,9 @@ local function start_followers(queue, id, how, key, job)
     check_children_of(queue, job)
   end
   if job.cleanup_of then -- rare
+    if how == "buried" then
+      keep_for_dead_descendants(queue, job.cleanup_of)
+    end
     advance_chain(queue, id, job.cleanup_of)
     count_if_settled(queue, job.cleanup_of)
   end

@@ -28,7 +28,7 @@ local function journal_after_redrive(queue, job, journal, restarts)
   return without_failures(journal), "continued_after_failure"
 end
 
--- The unfinished cleanups of a job that is restarted still run. But once dead, they would undo its new run.
+-- The unfinished cleanups of a job that is restarted still run. But once dead, they and their children would undo its new run.
 local function supersede_cleanups(queue, journal)
   for _, id in ipairs(cleanup_ids(journal, "released")) do
     count_work(queue, cleanup_lookup_cost)
@@ -36,17 +36,24 @@ local function supersede_cleanups(queue, journal)
     if cleanup.cleanup_of and not cleanup.state then
       cleanup.is_superseded = true
       redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(cleanup))
+      if cleanup.children and redis.call("ZSCORE", queue.dead, id) then
+        begin_wind_down(queue, id, groups_in(queue, count_read(queue, (read_journal(queue.messages, id)))), true)
+      end
     end
   end
 end
 
--- Lets a job start from the beginning: it has no journal, and its unfinished children are cancelled. In a saga, they count as undone,
--- because no later wind-down could find them.
-local function forget_run(queue, id, job, journal)
-  supersede_cleanups(queue, journal)
-  if is_in_saga(job) then
-    begin_wind_down(queue, id, groups_in(queue, journal), true)
+-- Keeps the dead letters of a saga's run from being redriven after a new run. An import does not mark released cleanups in `job`.
+local function supersede_run(queue, id, job, journal)
+  if is_in_saga(job) or has_cleanup(journal, "released") then
+    supersede_cleanups(queue, journal)
+    begin_wind_down(queue, id, groups_in(queue, journal), true, true)
   end
+end
+
+-- Lets a job start from the beginning: it has no journal, and its unfinished children are cancelled.
+local function forget_run(queue, id, job, journal)
+  supersede_run(queue, id, job, journal)
   delete_journal(queue, id)
   if job.children or job.has_cleanups then
     check_children_of(queue, job)

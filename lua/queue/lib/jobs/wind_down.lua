@@ -5,6 +5,7 @@
 -- (simpul_server/duties/wind_downs.py). Its field is packed, by name:
 --   groups          for each step with children: their stem, topic and count, and the `step`'s name if it is open
 --   undoes          the run is being undone, so its children get the mark is_undone
+--   supersedes      a new run follows, so the children and their cleanups get the mark is_superseded
 --   key             the ordering key of which it keeps a slot for the cleanups
 --   revision        changes when it begins again, so that a check which read it before stores nothing
 --   waiter          the parent whose wind-down awaits this one, as in `parents` (see queue/lib/steps/children)
@@ -16,9 +17,9 @@
 -- The marks in the job_field:
 --   in_saga               its parent was in a saga. A job that has cleanups is in one without this mark
 --   is_undone             a job above it was undone or restarted, so no redrive may run it
---   has_dead_descendants  it is kept like a dead letter, so that a later wind-down finds them
+--   has_dead_descendants  it is kept like a dead letter, so that a later wind-down finds them. Its own dead cleanup counts, too
 --   is_awaited            of a cleanup: its job's parent waits for it
---   is_superseded         of a cleanup: its job was restarted, so no redrive may run it
+--   is_superseded         a job above it was restarted, so no redrive may run it. A child with this mark has passed it on
 --- @use limits, queue/lib/jobs/chain, queue/lib/steps/child_checks, queue/lib/steps/journal_entry, queue/lib/storage/read_budget
 --- @use queue/lib/storage/record
 
@@ -53,7 +54,7 @@ local function save_wind_down(queue, id, wind_down)
 end
 
 -- Begins a wind-down and returns it; nothing if there are no children. One that is in progress begins again with the groups of both.
-local function begin_wind_down(queue, id, groups, undoes)
+local function begin_wind_down(queue, id, groups, undoes, supersedes)
   local wind_down, is_listed = read_wind_down(queue, id) or { groups = {} }, {}
   for _, group in ipairs(wind_down.groups) do
     is_listed[group.stem] = true
@@ -66,13 +67,23 @@ local function begin_wind_down(queue, id, groups, undoes)
   if not wind_down.groups[1] then
     return
   end
-  wind_down.undoes, wind_down.since_ms, wind_down.progress = wind_down.undoes or undoes or nil, queue.now_ms, nil
+  wind_down.undoes = wind_down.undoes or undoes or nil
+  wind_down.supersedes = wind_down.supersedes or supersedes or nil
+  wind_down.since_ms, wind_down.progress = queue.now_ms, nil
   wind_down.revision = redis.call("HINCRBY", queue.flow, "places", 1)
   save_wind_down(queue, id, wind_down)
   redis.call("HSETNX", queue.messages, chain_field .. id, "")
   schedule_check(queue, wind_down_field .. id, queue.now_ms)
   count_work(queue, check_cost)
   return wind_down
+end
+
+local function keep_for_dead_descendants(queue, id)
+  local job = read_packed(queue.messages, job_field .. id)
+  if job.in_saga then
+    job.has_dead_descendants = true
+    redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
+  end
 end
 
 -- Gives the wind-down of an imported job, if it has one, time for the rest of the import, and a slot of `key` if one is free.

@@ -33,6 +33,7 @@ class _WindDown(msgspec.Struct, forbid_unknown_fields=True):
     groups: Annotated[list[Group], Meta(max_length=2 * STEPS_MAX)]
     """The job's own topic has an empty name, because an import may rename it. Jobs of one id share a wind-down."""
     undoes: bool
+    supersedes: bool
     key: str
 
 
@@ -52,7 +53,7 @@ def with_saga_header(
     if packed_wind_down:
         stored = wind_down_of(packed_wind_down)
         groups = [replace(group, topic="") if group.topic == topic else group for group in stored.groups]
-        saga.wind_down = _WindDown(ended_id, groups, stored.undoes, stored.key)
+        saga.wind_down = _WindDown(ended_id, groups, stored.undoes, stored.supersedes, stored.key)
     return headers if saga == _Saga() else {**(headers or {}), SAGA_HEADER: msgspec.json.encode(saga).decode()}
 
 

@@ -14,12 +14,12 @@ _DETAILS = {
         "Redrive or purge that cleanup if it is still dead, and then restart this job."
     ),
     "job_restarted": (
-        "It is a cleanup whose job was restarted, so it would undo the new run. "
+        "It is a cleanup whose job, or a job above that, was restarted, so it would undo the new run. "
         "Check by hand what the earlier run has left, and purge this cleanup."
     ),
     "parent_undone": (
         "Its parent, or a job above that, has been undone by its cleanups or was restarted. "
-        "Purge this child: a restart of that job starts new children."
+        "Purge this child once none of its cleanups is dead: a restart of that job starts new children."
     ),
 }
 

@@ -38,6 +38,7 @@ class Progress(msgspec.Struct, omit_defaults=True):
 class WindDown(msgspec.Struct):
     groups: list[Group] = []
     undoes: bool = False
+    supersedes: bool = False
     key: str = ""
     revision: int = 0
     grace_until_ms: int = 0

@@ -148,3 +148,45 @@ async def test_restart_and_redrive_never_run_a_cleanup_after_the_new_run(job: Pa
     assert await job.drain(to or "t") == [0]
     await job.export_and_import("t")
     assert await job.skipped("t") == await job.skipped("t", restart=True) == ["job_restarted"]
+
+
+@pytest.mark.parametrize("to", [None, "elsewhere"])
+@pytest.mark.parametrize("dies_first", [True, False])
+async def test_redrive_skips_the_dead_cleanup_of_a_grandchild_after_a_restart(
+    job: Parent, dies_first: bool, to: str | None
+) -> None:
+    await job.start()
+    await job.hold("refund")
+    await job.children(1)
+    await (await job.take("c")).await_children(1, topic="other")
+    grandchild = await job.take("other")
+    await grandchild.hold("release")
+    await grandchild.send("nack")
+    await job.send("bury")
+    release = await job.take("other")
+    if dies_first:
+        await release.send("bury")
+        assert await job.drain() == ["refund"]
+        await job.advance(2 * MINUTE_MS)
+        await job.export_and_import("other", "c", "t")
+    assert await job.skipped("t", restart=True, to=to) == []
+    if not dies_first:
+        await job.export_and_import("t")
+        await release.send("bury")
+    await job.advance(1_000)
+    assert await job.skipped("other") == ["job_restarted"]
+    assert 0 in await job.drain(to or "t")
+
+
+async def test_redrive_skips_the_dead_child_of_a_cleanup_after_a_restart(job: Parent) -> None:
+    await job.start()
+    await job.hold("refund")
+    await job.send("bury")
+    refund = await job.take("t")
+    await refund.children(1)
+    assert await job.skipped("t", restart=True) == []
+    await job.run_children(fails=True)
+    await refund.children(1)
+    await refund.send("bury")
+    assert await job.drain() == [0]
+    assert await job.skipped("c") == ["parent_undone"]
