@@ -12,7 +12,8 @@
 -- Complexity: O(s log m) with s steps that have children, at most 1000, and m messages of the topic
 -- Retry: always safe
 --- @use lib/memory, queue/lib/delivery/waiting_consumers, queue/lib/jobs/batches, queue/lib/jobs/chain, queue/lib/jobs/wind_down
---- @use queue/lib/steps/child_checks, queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/record
+--- @use queue/lib/steps/child_checks, queue/lib/steps/children, queue/lib/storage/message, queue/lib/storage/queue
+--- @use queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -49,6 +50,7 @@ local function end_wind_down()
     keep_for_dead_descendants(queue, id)
   end
   advance_chain(queue, "", id)
+  forget_key_holder(queue, id, wind_down.key or "")
   release_key_slot(queue, wind_down.key or "")
   count_if_settled(queue, id)
   check_children_of(queue, { children = open_checks(wind_down) })

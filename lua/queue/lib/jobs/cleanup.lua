@@ -49,6 +49,7 @@ local function end_saga_run(queue, id, job, cause, key)
   end
   if releases and wind_down and not wind_down.key and key ~= "" then
     wind_down.key = key
+    redis.call("HSET", queue.messages, key_holder_field .. key, id)
     save_wind_down(queue, id, wind_down)
     return true
   end

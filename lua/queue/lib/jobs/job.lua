@@ -49,7 +49,7 @@ local function start_followers(queue, id, how, key, job)
     advance_chain(queue, id, job.cleanup_of)
     count_if_settled(queue, job.cleanup_of)
   end
-  if job.children and key ~= "" then -- rare
+  if job.children and key ~= "" and not keeps_slot then -- rare
     forget_key_holder(queue, id, key)
   end
   if must_count then
