@@ -62,8 +62,12 @@ local function add_entries(journal, section, entries)
   if section == signal_section then
     unit, count_max = "signals", signals_max
   end
-  if journal.full[unit] + #entries_in(journal.last, section) + #entries > count_max then
-    return { JOURNAL_FULL, unit, count_max }
+  local room = count_max - journal.full[unit] - #entries
+  -- A page has fewer entries than bytes, so they are counted only near the limit.
+  if #journal.last > room then -- rare
+    if #entries_in(journal.last, section) > room then
+      return { JOURNAL_FULL, unit, count_max }
+    end
   end
   return append_text(journal, table.concat(entries))
 end
