@@ -24,8 +24,12 @@ def test_search_shows_calls_in_all_states_and_acts_only_on_selected_matches(page
     expect(page.get_by_role("status")).to_have_text("Searched 3 messages, found 2.")
     expect(page.get_by_role("row").filter(has_text="fulfil(4711, express=True)")).to_contain_text("Done")
     expect(page.get_by_role("row").filter(has_text=f'mail("<b>Zoë/%", {BIG})')).to_contain_text("Dead letter")
+    page.get_by_label("Search in").select_option("done")
+    search(page, '"express":true')
+    expect(page.get_by_role("status")).to_contain_text("found 1.")
     page.get_by_label("Search in").select_option("dead")
     search(page, "<b>zoë/%")
+    expect(page.get_by_role("row").filter(has_text="Dead letter")).to_be_visible()
     expect(page.get_by_role("status")).to_contain_text("found 1.")
     expect(page.locator("pre")).to_have_count(0)  # large payloads are rendered only when they are opened
     page.set_viewport_size({"width": 375, "height": 800})
