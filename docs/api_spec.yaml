@@ -13288,8 +13288,8 @@ components:
           minimum: 0
           maximum: 4294967296
           format: int64
-          description: 'Failed attempts. A run that was suspended, postponed or cancelled is neither done nor failed. Default:
-            `0`.'
+          description: 'Failed attempts, including runs that were suspended for the backoff of a step that failed in them.
+            Any other run that was suspended, postponed or cancelled is neither done nor failed. Default: `0`.'
         run_times:
           type: array
           items:

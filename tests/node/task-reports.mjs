@@ -32,6 +32,33 @@ test("a worker that stops has reported its runs by task", async (t) => {
   );
 });
 
+test("a run that is suspended for the backoff of its failed steps counts as one failure", async (t) => {
+  const { sp } = client(t);
+  const topic = sp.topic("backoffs");
+  const fail = () => Promise.reject(new Error("the carrier is down"));
+  const step = (name, work, backoffMs = 3_600_000) => currentJob().retrying({ backoffMs }).step(name, work);
+  let calls = 0;
+  const functions = {
+    single: () => step("ship", fail),
+    nested: () => step("ship", () => currentJob().step("label", String).then(fail)),
+    woken: () => Promise.all([step("a", fail), step("b", fail), currentJob().waitFor("paid")]),
+    recovered: async () => {
+      await step("ship", () => calls++ || fail(), 1);
+      await currentJob().sleep("nap", 3_600_000);
+    },
+  };
+  for (const task of Object.keys(functions)) await topic.publish({ task, args: [] }, { id: task });
+  const worker = sp.tasks("backoffs").worker(functions);
+  const areSuspended = async () => (await topic.counts()).delayed === 4;
+  await until(areSuspended);
+  await sp.context.transport.post("/queue/signal", { topic: "backoffs", id: "woken", name: "paid" });
+  await until(areSuspended);
+  await worker.stop();
+  const rows = (await sp.context.transport.get("/tasks", { topic: "backoffs" })).tasks;
+  const failures = Object.fromEntries(rows.map(({ task, failed }) => [task, failed]));
+  assert.deepEqual(failures, { single: 1, nested: 1, woken: 1, recovered: 0 });
+});
+
 test("the field `task` of a message that is no job is not reported", async (t) => {
   const [{ sp }, handled] = [client(t), gate()];
   await sp.topic("to-do").publish({ task: "call the doctor", user: 7 });

@@ -105,7 +105,9 @@ def run_with_retries(journal: Journal, step: Activity, policy: RetryPolicy, step
             if delay_s is None or not is_open(stored):
                 break
             free_locals(error)
+            journal.run.steps_in_backoff.add(step.name)
             yield from journal.back_off(step, delay_s, is_long=delay_s >= LONG_BACKOFF_S)
+            journal.run.steps_in_backoff.discard(step.name)
     if error is None or stored is None:
         return (yield from journal.store(step, step_call.function, result))
     return (yield from journal.conclude(step, lambda: _outcome_after(error, stored, step_call)))

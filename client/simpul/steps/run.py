@@ -70,6 +70,8 @@ class Run:
         self.client = client
         self.patience_s = patience_s(visibility_s)
         self.pitfalls = Pitfalls(attempt)
+        self.steps_in_backoff: set[str] = set()
+        """The steps that have failed in this run and await their next attempt. A suspension then counts as failed."""
         self._began_at = steady_s()
         self._lock = threading.Lock()
         self.waiters = Waiters()

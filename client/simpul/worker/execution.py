@@ -72,7 +72,7 @@ def _run(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
                 _keep_context(attempt)
             if not isinstance(error, (AlreadyDone, Suspended)):  # a hook may sleep, too
                 raise
-            _on_early_end(attempt, error)
+            _on_early_end(job._run, error)
             result = None
         _conclude(job)
     return result
@@ -93,7 +93,7 @@ def _call(worker: RegisteredWorker, job: RunningJob) -> bytes | None:
                 run_flow(run.client, raise_caught_cancel(run, is_async=False))
             return encode_result(result)
     except* Suspended as suspension:
-        _on_early_end(run.attempt, suspension)
+        _on_early_end(run, suspension)
     return None
 
 
@@ -142,7 +142,7 @@ async def _run_async(worker: RegisteredWorker, attempt: Attempt) -> bytes | None
                 _keep_context(attempt)
             if not isinstance(error, (AlreadyDone, Suspended)):  # a hook may sleep, too
                 raise
-            _on_early_end(attempt, error)
+            _on_early_end(job._run, error)
             result = None
         _conclude(job)
     return result
@@ -163,7 +163,7 @@ async def _call_async(worker: RegisteredWorker, job: RunningJob) -> bytes | None
                 await run_flow_async(run.client, raise_caught_cancel(run, is_async=True))
             return encode_result(result)
     except* Suspended as suspension:  # a task group wraps it
-        _on_early_end(run.attempt, suspension)
+        _on_early_end(run, suspension)
     return None
 
 
@@ -192,11 +192,12 @@ def _keep_context(attempt: Attempt) -> None:
     attempt.message._job_context = copy_context()
 
 
-def _on_early_end(attempt: Attempt, reason: BaseException) -> None:
+def _on_early_end(run: Run, reason: BaseException) -> None:
+    attempt = run.attempt
     if isinstance(reason, AlreadyDone):
         in_job_context(attempt.message, lambda: _log.info("%s needs no work: %s", attempt, reason.detail))
     else:
-        attempt.ending = "unfinished"
+        attempt.ending = "backoff" if run.steps_in_backoff else "unfinished"
     free_locals(reason)
 
 

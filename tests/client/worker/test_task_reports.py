@@ -5,6 +5,7 @@ import os
 import subprocess
 import sys
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from simpul import AsyncSimpul, Reject, Retry, Simpul, SimpulError, current_job
@@ -17,7 +18,16 @@ from simpul.worker.task_reports import TaskReports
 from tests.client.worker.running import until, workers_of
 from tests.harness.support import DEADLINE_S, ROOT, NewName, NodeProcess, wait_until
 
-OUTCOMES = {"done": (1, 0, 0), "flaky": (1, 1, 0), "rejected": (0, 1, 1), "postponed": (0, 0, 0), "asleep": (0, 0, 0)}
+OUTCOMES = {
+    "done": (1, 0, 0),
+    "flaky": (1, 1, 0),
+    "rejected": (0, 1, 1),
+    "postponed": (0, 0, 0),
+    "asleep": (0, 0, 0),
+    "backoff": (0, 1, 0),
+    "nested backoff": (0, 1, 0),
+    "recovered": (0, 0, 0),
+}
 """Done, failed and dead, after one job of each task."""
 
 
@@ -39,7 +49,14 @@ def act(task: str) -> None:
         raise Reject
     if task == "postponed":
         raise Retry(3600, count_attempt=False)
-    if task == "asleep":
+    carrier = Mock(side_effect=[OSError("the carrier is down"), None])
+    if task == "backoff":
+        job.retrying(backoff=3600).step("ship", carrier)
+    if task == "nested backoff":
+        job.retrying(backoff=3600).step("ship", lambda: carrier(job.step("label", int)))
+    if task == "recovered":
+        job.retrying(backoff=0).step("ship", carrier)
+    if task in ("asleep", "recovered"):
         job.sleep("nap", 3600)
 
 
@@ -65,6 +82,28 @@ async def test_stopped_worker_has_reported_each_outcome(sp: Simpul, nodes: list[
         await until(lambda: is_idle(sp, topic) and is_idle(sp, plain.name), "all jobs to run")
     assert [table(node, topic) for node in nodes] == [OUTCOMES] * len(nodes)
     assert table(nodes[0], plain.name) == {"": (1, 1, 1)}
+
+
+async def test_backoffs_beside_a_wait_count_once_and_not_again_when_a_signal_wakes_the_job(
+    asp: AsyncSimpul, sp: Simpul, nodes: list[NodeProcess], name: NewName
+) -> None:
+    topic = name()
+
+    async def fail() -> None:
+        raise OSError("the carrier is down")
+
+    @asp.task(topic, name="ship")
+    async def ship() -> None:
+        job = current_job()
+        steps = job.retrying(backoff=3600)
+        await asyncio.gather(steps.astep("a", fail), steps.astep("b", fail), job.await_signal("paid"))
+
+    job = await ship.enqueue()
+    async with workers_of(asp):
+        await until(lambda: is_idle(sp, topic), "the first run")
+        await job.signal("paid")
+        await until(lambda: is_idle(sp, topic), "the second run")
+    assert table(nodes[0], topic) == {"ship": (0, 1, 0)}
 
 
 @pytest.mark.slow

@@ -216,7 +216,9 @@ export class Dispatcher {
   private settle(delivery: Delivery, report: () => void): void {
     delivery.forgetRun();
     if (!this.finish(delivery)) return;
-    const postponeMs = delivery.suspension?.postponeMs;
+    const { postponeMs, isBackoff, error } = delivery.suspension ?? {};
+    // A suspension with an error is counted when it is settled.
+    if (isBackoff && !error) this.reports.addOutcome(delivery.message, "failed");
     if (delivery.suspension && !postponeMs) return this.leases.delete(delivery);
     const end = postponeMs ? () => void this.settler.postpone(delivery, postponeMs) : report;
     const progress = delivery.flushProgress();

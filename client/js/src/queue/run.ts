@@ -59,6 +59,8 @@ export interface Suspension {
   postponeMs?: number;
   /** Becomes the job's last error, and the run counts as failed. */
   error?: Error;
+  /** Whether a step has failed in this run and awaits its next attempt. The run then counts as failed, too. */
+  isBackoff?: boolean;
 }
 
 /** The handler, or the hooks around it, while the run waits for it. */
@@ -74,6 +76,8 @@ export class Run {
   /** Whether it has stopped waiting for a step that may still be running. */
   hasAbandonedSteps = false;
   isOver = false;
+  /** How many steps have failed in this run and await their next attempt. */
+  stepsInBackoff = 0;
   /** Set by its first step. */
   pitfalls: Pitfalls | undefined;
   readonly order = new StepOrder();
@@ -147,7 +151,7 @@ export class Run {
   /** Ends the run as if the function had returned. */
   suspend(suspension: Suspension): void {
     if (this.suspension || this.isOver) return;
-    this.suspension = suspension;
+    this.suspension = { ...suspension, isBackoff: this.stepsInBackoff > 0 };
     const detail = `${this.owner.label} ${suspension.postponeMs ? "is postponed" : "sleeps or waits"}.`;
     this.owner.interrupt(new SimpulError("job_suspended", detail, "Stop its work."));
     if (this.handlerScope) this.phases.get(this.handlerScope)?.resolve(undefined);

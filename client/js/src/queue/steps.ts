@@ -176,12 +176,14 @@ export class Steps {
       const step = await this.execute(scope, work, policy, attempt);
       if (isConcluded(step)) return step;
       const { delayMs = 0 } = step;
+      run.stepsInBackoff++;
       if (scope.hasNestedSteps) {
         // Only a new run can replay the calls inside the step, whose names this one has used.
         await this.pauseIn(scope, backoff);
         run.suspend({ postponeMs: 1 });
       } else if ((totalMs += delayMs) > SHORT_BACKOFFS_MS) await this.pauseIn(scope, backoff, now() + delayMs);
       else await sleep(delayMs, run.owner.message.signal);
+      run.stepsInBackoff--;
       if (this.isTooLate(scope.parent!, "step", scope.name)) return run.park(scope);
     }
   }

@@ -32,7 +32,8 @@ class TaskRuns(msgspec.Struct, forbid_unknown_fields=True):
     done: Annotated[int, Meta(ge=0, le=_COUNT_MAX)] = 0
     """Runs that completed their job."""
     failed: Annotated[int, Meta(ge=0, le=_COUNT_MAX)] = 0
-    """Failed attempts. A run that was suspended, postponed or cancelled is neither done nor failed."""
+    """Failed attempts, including runs that were suspended for the backoff of a step that failed in them. Any other run
+    that was suspended, postponed or cancelled is neither done nor failed."""
     run_times: Annotated[list[RunTimes], Meta(max_length=128)] = []
     """Durations of all runs, in groups."""
 
