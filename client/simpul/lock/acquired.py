@@ -14,7 +14,7 @@ from weakref import WeakSet
 from simpul.lock.blocks import AnyHold
 
 _LOST_MAX = 100
-"""How many lost holds wait for their `release()`, or for its repeat. A program may let all its holds expire."""
+"""How many lost holds wait for their `release()`. A program may let all its holds expire."""
 
 
 class Caller:
@@ -37,23 +37,24 @@ def current_caller(name: str) -> Caller:
 
 class Acquired(Generic[AnyHold]):
     def __init__(self) -> None:
-        self._holds: dict[AnyHold, set[Caller | str]] = {}
-        """The latest last, with their callers and the names of those."""
+        self._holds: dict[AnyHold, set[str]] = {}
+        """The latest last, with the names of their callers."""
         self._without_hold: WeakSet[Caller] = WeakSet()
         """Callers whose last `acquire()` has given them no hold."""
 
     def ask(self, caller: Caller) -> None:
         self._without_hold.add(caller)
-        ended = [held for held in [*self._holds] if not held.left]
-        lost = [held for held in ended if not held._is_released or held._may_repeat_release]
-        for held in ended:
-            is_superseded = held._is_released and caller in self._holds.get(held, ())
-            if is_superseded or held._is_of_parent or held not in lost[-_LOST_MAX:]:
+        lost = [held for held in self._unreleased() if not held.left]
+        for held in [*self._holds]:
+            if held._is_of_parent or held in lost[:-_LOST_MAX]:
                 self._holds.pop(held, None)
 
     def add(self, held: AnyHold, caller: Caller, runner: str) -> None:
         """`runner`: the name of the task that did the work for the caller."""
-        self._holds[held] = {caller, caller.name, runner}
+        for earlier in [*self._holds]:
+            if earlier._is_released:  # kept until now, because its release may need a repeat
+                self._holds.pop(earlier, None)
+        self._holds[held] = {caller.name, runner}
         self._without_hold.discard(caller)
 
     def to_release(self, caller: Caller, runner: str, *, has_blocks: bool) -> AnyHold | None:
@@ -65,9 +66,9 @@ class Acquired(Generic[AnyHold]):
         if caller in self._without_hold:
             self._without_hold.discard(caller)
             return None
-        for held, callers in reversed([*self._holds.items()]):
-            if held._may_repeat_release and (caller in callers or not holds):
-                return held
+        if not holds:
+            # Beside another hold, a repeat could take the place of its only release, and leave it renewed forever.
+            return next((held for held in reversed([*self._holds]) if held._may_repeat_release), None)
         # This may be the release of a lost hold. If it is not, that one is still to come, and ends the current hold.
         lost = next((held for held in holds if not held.left), None)
         return lost or (holds[0] if len(holds) == 1 and not has_blocks else None)

@@ -10,7 +10,7 @@ from typing import Any
 from unittest import mock
 
 import pytest
-from simpul import AsyncSimpul, LockLost, NoAnswer, Simpul, SimpulError, redis_lock
+from simpul import AsyncSimpul, LockHeld, LockLost, NoAnswer, Simpul, SimpulError, redis_lock
 from simpul.common import clock
 from simpul.transport.call import Call, Reply
 
@@ -181,14 +181,43 @@ def test_second_release_after_an_unknown_outcome_ends_only_the_inner_hold(
     assert not lock.locked()
 
 
-def test_second_release_after_an_unknown_outcome_leaves_the_hold_of_another_thread(sp: Simpul, name: Name) -> None:
+def test_earlier_unknown_outcome_does_not_swallow_the_release_for_another_thread(sp: Simpul, name: Name) -> None:
     lock = sp.lock(name())
-    lock.acquire()
+    first = lock.acquire()
     release_without_response(sp, lock.release, is_executed=True)
     with ThreadPoolExecutor() as threads:
-        successor = threads.submit(lock.acquire).result()
+        threads.submit(lock.acquire).result()
     lock.release()
-    successor.release()
+    assert not lock.locked()
+    with lock:
+        first.release()
+        assert lock.locked()
+
+
+def test_release_is_repeated_although_another_thread_asked_for_the_lock_meanwhile(sp: Simpul, name: Name) -> None:
+    lock, call = sp.lock(name(), wait=0), sp._call
+
+    def lose_release(request: Call, **options: Any) -> Reply:
+        if request.path != "/lock/release":
+            return call(request, **options)
+        with ThreadPoolExecutor() as threads:
+            assert isinstance(threads.submit(lock.acquire).exception(), LockHeld)
+        raise NoAnswer
+
+    lock.acquire()
+    with mock.patch.object(sp, "_call", lose_release):
+        lock.release()
+    lock.release()
+    assert not lock.locked()
+
+
+def test_nested_releases_free_the_lock_after_an_unknown_outcome_of_the_inner_one(sp: Simpul, name: Name) -> None:
+    lock = sp.lock(name(), reentrant=True)
+    lock.acquire()
+    lock.acquire()
+    release_without_response(sp, lock.release, is_executed=True)
+    lock.release()
+    assert not lock.locked()
 
 
 def test_reentrant_release_is_not_repeated_once_nodes_may_have_forgotten_its_id(
