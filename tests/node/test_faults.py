@@ -8,6 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from tests.client.transport.scripted_server import response
+from tests.client.transport.test_async_connections import require_address
 from tests.cluster.raft_cluster import kill
 from tests.harness.leases import expire_deliveries
 from tests.harness.support import (
@@ -348,6 +349,8 @@ def play_in_all_clients(scenario: Callable[[Stage], None], nodes: list[NodeProce
 @pytest.mark.slow
 @pytest.mark.parametrize("scenario", SCENARIOS)
 def test_with_three_nodes(scenario: Callable[[Stage], None], world) -> None:
+    if scenario is the_next_address_of_a_host_name_is_used_if_the_first_hangs_or_is_unavailable:
+        require_address("127.0.0.3")
     nodes, redis = world
     for node in nodes:
         if node.process.poll() is not None:

@@ -4,7 +4,7 @@ import dns from "node:dns";
 import { once } from "node:events";
 import http from "node:http";
 import https from "node:https";
-import { createServer } from "node:net";
+import { createServer, setDefaultAutoSelectFamily } from "node:net";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { inspect } from "node:util";
@@ -95,7 +95,12 @@ test("a program that intercepts node:http uses the next address of a host name a
   const { address, requests } = await mockNode(t, () => [503, UNAVAILABLE]);
   const port = Number(address.split(":")[1]);
   const healthy = http.createServer((_, response) => response.end('{"version":7}'));
-  await once(healthy.listen(port, "127.0.0.2"), "listening");
+  try {
+    await once(healthy.listen(port, "127.0.0.2"), "listening");
+  } catch (error) {
+    if (error.code !== "EADDRNOTAVAIL") throw error;
+    return t.skip("this machine does not have the address 127.0.0.2");
+  }
   t.after(() => healthy.close());
   const resolved = ["127.0.0.1", "127.0.0.2"].map((ip) => ({ address: ip, family: 4 }));
   t.mock.method(dns, "lookup", (_name, _options, callback) => process.nextTick(callback, null, resolved));
@@ -103,6 +108,26 @@ test("a program that intercepts node:http uses the next address of a host name a
   assert.equal(await client(t, { urls: `localhost:${port}` }).sp.cache.put("a", 1), 7);
   assert.equal(requests.length, 1);
 });
+
+for (const transport of ["sockets", "node:http"]) {
+  test(`without family autoselection, a 503 does not strand ${transport} at an unreachable address`, async (t) => {
+    const refusals = [[503, UNAVAILABLE]];
+    const { address } = await mockNode(t, () => refusals.pop() ?? [200, { version: 7 }]);
+    const resolved = [
+      { address: "127.0.0.1", family: 4 },
+      { address: "::1", family: 6 },
+    ];
+    t.mock.method(dns, "lookup", (_name, { all }, callback) =>
+      setImmediate(callback, null, all ? resolved : "127.0.0.1", 4),
+    );
+    if (transport === "node:http") t.mock.method(http, "request");
+    setDefaultAutoSelectFamily(false);
+    t.after(() => setDefaultAutoSelectFamily(true));
+    const { sp } = client(t, { urls: `localhost:${address.split(":")[1]}` });
+    assert.equal(await sp.cache.put("a", 1), 7);
+    assert.equal(dns.lookup.mock.callCount(), 3);
+  });
+}
 
 test("time in the queue does not count while responses arrive", async (t) => {
   const { now } = internals("clock");

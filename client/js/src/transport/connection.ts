@@ -37,12 +37,18 @@ export interface ResponseListener {
 export interface Connection {
   /** Whether it can carry another request. */
   readonly isOpen: boolean;
-  /** The IP address that has accepted it. */
+  /** The IP address that has accepted it, or until then the first one that is tried. */
   readonly address: string | undefined;
   /** Sends a POST, or a GET if the body is empty. */
   send(path: string, headers: RequestHeaders, body: string, listener: ResponseListener): void;
   /** The listener is not called afterwards. */
   destroy(): void;
+}
+
+/** Without `autoSelectFamily`, a socket tries only one address. So one that cannot be reached must be known, too. */
+export function trackAddress(socket: net.Socket, connection: { address: string | undefined }): void {
+  socket.once("lookup", (_error, address: string | undefined) => (connection.address = address));
+  socket.once("connect", () => (connection.address = socket.remoteAddress));
 }
 
 /** Writes requests directly to a socket, which takes less than half the CPU time of `node:http`. */
@@ -71,7 +77,7 @@ export class SocketConnection implements Connection {
     const servername = net.isIP(host) ? undefined : host;
     this.#socket = isSecure ? tls.connect({ ...options, ca, servername }) : net.connect(options);
     this.#socket.setNoDelay().setKeepAlive(true, 1_000);
-    this.#socket.once("connect", () => (this.address = this.#socket.remoteAddress));
+    trackAddress(this.#socket, this);
     this.#socket.once(isSecure ? "secureConnect" : "connect", () => {
       this.#socket.unref(); // only now, because a host with several addresses gets a new handle for each
       this.#isConnected = true;

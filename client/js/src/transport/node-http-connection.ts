@@ -6,7 +6,7 @@
 import http from "node:http";
 import https from "node:https";
 
-import type { Connection, Endpoint, ResponseListener } from "./connection";
+import { type Connection, type Endpoint, type ResponseListener, trackAddress } from "./connection";
 import type { RequestHeaders } from "./headers";
 
 /** Whether `request` was replaced. That may have happened before this module was loaded, so its source is examined. */
@@ -37,7 +37,7 @@ export class NodeHttpConnection implements Connection {
     const onError = (error: Error) => this.isOpen && listener.onError(error);
     request.on("error", onError).on("socket", (socket) => {
       const event = url.protocol === "https:" ? "secureConnect" : "connect";
-      if (socket.connecting) socket.once("connect", () => (this.address = socket.remoteAddress));
+      if (socket.connecting) trackAddress(socket, this);
       if (socket.connecting) socket.once(event, () => listener.onSent());
       else listener.onSent();
     });
