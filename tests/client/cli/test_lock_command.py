@@ -1,6 +1,7 @@
 """`simpul lock` behind wrapper scripts and supervisors, and beside `flock`."""
 
 import os
+import pty
 import shutil
 import signal
 import subprocess
@@ -81,6 +82,25 @@ def test_lock_is_held_until_the_service_of_a_stopped_wrapper_has_ended(sp, name,
         wait_until(lambda: process.poll() is not None or number.name in read_now(process.stdout), "the signal")
         assert_held_until_service_ends(sp.lock(lock), process, service)
         assert process.returncode == code
+
+
+@pytest.mark.parametrize("prompt", ["true", "read line"], ids=["terminal kept", "terminal lent"])
+def test_lock_is_held_until_the_service_has_ended_after_a_trapped_ctrl_c(sp, name, prompt):
+    lock = name()
+    script = f"{prompt}; trap 'exit 130' INT; ./service & wait"
+    terminal, device = pty.openpty()
+    # A session leader gets the first terminal that it opens.
+    on_terminal = "setsid", "sh", "-c", f'exec "$0" "$@" < {os.ttyname(device)}', PROGRAM
+    with (
+        open(terminal, "wb", buffering=0) as keyboard,
+        open(device),
+        running("lock", lock, "--", "sh", "-c", script, program=on_terminal) as process,
+    ):
+        keyboard.write(b"yes\n")
+        service, _ = pids(process, 2)
+        keyboard.write(b"\x03")
+        assert_held_until_service_ends(sp.lock(lock), process, service)
+        assert process.returncode == 130
 
 
 def test_lock_is_held_until_the_service_of_a_killed_wrapper_has_ended(sp, name):
