@@ -51,10 +51,8 @@ export class StepFailed extends SimpulError {
 
 /** A job has ended without a result: a child, or one whose `result()` was awaited. */
 export class JobFailed extends SimpulError {
-  /** "SimpulError" if `result()` has thrown it. */
+  /** "SimpulError" if `result()` has thrown it. Only a child's failure, uncaught, ends a job at once. */
   override readonly name: "JobFailed";
-  /** Whether it is a child's failure in the journal. Uncaught, that makes the parent a dead letter at once. */
-  readonly isStored: boolean;
 
   constructor(
     readonly topic: string,
@@ -71,7 +69,6 @@ export class JobFailed extends SimpulError {
     super("job_failed", ofResult?.detail ?? detail, ofResult?.action ?? "", ofResult?.fields ?? { reason, error });
     // The declared type stays narrow, because programs may tell the errors of `child` apart by it.
     this.name = (ofResult ? "SimpulError" : "JobFailed") as "JobFailed";
-    this.isStored = !ofResult;
   }
 }
 
@@ -113,7 +110,7 @@ export function storedFailureIn(error: unknown): StepFailed | JobFailed | undefi
   const { errors } = Object(error) as Partial<AggregateError>;
   const members: unknown[] = Array.isArray(errors) ? errors : [error];
   const failures = members.filter((member) => member instanceof StepFailed || member instanceof JobFailed);
-  return failures.find((failure) => !("isStored" in failure) || failure.isStored);
+  return failures.find((failure: Error) => failure.name !== "SimpulError"); // that of `result()` is not stored
 }
 
 export function isStoreFull(error: unknown): error is SimpulError {
