@@ -113,7 +113,7 @@ def test_traceback_of_a_step_begins_at_the_error_without_client_frames(page: Pag
     expect(original).to_contain_text("simpul/steps")
 
 
-def test_exception_groups_cut_tracebacks_and_other_languages_begin_at_the_error(page: Page) -> None:
+def test_grouped_cut_quoting_and_javascript_tracebacks_begin_at_the_error(page: Page) -> None:
     def shown(text: str) -> str:
         return str(page.evaluate("async text => (await import('/console/traceback.js')).errorFirst(text)", text))
 
@@ -127,3 +127,9 @@ def test_exception_groups_cut_tracebacks_and_other_languages_begin_at_the_error(
     assert shown(f"ne 7, in cut\n{frame}OSError: two\nlines") == f"OSError: two\nlines\n{frame}"
     stack = "Error: down\n    at ship (/app/shop.js:1:1)\n"
     assert shown(stack + "    at run (/app/node_modules/simpul/dist/run.js:1:1)") == stack
+    title = "Traceback (most recent call last):\n"
+    for quoted in (f"{title}{frame}KeyError: 1\n", "  +------------+\n  | a table    |\n"):
+        error = f"Error: the command failed\n{quoted}"
+        assert shown(title + frame + error) == error + frame
+        assert shown(error) == error
+        assert shown(error + stack) == error + stack

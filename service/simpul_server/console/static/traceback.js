@@ -5,11 +5,13 @@ import { Whole } from "./parts.js";
 
 const PYTHON_TITLE = /^(Exception Group )?Traceback \(most recent call last\):\n/;
 const PYTHON_FRAME = /^ {2}File ".*\n(?:(?: {4}| {2}\[Previous line).*\n)*/gm;
+const PYTHON_STACK = new RegExp(`(?:${PYTHON_FRAME.source})+`, "m");
+const JAVASCRIPT_FRAME = /^ {4}at .*:\d+\)?$/m;
 const CAUSE = "The above exception was the direct cause of the following exception:";
 const CONTEXT = "During handling of the above exception, another exception occurred:";
 const PYTHON_LINK = new RegExp(`\n(${CAUSE}|${CONTEXT})\n\n`);
 const LINK_TITLES = new Map([[CAUSE, "\nCaused by: "], [CONTEXT, "\nWhile handling: "]]);
-const GROUP_DIVIDER = /^ +\+[-+]{10,}.*\n/m;
+const GROUP_DIVIDER = /^ +(?:\+-)?\+-{16}(?: \S+ |-{4})-{16}\n/m;
 const GROUP_MARGIN = /^ +[|+] ?/gm;
 const OWN_FRAME = /^ +(File|at) .*\/(((site|dist)-packages|node_modules|client)\/simpul|client\/js\/dist)\//;
 
@@ -17,10 +19,12 @@ const isUsersFrame = (frame) => !OWN_FRAME.test(frame.replaceAll("\\", "/"));
 
 /** One Python exception: its text, then its frames from the innermost. */
 function reversedException(text) {
-  const frames = [...text.matchAll(PYTHON_FRAME)];
-  if (!frames.length) return text.replace(PYTHON_TITLE, "");
-  const error = text.slice(frames.at(-1).index + frames.at(-1)[0].length);
-  const shown = frames.map(([frame]) => frame.replace(/^ +[~^]+\n/gm, "")).filter(isUsersFrame);
+  const body = text.replace(PYTHON_TITLE, "");
+  const stack = PYTHON_STACK.exec(body);
+  // Frames behind another title belong to a traceback that the error quotes.
+  if (!stack || body.slice(0, stack.index).includes("Traceback (")) return body;
+  const error = body.slice(stack.index + stack[0].length);
+  const shown = stack[0].match(PYTHON_FRAME).map((frame) => frame.replace(/^ +[~^]+\n/gm, "")).filter(isUsersFrame);
   return error + shown.toReversed().join("");
 }
 
@@ -32,11 +36,12 @@ function reversedChain(text) {
 /** Only Python prints the error last. The text of other languages keeps its order. */
 export function errorFirst(traceback) {
   const text = `${traceback.trimEnd()}\n`;
+  if (JAVASCRIPT_FRAME.test(text) && !PYTHON_TITLE.test(text)) return text.split("\n").filter(isUsersFrame).join("\n");
   if (GROUP_DIVIDER.test(text)) {
     const members = text.split(GROUP_DIVIDER).filter(Boolean);
     return members.map((member) => reversedChain(member.replace(GROUP_MARGIN, ""))).join("\n");
   }
-  return text.match(PYTHON_FRAME) ? reversedChain(text) : text.split("\n").filter(isUsersFrame).join("\n");
+  return reversedChain(text);
 }
 
 export const Traceback = ({ text }) => html`<pre class="json" tabindex="0"><${Whole}>${errorFirst(text)}<//></pre>
