@@ -2,7 +2,7 @@
 
 import { html, useEffect, useState } from "./vendor/htm-preact.js";
 import { get } from "./api.js";
-import { Problem, Whole, count, plural } from "./parts.js";
+import { Problem, Whole, count, lacksScope, plural } from "./parts.js";
 
 const KEYS_AT_ONCE = 100;
 // Each page scans about 1,000 keys of Redis, and may have no match.
@@ -33,6 +33,7 @@ function KeyList({ prefix, onPrefix, onKey }) {
       (refusal) => setScan({ ...scan, error: refusal }),
     );
   }, [scan]);
+  if (lacksScope(error)) return html`<p class="quiet">Enter a prefix that your API key may read, with its scope cache:read.</p>`;
   const shown = keys.slice(0, wanted);
   const hasMore = !isDone || shown.length < keys.length;
   const showMore = () => setScan({ ...START, keys, cursor, wanted: shown.length + KEYS_AT_ONCE });

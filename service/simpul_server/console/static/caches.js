@@ -3,7 +3,7 @@
 import { html, useRef, useState } from "./vendor/htm-preact.js";
 import { getMetrics, post } from "./api.js";
 import { CacheKeys } from "./cache-keys.js";
-import { Action, Json, Problem, count, plural, useLive } from "./parts.js";
+import { Action, Json, Problem, count, lacksScope, plural, useLive } from "./parts.js";
 
 // The node renders all its metrics for each request.
 const METRICS_EVERY_MS = 15_000;
@@ -27,7 +27,7 @@ function figuresOf(metrics) {
 function Statistics() {
   const { value, error } = useLive(getMetrics, [], METRICS_EVERY_MS);
   return html`<section aria-label="This node"><h2>This node, since it started</h2>
-    <${Problem} error=${error} />
+    ${lacksScope(error) ? html`<p class="quiet">These statistics need an API key with the scope cluster:read.</p>` : html`<${Problem} error=${error} />`}
     ${value && html`<dl class="figures">${figuresOf(value).map(([title, figure, note]) => html`
       <div><dt>${title}</dt><dd><strong>${figure}</strong><small>${note}</small></dd></div>`)}</dl>`}</section>`;
 }

@@ -106,6 +106,7 @@ export const Excerpt = ({ children: text }) => (text ? html`<div class="excerpt"
 export const Call = ({ children: text }) => html`<code><${Excerpt}>${text}<//></code>`;
 
 export const needsKey = (error) => ["key_missing", "key_unknown", "key_expired"].includes(error?.code);
+export const lacksScope = (error) => error?.code === "scope_missing";
 
 /** An error, with the text that the node sent. */
 export function Problem({ error }) {

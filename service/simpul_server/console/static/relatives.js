@@ -2,6 +2,7 @@
 
 import { get, nameIn, post } from "./api.js";
 import { failureOf } from "./messages.js";
+import { lacksScope } from "./parts.js";
 import { isOpen } from "./waits.js";
 
 export const CHILDREN_SHOWN = 10;
@@ -13,6 +14,12 @@ export const originOf = (about, { message: { headers = {} } }) =>
   headers["dead-topic"] ? { topic: headers["dead-topic"], subscription: headers["dead-subscription"] } : about;
 
 export const childId = ({ stem }, index) => `${stem}-${index}`;
+
+/** A relative may be in a topic that the API key may not read. That must not hide the states of the others. */
+function noneIfForbidden(error) {
+  if (!lacksScope(error)) throw error;
+  return [];
+}
 
 /** The messages with these ids. Their `state` is that of /queue/find, "gone", or "unfinished" if there are many such. */
 async function readMessages(queue, ids) {
@@ -40,7 +47,7 @@ const byId = (messages) => new Map(messages.map((message) => [message.id, messag
 /** The released cleanups by id. One that is gone may have moved to its `deadLetterTopic`, as the message `movedId`. */
 export async function loadCleanups(queue, cleanups) {
   const ids = cleanups.filter((cleanup) => cleanup.released).map((cleanup) => cleanup.id);
-  const messages = await readMessages(queue, ids.toReversed());
+  const messages = await readMessages(queue, ids.toReversed()).catch(noneIfForbidden);
   const gone = messages.filter(({ state }) => state === "gone");
   if (!gone.length) return byId(messages);
   const { settings } = await get(nameIn("/queue", queue.topic), { subscription: queue.subscription });
@@ -48,7 +55,7 @@ export async function loadCleanups(queue, cleanups) {
   if (!topic) return byId(messages);
   for (const cleanup of gone) cleanup.deadLetterTopic = topic;
   for (const cleanup of gone.slice(0, SINGLE_READS_MAX)) {
-    const { messages: [letter] } = await post("/queue/search", { topic, text: `${cleanup.id}~` });
+    const [letter] = await post("/queue/search", { topic, text: `${cleanup.id}~` }).then((page) => page.messages, noneIfForbidden);
     if (letter) Object.assign(cleanup, failureOf(letter), { state: "dead", movedId: letter.id });
   }
   return byId(messages);
@@ -61,6 +68,6 @@ export async function loadChildren(steps) {
   const wanted = steps.filter((step) => step.children && isOpen(step)).flatMap(firstOf).slice(0, PEEK_MAX);
   const topics = [...new Set(wanted.map((child) => child.topic))];
   const idsIn = (topic) => wanted.filter((child) => child.topic === topic).map((child) => child.id);
-  const lists = await Promise.all(topics.map((topic) => readMessages({ topic }, idsIn(topic))));
+  const lists = await Promise.all(topics.map((topic) => readMessages({ topic }, idsIn(topic)).catch(noneIfForbidden)));
   return byId(lists.flat());
 }
