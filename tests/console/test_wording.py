@@ -52,6 +52,12 @@ def test_topic_with_a_busy_worker_counts_that_worker(page: Page, node: NodeProce
             expect(page.get_by_role("row", name=topic).locator('[data-title="Workers"]')).to_have_text(workers)
 
 
+def test_unlisted_worker_that_prefetches_is_not_called_idle(page: Page) -> None:
+    with changed_response(page, "**/queue/prefetched", consumers=2):
+        open_page(page, "topics", "prefetched")
+        expect(page.get_by_text("Workers: at least 1.")).to_be_visible()
+
+
 def test_smtp_error_with_different_addresses_is_one_row(page: Page, node: NodeProcess) -> None:
     errors = [f"SMTPRecipientsRefused: <{name}@example.com> is unknown" for name in ("ann", "bob", "carol")]
     add_dead_letters(node, "mails", *errors)

@@ -70,13 +70,13 @@ async function loadWorkers(topic) {
 /** The workers of a topic, or of all topics. */
 export const useWorkers = (topic) => useLive(() => loadWorkers(topic), [], WORKERS_EVERY_MS);
 
-/** How many of the `listed` workers a queue has, and how many run its jobs. The API's `consumers` counts only idle requests. */
+/** How many of the `listed` workers a queue has, and how many run its jobs. The API's `consumers` counts only waiting requests. */
 export function workerCountOf(queue, listed) {
   if (!listed) return "–";
   const own = listed.workers.filter(({ topics, subscription }) => topics.includes(queue.topic) && subscription === (queue.subscription ?? null));
   if (listed.isCut) return own.length ? `at least ${count(own.length)}` : "–";
-  // Celery workers and plain consumers are not listed.
-  if (!own.length && queue.consumers) return `${count(queue.consumers)}\u00a0idle`;
+  // Celery workers and plain consumers are not listed. A waiting request may be the prefetch of a busy one.
+  if (!own.length && queue.consumers) return "at least 1";
   if (!own.length) return queue.inflight ? "none idle" : "0";
   const busy = own.filter((worker) => worker.running.some((job) => job.topic === queue.topic));
   return `${count(own.length)}\u00a0(${count(busy.length)}\u00a0busy)`;
