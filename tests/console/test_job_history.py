@@ -76,7 +76,7 @@ def test_each_released_cleanup_shows_its_outcome(page: Page, node: NodeProcess) 
     node.ok("/queue/nack", **deliver(node, "sagas"), error="carrier is down", delay_ms=HOUR_MS)
     open_page(page, "topics", "sagas", "job", "order")
     expect(event(page, "Cleanup job").locator(".state")).to_have_text(list(outcomes.values()))
-    expect(event(page, "Cleanup job notify")).to_contain_text("it succeeded, unless it was cancelled or removed")
+    expect(event(page, "Cleanup job notify")).to_contain_text("It has probably succeeded")
     expect(event(page, "Cleanup job restock")).to_contain_text("no shelf")
 
 

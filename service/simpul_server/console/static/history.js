@@ -87,8 +87,8 @@ function storedCleanupEvent({ name, at_ms, released }, hasEnded) {
 
 /** Nodes store nothing about a message that has ended and is not kept. */
 function explainGoneCleanup({ id, deadLetterTopic: topic }) {
-  const advice = "To see the outcome here, give its task the option “keep”.";
-  if (!topic) return `It has left no dead letter, so it succeeded, unless it was cancelled or removed. ${advice}`;
+  const advice = "To see outcomes here, give its task the option “keep” (“keepMs” in TypeScript), or a longer one.";
+  if (!topic) return `It has probably succeeded, because there is no dead letter. A cleanup that was cancelled or removed looks the same. ${advice}`;
   return html`It is not kept. If it failed, it was <${Link} to=${pathOf({ topic }, "search", id)}>sent to ${topic}<//>. ${advice}`;
 }
 
