@@ -97,18 +97,21 @@ class Driver:
         return not any(event.index > runs[-1].index for event in self._history.find("concluded", name=call["name"]))
 
     def _redrive(self, topic: str, job_id: str, reason: str) -> None:
-        """The event of a restart comes first, because the job may run before the response arrives."""
+        """Follows the advice for a skipped job. The requests block the proxy, so their events precede the next run."""
         self._history.add("dead", id=job_id, reason=reason)
         has_lost_child = re.search("JobFailed.*(cancelled|vanished)", reason)
-        if not (has_lost_child or (job_id in self.pending and self.pending[job_id].restart)):
-            redriven = self._node.ok("/queue/redrive", topic=topic, ids=[job_id])
-            if "skipped" not in redriven:
-                return self._history.add("redriven", id=job_id, restart=False)
-            self._history.add("skipped", id=job_id, reason=redriven["skipped_jobs"][0]["reason"])
-        self._history.add("redriven", id=job_id, restart=True)
-        self._sent_signals = {sent for sent in self._sent_signals if sent[0] != job_id}
-        self._node.ok("/queue/redrive", topic=topic, ids=[job_id], restart=True)
-        return None
+        needs_restart = has_lost_child or (job_id in self.pending and self.pending[job_id].restart)
+        for restart in (True,) if needs_restart else (False, True):
+            response = self._node.ok("/queue/redrive", topic=topic, ids=[job_id], restart=restart)
+            if "skipped" not in response:
+                self._history.add("redriven", id=job_id, restart=restart)
+                if restart:
+                    self._sent_signals = {sent for sent in self._sent_signals if sent[0] != job_id}
+                return
+            skipped_as = response["skipped_jobs"][0]["reason"]
+            self._history.add("skipped", id=job_id, reason=skipped_as)
+        if skipped_as != "cleanup_dead":  # then a later round restarts it, after the redrive of its cleanup
+            self._node.ok("/queue/purge", topic=topic, ids=[job_id])
 
     async def _enqueue(self, job: Job) -> None:
         options: dict[str, Any] = {"coalesce": True} if job.coalesce else {"id": self._ids.get(job.name, job.name)}

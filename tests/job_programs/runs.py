@@ -98,13 +98,27 @@ class Rules:
         return any(fault.index < run.find("settled")[0].index for fault in faults)
 
     def _causes_of_cancel(self, job_id: str) -> list[Event]:
-        """A child is also cancelled with its parent, and when that is restarted or deleted."""
+        """A child is also cancelled with its parent, and when that is restarted, is deleted, or dies in a saga."""
         causes = self._faults("cancel", id=job_id)
         for begin in self._history.find("run", id=job_id)[:1]:
             if begin.job.startswith("child"):
                 causes += self._causes_of_cancel(begin.parent) + self._faults("export_import")
                 causes += self._history.find("redriven", id=begin.parent, restart=True)
+                causes += self._deaths_in_saga(begin.parent)
         return causes
+
+    def _lineage(self, job_id: str | None) -> list[str]:
+        """The ids of the job and its ancestors."""
+        runs = self._history.find("run", id=job_id)
+        return [runs[0].id, *self._lineage(runs[0].parent)] if runs else []
+
+    def _is_in_saga(self, job_id: str) -> bool:
+        lineage = self._lineage(job_id)
+        return any(run.find("registered") for run in self._runs if run.begin.id in lineage)
+
+    def _deaths_in_saga(self, job_id: str) -> list[Event]:
+        runs = [run for run in self._runs if run.begin.id == job_id] if self._is_in_saga(job_id) else []
+        return [death for run in runs for death in run.find("settled", how="bury")]
 
     def _runs_of(self, job: str) -> list[Run]:
         return [run for run in self._runs if run.begin.job == job]

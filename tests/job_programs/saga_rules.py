@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from functools import cached_property
 from typing import NamedTuple
 
-from tests.job_programs.history import Event
+from tests.job_programs.history import Event, job_id_of
 from tests.job_programs.runs import Rules, Run
 
 
@@ -145,18 +145,36 @@ class SagaRules(Rules):
     def children_fail_for_a_reason(self) -> Iterator[str]:
         for event in itertools.chain(self._history.find("outcome"), self._history.find("failure")):
             for outcome in event.value if self._operations[event.name]["op"] == "children" else ():
-                if "reason" in outcome and not self._explains(outcome["id"], outcome["reason"]):
+                if "reason" in outcome and not self._explains(event, outcome["id"], outcome["reason"]):
                     yield f"{event.name} of {self._history.label(event)} has a failure without a cause: {outcome}"
 
-    def _explains(self, child_id: str, reason: str) -> bool:
+    def _explains(self, event: Event, child_id: str, reason: str) -> bool:
         if reason not in ("cancelled", "expired", "vanished", "result_dropped"):
             return any(run.find("settled", how="bury") for run in self._runs if run.begin.id == child_id)
         # Before an import, the parent's topic is deleted, which may cancel its children on the second topic.
-        return reason == "cancelled" and bool(self._faults("cancel", id=child_id) or self._faults("export_import"))
+        causes = self._faults("cancel", id=child_id) + self._faults("export_import")
+        parent_id = job_id_of(event.receipt)
+        causes += [death for death in self._deaths_in_saga(parent_id) if death.index < event.index]
+        return reason == "cancelled" and bool(causes)
 
     def redrives_skip_for_a_reason(self) -> Iterator[str]:
-        causes = {"cleanup_released": "registered", "continued_after_failure": "concluded"}
         for skipped in self._history.find("skipped"):
             run = [run for run in self._runs if run.begin.id == skipped.id and run.begin.index < skipped.index][-1]
-            if not self._of_journal(run, causes[skipped.reason]):
+            if not self._may_be_skipped(run, skipped.reason):
                 yield f"a redrive after {run.label} was skipped as {skipped.reason}"
+
+    def _may_be_skipped(self, run: Run, reason: str) -> bool:
+        parent_id = run.begin.parent
+        match reason:
+            case "cleanup_released":
+                return bool(self._of_journal(run, "registered"))
+            case "continued_after_failure":
+                return bool(self._of_journal(run, "concluded"))
+            case "cleanup_dead":
+                own = [cleanup for cleanup in self._cleanups if cleanup.owner.begin.id == run.begin.id]
+                return any(attempt.find("settled", how="bury") for cleanup in own for attempt in cleanup.runs)
+            case "job_restarted":
+                return bool(self._history.find("redriven", id=parent_id, restart=True))
+            case "parent_undone":
+                return self._is_in_saga(parent_id) and bool(self._causes_of_cancel(run.begin.id))
+        return False
