@@ -25,8 +25,8 @@ from tests.job_programs.scenario import Fault, Scenario, Worker
 from tests.node.package import built
 from tests.upgrade.releases import Release
 
-HANG_S = 60.0
-"""A trial fails after this long without progress."""
+HANG_S = 120.0
+"""A trial fails after this long without progress. After an import, a saga may await a missing child for a minute."""
 _FAIL_FAST_S = 5.0
 """After this long without progress, a trial that has already broken a rule is not continued."""
 _ABOVE_MAXMEMORY_S = 1.0
