@@ -233,3 +233,12 @@ async def test_search_and_describe_yield_to_the_event_loop_between_payloads(
     await node.ask("/queue/peek", topic="t", describe=True)
     await found(node, "fulfil")
     assert events == ["payload", "other request"] * 9
+
+
+async def test_search_for_none_does_not_format_calls_with_another_null_argument(
+    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    await node.ask("/queue/publish", topic="t", data=job(user_id=7, coupon=None))
+    assert await found(node, "coupon=None")
+    monkeypatch.delattr(Call, "text")
+    assert await found(node, "user_id=None") == {}

@@ -56,8 +56,8 @@ class SearchText:
         # Normalizing the payloads instead could take quadratic time.
         texts |= {unicodedata.normalize(form, spelling) for form in ("NFC", "NFD") for spelling in texts}
         self._spellings = {spelling.casefold() for spelling in texts}
-        self._fragments = [list(map(_bare, _ONLY_PRINTED.split(spelling))) for spelling in self._spellings]
-        """For each spelling, what a stored payload must contain if its printed form matches."""
+        self._fragments = [fragments for spelling in self._spellings for fragments in _fragment_lists(spelling)]
+        """If the printed form of a payload matches, its stored form contains all fragments of one of these lists."""
         self._last_words = {_last_word(spelling) for spelling in self._spellings}
         """Most messages lack them, because the last word is the value in `user_id=4712`."""
         self._needs_printing = self._fragments != [[spelling.encode(errors="replace")] for spelling in self._spellings]
@@ -113,6 +113,16 @@ def _stored_texts(stored: Record, message: Message, call: Call | None) -> list[s
         headers = msgspec.json.decode(message.headers).items()
         texts += [value for name, value in headers if name not in _OWN_HEADERS and not _TRACING_HEADER.fullmatch(name)]
     return texts
+
+
+def _fragment_lists(spelling: str) -> list[list[bytes]]:
+    """`user=None` has two lists, because its value may be stored as `None` or as `null`."""
+    fragments = list(map(_bare, _ONLY_PRINTED.split(spelling)))
+    before, none, _ = spelling.partition("none")
+    if not none:
+        return [fragments]
+    name = _bare(_ONLY_PRINTED.split(before)[-1])
+    return [[name + value, *fragments] for value in (b"none", b"null")]
 
 
 def _last_word(spelling: str) -> str:
