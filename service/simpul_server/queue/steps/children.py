@@ -32,6 +32,7 @@ from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 
 CHILDREN = Script("queue.children", needs_memory=True, rank=Rank.ENDING)
+STOP_AWAITING_CLEANUP = Script("queue.stop_awaiting_cleanup")
 REFUSED_CHECK_MS = 10_000
 
 
@@ -121,7 +122,8 @@ async def children(queues: QueueContext, request: ChildrenRequest) -> ChildrenPr
         return ChildrenProgress(step, check_in_ms=0)
     _check_fit(request, stored := step.children, job.key)
 
-    batch = ChildBatch(queues, queues.topics.get(request.topic, request.subscription), job_id, step.name, stored)
+    topic = queues.topics.get(request.topic, request.subscription)
+    batch = ChildBatch(queues, topic, job_id, step.name, stored)
     messages["in_saga"] = 1 if job.in_saga else b""
     refused = await batch.publish(request.offset, len(request.messages), messages) if request.messages else UNSET
     if batch.published >= request.count:  # a run with fewer children cannot send the others, which count as vanished
@@ -140,6 +142,8 @@ async def children(queues: QueueContext, request: ChildrenRequest) -> ChildrenPr
     if not refused and batch.published < stored.count:
         return ChildrenProgress(step, next_offset=batch.published)
     blocked = UNSET if stored.stem == proposed.stem else await batch.find_blocked()
+    if blocked:  # if this job is a cleanup, the key's holder may be waiting for it
+        await queues.scripts.call(STOP_AWAITING_CLEANUP, topic, id=job_id)
     check_in_ms = REFUSED_CHECK_MS if refused else CHILDREN_CHECK_MS_MAX  # queue.suspend chooses an earlier time
     return ChildrenProgress(step, check_in_ms=check_in_ms, refused=refused, blocked=blocked)
 

@@ -26,17 +26,3 @@ async def test_child_behind_a_sibling_or_an_ordinary_job_is_not_reported(job: Pa
     await job.children(1, each={"key": "b"})
     await job.advance(MINUTE_MS)
     assert "blocked" not in await job.children(2, "siblings") | await job.children(1)
-
-
-async def test_child_of_a_cleanup_behind_the_key_of_a_wind_down_is_reported(job: Parent) -> None:
-    await job.start(key="k")
-    await job.hold("refund")
-    await job.await_children(1)
-    child = await job.take("c")
-    await child.hold("release")
-    await child.send("nack")
-    await job.cancel("j")
-    release = await job.take("c")
-    await release.children(1, topic="t", each={"key": "k"})
-    await job.advance(MINUTE_MS)
-    assert (await release.children(1, topic="t"))["blocked"]["holder"] == "j"

@@ -1,0 +1,22 @@
+--- queue.stop_awaiting_cleanup: let a parent go on without a cleanup of its child, because that cleanup may wait for the parent.
+-- Promises: changes nothing for any other message. The later cleanups of the same job still run after this one.
+-- KEYS: fence queue
+-- ARGV:
+--   id: of the cleanup
+-- Replies:
+--   OK: done
+-- Complexity: O(log m) with m messages of the topic
+-- Retry: always safe
+--- @use lib/memory, queue/lib/jobs/batches, queue/lib/storage/queue, queue/lib/storage/record
+local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+if refusal then
+  return refusal
+end
+local job = read_packed(queue.messages, job_field .. ARGV.id)
+if job.is_awaited and job.cleanup_of then
+  job.is_awaited = nil
+  ignore_maxmemory(queue.messages)
+  redis.call("HSET", queue.messages, job_field .. ARGV.id, cmsgpack.pack(job))
+  count_if_settled(queue, job.cleanup_of)
+end
+return { OK }
