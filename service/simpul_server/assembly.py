@@ -336,6 +336,7 @@ def _locks(core: _Core, waiting: Waiting) -> LockContext:
         tokens=authority.fence.tokens,
         forced=authority.forced,
         decisions=core.member.decisions,
+        catch_up=authority.catch_up,
         outcome_keep_ms=core.config.outcome_keep_ms,
     )
 

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 
 from simpul_server.decisions.decide import Decisions
+from simpul_server.decisions.node.catch_up import CatchUp
 from simpul_server.decisions.node.delegation import Delegation
 from simpul_server.decisions.recovery.ended_leases import EndedLeases
 from simpul_server.decisions.recovery.forced_releases import ForcedReleases
@@ -28,6 +29,7 @@ class LockContext:
     tokens: HighestTokens
     forced: ForcedReleases
     decisions: Decisions
+    catch_up: CatchUp
     outcome_keep_ms: int
 
     def is_proven(self, script: Script, locks: Group, owner: bytes) -> bool:

@@ -119,6 +119,7 @@ async def force_release(locks: LockContext, request: ForceReleaseRequest, caller
         ) from error
     if known is None and request.token is not None and not ended and not _is_old(locks, request.token):
         raise _no_such_hold(request)
+    await locks.catch_up.everywhere()  # the holder may ask any node, which must know the reason
     return ForceReleased(resource=request.resource, holds=[EndedHold(*hold) for hold in holds], more=more)
 
 

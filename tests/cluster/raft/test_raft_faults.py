@@ -129,3 +129,14 @@ def test_follower_with_a_slow_disk_grants_a_long_lease_with_one_decision(cluster
     before = decided(leader)["applied_index"]
     response = slow.post("/lock/acquire", {"resource": "r", "owner": "o", "ttl_ms": 600_000})
     assert (response.status, decided(leader)["applied_index"] - before) == (200, 1)
+
+
+@pytest.mark.slow
+@on_virtual_time
+def test_holder_at_a_follower_with_a_slow_disk_gets_the_reason_of_a_forced_release(cluster: TimedCluster) -> None:
+    leader, slow, _ = cluster.leader_and_followers()
+    hold = {"resource": "r", "owner": "o"}
+    assert slow.post("/lock/acquire", hold).status == 200
+    slow.node.machine.disk.slow_us = 200_000
+    assert leader.post("/lock/force-release", {"resource": "r", "reason": "it hangs"}).status == 200
+    assert slow.post("/lock/release", hold).json.get("reason") == "it hangs"

@@ -20,6 +20,7 @@ import pytest
 from simpul_server.api.caller import PRESENT, Caller
 from simpul_server.decisions.leader.hold_batches import batch_items, batch_keys
 from simpul_server.decisions.leader.hold_merge import latest_holds
+from simpul_server.decisions.node.catch_up import CatchUp
 from simpul_server.decisions.node.delegation import Delegation
 from simpul_server.decisions.recovery.announcement import LeaseAnnouncement
 from simpul_server.decisions.recovery.ended_leases import EndedLeases
@@ -224,6 +225,7 @@ class LockNode:
             tokens=self.tokens,
             forced=ForcedReleases(machine, redis.keys, self.leases),
             decisions=decisions,  # type: ignore[arg-type]
+            catch_up=CatchUp(decisions, SimpleNamespace(others=())),  # type: ignore[arg-type]
             outcome_keep_ms=60_000,
         )
         self.watching = Watching(self.scripts, redis.keys, self, partial(state_of, self.locks))
