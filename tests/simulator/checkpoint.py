@@ -18,6 +18,7 @@ class Checkpoint:
         """`cluster` must be serving already."""
         self.cluster = cluster
         self._data = cluster.redis.valkey.copy()
+        self._replication_offset = cluster.redis.valkey.replicas.offset
 
     def run(self, seed: str, body: Callable[[Cluster], Result]) -> Result:
         """Reseed the cluster in a fork and return the result of `body`. Raises ForkFailed."""
@@ -25,6 +26,8 @@ class Checkpoint:
         def resume() -> Result:
             cluster = self.cluster
             cluster.redis.restore(self._data)
+            # The leader remembers the offset, and would take replicas below it for lagging ones.
+            cluster.redis.valkey.replicas.offset = self._replication_offset
             cluster.empty_folder()
             cluster.world.reseed(seed)
             return body(cluster)
