@@ -282,7 +282,14 @@ def stop_large_children(run: Runner) -> None:
     offset = 0
     while offset < len(IDS):
         offset += run.call(
-            "queue.stop_children", "topic", stem="c", topic_name="topic", count=len(IDS), offset=offset
+            "queue.stop_children",
+            "topic",
+            stem="c",
+            topic_name="topic",
+            parent="p",
+            is_concluded=1,
+            count=len(IDS),
+            offset=offset,
         ).fields[0]
     assert run.counted()["ready"] == 0
 

@@ -51,7 +51,7 @@ _REASONS = {
     "lock/holds/claim.py:Claim.may_have_lost_some:boundary:2": "a renewal is due a microsecond later",
     "lock/holds/acquisition.py:Acquisition._wait:boundary:2": "a renewal is due a microsecond later",
     "lock/deadlock/cycles.py:_shortest_way_back:drop:6": "a search in a cycle always returns",
-    "lock/deadlock/detector.py:DeadlockDetector._explore:never:2": "no lock is read again, so none is found",
+    "lock/deadlock/detector.py:DeadlockDetector._end_deadlocks:never:2": "no lock is read again, so none is found",
     "lock/deadlock/detector.py:DeadlockDetector._may_end:boundary:1": "a report is awaited 1 ms longer",
     "lock/deadlock/needs.py:Needs._step:drop:1": "every edge comes from a blocker, so one is always found",
     "lock/deadlock/wait_reporter.py:WaitReporter.stop:drop:2": "the process ends, and its timers with it",
