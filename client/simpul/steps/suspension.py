@@ -38,7 +38,7 @@ class Suspension:
         if self.status is Status.SUSPENDED:
             raise Suspended
         if self.store_error is not None:
-            raise self.store_error
+            raise self.store_error.with_traceback(None)
 
     def until_decided(self) -> Flow[None]:
         """Waits for the response that says whether the delivery continues."""
