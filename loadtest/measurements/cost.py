@@ -10,7 +10,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
-from statistics import median
+from statistics import mean, median
 
 from loadtest.cpu import Cost
 from loadtest.operations import OPERATIONS, Crowd, Operation, costs_in_turns, near_get
@@ -20,6 +20,8 @@ from tests.harness.support import DEADLINE_S, ROOT, RedisServer
 
 STARTS = 5
 COUNTED_WAVES = 20
+COUNTED_NAMES = 8
+"""With the same scripts, the counts for two topics or keys differ by up to 5 %."""
 LONGEST_TIMEOUTS = {"SIMPUL_STORE_WAIT_MS": "60000", "SIMPUL_STORE_TIMEOUT_MS": "60000"}
 """Under callgrind on a busy machine, Redis needs many seconds for a wave of batches, or to compile the scripts."""
 
@@ -94,13 +96,14 @@ def instructions(crowd: Crowd, operation: Operation, name: str) -> float:
 
 def counted(stage: Stage, trees: dict[str, Path]) -> dict[str, list[float]]:
     """By operation: the instructions in each tree."""
-    names = {title: new_name() for title, operation in OPERATIONS.items() if operation is not near_get}
+    titles = [title for title, operation in OPERATIONS.items() if operation is not near_get]
+    names = {title: [new_name() for _ in range(COUNTED_NAMES)] for title in titles}
 
     def count(side: str) -> list[float]:
         with Stage(stage.options) as own:
             redis = own.redis(kind=CountedRedis)
             crowd = Crowd(own, own.node(redis, trees[side], **LONGEST_TIMEOUTS), redis)
-            return [instructions(crowd, OPERATIONS[title], name) for title, name in names.items()]
+            return [mean(instructions(crowd, OPERATIONS[title], name) for name in names[title]) for title in titles]
 
     with ThreadPoolExecutor() as pool:  # a count does not depend on what else runs
         return dict(zip(names, map(list, zip(*pool.map(count, trees), strict=True)), strict=True))
