@@ -38,6 +38,12 @@ local function release_cleanups(queue, job_id, journal, cause)
   replace_journal(queue, job_id, table.concat(entries))
 end
 
+local function keep_slot(queue, id, wind_down, key)
+  wind_down.key = key
+  redis.call("HSET", queue.messages, key_holder_field .. key, id)
+  save_wind_down(queue, id, wind_down)
+end
+
 -- Ends the run of a job in a saga: it winds down, and releases its cleanups if it has failed for this `cause`. `key`: the ordering
 -- key of which it holds a slot, or empty. Returns whether the wind-down keeps that slot.
 local function end_saga_run(queue, id, job, cause, key)
@@ -48,12 +54,26 @@ local function end_saga_run(queue, id, job, cause, key)
     release_cleanups(queue, id, journal, cause)
   end
   if releases and wind_down and not wind_down.key and key ~= "" then
-    wind_down.key = key
-    redis.call("HSET", queue.messages, key_holder_field .. key, id)
-    save_wind_down(queue, id, wind_down)
+    keep_slot(queue, id, wind_down, key)
     return true
   end
   return false
+end
+
+-- A wind-down that begins again, as at a restart, pauses the chain between two cleanups. If the next one has the `key` whose slot
+-- the last one held, the wind-down keeps that slot. Returns whether it does.
+local function keep_slot_for_next_cleanup(queue, job_id, key)
+  local wind_down = read_wind_down(queue, job_id)
+  if not wind_down or wind_down.key then
+    return false
+  end
+  local from, to = ordering_range(chain_field .. job_id)
+  local place = redis.call("ZRANGEBYLEX", queue.ordering_queue, from, to, "LIMIT", 0, 1)[1]
+  if not place or select(3, attributes_of(read_record(queue, ordering_member_id(place)))) ~= key then
+    return false
+  end
+  keep_slot(queue, job_id, wind_down, key)
+  return true
 end
 
 -- Derives `has_cleanups`, `children` and `cleanup_of` for a message that was imported or moved here, and returns the last. A

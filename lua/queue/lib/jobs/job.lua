@@ -52,6 +52,9 @@ local function start_followers(queue, id, how, key, job)
   if job.children and key ~= "" and not keeps_slot then -- rare
     forget_key_holder(queue, id, key)
   end
+  if job.cleanup_of and key ~= "" and not keeps_slot then -- rare
+    keeps_slot = keep_slot_for_next_cleanup(queue, job.cleanup_of, key)
+  end
   if must_count then
     job.is_counted = true
     if not is_deferred then

@@ -130,3 +130,19 @@ async def test_removal_of_the_old_copy_of_a_moved_saga_cancels_no_child(
     assert await job.drain("c") == [0]
     assert await job.resumes(topic="other")
     assert (await job.children(1))["step"]["result"] == [0]
+
+
+@pytest.mark.parametrize("end", ["ack", "bury"])
+async def test_cleanups_keep_the_ordering_key_during_the_wind_down_of_a_restart(job: Parent, end: str) -> None:
+    await job.start(key="k")
+    await job.ask("/queue/publish", topic="t", data="next", key="k")
+    await job.hold("second")
+    await job.hold("first")
+    await job.children(1)
+    await job.send("bury")
+    first = await job.take("t")
+    assert await job.skipped("t", restart=True) == []
+    await first.send(end)
+    assert await job.drain() == ["second", "next", 0]
+    await job.ask("/queue/purge", topic="t", state="dead")
+    assert await job.leaves_nothing()
