@@ -1356,9 +1356,9 @@ paths:
     post:
       operationId: publishBatch
       summary: Publish members of a batch, and with `then` one more message that is delivered when all of them have ended.
-      description: 'The message is always where somebody can find it, until it is acknowledged, or its `ttl_ms`, the retention
-        of its topic, `drop_oldest` or a purge removes it. It is in two places only while it moves between partitions, or
-        after a move that was interrupted. This holds while Redis keeps its data.
+      description: 'The message stays stored until it is acknowledged, or is removed by its `ttl_ms`, the retention of dead
+        letters, `drop_oldest`, a cancel, a purge, or the removal of its topic or subscription. A message that moves to another
+        topic can be in both topics during the move, or after an interrupted move. This holds while Redis keeps its data.
 
 
         Needs the scope `queue:publish` for `topic`.'
@@ -1880,9 +1880,9 @@ paths:
     post:
       operationId: consumeMessages
       summary: Take the next messages, or wait for one. Each stays hidden from other consumers for `visibility_ms`.
-      description: 'Nobody else gets the message before *the time you sent this request first* + `visibility_ms`, by the clock
-        of Redis, unless you release it with `/queue/nack` or `/queue/bury`. A later `/queue/extend` never shortens it. This
-        holds while Redis keeps its data.
+      description: 'Nobody else gets the message before *the time you first sent this request* + `visibility_ms`, by the clock
+        of Redis, unless you end the delivery, for example with `/queue/nack`. A later `/queue/extend` never shortens that
+        time. This holds while Redis keeps its data.
 
 
         Needs the scope `queue:consume` for `topic`.'
@@ -2387,9 +2387,9 @@ paths:
     post:
       operationId: extendDelivery
       summary: Extend the visibility timeout of a delivery, and report its progress.
-      description: 'Nobody else gets the message before *the time you sent this request first* + `visibility_ms`, by the clock
-        of Redis, unless you release it with `/queue/nack` or `/queue/bury`. A later `/queue/extend` never shortens it. This
-        holds while Redis keeps its data.
+      description: 'Nobody else gets the message before *the time you first sent this request* + `visibility_ms`, by the clock
+        of Redis, unless you end the delivery, for example with `/queue/nack`. A later `/queue/extend` never shortens that
+        time. This holds while Redis keeps its data.
 
 
         Needs the scope `queue:consume` for `topic`.'
@@ -3030,9 +3030,9 @@ paths:
     post:
       operationId: importMessages
       summary: Store exported messages in one queue, each with its state and delivery history. Those in flight become ready.
-      description: 'The message is always where somebody can find it, until it is acknowledged, or its `ttl_ms`, the retention
-        of its topic, `drop_oldest` or a purge removes it. It is in two places only while it moves between partitions, or
-        after a move that was interrupted. This holds while Redis keeps its data.
+      description: 'The message stays stored until it is acknowledged, or is removed by its `ttl_ms`, the retention of dead
+        letters, `drop_oldest`, a cancel, a purge, or the removal of its topic or subscription. A message that moves to another
+        topic can be in both topics during the move, or after an interrupted move. This holds while Redis keeps its data.
 
 
         Needs the scope `queue:manage` for `topic`, `queue:publish` for `topic`.'
@@ -3942,9 +3942,9 @@ paths:
     post:
       operationId: publishMessages
       summary: Publish one message in `data`, or a batch in `messages`.
-      description: 'The message is always where somebody can find it, until it is acknowledged, or its `ttl_ms`, the retention
-        of its topic, `drop_oldest` or a purge removes it. It is in two places only while it moves between partitions, or
-        after a move that was interrupted. This holds while Redis keeps its data.
+      description: 'The message stays stored until it is acknowledged, or is removed by its `ttl_ms`, the retention of dead
+        letters, `drop_oldest`, a cancel, a purge, or the removal of its topic or subscription. A message that moves to another
+        topic can be in both topics during the move, or after an interrupted move. This holds while Redis keeps its data.
 
 
         Needs the scope `queue:publish` for `topic`.'
@@ -4202,9 +4202,9 @@ paths:
     post:
       operationId: redriveMessages
       summary: Requeue dead letters, in this topic or in another.
-      description: 'The message is always where somebody can find it, until it is acknowledged, or its `ttl_ms`, the retention
-        of its topic, `drop_oldest` or a purge removes it. It is in two places only while it moves between partitions, or
-        after a move that was interrupted. This holds while Redis keeps its data.
+      description: 'The message stays stored until it is acknowledged, or is removed by its `ttl_ms`, the retention of dead
+        letters, `drop_oldest`, a cancel, a purge, or the removal of its topic or subscription. A message that moves to another
+        topic can be in both topics during the move, or after an interrupted move. This holds while Redis keeps its data.
 
 
         Needs the scope `queue:manage` for `topic`, `queue:publish` for `to`.'
@@ -4331,9 +4331,9 @@ paths:
     post:
       operationId: runSchedule
       summary: Publish the message of a schedule now, even if the schedule is paused. Its next tick stays as it is.
-      description: 'The message is always where somebody can find it, until it is acknowledged, or its `ttl_ms`, the retention
-        of its topic, `drop_oldest` or a purge removes it. It is in two places only while it moves between partitions, or
-        after a move that was interrupted. This holds while Redis keeps its data.
+      description: 'The message stays stored until it is acknowledged, or is removed by its `ttl_ms`, the retention of dead
+        letters, `drop_oldest`, a cancel, a purge, or the removal of its topic or subscription. A message that moves to another
+        topic can be in both topics during the move, or after an interrupted move. This holds while Redis keeps its data.
 
 
         Needs the scope `queue:publish` for `topic`.'

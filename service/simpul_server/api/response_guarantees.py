@@ -27,15 +27,16 @@ RELEASED = Guarantee(
 )
 PUBLISHED = Guarantee(
     "published, redriven",
-    "The message is always where somebody can find it, until it is acknowledged, or its `ttl_ms`, the retention of "
-    "its topic, `drop_oldest` or a purge removes it. It is in two places only while it moves between partitions, "
-    "or after a move that was interrupted.",
+    "The message stays stored until it is acknowledged, or is removed by its `ttl_ms`, the retention of dead letters, "
+    "`drop_oldest`, a cancel, a purge, or the removal of its topic or subscription. A message that moves to another "
+    "topic can be in both topics during the move, or after an interrupted move.",
     REDIS_KEEPS_DATA,
 )
 DELIVERED = Guarantee(
     "delivered, extended",
-    "Nobody else gets the message before *the time you sent this request first* + `visibility_ms`, by the clock of "
-    "Redis, unless you release it with `/queue/nack` or `/queue/bury`. A later `/queue/extend` never shortens it.",
+    "Nobody else gets the message before *the time you first sent this request* + `visibility_ms`, by the clock of "
+    "Redis, unless you end the delivery, for example with `/queue/nack`. A later `/queue/extend` never shortens that "
+    "time.",
     REDIS_KEEPS_DATA,
 )
 ACKNOWLEDGED = Guarantee(
@@ -81,8 +82,9 @@ SHOWN = Guarantee(
 
 REFUSED = Guarantee(
     "refused, with `retry` = `later` or `no`",
-    "This request changed nothing. An earlier one with the same `request_id` may have. After a request with "
-    "`resources`, `outcomes` says what became of each lock.",
+    "This request changed nothing. An earlier attempt with the same `request_id` may have taken effect. The "
+    "exception is a release or renewal of several locks, which may be partly done: `outcomes` says what became of "
+    "each lock.",
     "always",
 )
 UNKNOWN = Guarantee(
