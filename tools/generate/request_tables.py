@@ -72,8 +72,10 @@ def _type_and_range(name: str, about: dict[str, Any]) -> tuple[str, str]:  # noq
         return kind, ""
     if kind == "array":
         return "list", f"{about.get('minItems', 0)}-{about['maxItems']} items"
+    if name == "tokens":
+        return "object", "one for each lock"
     if kind == "object":
-        return "object", f"up to {about['maxProperties']} texts" if "maxProperties" in about else "one of each lock"
+        return "object", f"up to {about['maxProperties']} texts" if "maxProperties" in about else ""
     if kind == "string":
         what, unit = ("name", "bytes") if about["maxLength"] == limits.NAME_BYTES_MAX else ("text", "characters")
         return what, f"{about.get('minLength', 0)}-{about['maxLength']} {unit}"
