@@ -132,7 +132,7 @@ JOBS_AT_ONCE_MAX = 200
 SMALL_RESULT_BYTES_MAX = 1024
 """A `result` up to this size is stored even while Redis is nearly full."""
 SMALL_REQUEST_BYTES_MAX = 4 * 1024
-"""A signal, or a write from a step, with a body of up to this size is not refused while Redis is nearly full."""
+"""A signal with a body of up to this size is not refused while Redis is nearly full."""
 TINY_TEXT_BYTES_MAX = 64
 """A `result` up to this size is always stored. When memory is short, an `error` is cut to it."""
 PROGRESS_BYTES_MAX = 16 * 1024
