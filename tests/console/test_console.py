@@ -263,6 +263,8 @@ def test_console_asks_for_an_api_key_when_the_node_needs_one(browser: Browser, t
     closed = {"SIMPUL_ACCESS": "keys", "SIMPUL_CLUSTER_SECRET": secret}
     with redis_server(tmp_path / "redis") as server, cluster(tmp_path, server.url, nodes=1, **closed) as (node,):
         page = browser.new_page(base_url=node.url)
+        page.goto("/docs/index.md")
+        expect(page.get_by_role("heading", name="Glossary")).to_be_visible()  # the manual needs no key
         page.goto("/")
         expect(page.get_by_role("alert").first).to_contain_text("needs an API key")
         page.get_by_label("API key").fill(str(Credential.root(secret)))
@@ -277,7 +279,7 @@ def test_node_serves_the_manual_page_that_an_error_links_to(page: Page, node: No
     chapter = page.get_by_role("heading", name="SimpulRedisAway")
     expect(chapter).to_be_in_viewport()
     page.get_by_role("link", name="All pages").click()
-    page.get_by_role("link", name="Runbook").click()
+    page.get_by_role("main").get_by_role("link", name="Runbook", exact=True).click()
     expect(page.get_by_role("heading", level=1)).to_contain_text("Runbook")
     assert node.get("/docs/operate/runbook.md").body == (ROOT / "docs/operate/runbook.md").read_bytes()
     picture = node.get("/docs/images/console.png")
@@ -342,12 +344,12 @@ def test_docs_path_redirects_to_the_manual(page: Page, path: str) -> None:
     assert page.request.get(path).body() == (ROOT / "docs/index.md").read_bytes()
     page.goto(path)
     expect(page).to_have_url("/docs/index.md")
-    expect(page.get_by_role("link", name="Runbook")).to_be_visible()
+    expect(page.get_by_role("main").get_by_role("link", name="Runbook", exact=True)).to_be_visible()
 
 
 def test_console_links_to_the_manual(page: Page) -> None:
     page.get_by_role("link", name="Manual").click()
-    expect(page.get_by_role("link", name="Runbook")).to_be_visible()
+    expect(page.get_by_role("main").get_by_role("link", name="Runbook", exact=True)).to_be_visible()
 
 
 def test_labels_say_which_kind_of_key_they_mean(page: Page, node: NodeProcess) -> None:

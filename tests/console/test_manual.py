@@ -3,7 +3,27 @@
 import pytest
 from playwright.sync_api import Page, expect
 
+from simpul_server.console import documents
+from tests.docs.pages import page as read_page
+from tests.harness.support import NodeProcess
+
 pytestmark = pytest.mark.slow
+
+PHONE = {"width": 390, "height": 800}
+IS_BELOW_HEADER = """id => {
+  const gap = document.getElementById(id)?.getBoundingClientRect().top - document.querySelector("header").offsetHeight;
+  return gap >= 0 && gap < 40;
+}"""
+CONSOLE_EXAMPLE = """# Example
+
+```console
+$ echo '<b>one
+>   two'
+<b>one
+> output
+$ true
+```
+"""
 
 
 def test_a_heading_of_a_split_page_opens_on_its_new_page(page: Page) -> None:
@@ -17,3 +37,83 @@ def test_a_linked_file_opens_as_plain_text(page: Page, link: str, text: str) -> 
     page.goto("/docs/guide/http.md")
     page.get_by_role("link", name=link).click()
     expect(page.locator("body > pre")).to_contain_text(text)
+
+
+def test_sidebar_opens_every_page_with_its_anchors_and_colours_on_a_phone(page: Page) -> None:
+    page.set_viewport_size(PHONE)
+    page.goto("/docs/operate/change.md")  # the only page that the index does not list
+    for name in sorted(name for name in documents() if name.endswith(".md") and name != "operate/change.md"):
+        link = page.locator(f'nav a[href="/docs/{name}"]')
+        link.dispatch_event("click")
+        expect(link).to_have_attribute("aria-current", "page")
+        source = read_page(name if name == "CHANGELOG.md" else f"docs/{name}")
+        assert source.anchors <= set(page.locator("main [id]").evaluate_all("all => all.map(({ id }) => id)")), name
+        assert page.evaluate("document.documentElement.scrollWidth") <= PHONE["width"], name
+        languages = {block.language for block in source.blocks} - {"console", "output", "text"}
+        unknown = """async names => {
+          const { default: hljs } = await import("/console/vendor/highlight.js");
+          return names.filter((name) => !hljs.getLanguage(name));
+        }"""
+        assert page.evaluate(unknown, list(languages)) == [], "add the language to tools/vendor-manual"
+
+
+def test_panels_on_a_phone_lead_to_an_endpoint_below_the_header(page: Page) -> None:
+    page.set_viewport_size(PHONE)
+    page.goto("/docs/index.md")
+    page.get_by_role("button", name="Pages").press("Enter")
+    page.get_by_role("navigation").get_by_role("link", name="HTTP API").press("Enter")
+    expect(page.locator(".pages")).to_be_hidden()
+    page.locator("header").get_by_role("button", name="On this page").press("Enter")
+    page.keyboard.press("Tab")
+    page.keyboard.type("queue nack\n")
+    page.wait_for_function(IS_BELOW_HEADER, arg="post-queuenack")
+    expect(page.locator(".outline")).to_be_hidden()
+    expect(page.locator(".outline [aria-current]")).to_have_text("POST /queue/nack")
+    expect(page.locator('[id="post-queuenack:receipt"] td').last).to_be_in_viewport(ratio=0.99)
+
+
+def test_back_button_restores_the_scroll_position(page: Page) -> None:
+    page.goto("/docs/operate/runbook.md#simpultopicstuck")
+    page.wait_for_function(IS_BELOW_HEADER, arg="simpultopicstuck")
+    page.evaluate("document.getElementById('simpuldatalost').scrollIntoView()")
+    page.locator(".pages").get_by_role("link", name="Flask").dispatch_event("click")
+    expect(page.locator("#flask")).to_be_in_viewport()
+    page.go_back()
+    page.wait_for_function(IS_BELOW_HEADER, arg="simpuldatalost")
+
+
+def test_links_lead_to_the_changelog_and_back_into_the_manual(page: Page) -> None:
+    page.goto("/docs/operate/upgrade.md")
+    page.locator('main a[href*="CHANGELOG.md"]').first.click()
+    expect(page).to_have_title("Changelog · Simpul")
+    page.locator('main a[href*="operate/upgrade.md"]').first.click()
+    expect(page).to_have_title("Upgrade · Simpul")
+
+
+def test_unknown_page_with_a_malformed_anchor_keeps_the_sidebar(page: Page) -> None:
+    page.goto("/docs/nothing.md#100%")
+    expect(page.get_by_role("heading")).to_contain_text("There is no such page")
+    expect(page.get_by_role("link", name="Runbook")).to_be_visible()
+
+
+def test_copy_button_copies_only_the_commands_on_plain_http(page: Page, node: NodeProcess) -> None:
+    origin = "http://manual.test"  # never resolved: the routes below serve it
+    page.route(
+        f"{origin}/**",
+        lambda route: route.fulfill(
+            response=route.fetch(
+                url=route.request.url.replace(origin, node.url), headers={"accept": route.request.headers["accept"]}
+            )
+        ),
+    )
+    page.route(f"{origin}/docs/tutorial.md", lambda route: route.fulfill(body=CONSOLE_EXAMPLE))
+    page.goto(f"{origin}/docs/index.md")
+    assert page.evaluate("isSecureContext") is False
+    page.get_by_role("link", name="First steps").first.click()
+    expect(page.locator(".hljs-string")).to_contain_text("<b>one")
+    page.get_by_role("button", name="Copy").press("Enter")
+    expect(page.locator(".code button")).to_be_focused()
+    page.evaluate("document.body.append(document.createElement('textarea'))")
+    page.locator("textarea").press("ControlOrMeta+v")
+    expect(page.locator("textarea")).to_have_value("echo '<b>one\n  two'\ntrue")
+    page.unroute_all(behavior="wait")

@@ -5,8 +5,12 @@ user's key like all others.
 
 The documentation is served too, as text or as a web page, because an operator may have no other access to it in an
 emergency. Alerts and errors of earlier releases link to pages that have moved; `static/moved.json` says where to.
+The viewer in `static/manual` renders and searches the pages in the browser.
+
+Files are read and compressed at their first request, in a thread, because a search requests all pages at once.
 """
 
+import asyncio
 import gzip
 import json
 from functools import cache
@@ -45,7 +49,8 @@ def load_files() -> dict[str, tuple[bytes, bytes]]:
     """The files by name, each in its original and its compressed form."""
     root = files(__name__) / "static"
     found = {file.name: file.read_bytes() for file in root.iterdir() if file.is_file()}
-    found |= {f"vendor/{file.name}": file.read_bytes() for file in (root / "vendor").iterdir()}
+    for folder in ("manual", "vendor"):
+        found |= {f"{folder}/{file.name}": file.read_bytes() for file in (root / folder).iterdir()}
     return {name: (data, gzip.compress(data, mtime=0)) for name, data in found.items()}
 
 
@@ -57,7 +62,8 @@ def documents() -> dict[str, Path]:
     package = Path(__file__).resolve().parent.parent
     installed = package / "_docs"
     root = installed if installed.is_dir() else package.parents[1] / "docs"
-    return {path.relative_to(root).as_posix(): path for path in root.rglob("*.*") if path.suffix[1:] in _TYPES}
+    found = {path.relative_to(root).as_posix(): path for path in root.rglob("*.*") if path.suffix[1:] in _TYPES}
+    return found | {path.name: path for path in root.parent.glob("CHANGELOG.md")}
 
 
 @cache
@@ -76,11 +82,16 @@ def _document(name: str) -> tuple[bytes, bytes]:
 
 async def _send(request: Request) -> Response:
     name = request.path_params.get("name", "index.html")
-    return _response(request, name, load_files().get(name))
+    static_files = await asyncio.to_thread(load_files)
+    return _response(request, name, static_files.get(name))
 
 
 async def _send_document(request: Request) -> Response:
-    """Sends a page of the documentation: as HTML to a browser, as the original text to others.
+    return await asyncio.to_thread(_document_response, request)
+
+
+def _document_response(request: Request) -> Response:
+    """A page of the documentation: as HTML to a browser, as the original text to others.
 
     A browser finds a moved page by itself, because only it knows the heading that was asked for.
     """

@@ -1,0 +1,65 @@
+// Follows links between pages without a reload, which would discard the search index.
+
+import { ROOT, isPage, pageName } from "./pages.js";
+
+const SAVE_POSITION_AFTER_MS = 200;
+const moved = new Map(Object.entries(await (await fetch("/console/moved.json")).json()));
+let shownPage = null;
+let latestVisit = 0;
+let saveTimer;
+
+const savePosition = () => history.replaceState({ scrollY }, "");
+
+function requestedAnchor() {
+  // Unlike decodeURIComponent, this accepts a stray percent sign.
+  return new URLSearchParams(`anchor=${location.hash.slice(1)}`).get("anchor");
+}
+
+/** Shows what the address names. `prepare(page)` loads a page, and `show(page, content)` displays it. */
+async function visit({ prepare, show }) {
+  clearTimeout(saveTimer);
+  const thisVisit = ++latestVisit;
+  const position = history.state?.scrollY;
+  const name = pageName(location);
+  const anchor = requestedAnchor();
+  const [page, section] = (moved.get(`${name}#${anchor}`) ?? moved.get(name) ?? name).split("#");
+  if (page !== shownPage) {
+    const content = await prepare(page);
+    if (thisVisit !== latestVisit) return;
+    // Pictures are relative to the new address.
+    if (page !== name) history.replaceState(null, "", ROOT + page);
+    show(page, content);
+    shownPage = page;
+  }
+  // A heading that has kept its name needs no entry in moved.json. A row that is gone leaves its section.
+  const target = [anchor, section, anchor.split(":")[0]].map((id) => document.getElementById(id)).find(Boolean);
+  if (page !== name) history.replaceState(null, "", ROOT + page + (target ? `#${target.id}` : ""));
+  document.querySelector(".target")?.classList.remove("target");
+  target?.classList.add("target");
+  target?.setAttribute("tabindex", -1);
+  if (target || thisVisit > 1) (target ?? document.querySelector("main")).focus({ preventScroll: true });
+  // A picture that loads later would push the target down.
+  await Promise.allSettled([...document.images].map((image) => image.decode()));
+  if (thisVisit !== latestVisit) return;
+  if (target && position === undefined) target.scrollIntoView();
+  else scrollTo(0, position ?? 0);
+}
+
+export function startRouter(view) {
+  history.scrollRestoration = "manual";
+  addEventListener("popstate", () => visit(view));
+  addEventListener("scroll", () => {
+    clearTimeout(saveTimer);
+    saveTimer = setTimeout(savePosition, SAVE_POSITION_AFTER_MS);
+  });
+  addEventListener("click", (event) => {
+    const link = event.target.closest("a[href]");
+    if (!link || !isPage(link) || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+    event.preventDefault();
+    savePosition();
+    if (link.href === location.href) history.replaceState(null, "");
+    else history.pushState(null, "", link.href);
+    visit(view);
+  });
+  visit(view);
+}
