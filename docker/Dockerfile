@@ -11,6 +11,7 @@ RUN python3 -m venv /opt/simpul \
     && /opt/simpul/bin/python -c 'import tomllib; \
 print(*tomllib.load(open("pyproject.toml", "rb"))["project"]["dependencies"], sep="\n")' > /tmp/needed.txt
 RUN /opt/simpul/bin/pip install --quiet -r /tmp/needed.txt -c constraints.txt
+COPY CHANGELOG.md ./
 COPY client ./client
 COPY docs ./docs
 COPY lua ./lua

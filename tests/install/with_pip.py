@@ -149,7 +149,7 @@ def test_one_wheel_serves_the_example_of_the_readme(user, tmp_path) -> None:
         schedule = {"topic": "t", "name": "s", "cron": "0 3 * * *", "time_zone": "Asia/Jakarta", "data": 1}
         assert call(f"{url}/queue/schedule", "POST", schedule).status == 200
         assert call(f"{url}/lock/acquire", "POST", {"resource": 1}).status == 422
-        for path in ("/", "/metrics", "/openapi.json"):
+        for path in ("/", "/metrics", "/openapi.json", "/docs/CHANGELOG.md", "/console/manual/main.js"):
             assert call(url + path).status == 200, path
         assert "n1" in user.run("simpul", "status", "--url", url)
 
