@@ -74,7 +74,7 @@ class Journal:
         self.delivery = settling.delivery_of(run.attempt.message)
         self.misfits = Misfits(run)
         self.replay_check = ReplayCheck()
-        self._pauses = Pauses(run)
+        self._pauses = Pauses(run, self._orders)
         self.writer = StepWriter(run, self._positions)
         self._failures = FailureWriter(self.writer, run.steps)
 

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from functools import partial
 
 from simpul.common.clock import steady_s
 from simpul.steps.activities import Activity
 from simpul.steps.run import Run, retrieve_unwinding
+from simpul.steps.step_order import StepOrder
 from simpul.steps.suspension import Suspended
 from simpul.steps.waits import LetOthersRun, Wait
 from simpul.transport.call import Flow, Result
@@ -19,8 +21,10 @@ _STEP_PAUSE_KINDS = ("retry", "children")
 
 
 class Pauses:
-    def __init__(self, run: Run) -> None:
+    def __init__(self, run: Run, orders: Mapping[object, StepOrder]) -> None:
         self._run = run
+        self._orders = orders
+        """By event loop."""
         self._pauses: list[Activity] = []
         self._step_pauses: list[Activity] = []
         """Backoffs and waits for children. They come after sleeps and waits, because they end any suspension."""
@@ -50,7 +54,10 @@ class Pauses:
                 while True:
                     yield Wait(self._run.waiters, lambda: is_next() or self._run.is_leftover(pause))
                     has_waited = yield from self._run.drain(pause)
-                    yield LetOthersRun(_THREAD_CONTINUE_S if has_waited else _THREAD_START_S)
+                    if pause.task is None:
+                        yield LetOthersRun(_THREAD_CONTINUE_S if has_waited else _THREAD_START_S)
+                    else:  # a sleep or a wait that is being replayed is not a running step
+                        yield from self._orders[pause.task.get_loop()].until_quiet()
                     result = yield from self._run.suspension.exclusively(requests, unless=must_wait)
                     if result is not None:
                         return result

@@ -7,7 +7,7 @@ import heapq
 from contextvars import Context, ContextVar, copy_context
 from typing import Any
 
-from simpul.steps.waits import LOOP_ITERATIONS, Pending
+from simpul.steps.waits import LOOP_ITERATIONS, LetOthersRun, Pending
 from simpul.transport.call import Flow
 
 current: ContextVar[Any] = ContextVar("simpul_job")
@@ -44,6 +44,13 @@ class StepOrder:
         released: Pending[None] = Pending()
         heapq.heappush(self._waiting, (position, id(task), released))
         yield released
+
+    def until_quiet(self) -> Flow[None]:
+        """Waits until no step is left to return, and the code after the last one has had time to start the next."""
+        last = None
+        while self._waiting or last != self._last:
+            last = self._last
+            yield LetOthersRun(0)
 
     def _is_own(self, context: Context) -> bool:
         return self._has_foreign_tasks or ((job := context.get(current)) is not None and job._run is self._run)

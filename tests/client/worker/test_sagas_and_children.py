@@ -336,6 +336,30 @@ def test_sleep_is_the_timeout_of_a_child(sp: SimpulFixture, asp: AsyncSimpul, de
     assert (job.result(0), sp.topic("photos").peek("delayed")) == (expected, [])
 
 
+@pytest.mark.parametrize(("first", "approvals"), [("sleep", ["boss"]), ("child", ["boss", "legal"])])
+def test_branch_continues_after_its_signals_before_another_branch_suspends_the_job(
+    sp: SimpulFixture, asp: AsyncSimpul, first: str, approvals: list[str]
+) -> None:
+    """The case with the child depends on a wait keeping its position in the journal when it ends."""
+    call = sp.task("photos")(scan).call(1)
+
+    async def receive(job: RunningJob) -> None:
+        await (job.achild("scan", call) if first == "child" else job.asleep("nap", 0))
+        await job.await_signal("reply")
+
+    async def ask(job: RunningJob) -> None:
+        for approval in approvals:
+            await job.await_signal(approval)
+        await job.astep("ask", asp.job(job.topic, job.id).signal, "reply", 1)
+
+    job = start(sp, lambda job: asyncio.gather(receive(job), ask(job)), asp)
+    sp.drain()
+    for approval in approvals:
+        job.signal(approval, 1)
+        sp.drain()
+    assert job.status().state == "done"
+
+
 def test_drain_without_movable_time_warns_once_and_only_of_its_own_children(
     sp: SimpulFixture, monkeypatch: pytest.MonkeyPatch, caplog: Log
 ) -> None:
