@@ -304,6 +304,19 @@ async def test_retry_and_reentry_do_not_queue_behind_other_waiters(one: LockNode
     asked.cancel()
 
 
+async def test_queued_reentrant_request_reenters_only_at_its_timeout(one: LockNode) -> None:
+    await one.ask("acquire", resource="r", owner="bob")
+    first = await begin_to_wait(one, "alice", reentrant=True)
+    patient = await begin_to_wait(one, "alice", reentrant=True)
+    impatient = await begin_to_wait(one, "alice", reentrant=True, timeout=2)
+    await one.ask("release", resource="r", owner="bob")
+    token = (await first)["token"]
+    reentered = await impatient
+    assert (reentered["token"], reentered["holds"]) == (token, 2)
+    await one.ask("release", resource="r", owner="alice", all=True)
+    assert (await patient)["token"] > token
+
+
 async def test_a_hand_off_on_one_node_needs_no_notice(one: LockNode, two: LockNode) -> None:
     await one.ask("acquire", resource="r", owner="alice")
     nodes = {"bob": one, "carol": one, "dave": two, "erin": one}
