@@ -201,3 +201,22 @@ test("the error for a repeated wait shows how to keep the name of the signal", a
   });
   assert.match(await job.result(), /waitForAny\(\["approved"\], \{ timeoutMs, name:/);
 });
+
+test("a job that undoes its work on JobFailed does not undo it on an error of result()", async (t) => {
+  const quote = () => (events.push("quote") === 1 ? Promise.reject(new Reject("down")) : 5);
+  const order = async ({ step, sleep }) => {
+    try {
+      await step("price", async () => (await quotes.enqueue("quote", [])).result());
+      await step("ship", () => events.push("ship"));
+    } catch (error) {
+      if (!(error instanceof JobFailed)) throw error;
+      await step("refund", () => events.push("refund"));
+      await sleep("before the apology", 1);
+    }
+  };
+  const { sp, job, events } = await durable(t, order);
+  const quotes = sp.tasks(`quotes ${process.pid}`, { keepMs: 3_600_000 });
+  quotes.worker({ quote });
+  await job.result();
+  assert.deepEqual(events, ["quote", "quote", "ship"]);
+});

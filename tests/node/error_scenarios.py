@@ -66,7 +66,15 @@ def errors_in_a_job_end_it_at_once_only_if_they_are_stored(stage: Stage) -> None
     stage.publish("rejected", "reject")
     stage.end_of("rejected")
     stage.publish("waiter", "result", "rejected")
-    expect_error(stage, worker, "job_failed", topic=stage.name, id="rejected", reason="never")
+    if stage.language == "node":  # its jobs may rely on JobFailed meaning a stored failure
+        assert worker.expect("raised") == {
+            "class": "SimpulError",
+            "code": "job_failed",
+            "retry": "no",
+            "reason": "never",
+        }
+    else:
+        expect_error(stage, worker, "job_failed", topic=stage.name, id="rejected", reason="never")
     assert [stage.end_of(job) for job in ("step", "parent", "waiter")] == [("dead", 1), ("dead", 1), ("dead", 2)]
 
 

@@ -49,7 +49,7 @@ export class StepFailed extends SimpulError {
   }
 }
 
-/** A job has ended without a result: a child, or one whose `result()` was awaited. */
+/** A job has ended without a result: a child, or one whose `result()` was awaited outside any job. */
 export class JobFailed extends SimpulError {
   /** "SimpulError" if `result()` has thrown it. Only a child's failure, uncaught, ends a job at once. */
   override readonly name: "JobFailed";

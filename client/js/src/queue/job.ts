@@ -6,6 +6,7 @@ import type { Context } from "../context";
 import { clientClosed, JobFailed, SimpulError } from "../errors";
 import { newRequestId } from "../names";
 import { checkOptions } from "../options";
+import { jobStorage } from "./message";
 import { CHECK_EVERY_MS, ResultWait } from "./result-waits";
 
 const LONG_POLL_MS = 60_000;
@@ -34,6 +35,7 @@ export class Job<Result = unknown> {
   /**
    * What its function returned, or null for nothing. By default it waits for as long as it takes.
    * Throws `JobFailed`, `job_cancelled`, `job_pending` after `waitMs`, or `client_closed` after `close()`.
+   * Inside a job, `job_failed` is a plain `SimpulError` instead of a `JobFailed`.
    */
   result(options: { waitMs?: number; signal?: AbortSignal } = {}): Promise<Result> {
     const result: Promise<Result> = this.waitForResult(options).catch((error: unknown) => {
@@ -111,11 +113,15 @@ export class Job<Result = unknown> {
 function whyNoResult({ topic, id }: Job, status: JobStatus): SimpulError {
   const { state, attempts = 0, reason = state, error, traceback } = status;
   const job = `The job ${id} of ${topic}`;
+  // Jobs catch JobFailed to undo their work. This failure is not stored, so the next run might not see it.
+  const failed = (detail: string, action: string, fields: SimpulError["fields"] & { reason: string }) =>
+    jobStorage.getStore()
+      ? new SimpulError("job_failed", detail, action, fields)
+      : new JobFailed(topic, id, fields.reason, error, { detail, action, fields });
   if (state === "cancelled") return new SimpulError("job_cancelled", `${job} was cancelled.`, "");
   if (state === "done") {
     const detail = `${job} is done, but its result was dropped because Redis was nearly full.`;
-    const fields = { reason: "result_dropped" };
-    return new JobFailed(topic, id, fields.reason, error, { detail, action: "Give Redis more memory.", fields });
+    return failed(detail, "Give Redis more memory.", { reason: "result_dropped" });
   }
   if (!FINAL_STATES.includes(state)) {
     const action = "Wait longer, and check that a worker is running for its topic.";
@@ -123,5 +129,5 @@ function whyNoResult({ topic, id }: Job, status: JobStatus): SimpulError {
     return Object.assign(pending, { retry: "later" as const });
   }
   const detail = `${job} failed after ${attempts} attempt(s): ${(reason === "max_deliveries" && error) || reason}`;
-  return new JobFailed(topic, id, reason, error, { detail, action: "", fields: { reason, error, traceback } });
+  return failed(detail, "", { reason, error, traceback });
 }
