@@ -140,7 +140,9 @@ hosts-test: $(VENV)/.test  ## Run the operator's guide on three systemd containe
 	@$(BIN)/python -m pytest -q -x -p no:cacheprovider tests/hosts/scenarios.py $(ARGS)
 
 compose-test: $(VENV)/.test $(VENV)/.load  ## The Compose files on the engine that DOCKER_HOST names; needs ports 8001-8003 and 9001-9003
-	@$(BIN)/python -m pytest -q -x -p no:cacheprovider tests/containers/compose.py $(ARGS)
+	@folder=$$(mktemp -d -t simpul-compose-test.XXXXXX) || exit; trap : INT TERM; \
+	if $(BIN)/python -m pytest -q -x -p no:cacheprovider --basetemp="$$folder" tests/containers/compose.py $(ARGS); then rm -rf "$$folder"; \
+	else echo "The logs of the containers are kept in $$folder/logs" >&2; exit 1; fi
 
 kubernetes-test: $(VENV)/.test build/kubernetes  ## Apply the manifests to a kube-apiserver of its own; needs micromamba
 	@PATH="$(CURDIR)/build/kubernetes/bin:$$PATH" $(BIN)/python -m pytest -q -p no:cacheprovider tests/containers/kubernetes.py $(ARGS)

@@ -10,7 +10,9 @@ import re
 import shlex
 import signal
 import sys
+import time
 from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -43,17 +45,34 @@ def wait_for_file() -> str:
 """
 
 
+@contextmanager
+def recording_logs(checkout: Checkout, folder: Path) -> Iterator[None]:
+    """Streams a container's log into a new file at each start, because the engine deletes it with the container."""
+    starts = "--filter event=start --filter label=com.docker.compose.project=$COMPOSE_PROJECT_NAME"
+    fields = "{{.Actor.ID}} {{.Actor.Attributes.name}}.{{.TimeNano}}.log"
+    script = f"""
+        cd {shlex.quote(str(folder))}
+        docker events --since {time.time()} {starts} --format '{fields}' | while read -r container file; do
+            docker logs --follow --timestamps "$container" > "$file" 2>&1 &
+        done
+    """
+    with checkout.start(script, sys.stderr) as recorder:
+        yield
+        assert recorder.poll() is None, "`docker events` has ended, so logs may be missing"
+
+
 @pytest.fixture(scope="module")
 def checkout(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Checkout]:
     assert os.environ.get("DOCKER_HOST"), "Set DOCKER_HOST to an engine on this machine."
     copy = Checkout(tmp_path_factory.mktemp("compose"), COMPOSE_PROJECT_NAME="simpul-test", SIMPUL_IMAGE="simpul:test")
     copy.run(f"{COMPOSE} down --volumes --remove-orphans; docker image rm --force --no-prune simpul:test")
-    try:
-        copy.run(example("README.md", UP))
-        yield copy
-    finally:
-        print(copy.run(f"{COMPOSE} logs --tail 30; {COMPOSE} down --volumes --remove-orphans"))
-        copy.run("docker image rm --force --no-prune simpul:test")
+    with recording_logs(copy, tmp_path_factory.mktemp("logs", numbered=False)):
+        try:
+            copy.run(example("README.md", UP))
+            yield copy
+        finally:
+            print(copy.run(f"{COMPOSE} logs --tail 30; {COMPOSE} down --volumes --remove-orphans"))
+            copy.run("docker image rm --force --no-prune simpul:test")
 
 
 def call(node: str, path: str, **body: Any) -> dict[str, Any]:

@@ -6,6 +6,7 @@ if the layout is the same.
 """
 
 import re
+import shutil
 import sys
 import tempfile
 import threading
@@ -220,5 +221,10 @@ def _show_errors(nodes: list[NodeProcess]) -> None:
 
 
 if __name__ == "__main__":
-    with tempfile.TemporaryDirectory() as scratch:
-        roll(sys.argv[1] if len(sys.argv) > 1 else LATEST, Path(scratch))
+    scratch = Path(tempfile.mkdtemp(prefix="simpul-upgrade-test."))
+    try:
+        roll(sys.argv[1] if len(sys.argv) > 1 else LATEST, scratch)
+    except BaseException as error:
+        error.add_note(f"The logs and data of the nodes are kept in {scratch}")
+        raise
+    shutil.rmtree(scratch)
