@@ -52,8 +52,9 @@ local function start_followers(queue, id, how, key, job)
   if job.children and key ~= "" and not keeps_slot then -- rare
     forget_key_holder(queue, id, key)
   end
-  if job.cleanup_of and key ~= "" and not keeps_slot then -- rare
-    keeps_slot = keep_slot_for_next_cleanup(queue, job.cleanup_of, key)
+  -- An import removes an outdated job after it has released that job's cleanups.
+  if (job.cleanup_of or how == "removed") and key ~= "" and not keeps_slot then -- rare
+    keeps_slot = keep_slot_for_next_cleanup(queue, job.cleanup_of or id, key)
   end
   if must_count then
     job.is_counted = true

@@ -20,6 +20,7 @@ from simpul_server.queue.admin.saga_header import with_saga_header
 from simpul_server.queue.admin.settings import is_subscription
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, KeepFinishedMs, Priority
+from simpul_server.queue.jobs.wind_down import wind_down_of
 from simpul_server.queue.records import RESULT_DROPPED, FinishedState, Job, last_delivery, message_of
 from simpul_server.queue.steps.journal import Journal, decode_journal
 from simpul_server.queue.steps.outcomes import is_child_id
@@ -195,8 +196,9 @@ def _exported(topic: Topic, part: Part, stored: Record) -> ExportedMessage:
     state: MessageState = "ready" if part == "urgent" or (part == "delayed" and stored.has_turn) else part
     ended_id = stored.id
     if stored.wind_down and part == "waiting" and job.cleanup_of:
-        # Its wind-down holds the ordering key, so it must be imported before the messages that wait for that key.
-        state, ended_id = "ready", job.cleanup_of
+        ended_id = job.cleanup_of
+        if wind_down_of(stored.wind_down).key:
+            state = "ready"  # so that it is imported before the messages that wait for the wind-down's key
     headers = with_journal_header(None if message.headers is None else msgspec.json.decode(message.headers), journal)
     return ExportedMessage(
         id=stored.id,

@@ -132,13 +132,17 @@ async def test_removal_of_the_old_copy_of_a_moved_saga_cancels_no_child(
     assert (await job.children(1))["step"]["result"] == [0]
 
 
-@pytest.mark.parametrize("end", ["ack", "bury"])
-async def test_cleanups_keep_the_ordering_key_during_the_wind_down_of_a_restart(job: Parent, end: str) -> None:
+async def start_keyed_saga(job: Parent) -> None:
     await job.start(key="k")
     await job.ask("/queue/publish", topic="t", data="next", key="k")
     await job.hold("second")
     await job.hold("first")
     await job.children(1)
+
+
+@pytest.mark.parametrize("end", ["ack", "bury"])
+async def test_cleanups_keep_the_ordering_key_during_the_wind_down_of_a_restart(job: Parent, end: str) -> None:
+    await start_keyed_saga(job)
     await job.send("bury")
     first = await job.take("t")
     assert await job.skipped("t", restart=True) == []
@@ -146,3 +150,21 @@ async def test_cleanups_keep_the_ordering_key_during_the_wind_down_of_a_restart(
     assert await job.drain() == ["second", "next", 0]
     await job.ask("/queue/purge", topic="t", state="dead")
     assert await job.leaves_nothing()
+
+
+async def test_export_during_the_wind_down_of_a_restart_keeps_the_order_of_the_key(job: Parent) -> None:
+    await start_keyed_saga(job)
+    await job.send("bury")
+    await job.advance()
+    assert await job.skipped("t", restart=True) == []
+    await job.export_and_import("t", pause_ms=2 * MINUTE_MS)
+    assert await job.drain() == ["first", "second", "next", 0]
+
+
+async def test_import_that_removes_an_outdated_job_keeps_its_key_for_the_cleanups(job: Parent) -> None:
+    await start_keyed_saga(job)
+    await job.ask("/queue/import", topic="other", messages=await export(job.node))
+    await job.send("bury")
+    await job.ask("/queue/import", topic="other", messages=await export(job.node))
+    await job.advance(2 * MINUTE_MS)
+    assert await job.drain("other") == ["first", "second", "next"]
