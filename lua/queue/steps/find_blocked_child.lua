@@ -1,17 +1,20 @@
 --- queue.find_blocked_child: find a child that waits for an ordering key whose holder waits for children.
--- Promises: changes nothing. Finds none before the first periodic check of the children, and none behind a sibling.
--- KEYS: fence messages
+-- Promises: changes nothing. Finds none behind a sibling.
+-- KEYS: fence messages keys_in_flight
 -- ARGV:
 --   stem: of the children's ids
 --   offset: the number of children before this page
+--   at_once?: 1 = also search before the first periodic check of the children
 -- Replies:
---   OK next id?:text key?:text holder?:text: the offset of the next page, 0 = none; the child, its key, and the id of the holder
+--   OK next id?:text key?:text holder?:text slots? is_overdue?: the offset of the next page, 0 = none; the child, its key, and the id
+--     of the holder; how many slots of the key are taken; 1 from the first periodic check of the children on
 -- Complexity: O(n) with n children, at most 1000
 -- Retry: read-only
 --- @use lib/clock, limits, queue/lib/steps/child_checks, queue/lib/steps/children, queue/lib/storage/record
 local page_max = 1000
 local batch = read_packed(KEYS.messages, batch_field .. ARGV.stem)
-if not batch.parents or redis_now_ms() - batch[opened_at] < children_check_ms_min then
+local is_overdue = batch.parents and redis_now_ms() - batch[opened_at] >= children_check_ms_min
+if not batch.parents or not is_overdue and ARGV.at_once ~= "1" then
   return { OK, 0 }
 end
 local next_offset = math.min(ARGV.offset + page_max, batch.positions)
@@ -21,7 +24,8 @@ for index = tonumber(ARGV.offset), next_offset - 1 do
   local key = place and ordering_member_key(place)
   local holder = key and redis.call("HGET", KEYS.messages, key_holder_field .. key)
   if holder and string.sub(holder, 1, stem_bytes) ~= ARGV.stem then
-    return { OK, 0, id, key, holder }
+    local slots = tonumber(redis.call("HGET", KEYS.keys_in_flight, key) or 0)
+    return { OK, 0, id, key, holder, slots, is_overdue and 1 or 0 }
   end
 end
 return { OK, next_offset < batch.positions and next_offset or 0 }

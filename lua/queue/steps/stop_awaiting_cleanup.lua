@@ -3,6 +3,7 @@
 -- KEYS: fence queue
 -- ARGV:
 --   id: of the cleanup
+--   not_before_ms=0: a call before this time changes nothing
 -- Replies:
 --   OK: done
 -- Complexity: O(log m) with m messages of the topic
@@ -13,7 +14,7 @@ if refusal then
   return refusal
 end
 local job = read_packed(queue.messages, job_field .. ARGV.id)
-if job.is_awaited and job.cleanup_of then
+if job.is_awaited and job.cleanup_of and queue.now_ms >= tonumber(ARGV.not_before_ms) then
   job.is_awaited = nil
   ignore_maxmemory(queue.messages)
   redis.call("HSET", queue.messages, job_field .. ARGV.id, cmsgpack.pack(job))

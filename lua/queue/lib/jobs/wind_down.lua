@@ -95,6 +95,7 @@ local function adjust_imported_wind_down(queue, id, key)
   local used_slots = tonumber(redis.call("HGET", queue.keys_in_flight, key) or 0)
   if key ~= "" and not wind_down.key and used_slots < (queue.config.key_concurrency or 1) then
     redis.call("HINCRBY", queue.keys_in_flight, key, 1)
+    redis.call("HSET", queue.messages, key_holder_field .. key, id)
     wind_down.key = key
   end
   wind_down.grace_until_ms = queue.now_ms + children_check_ms_min

@@ -114,14 +114,17 @@ class ChildBatch:
                 )
         return None if self._has_pending else (b"[%b]" % b",".join(results), failures)
 
-    async def find_blocked(self) -> BlockedChild | UnsetType:
+    async def find_blocked(self, *, at_once: bool) -> Reply | None:
+        """The reply that names a blocked child. Without `at_once`, none is found in the first minute."""
         scripts, offset = self._queues.scripts, 0
         while scripts.has(FIND_BLOCKED_CHILD):
-            page = await scripts.call(FIND_BLOCKED_CHILD, self._topic, stem=self._stored.stem, offset=offset)
+            page: Reply = await scripts.call(
+                FIND_BLOCKED_CHILD, self._topic, stem=self._stored.stem, offset=offset, at_once=1 if at_once else b""
+            )
             if not page.next:
-                return BlockedChild(page.id, page.key, page.holder) if page.id else UNSET
+                return page if page.id else None
             offset = page.next
-        return UNSET
+        return None
 
     async def link(self) -> None:
         """Add an imported parent, and wake it if its children have ended. Missing ones may be imported later."""

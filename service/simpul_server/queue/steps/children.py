@@ -15,7 +15,7 @@ from simpul_server.api.names import Name, encode_name, encode_names
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
-from simpul_server.error_registry import FieldInvalid, JournalFull, PayloadTooLarge
+from simpul_server.error_registry import FieldInvalid, JournalFull, PayloadTooLarge, TopicFull
 from simpul_server.limits import CHILDREN_CHECK_MS_MAX, PUBLISH_BATCH_MAX
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.delivery import receipt_format
@@ -24,6 +24,7 @@ from simpul_server.queue.publishing import outgoing
 from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.refusals import DELIVERY_ERRORS
 from simpul_server.queue.steps.child_batch import BlockedChild, ChildBatch
+from simpul_server.queue.steps.cleanup_deadlocks import JobAddress, check_full_topic, check_ordering_keys
 from simpul_server.queue.steps.journal import Step, decode_journal, encode_children
 from simpul_server.queue.steps.nesting import nested_argument
 from simpul_server.queue.steps.outcomes import ChildCount, Children, Digest, StepsBeside, hashes_of, new_stem
@@ -32,7 +33,6 @@ from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 
 CHILDREN = Script("queue.children", needs_memory=True, rank=Rank.ENDING)
-STOP_AWAITING_CLEANUP = Script("queue.stop_awaiting_cleanup")
 REFUSED_CHECK_MS = 10_000
 
 
@@ -141,9 +141,13 @@ async def children(queues: QueueContext, request: ChildrenRequest) -> ChildrenPr
         step, _ = await _store(queues, request, replace(stored, published=batch.published))
     if not refused and batch.published < stored.count:
         return ChildrenProgress(step, next_offset=batch.published)
-    blocked = UNSET if stored.stem == proposed.stem else await batch.find_blocked()
-    if blocked:  # if this job is a cleanup, the key's holder may be waiting for it
-        await queues.scripts.call(STOP_AWAITING_CLEANUP, topic, id=job_id)
+    caller = JobAddress(topic.name_in_keys.decode(), job_id)
+    has_new_keys = batch.published != stored.published and any(child.key for child in request.messages)
+    blocked: BlockedChild | UnsetType = UNSET
+    if has_new_keys or stored.stem != proposed.stem:
+        blocked = await check_ordering_keys(queues, caller, stored.topic, batch, at_once=has_new_keys)
+    if refused == TopicFull.code:
+        await check_full_topic(queues, caller, stored.topic, step.at_ms)
     check_in_ms = REFUSED_CHECK_MS if refused else CHILDREN_CHECK_MS_MAX  # queue.suspend chooses an earlier time
     return ChildrenProgress(step, check_in_ms=check_in_ms, refused=refused, blocked=blocked)
 

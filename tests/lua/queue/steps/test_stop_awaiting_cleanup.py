@@ -1,33 +1,76 @@
-"""A parent does not wait forever for a cleanup whose own child needs the parent's ordering key."""
+"""A parent does not wait for a cleanup whose own children need the parent's ordering key or its place in the topic."""
+
+import pytest
 
 from tests.lua.queue.steps.parent import MINUTE_MS, Parent
 
 
-async def test_child_of_a_cleanup_behind_the_key_of_a_wind_down_is_reported_and_ends_the_wait(job: Parent) -> None:
+async def start_cleanup(job: Parent, levels_below: int = 0) -> Parent:
+    """The job, with the key `k`, calls a child that fails. Returns that child's cleanup, or a descendant of it."""
     await job.start(key="k")
     await job.hold("refund")
-    await job.await_children(1)
-    child = await job.take("c")
-    await child.hold("release")
-    await child.send("nack")
-    await job.cancel("j")
-    release = await job.take("c")
-    await release.children(1, topic="t", each={"key": "k"})
-    await job.advance(MINUTE_MS)
-    assert (await release.children(1, topic="t"))["blocked"]["holder"] == "j"
-    await job.advance(MINUTE_MS)
-    assert "refund" in await job.drain()
-
-
-async def test_parent_stops_awaiting_a_cleanup_whose_child_waits_for_the_key_of_the_parent(job: Parent) -> None:
-    await job.start(key="k")
     await job.children(1)
     child = await job.take("c")
     await child.hold("release")
     await child.send("bury")
-    release = await job.take("c")
+    caller = await job.take("c")
+    for _ in range(levels_below):
+        await caller.children(1, topic="other")
+        caller = await job.take("other")
+    return caller
+
+
+async def is_waiting(job: Parent) -> bool:
+    return bool((await job.children(1))["step"]["state"] == "waiting")
+
+
+@pytest.mark.parametrize("levels_below", [0, 2])
+async def test_parent_goes_on_at_once_when_a_job_below_a_cleanup_needs_its_key(job: Parent, levels_below: int) -> None:
+    caller = await start_cleanup(job, levels_below)
+    assert await is_waiting(job)
+    assert "blocked" not in await caller.children(1, topic="t", each={"key": "k"})
+    assert not await is_waiting(job)
+
+
+@pytest.mark.parametrize("is_imported", [False, True])
+async def test_wind_down_ends_when_the_child_of_a_cleanup_needs_its_key(job: Parent, is_imported: bool) -> None:
+    release = await start_cleanup(job)
+    await job.send("bury")
+    if is_imported:
+        await job.export_and_import("t")
     await release.children(1, topic="t", each={"key": "k"})
-    assert (await job.children(1))["step"]["state"] == "waiting"
+    await job.advance(1_000)
+    assert await job.drain() == ["refund", 0]
+
+
+@pytest.mark.parametrize("levels_below", [0, 1])
+async def test_parent_waits_a_minute_when_another_parent_holds_the_key(job: Parent, levels_below: int) -> None:
+    caller = await start_cleanup(job, levels_below)
+    await job.ask("/queue/publish", topic="t", id="holder", data=0, key="b")
+    await (await job.take("t")).children(1)
+    await caller.children(1, topic="t", each={"key": "b"})
+    assert await is_waiting(job)
     await job.advance(MINUTE_MS)
-    await release.children(1, topic="t")
-    assert (await job.children(1))["step"]["state"] == "done"
+    assert (await caller.children(1, topic="t"))["blocked"]["holder"] == "holder"
+    assert not await is_waiting(job)
+
+
+async def test_parent_keeps_waiting_while_another_slot_of_its_key_may_become_free(job: Parent) -> None:
+    await job.ask("/queue/settings", topic="t", key_concurrency=2)
+    release = await start_cleanup(job)
+    await release.children(2, topic="t", each={"key": "k"})
+    assert await is_waiting(job)
+
+
+@pytest.mark.parametrize(("topic", "keeps_waiting"), [("t", False), ("other", True)])
+async def test_parent_goes_on_after_a_minute_only_if_its_own_topic_has_no_room_for_the_child_of_a_cleanup(
+    job: Parent, topic: str, keeps_waiting: bool
+) -> None:
+    release = await start_cleanup(job)
+    await job.ask("/queue/publish", topic="other", data=0)
+    await job.ask("/queue/settings", topic=topic, max_length=1)
+    for _ in range(3):
+        assert await is_waiting(job)
+        assert (await release.children(1, topic=topic))["refused"] == "topic_full"
+        await job.advance(MINUTE_MS // 2)
+    assert await is_waiting(job) == keeps_waiting

@@ -1,0 +1,69 @@
+"""Ends a parent's wait for its child's cleanup if that cleanup may in turn wait for the parent.
+
+A waiting parent keeps its ordering key and its place in the topic, and a job below the cleanup may need either.
+"""
+
+from typing import NamedTuple
+
+from msgspec import UNSET, UnsetType
+
+from simpul_server.limits import CHILDREN_CHECK_MS_MIN
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.steps.child_batch import BlockedChild, ChildBatch
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
+
+FIND_PARENT = Script("queue.find_parent", rank=Rank.ENDING)
+STOP_AWAITING_CLEANUP = Script("queue.stop_awaiting_cleanup")
+_LEVELS_MAX = 100
+
+
+class JobAddress(NamedTuple):
+    queue: str
+    """The name of its topic or subscription in keys."""
+    id: str
+
+
+async def check_ordering_keys(
+    queues: QueueContext, caller: JobAddress, children_topic: str, batch: ChildBatch, *, at_once: bool
+) -> BlockedChild | UnsetType:
+    """End the wait at once if a deadlock is certain, and otherwise after a minute. Returns the child to warn of."""
+    blocked = await batch.find_blocked(at_once=at_once)
+    if blocked is None:
+        return UNSET
+    cleanup, ancestors = await _nearest_cleanup(queues, caller)
+    is_certain = blocked.slots == 1 and JobAddress(children_topic, blocked.holder) in ancestors
+    if cleanup and (is_certain or blocked.is_overdue):
+        await _stop_awaiting(queues, cleanup)
+    return BlockedChild(blocked.id, blocked.key, blocked.holder) if blocked.is_overdue else UNSET
+
+
+async def check_full_topic(queues: QueueContext, caller: JobAddress, children_topic: str, since_ms: int) -> None:
+    """End the wait if the topic of a job above the cleanup has admitted no child for a minute."""
+    if children_topic == caller.queue:  # there the caller lends its own place
+        return
+    cleanup, ancestors = await _nearest_cleanup(queues, caller)
+    if cleanup and any(ancestor.queue == children_topic for ancestor in ancestors):
+        await _stop_awaiting(queues, cleanup, since_ms + CHILDREN_CHECK_MS_MIN)
+
+
+async def _nearest_cleanup(queues: QueueContext, job: JobAddress) -> tuple[JobAddress | None, list[JobAddress]]:
+    """The first cleanup among a job and its ancestors, and the jobs above that cleanup."""
+    if not queues.scripts.has(FIND_PARENT):
+        return None, []
+    cleanup, ancestors = None, []
+    for _ in range(_LEVELS_MAX):
+        reply = await queues.scripts.call(FIND_PARENT, queues.topics.stored_as(job.queue), id=job.id)
+        if reply.is_cleanup and cleanup is None:
+            cleanup = job
+        if not reply.id:
+            break
+        job = JobAddress(reply.queue, reply.id)
+        if cleanup:
+            ancestors.append(job)
+    return cleanup, ancestors
+
+
+async def _stop_awaiting(queues: QueueContext, cleanup: JobAddress, not_before_ms: int = 0) -> None:
+    topic = queues.topics.stored_as(cleanup.queue)
+    await queues.scripts.call(STOP_AWAITING_CLEANUP, topic, id=cleanup.id, not_before_ms=not_before_ms)
