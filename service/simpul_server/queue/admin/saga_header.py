@@ -63,7 +63,8 @@ def restore_saga(field: str, header: str, topic: str, access: Access, stored: di
         saga = msgspec.json.decode(header, type=_Saga)
     except (ValueError, RecursionError) as error:
         raise FieldInvalid(field=field, reason=f"is damaged: {error}") from None
-    stored["job"] = stored.get("job", {}) | msgspec.to_builtins(replace(saga, wind_down=None))
+    job = stored.get("job", {}) | msgspec.to_builtins(replace(saga, wind_down=None))
+    stored["job"] = job or {"has_cleanups": False}  # Lua would pack an empty table as an array
     if saga.wind_down:
         stored["wind_down"] = _checked(field, saga.wind_down, topic, access)
 

@@ -168,3 +168,11 @@ async def test_import_that_removes_an_outdated_job_keeps_its_key_for_the_cleanup
     await job.ask("/queue/import", topic="other", messages=await export(job.node))
     await job.advance(2 * MINUTE_MS)
     assert await job.drain("other") == ["first", "second", "next"]
+
+
+async def test_job_that_was_imported_during_its_restart_can_be_exported_again(job: Parent) -> None:
+    await start_keyed_saga(job)
+    await job.send("bury")
+    assert await job.skipped("t", restart=True) == []
+    await job.export_and_import("t")
+    assert "j" in [message["id"] for message in await export(job.node)]
