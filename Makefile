@@ -93,8 +93,11 @@ with_node = if tools/has-node; then $(1); else echo "$@: SKIPPED, there is no No
 js:  ## Build the TypeScript client with tsc --strict; its types are made from docs/api_spec.yaml
 	@$(call with_node,$(MAKE) -s $(JS)/dist/index.js)
 
-js-lint: js  ## eslint, prettier and a check for import cycles over the TypeScript client
+VIEWER := service/simpul_server/console/static/manual
+js-lint: js  ## eslint, prettier and a check for import cycles over the TypeScript client; lints the manual's viewer too
 	@$(call with_node,echo "js-lint"; cd $(JS) && npm run --silent lint)
+	@$(call with_node,$(JS)/node_modules/.bin/eslint --max-warnings 0 --config $(JS)/eslint.manual.mjs $(VIEWER))
+	@$(call with_node,$(JS)/node_modules/.bin/prettier --check --log-level warn --config $(JS)/package.json $(VIEWER))
 
 $(JS)/dist/index.js: $(JS)/node_modules/.package-lock.json $(wildcard $(JS)/src/*.ts $(JS)/src/*/*.ts) $(JS)/tsconfig.json $(JS)/generate.mjs docs/api_spec.yaml
 	@echo "js"; rm -rf $(JS)/dist; cd $(JS) && npm run --silent build
