@@ -23,7 +23,7 @@ from simpul_server.limits import HEADERS_BYTES_MAX, PROGRESS_BYTES_MAX
 from simpul_server.queue.admin.export import EXAMPLE, ExportedMessage
 from simpul_server.queue.admin.import_families import limit_access_to_children, link_family, open_children
 from simpul_server.queue.admin.journal_header import restore_from_header
-from simpul_server.queue.admin.saga_header import SAGA_HEADER, restore_saga
+from simpul_server.queue.admin.saga_header import SAGA_HEADER, restore_saga, take_saga
 from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT
@@ -144,11 +144,12 @@ def _prepare(queues: QueueContext, access: Access, topic: str, prefix: str, mess
         if journal.cleanups or any(step.failed_attempts or step.children for step in journal.steps):
             queues.scripts.require(ON_FAILURE, f"{prefix}journal")  # all three came with layout 7
         limit_access_to_children(access, topic, journal)
-    saga = headers.pop(SAGA_HEADER, None)
+    saga_field = f"{prefix}headers.{SAGA_HEADER}"
+    saga = take_saga(saga_field, headers)
     stored = _as_stored(prefix, message)
     if saga:
         queues.scripts.require_argument(PUBLISH_CHILDREN, "in_saga")  # it came with layout 8
-        restore_saga(f"{prefix}headers.{SAGA_HEADER}", saga, topic, access, stored)
+        restore_saga(saga_field, saga, topic, access, stored)
     if "dead-topic" in headers:  # whoever redrives such a letter publishes it there
         access.require("queue:publish", headers["dead-topic"])
     return stored

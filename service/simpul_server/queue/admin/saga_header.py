@@ -1,6 +1,7 @@
 """Carries a job's place in its saga through an export (lua/queue/lib/jobs/wind_down.lua).
 
-It is a header, because the clients of all releases keep headers, and drop fields that they do not know.
+It is a header, because the clients of all releases keep headers, and drop fields that they do not know. A publisher
+may use the same name, so only a JSON object that begins with a field of `_Saga` counts as the state of a saga.
 """
 
 from typing import Annotated, Any
@@ -39,30 +40,46 @@ class _WindDown(msgspec.Struct, forbid_unknown_fields=True):
 
 class _Saga(_Marks, forbid_unknown_fields=True):
     wind_down: _WindDown | None = None
+    published_header: str | None = None
+    """The publisher's header of the same name."""
+
+
+_SAGA_PREFIXES = tuple(f'{{"{name}":' for name in _Saga.__struct_fields__)
 
 
 def with_saga_header(
     headers: dict[str, str] | None, topic: str, packed_job: bytes, ended_id: str, packed_wind_down: bytes
 ) -> dict[str, str] | None:
-    """A publisher's header of this name is dropped, because an import would trust it."""
-    if headers:
-        headers.pop(SAGA_HEADER, None)
-    if not packed_job:
-        return headers
-    saga = _Saga(**msgspec.structs.asdict(msgspec.msgpack.decode(packed_job, type=_Marks)))
-    if packed_wind_down:
+    """A publisher's header of this name is wrapped if it is in the way, or if an import would trust it."""
+    marks = msgspec.msgpack.decode(packed_job, type=_Marks) if packed_job else _Marks()
+    saga = _Saga(**msgspec.structs.asdict(marks))
+    if packed_job and packed_wind_down:
         stored = wind_down_of(packed_wind_down)
         groups = [replace(group, topic="") if group.topic == topic else group for group in stored.groups]
         saga.wind_down = _WindDown(ended_id, groups, stored.undoes, stored.supersedes, stored.key)
-    return headers if saga == _Saga() else {**(headers or {}), SAGA_HEADER: msgspec.json.encode(saga).decode()}
+    published = headers.get(SAGA_HEADER) if headers else None
+    if saga == _Saga() and not (published or "").startswith(_SAGA_PREFIXES):
+        return headers
+    saga.published_header = published
+    return {**(headers or {}), SAGA_HEADER: msgspec.json.encode(saga).decode()}
 
 
-def restore_saga(field: str, header: str, topic: str, access: Access, stored: dict[str, Any]) -> None:
-    """Adds the contents of the header to a message for queue.import. Raises FieldInvalid, and what `access` raises."""
+def take_saga(field: str, headers: dict[str, str]) -> _Saga | None:
+    """Removes the state of a saga from the headers, and leaves them as they were published. Raises FieldInvalid."""
+    if not headers.get(SAGA_HEADER, "").startswith(_SAGA_PREFIXES):
+        return None
     try:
-        saga = msgspec.json.decode(header, type=_Saga)
+        saga = msgspec.json.decode(headers.pop(SAGA_HEADER), type=_Saga)
     except (ValueError, RecursionError) as error:
         raise FieldInvalid(field=field, reason=f"is damaged: {error}") from None
+    if saga.published_header is not None:
+        headers[SAGA_HEADER] = saga.published_header
+        saga.published_header = None
+    return None if saga == _Saga() else saga
+
+
+def restore_saga(field: str, saga: _Saga, topic: str, access: Access, stored: dict[str, Any]) -> None:
+    """Adds the state of a saga to a message for queue.import. Raises FieldInvalid, and what `access` raises."""
     job = stored.get("job", {}) | msgspec.to_builtins(replace(saga, wind_down=None))
     stored["job"] = job or {"has_cleanups": False}  # Lua would pack an empty table as an array
     if saga.wind_down:
