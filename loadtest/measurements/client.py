@@ -128,4 +128,5 @@ def measure(stage: Stage) -> Iterator[str]:
         (loop, loop_us), (threads, threads_us) = (zip(*found, strict=True) for found in stage.turns(sides).values())
         return [title, *map(figure, (loop, loop_us, threads, threads_us)), ratio(threads, loop)]
 
-    yield table(["a second", "event loop", "CPU µs", "threads", "CPU µs", "threads, of the loop"], map(row, WORKS))
+    head = ["operations a second", "event loop", "CPU µs", "threads", "CPU µs", "threads ÷ event loop"]
+    yield table(head, map(row, WORKS))

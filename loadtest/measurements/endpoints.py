@@ -73,6 +73,6 @@ def measure(stage: Stage) -> Iterator[str]:
         times = map(figure, (p50_ms, p99_ms, *zip(*costs, strict=True)))
         return [title, figure(per_s), of_echo, *times, *(cluster_for(rate, costs) for rate in RATES)]
 
-    head = ["", "requests/s", "of the echo", "p50 ms", "p99 ms", "node µs", "Redis µs"]
+    head = ["", "requests/s", "ratio to the echo", "p50 ms", "p99 ms", "node µs", "Redis µs"]
     chosen = list(ENDPOINTS.items())[: stage.size(len(ENDPOINTS), 2)]
     yield table([*head, *(f"for {rate:,}/s" for rate in RATES)], [row(*one) for one in chosen])

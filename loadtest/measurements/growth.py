@@ -108,4 +108,5 @@ def measure(stage: Stage) -> Iterator[str]:
     for kind in KINDS[-2:] if stage.options.quick else KINDS:  # each kind starts two clusters
         with Stage(stage.options) as own:
             rows += rows_of(own, kind)
-    yield table(["", "CPU µs", "ratio to a tenth the size", "bytes for each, nodes", "Redis"], rows)
+    head = ["", "CPU µs", "ratio to the smaller cluster", "bytes per item in nodes", "bytes per item in Redis"]
+    yield table(head, rows)

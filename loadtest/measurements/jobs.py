@@ -94,5 +94,5 @@ def measure(stage: Stage) -> Iterator[str]:
         for title, rates in found.items():
             peer = found["Celery on Redis"]
             rows[title] += [figure(rates), "" if rates is peer else ratio(rates, peer)]
-    heads = ["one by one, tasks/s", "of Celery on Redis", "backlog, tasks/s", "of Celery on Redis"]
+    heads = ["one by one, tasks/s", "ratio to Celery on Redis", "backlog, tasks/s", "ratio to Celery on Redis"]
     yield table([f"{PROCESSES} processes", *heads], list(rows.values()))

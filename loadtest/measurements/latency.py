@@ -74,4 +74,4 @@ def measure(stage: Stage) -> Iterator[str]:
     for title, times in found.items():
         p90 = quantiles(times, n=10, method="inclusive")[-1] if len(times) > 1 else times[0]
         rows.append([title, figure(times), figure([p90]), figure([max(times)])])
-    yield table(["ms", "p50", "p90", "most"], rows)
+    yield table(["ms", "p50", "p90", "maximum"], rows)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from loadtest.operations import OPERATIONS, Crowd, costs_in_turns
-from loadtest.rounds import figure, ratio, table
+from loadtest.rounds import ratio, table
 from loadtest.stage import Stage, new_name
 from tests.harness.support import ROOT
 
@@ -25,6 +25,6 @@ def measure(stage: Stage) -> Iterator[str]:
     def row(title: str) -> list[str]:
         costs = costs_in_turns(stage, crowds, OPERATIONS[title], new_name())
         times = {side: [cost.node_us for cost in rounds] for side, rounds in costs.items()}
-        return [title, figure(times[FAST_PATH]), *(ratio(times[side], times[FAST_PATH], 1) for side in SETTINGS)]
+        return [title, *(ratio(times[side], times[FAST_PATH], 1) for side in SETTINGS)]
 
-    yield table(["", "node µs on the fast path", *(f"ratio with {side}" for side in SETTINGS)], map(row, TITLES))
+    yield table(["node CPU time, ratio to the fast path", *(f"with {side}" for side in SETTINGS)], map(row, TITLES))

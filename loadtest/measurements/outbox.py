@@ -1,30 +1,27 @@
-"""How long the relay of a starting worker needs for a backlog of delayed jobs, compared with the client of 0.6.0."""
+"""How long the relay of a starting worker needs for a backlog of delayed jobs, and for a tenth of that backlog."""
 
 import subprocess
 import sys
 from collections.abc import Iterator
 from functools import partial
-from pathlib import Path
 
-from loadtest.rounds import figure, in_turns, ratio, table
+from loadtest.rounds import figure, ratio, table
 from loadtest.stage import BenchError, Missing, Stage, require_library
 from tests.harness.postgres import find_initdb, postgres_server
-from tests.harness.support import ROOT
-from tests.upgrade.releases import Release
-
-RELEASE_0_6_0 = "536836cf"
 
 
 def measure(stage: Stage) -> Iterator[str]:
     require_library("psycopg", "psycopg")
     if find_initdb() is None:
         raise Missing("PostgreSQL", "apt-get install postgresql")
-    count, old = stage.size(10_000, 150), Release(RELEASE_0_6_0, stage.folder()).tree
-    arguments = stage.node(stage.redis()).url, str(stage.enter_context(postgres_server())), str(count)
+    many, few = stage.size(10_000, 150), stage.size(1000, 15)
+    urls = {count: stage.node(stage.redis()).url for count in (many, few)}
+    ports = {count: stage.enter_context(postgres_server()) for count in (many, few)}
 
-    def seconds(orm: str, tree: Path) -> float:
-        command = sys.executable, "-m", "loadtest.programs.outbox_relay", orm, *arguments
-        process = stage.start(*command, env={"PYTHONPATH": str(tree / "client")}, stdout=subprocess.PIPE)
+    def seconds(orm: str, count: int) -> float:
+        arguments = orm, urls[count], str(ports[count]), str(count)
+        command = sys.executable, "-m", "loadtest.programs.outbox_relay", *arguments
+        process = stage.start(*command, stdout=subprocess.PIPE)
         output, _ = process.communicate()
         if process.returncode:
             raise BenchError(f"the worker with {orm} ended with {process.returncode}")
@@ -32,8 +29,7 @@ def measure(stage: Stage) -> Iterator[str]:
 
     lines = []
     for orm in ("SQLAlchemy", "Django"):
-        seconds(orm, ROOT)
-        sides = {"new": partial(seconds, orm, ROOT), "old": partial(seconds, orm, old)}
-        found = in_turns(sides, stage.rounds(3), warm_up=False)
-        lines.append([orm, figure(found["new"]), figure(found["old"]), ratio(found["old"], found["new"], 1)])
-    yield table([f"{count:,} delayed rows in PostgreSQL", "seconds", "with 0.6.0", "times as fast"], lines)
+        # The warm-up round adds the rows and publishes their jobs.
+        found = stage.turns({"many": partial(seconds, orm, many), "few": partial(seconds, orm, few)})
+        lines.append([orm, figure(found["many"]), ratio(found["many"], found["few"], 1)])
+    yield table([f"{many:,} delayed rows in PostgreSQL", "seconds", f"ratio to the time for {few:,} rows"], lines)

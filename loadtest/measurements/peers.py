@@ -34,4 +34,4 @@ def measure(stage: Stage) -> Iterator[str]:
         theirs = ", ".join(f"{name} {figure(figures)}" for name, figures in found.items())
         speeds = [ratio(one, ours) if work == "delivery" else ratio(ours, one) for one in found.values()]
         rows.append([title, figure(ours), theirs, ", ".join(speeds)])
-    yield table(["a second", "Simpul", "peers", "Simpul's speed, of theirs"], rows)
+    yield table(["operations a second", "Simpul", "peers", "Simpul's speed, ratio to each peer"], rows)

@@ -50,4 +50,4 @@ def measure(stage: Stage) -> Iterator[str]:
         plain = next(iter(found.values()))
         for title, per_s in found.items():
             rows[title] += [figure(per_s), "" if per_s is plain else ratio(per_s, plain)]
-    yield table(["messages/s", *(cell for work in works for cell in (work, "of the first"))], rows.values())
+    yield table(["messages/s", *(cell for work in works for cell in (work, "ratio to row 1"))], rows.values())

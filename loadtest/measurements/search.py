@@ -13,7 +13,7 @@ from loadtest.stage import BenchError, Stage
 NAME = "orders"
 
 
-def dead_letters(stage: Stage) -> Iterator[list[str]]:
+def measure(stage: Stage) -> Iterator[str]:
     """Groups and searches jobs that died of three causes, with the longest that one script blocks Redis."""
     count, redis = stage.size(100_000, 100), stage.redis("--slowlog-max-len", "100000")
     crowd, client = Crowd(stage, stage.node(redis), redis), redis.kept_client()
@@ -48,12 +48,9 @@ def dead_letters(stage: Stage) -> Iterator[list[str]]:
         return took_ms, max(entry["duration"] for entry in client.slowlog_get(100_000)) / 1000
 
     found = stage.turns({"grouped": partial(timed, group), "searched": partial(timed, search)})
-    of_groups = [longest for _, longest in found["grouped"]]
-    for title, rounds in found.items():
-        took, longest = zip(*rounds, strict=True)
-        share = ratio(longest, of_groups) if title == "searched" else ""
-        yield [f"{count:,} dead jobs, {title}", figure(took), figure(longest), share]
-
-
-def measure(stage: Stage) -> Iterator[str]:
-    yield table(["ms", "whole scan", "longest script", "ratio to grouping"], list(dead_letters(stage)))
+    rows = []
+    for index, title in enumerate(("the whole scan", "its longest script, which blocks Redis")):
+        grouped = [times[index] for times in found["grouped"]]
+        searched = [times[index] for times in found["searched"]]
+        rows.append([title, figure(grouped), figure(searched), ratio(searched, grouped)])
+    yield table([f"{count:,} dead jobs", "grouping, ms", "search, ms", "search time ÷ grouping time"], rows)

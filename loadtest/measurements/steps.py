@@ -1,19 +1,16 @@
-"""A job of concurrent, empty steps: beside the client and node of 0.6.0, and with ten times the steps."""
+"""The time of a job of concurrent, empty steps, and how that time grows with ten times the steps."""
 
 import shutil
 import subprocess
 import sys
 from collections.abc import Callable, Iterator
 from functools import partial
-from pathlib import Path
 from typing import NamedTuple
 
-from loadtest.measurements.cost import tree_of
 from loadtest.rounds import figure, ratio, table
 from loadtest.stage import BenchError, Missing, Stage
 from tests.harness.support import ROOT
 
-RELEASE_0_6_0 = "536836cf"
 PROGRAM = ROOT / "loadtest" / "programs" / "concurrent_steps"
 ROUNDS = 21
 
@@ -27,25 +24,20 @@ class Times(NamedTuple):
     """The same steps after a sleep, with the request for the journal."""
 
 
-def python_command(_: Path) -> tuple[str, ...]:
+def python_command() -> tuple[str, ...]:
     return sys.executable, "-P", f"{PROGRAM}.py"
 
 
-def node_command(tree: Path) -> tuple[str, ...]:
-    """Builds the client of the tree, with the tools of this checkout."""
-    package, tools = tree / "client" / "js", ROOT / "client" / "js" / "node_modules"
+def node_command() -> tuple[str, ...]:
+    package = ROOT / "client" / "js"
     subprocess.run(["make", "--silent", "js"], cwd=ROOT, check=True, stdout=subprocess.DEVNULL)
-    if not (shutil.which("node") and tools.is_dir()):
+    if not (shutil.which("node") and (package / "node_modules").is_dir()):
         raise Missing("Node 20", "make node")
-    if tree != ROOT:
-        (package / "node_modules").symlink_to(tools)
-        subprocess.run(["npm", "run", "--silent", "build"], cwd=package, check=True, stdout=subprocess.DEVNULL)
     return "node", f"{PROGRAM}.cjs", str(package)
 
 
-def start(stage: Stage, command: tuple[str, ...], tree: Path, url: str) -> Callable[[int], Times]:
-    env = {"SIMPUL_URL": url, "PYTHONPATH": str(tree / "client")}
-    program = stage.start(*command, env=env, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+def start(stage: Stage, command: tuple[str, ...], url: str) -> Callable[[int], Times]:
+    program = stage.start(*command, env={"SIMPUL_URL": url}, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
 
     def run(steps: int) -> Times:
         assert program.stdout
@@ -57,24 +49,20 @@ def start(stage: Stage, command: tuple[str, ...], tree: Path, url: str) -> Calla
     return run
 
 
-def compare(stage: Stage, current: Callable[[int], Times], old: Callable[[int], Times]) -> list[str]:
-    releases = stage.turns({"current": partial(current, 100), "old": partial(old, 100)}, ROUNDS)
-    ours, theirs = ([times.job_ms for times in rounds] for rounds in releases.values())
-    few, many = stage.turns({"few": partial(current, 99), "many": partial(current, 990)}, ROUNDS).values()
+def compare(stage: Stage, run_job: Callable[[int], Times]) -> list[str]:
+    few, many = stage.turns({"few": partial(run_job, 99), "many": partial(run_job, 990)}, ROUNDS).values()
     return [
-        figure(ours),
-        ratio(theirs, ours, 1),
+        figure(times.job_ms for times in few),
         ratio((times.store_ms for times in many), (times.store_ms for times in few), 1),
         ratio((times.replay_ms for times in many), (times.replay_ms for times in few), 1),
     ]
 
 
 def measure(stage: Stage) -> Iterator[str]:
-    urls = {tree: stage.node(stage.redis(), tree).url for tree in (ROOT, tree_of(stage, RELEASE_0_6_0))}
+    url = stage.node(stage.redis()).url
     rows = []
     for title, command in (("async Python", python_command), ("TypeScript", node_command)):
         with stage.if_installed():
-            current, old = (start(stage, command(tree), tree, url) for tree, url in urls.items())
-            rows.append([title, *compare(stage, current, old)])
+            rows.append([title, *compare(stage, start(stage, command(), url))])
     growth = [f"time to {work} 990 steps, ratio to 99" for work in ("store", "replay")]
-    yield table(["concurrent steps", "job of 100 steps, ms", "times as fast as 0.6.0", *growth], rows)
+    yield table(["concurrent steps", "job of 99 steps, ms", *growth], rows)

@@ -16,7 +16,6 @@ from loadtest.cpu import cpu_s
 from loadtest.measurements.steps import node_command
 from loadtest.rounds import figure, ratio, table
 from loadtest.stage import BenchError, Stage, require_library
-from tests.harness.support import ROOT
 
 ROUNDS = 31
 BACKLOG_S = 60
@@ -67,7 +66,7 @@ def measure(stage: Stage) -> Iterator[str]:
     compare("blocking Python", (*PYTHON, "blocking"), "blocking", jobs)
     compare("async Python", (*PYTHON, "async"), "async", jobs)
     with stage.if_installed():
-        node, _, package = node_command(ROOT)
+        node, _, package = node_command()
         compare("TypeScript", (node, "loadtest/programs/counted_tasks.cjs", package), "node", jobs)
     with stage.if_installed():
         messages = celery_jobs(url, sp.topic("celery:celery"), stage.size(500, 10))

@@ -1,4 +1,4 @@
-"""Prints how many seconds a starting worker needs to check all rows of an outbox. It also runs on 0.6.0.
+"""Prints how many seconds a starting worker needs to check all rows of an outbox.
 
 Arguments: the ORM, a node's URL, the port of PostgreSQL, and the number of rows. The first run adds and publishes them.
 """
