@@ -75,6 +75,7 @@ OTHER_WORDS = {
     *("cache_page", "get_or_set", "run_after", "simpul_worker", "KEY_PREFIX", "TEST_RUNNER"),
     *("ENQUEUE_ON_COMMIT", "INSTALLED_APPS", "SESSION_ENGINE", "cache_key_prefix", "delete_many", "set_many"),
     *("on_commit", "outbox_database", "outbox_keep", "outbox_schema", "task_enqueued", "get_result"),
+    *("call_command", "task_started", "task_finished", "KEY_FUNCTION"),
     # what django-redis and django-environ call things
     *("delete_pattern", "expire_at", "get_redis_connection", "ignore_key_check", "iter_keys", "pexpire_at"),
     *("incr_version", "key_prefix", "replace_ttl", "CACHE_URL", "CLIENT_CLASS", "IGNORE_EXCEPTIONS"),
@@ -93,6 +94,7 @@ OTHER_WORDS = {
         "redis_backend_use_ssl",
         "ca_certs",
         "on_message",
+        "result_chord_expires",
         "result_expires",
         "task_acks_late",
     ),
