@@ -154,7 +154,7 @@ class RunningJob:
 
     def on_failure(self, name: str, call: TaskCall) -> None:
         """Store a call of a task of this topic. The cluster enqueues it if the job becomes a dead letter, is cancelled,
-        expires or is dropped. Several run one at a time, the last one first.
+        expires or is dropped. Several cleanups run one at a time, in reverse order.
         """
         run_flow(self._run.client, store_cleanup(self._journal, self._start(name, "cleanup"), call))
 
