@@ -29,7 +29,11 @@ export interface LockOptions {
   signal?: AbortSignal;
 }
 
-/** One lock, or up to 16 that are acquired together: all or none. */
+/**
+ * One lock, or several that are acquired together: all or none. A request takes up to 16 names in at most 8 partitions,
+ * so any 8 names work. Names that share a part in braces, such as `{bank}:savings` and `{bank}:giro`, count as one
+ * partition.
+ */
 export type LockNames = string | readonly string[];
 
 export async function withLock<Result>(
