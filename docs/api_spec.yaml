@@ -2655,7 +2655,7 @@ paths:
       description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
-        Needs the scope `queue:read` for `topic`.'
+        Needs the scope `queue:read` for `topic`, `queue:consume` for `waiter_topic` with `waiter_id`.'
       requestBody:
         required: true
         content:
@@ -13078,6 +13078,20 @@ components:
           format: int64
           description: 'Milliseconds to wait until the message is `done`, `cancelled`, `expired` or `dead`. After that the
             response has the current state. The message must be one that is kept after its end. Default: `0`.'
+        waiter_topic:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Topic of the job `waiter_id`.
+        waiter_id:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Id of the cleanup or child job that waits for this message's result. If the message needs an ordering
+            key that a waiting parent holds, the saga stops waiting for the cleanup, to avoid a deadlock. Repeat it once a
+            minute.
       required:
       - id
       additionalProperties: false

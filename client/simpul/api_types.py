@@ -577,6 +577,8 @@ class FindRequest(Request):
     topic: str | None = None
     subscription: str | None = None
     wait_ms: int | None = None
+    waiter_topic: str | None = None
+    waiter_id: str | None = None
 
 
 class AwaitedJob(Struct, kw_only=True):

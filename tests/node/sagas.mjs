@@ -253,3 +253,23 @@ test("a parent warns if its child waits for the key of a job that waits for chil
   await sent("/queue/suspend");
   assert.match(log.warnings.join(), /deadlock: its child child-0 of t .* key "b".* the job transfer-2/);
 });
+
+test("a cleanup gets the result of a job with the key of its job's parent", async (t) => {
+  const { sp, tasks, events } = await durable(t, () => {}, {
+    order: () => currentJob().child("pay", payments.call("pay", [])),
+    note: () => "noted",
+  });
+  const payments = sp.tasks(`payments ${process.pid}`);
+  payments.worker({
+    async pay() {
+      await currentJob().onFailure("refund", payments.call("refund", []));
+      throw new Reject("declined");
+    },
+    async refund() {
+      const note = await tasks.enqueue("note", [], { key: "customer" });
+      events.push(await note.result());
+    },
+  });
+  await tasks.enqueue("order", [], { key: "customer" });
+  await until(() => events.includes("noted"));
+});

@@ -72,6 +72,7 @@ export class Job<Result = unknown> {
     const pollMs = ownTopicWait ? CHECK_EVERY_MS : LONG_POLL_MS;
     const endWorkerCheck = this.#context.workerChecks.begin(this.topic, this.id);
     try {
+      await this.reportWaiter(options.signal);
       while (!isClosed()) {
         const found = await this.poll(deadline, pollMs, isClosed, options.signal).catch((error: unknown) => {
           if (!isClosed()) throw error;
@@ -80,12 +81,22 @@ export class Job<Result = unknown> {
         if (found.state === "done" && !found.result_dropped) return (found.result ?? null) as Result;
         if (FINAL_STATES.includes(found.state) || now() >= deadline) throw whyNoResult(this, found);
         ownTopicWait?.warnIfBlocked(found, log);
+        if (found.state === "waiting") await this.reportWaiter(options.signal);
       }
     } finally {
       endWorkerCheck();
       ownTopicWait?.end();
     }
     throw clientClosed(`the result of ${label}`);
+  }
+
+  /** Lets the node end a deadlock: a parent may hold this job's ordering key while it waits for a cleanup. */
+  private async reportWaiter(signal?: AbortSignal): Promise<void> {
+    const waiter = jobStorage.getStore();
+    if (!waiter || !("cleanup-of" in waiter.headers || "parent-id" in waiter.headers)) return;
+    const request = { topic: this.topic, id: this.id, waiter_topic: waiter.topic, waiter_id: waiter.id };
+    // An older node or another API key may refuse these fields. The poll that follows throws any other lasting error.
+    await this.#context.transport.post("/queue/find", request, { signal }).catch(() => {});
   }
 
   private async poll(

@@ -12,7 +12,13 @@ from simpul_server.api.names import Name, encode_name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import SHOWN
 from simpul_server.api.scope import Need
-from simpul_server.error_registry import ConsumersFull, MessageNotKept, MessageUnknown, SubscriptionUnknown
+from simpul_server.error_registry import (
+    ConsumersFull,
+    FieldMissing,
+    MessageNotKept,
+    MessageUnknown,
+    SubscriptionUnknown,
+)
 from simpul_server.limits import CONSUME_WAIT_MS_MAX
 from simpul_server.queue.admin.inspect import check_known
 from simpul_server.queue.admin.peek import StoredMessage, stored_fields
@@ -22,6 +28,7 @@ from simpul_server.queue.jobs.job_notices import ended
 from simpul_server.queue.jobs.wind_down import AwaitedJob
 from simpul_server.queue.publishing.message import Message
 from simpul_server.queue.records import RESULT_DROPPED, job_of
+from simpul_server.queue.steps.cleanup_deadlocks import JobAddress, check_result_wait
 from simpul_server.queue.steps.journal import Journal, decode_journal
 from simpul_server.queue.topics import Topic
 from simpul_server.store.scripts.script_call import Script
@@ -41,6 +48,11 @@ class FindRequest(msgspec.Struct, forbid_unknown_fields=True):
     wait_ms: Annotated[int, Meta(ge=0, le=CONSUME_WAIT_MS_MAX)] = 0
     """Milliseconds to wait until the message is `done`, `cancelled`, `expired` or `dead`. After that the response has
     the current state. The message must be one that is kept after its end."""
+    waiter_topic: Name | UnsetType = UNSET
+    """Topic of the job `waiter_id`."""
+    waiter_id: Name | UnsetType = UNSET
+    """Id of the cleanup or child job that waits for this message's result. If the message needs an ordering key that a
+    waiting parent holds, the saga stops waiting for the cleanup, to avoid a deadlock. Repeat it once a minute."""
 
 
 class Found(StoredMessage, kw_only=True):
@@ -83,13 +95,16 @@ _WAITING = Found(
     SHOWN,
     name="findMessage",
     memory=STORES_NOTHING,
-    needs=(Need("queue:read", "topic"),),
+    needs=(Need("queue:read", "topic"), Need("queue:consume", "waiter_topic", when="waiter_id")),
     errors=(ConsumersFull, MessageNotKept, MessageUnknown, SubscriptionUnknown),
     examples=(Example({"topic": "t", "id": "order-18"}, _WAITING),),
 )
 async def find(queues: QueueContext, request: FindRequest, caller: Caller = PRESENT) -> Found:
     """Find a message with its position, progress or result, or wait for its end."""
     topic = queues.topics.get(request.topic, request.subscription)
+    if request.waiter_topic or request.waiter_id:
+        encode_name("id", request.id)
+        await check_result_wait(queues, _waiter_of(request), JobAddress(topic.name_in_keys.decode(), request.id))
     read = partial(_read, queues, topic, request)
     if request.wait_ms:
         queues.require_job_support("wait_ms")
@@ -111,6 +126,15 @@ async def find(queues: QueueContext, request: FindRequest, caller: Caller = PRES
         journal_dropped=job_of(reply.job).is_journal_dropped,
         awaits=AwaitedJob(reply.awaited_topic or request.topic, reply.awaited_id) if reply.awaited_id else UNSET,
     )
+
+
+def _waiter_of(request: FindRequest) -> JobAddress:
+    """Raises FieldMissing and FieldInvalid."""
+    if request.waiter_topic is UNSET or request.waiter_id is UNSET:
+        raise FieldMissing(field="waiter_id" if request.waiter_topic else "waiter_topic")
+    encode_name("waiter_topic", request.waiter_topic)
+    encode_name("waiter_id", request.waiter_id)
+    return JobAddress(request.waiter_topic, request.waiter_id)
 
 
 async def _read(queues: QueueContext, topic: Topic, request: FindRequest) -> Reply:

@@ -13,6 +13,7 @@ from simpul_server.queue.steps.child_batch import BlockedChild, ChildBatch
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
 
+FIND_KEY_HOLDER = Script("queue.find_key_holder")
 FIND_PARENT = Script("queue.find_parent", rank=Rank.ENDING)
 STOP_AWAITING_CLEANUP = Script("queue.stop_awaiting_cleanup")
 _LEVELS_MAX = 100
@@ -36,6 +37,19 @@ async def check_ordering_keys(
     if cleanup and (is_certain or blocked.is_overdue):
         await _stop_awaiting(queues, cleanup)
     return BlockedChild(blocked.id, blocked.key, blocked.holder) if blocked.is_overdue else UNSET
+
+
+async def check_result_wait(queues: QueueContext, caller: JobAddress, awaited: JobAddress) -> None:
+    """Apply the rule of `check_ordering_keys` to a job whose result the caller awaits."""
+    if not queues.scripts.has(FIND_KEY_HOLDER):
+        return
+    blocked = await queues.scripts.call(FIND_KEY_HOLDER, queues.topics.stored_as(awaited.queue), id=awaited.id)
+    if not blocked.holder:
+        return
+    cleanup, ancestors = await _nearest_cleanup(queues, caller)
+    is_certain = blocked.slots == 1 and JobAddress(awaited.queue, blocked.holder) in ancestors
+    if cleanup:
+        await _stop_awaiting(queues, cleanup, 0 if is_certain else blocked.published_ms + CHILDREN_CHECK_MS_MIN)
 
 
 async def check_full_topic(queues: QueueContext, caller: JobAddress, children_topic: str, since_ms: int) -> None:
