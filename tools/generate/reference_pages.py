@@ -1,5 +1,6 @@
 """The pages in docs/reference that repeat what the code says, and the OpenAPI document."""
 
+import re
 import shlex
 import textwrap
 from collections.abc import Iterable, Iterator
@@ -20,14 +21,19 @@ from tools.generate.page_parts import table, with_parts
 from tools.generate.request_tables import api_page
 
 
+def _with_urls_as_code(text: str) -> str:
+    """Markdown would turn an example address into a link."""
+    return re.sub(r"(?<!\S)https?://\S*[\w/]", r"`\g<0>`", text)
+
+
 def _configuration_page() -> str:
     rows = (
         (
             f"`{setting.env}`",
             f"`{setting.default}`" if setting.default else "empty",
             setting.unit,
-            setting.accepts,
-            setting.about,
+            _with_urls_as_code(setting.accepts),
+            _with_urls_as_code(setting.about),
         )
         for setting in SETTINGS
     )

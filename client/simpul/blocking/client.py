@@ -35,7 +35,7 @@ class Simpul(CacheClient):
 
     `urls` are the addresses of the cluster's nodes: a list, or a text with commas. The default is the environment
     variable SIMPUL_URL, then the cluster that `simpul up` runs in this folder or in one above it, then
-    http://localhost:8001. `timeout` is the longest time in seconds that a call may take, not counting the time for
+    `http://localhost:8001`. `timeout` is the longest time in seconds that a call may take, not counting the time for
     which it is asked to wait. `tls` is the file of the certificate authority that signed the certificates of the
     nodes, or an ssl.SSLContext; without it, the authorities that this machine trusts count.
 
