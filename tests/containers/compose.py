@@ -144,7 +144,9 @@ def test_health_check_compiles_no_module(checkout: Checkout) -> None:
 
 
 def test_locust_drill_counts_failures_and_continues_on_other_nodes(checkout: Checkout) -> None:
-    load, kill, restart = example("docs/operate/runbook.md", "make load").splitlines()
+    load, kill, restart = (
+        example("docs/operate/runbook.md", text).strip() for text in ("make load", "kill n1", "up -d")
+    )
     history, log = checkout.folder / "drill_stats_history.csv", checkout.folder / "drill.log"
 
     def totals() -> list[tuple[int, int]]:
