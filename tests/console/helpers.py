@@ -69,3 +69,8 @@ def changed_response(page: Page, url: str, **fields: Any) -> Iterator[None]:
         yield
     finally:
         page.unroute_all(behavior="ignoreErrors")
+
+
+def fail_once(page: Page, file: str, status: int = 422) -> None:
+    """Refuses the next request for a file. The `page` fixture tolerates only the statuses 404 and 422."""
+    page.route(f"**/{file}", lambda route: route.fulfill(status=status), times=1)

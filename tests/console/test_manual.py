@@ -1,9 +1,12 @@
 """The manual in the node's viewer."""
 
+import re
+
 import pytest
 from playwright.sync_api import Page, expect
 
 from simpul_server.console import documents
+from tests.console.helpers import fail_once
 from tests.docs.pages import page as read_page
 from tests.harness.support import NodeProcess
 
@@ -49,6 +52,8 @@ def test_sidebar_opens_every_page_with_its_anchors_and_colours_on_a_phone(page: 
         source = read_page(name if name == "CHANGELOG.md" else f"docs/{name}")
         assert source.anchors <= set(page.locator("main [id]").evaluate_all("all => all.map(({ id }) => id)")), name
         assert page.evaluate("document.documentElement.scrollWidth") <= PHONE["width"], name
+        for address in page.locator("main a").filter(has_text=re.compile("^https?://")).all_inner_texts():
+            assert f"<{address}>" in source.prose, f"{name}: put an example address in backticks"
         languages = {block.language for block in source.blocks} - {"console", "output", "text"}
         unknown = """async names => {
           const { default: hljs } = await import("/console/vendor/highlight.js");
@@ -117,3 +122,39 @@ def test_copy_button_copies_only_the_commands_on_plain_http(page: Page, node: No
     page.locator("textarea").press("ControlOrMeta+v")
     expect(page.locator("textarea")).to_have_value("echo '<b>one\n  two'\ntrue")
     page.unroute_all(behavior="wait")
+
+
+def test_anchor_in_another_case_finds_its_heading(page: Page) -> None:
+    page.goto("/docs/operate/runbook.md#SimpulNoLeader")
+    expect(page.locator("#simpulnoleader")).to_be_focused()
+    page.goto("/docs/operate/change.md#Restore-Redis")
+    expect(page).to_have_url("/docs/operate/backup.md#restore-redis")
+
+
+@pytest.mark.parametrize("file", ["moved.json", "index.md"])
+def test_page_opens_when_a_list_fails_to_load_and_the_next_click_loads_the_list(page: Page, file: str) -> None:
+    fail_once(page, file)
+    page.goto("/docs/guide/flask.md")
+    expect(page.locator("#flask")).to_be_visible()
+    page.locator(".brand").evaluate("link => link.href = '/docs/operate/change.md#restore-redis'")
+    page.locator(".brand").click()
+    expect(page.locator(".pages [aria-current]")).to_have_text("Back up and restore")
+
+
+@pytest.mark.parametrize(("path", "script"), [("/docs/index.md", "highlight.js"), ("/", "topics.js")])
+def test_page_advises_a_reload_when_a_script_fails_to_load(page: Page, path: str, script: str) -> None:
+    fail_once(page, script)
+    page.goto(path)
+    advice = page.get_by_text("If this message stays, reload")
+    expect(advice).to_be_visible()
+    page.reload()
+    expect(advice).to_have_count(0)
+
+
+@pytest.mark.parametrize(("status", "notice"), [(422, "could not be loaded"), (404, "no such page")])
+def test_page_that_failed_to_load_is_fetched_again_on_a_click(page: Page, status: int, notice: str) -> None:
+    page.goto("/docs/index.md")
+    fail_once(page, "flask.md", status)
+    for title in (notice, "Flask"):
+        page.locator(".pages").get_by_role("link", name="Flask").click()
+        expect(page.get_by_role("heading", level=1)).to_contain_text(title)

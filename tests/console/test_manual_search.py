@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
+from tests.console.helpers import fail_once
 from tests.docs.pages import Page as Source
 from tests.docs.pages import page as read_page
 
@@ -72,9 +73,21 @@ def test_markup_and_patterns_in_a_query_stay_text(page: Page) -> None:
     assert first_sections(page, "(*[\\") == first_sections(page, "锁") == []
 
 
-def test_search_reports_a_page_that_fails_to_load_and_tries_again(page: Page) -> None:
+@pytest.mark.parametrize("status", [404, 422])
+def test_search_works_without_a_page_that_fails_to_load_and_adds_it_when_reopened(page: Page, status: int) -> None:
     open_manual(page)
-    page.route("**/guide/flask.md", lambda route: route.fulfill(status=422), times=1)
+    fail_once(page, "flask.md", status)
     page.keyboard.press("/")
-    expect(page.get_by_role("status")).to_contain_text("could not be loaded (status 422)")
+    assert "operate/secure.md#tls" in first_sections(page, "tls")
+    expect(page.get_by_role("status")).to_contain_text("could not be loaded: Flask")
+    page.keyboard.press("Escape")
+    page.keyboard.press("Control+k")
     assert "guide/flask.md#flask" in first_sections(page, "flask")
+
+
+def test_back_button_closes_the_search(page: Page) -> None:
+    open_manual(page)
+    page.locator(".pages").get_by_role("link", name="Flask").click()
+    page.keyboard.press("/")
+    page.go_back()
+    expect(page.get_by_role("dialog")).to_be_hidden()

@@ -74,4 +74,5 @@ function Console() {
     </main>`;
 }
 
+document.body.replaceChildren();
 render(html`<${Console} />`, document.body);

@@ -11,6 +11,7 @@ export async function loadContents() {
   };
   add(INDEX, "All pages");
   const index = await loadPage(INDEX);
+  if (!index) throw new Error("status 404");
   const inTables = new Set([...index.querySelectorAll("td a")].map(pageName));
   for (const found of index.querySelectorAll("h2, a")) {
     if (found.matches("h2")) group = found.textContent;

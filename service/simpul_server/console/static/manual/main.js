@@ -4,7 +4,7 @@ import { decorateCode } from "./code.js";
 import { loadContents } from "./contents.js";
 import { element } from "./dom.js";
 import { showOutline } from "./outline.js";
-import { HEADINGS, loadPage } from "./pages.js";
+import { HEADINGS, cached, loadPage } from "./pages.js";
 import "./panels.js";
 import { startRouter } from "./router.js";
 import { startSearch } from "./search-dialog.js";
@@ -12,14 +12,23 @@ import { markPage, pager, showSidebar } from "./sidebar.js";
 import { fitTables, labelCells } from "./tables.js";
 
 const main = document.querySelector("main");
-const pages = await loadContents();
+let pages = [];
+const listPages = cached(async () => {
+  pages = await loadContents();
+  showSidebar(pages);
+  return pages;
+});
 const notice = (title, advice) => element("div", {}, element("h1", {}, title), element("p", {}, advice));
 
 async function prepare(name) {
+  await listPages().catch(() => showSidebar([]));
   try {
-    return (await loadPage(name)) ?? notice("There is no such page", "Use the search or the list of pages.");
+    const content = await loadPage(name);
+    if (content) return { content, isLoaded: true };
+    return { content: notice("There is no such page", "Use the search or the list of pages.") };
   } catch (error) {
-    return notice("The page could not be loaded", `Reload it, or open it on another node (${error.message}).`);
+    const advice = `Reload it, or open it on another node (${error.message}).`;
+    return { content: notice("The page could not be loaded", advice) };
   }
 }
 
@@ -37,6 +46,5 @@ function show(name, content) {
 }
 
 document.querySelector(".skip").addEventListener("click", () => main.focus());
-showSidebar(pages);
-startSearch(pages);
+startSearch(listPages);
 startRouter({ prepare, show });

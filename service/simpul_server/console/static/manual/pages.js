@@ -20,6 +20,18 @@ const slug = (text) =>
     .replace(/[^\p{L}\p{N}_ -]/gu, "")
     .replace(/ /g, "-");
 
+/** Shares one result of `load()` among all calls. After a failure, the next call tries again. */
+export function cached(load) {
+  let loading;
+  return () => {
+    loading ??= load().catch((error) => {
+      loading = null;
+      throw error;
+    });
+    return loading;
+  };
+}
+
 /** Returns the page as a fragment, or null if there is no such page. */
 export async function loadPage(name) {
   const response = await fetch(ROOT + name, { headers: { accept: "text/markdown" } });

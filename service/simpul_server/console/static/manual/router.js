@@ -1,9 +1,13 @@
 // Follows links between pages without a reload, which would discard the search index.
 
-import { ROOT, isPage, pageName } from "./pages.js";
+import { ROOT, cached, isPage, pageName } from "./pages.js";
 
 const SAVE_POSITION_AFTER_MS = 200;
-const moved = new Map(Object.entries(await (await fetch("/console/moved.json")).json()));
+const loadMoved = cached(async () => {
+  const response = await fetch("/console/moved.json");
+  if (!response.ok) throw new Error(`status ${response.status}`);
+  return Object.entries(await response.json());
+});
 let shownPage = null;
 let latestVisit = 0;
 let saveTimer;
@@ -12,7 +16,7 @@ const savePosition = () => history.replaceState({ scrollY }, "");
 
 function requestedAnchor() {
   // Unlike decodeURIComponent, this accepts a stray percent sign.
-  return new URLSearchParams(`anchor=${location.hash.slice(1)}`).get("anchor");
+  return new URLSearchParams(`anchor=${location.hash.slice(1)}`).get("anchor").toLowerCase();
 }
 
 /** Shows what the address names. `prepare(page)` loads a page, and `show(page, content)` displays it. */
@@ -22,14 +26,17 @@ async function visit({ prepare, show }) {
   const position = history.state?.scrollY;
   const name = pageName(location);
   const anchor = requestedAnchor();
+  // Only old addresses need this list.
+  const moved = new Map(await loadMoved().catch(console.warn));
+  if (thisVisit !== latestVisit) return;
   const [page, section] = (moved.get(`${name}#${anchor}`) ?? moved.get(name) ?? name).split("#");
   if (page !== shownPage) {
-    const content = await prepare(page);
+    const { content, isLoaded } = await prepare(page);
     if (thisVisit !== latestVisit) return;
     // Pictures are relative to the new address.
     if (page !== name) history.replaceState(null, "", ROOT + page);
     show(page, content);
-    shownPage = page;
+    shownPage = isLoaded ? page : null;
   }
   // A heading that has kept its name needs no entry in moved.json. A row that is gone leaves its section.
   const target = [anchor, section, anchor.split(":")[0]].map((id) => document.getElementById(id)).find(Boolean);

@@ -9,6 +9,7 @@ const input = dialog.querySelector("input");
 const status = dialog.querySelector('[role="status"]');
 const list = dialog.querySelector('[role="listbox"]');
 let building = null;
+let index;
 let updating = null;
 let selected = 0;
 
@@ -32,10 +33,9 @@ function select(position) {
   input.setAttribute("aria-activedescendant", chosen?.id ?? "");
 }
 
-async function update(pages) {
+async function update(listPages) {
   if (!building) status.textContent = "Loading the manual…";
-  building ??= SearchIndex.build(pages);
-  let index;
+  building ??= listPages().then(SearchIndex.build);
   try {
     index = await building;
   } catch (error) {
@@ -51,6 +51,9 @@ async function update(pages) {
   if (!query) status.textContent = "Type a topic, an error code, a setting or an endpoint.";
   else if (results.length) status.textContent = `Results for “${query}”`;
   else status.textContent = `No results for “${query}”. Try other words.`;
+  if (index.missingPage) {
+    status.append(` (A page could not be loaded: ${index.missingPage.title}. Reopen the search to try again.)`);
+  }
 }
 
 async function onInputKey(event) {
@@ -61,10 +64,11 @@ async function onInputKey(event) {
   else if (dialog.open) list.children[selected]?.click();
 }
 
-export function startSearch(pages) {
-  const refresh = () => (updating = update(pages));
+export function startSearch(listPages) {
+  const refresh = () => (updating = update(listPages));
   const open = () => {
     if (!dialog.open) dialog.showModal();
+    if (index?.missingPage) building = null;
     input.select();
     refresh();
   };
@@ -76,6 +80,7 @@ export function startSearch(pages) {
     event.preventDefault();
     open();
   });
+  addEventListener("popstate", () => dialog.close());
   input.addEventListener("input", refresh);
   input.addEventListener("keydown", onInputKey);
   dialog.addEventListener("click", (event) => {

@@ -24,10 +24,11 @@ export class SearchIndex {
   });
 
   static async build(pages) {
-    const contents = await Promise.all(pages.map((page) => loadPage(page.name)));
-    const labels = linkLabels(contents);
+    const contents = await Promise.all(pages.map((page) => loadPage(page.name).catch(console.warn)));
+    const labels = linkLabels(contents.filter(Boolean));
     const index = new SearchIndex();
-    index.#entries = pages.flatMap((page, position) => entriesOf(page, contents[position]));
+    index.missingPage = pages.find((_, position) => !contents[position]);
+    index.#entries = pages.flatMap((page, position) => (contents[position] ? entriesOf(page, contents[position]) : []));
     const documents = index.#entries.map(({ title, text, trail, url, isDefinition }, id) => {
       const names = isDefinition ? { term: title } : { heading: title, labels: [...(labels.get(url) ?? [])].join(" ") };
       return { id, text, trail: trail.join(" "), ...names };

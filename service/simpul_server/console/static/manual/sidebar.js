@@ -7,6 +7,7 @@ const panel = document.querySelector(".pages");
 const item = (href, title) => element("li", {}, element("a", { href }, title));
 
 export function showSidebar(pages) {
+  panel.replaceChildren(pages.length ? "" : "The list of pages could not be loaded.");
   for (const group of new Set(pages.map((page) => page.group))) {
     const items = pages.filter((page) => page.group === group).map((page) => item(ROOT + page.name, page.title));
     if (group) panel.append(element("strong", {}, group));
