@@ -1,6 +1,6 @@
 // Cuts a page into what the search can find: its sections, and the definitions in them.
 
-import { HEADINGS, ROOT } from "./pages.js";
+import { HEADINGS, INDEX, ROOT } from "./pages.js";
 
 /** An option in a command's help, with its indented description. */
 const OPTION = /^ {2}(?:-\w, )?(--[\w-]+)(.*(?:\n {4,}.*)*)/gm;
@@ -18,6 +18,8 @@ export function entriesOf(page, content) {
     return entry;
   };
 
+  // The index's description of a page counts as a label of that page.
+  if (page.name === INDEX) for (const row of content.querySelectorAll("tr:has(td:first-child a)")) row.remove();
   for (const cell of content.querySelectorAll("td:not(:empty, :first-child, :last-child)")) cell.append(" ·");
   for (const block of content.children) {
     const text = block.textContent;
@@ -37,7 +39,7 @@ export function entriesOf(page, content) {
       headings.push(text);
       method = null;
     } else if (block.dataset.term) {
-      method = define(block.dataset.term, text, urlOf(block));
+      method = define(`${section.title}.${block.dataset.term}`, text, urlOf(block));
     } else if (section) {
       for (const row of block.querySelectorAll("[data-term]")) {
         define(row.dataset.term, row.textContent.replace(row.dataset.term, "").replace(/^:/, ""), urlOf(row));

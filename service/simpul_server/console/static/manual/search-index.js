@@ -2,20 +2,22 @@
 
 import MiniSearch from "../vendor/minisearch.js";
 import { entriesOf } from "./entries.js";
-import { isPage, loadPage } from "./pages.js";
+import { ROOT, isPage, loadPage } from "./pages.js";
 import { rank } from "./ranking.js";
-import { compounds, isIdentifier, keywords, pairs, stem, words } from "./words.js";
+import { compounds, isIdentifier, keywords, pairs, stem, synonymKey, wordings, words } from "./words.js";
 
 /** `labels` are the texts of the links that lead to a section: other pages' words for it. */
-const FIELD_WEIGHTS = { heading: 2.5, term: 1, labels: 1, trail: 0.5, text: 1 };
+const FIELD_WEIGHTS = { heading: 2, term: 1, labels: 2, trail: 0.5, text: 1 };
 const BM25 = { k: 1.5, b: 0.35, d: 0.2 };
 const COMPLETION_WEIGHT = 0.3;
 const IDENTIFIER_PART_WEIGHT = 0.1;
+const SYNONYM_WEIGHT = 0.9;
 const COMPLETIONS_MAX = 20;
 const TYPOS_PER_LETTER = 0.25;
 
 export class SearchIndex {
   #entries = [];
+  #synonyms = new Map();
   #vocabulary = new Set();
   #index = new MiniSearch({
     fields: Object.keys(FIELD_WEIGHTS),
@@ -29,30 +31,54 @@ export class SearchIndex {
     const index = new SearchIndex();
     index.missingPage = pages.find((_, position) => !contents[position]);
     index.#entries = pages.flatMap((page, position) => (contents[position] ? entriesOf(page, contents[position]) : []));
-    const documents = index.#entries.map(({ title, text, trail, url, isDefinition }, id) => {
-      const names = isDefinition ? { term: title } : { heading: title, labels: [...(labels.get(url) ?? [])].join(" ") };
-      return { id, text, trail: trail.join(" "), ...names };
+    const documents = index.#entries.map((entry, id) => {
+      const { page, title, text, trail, url, isDefinition } = entry;
+      if (url.includes("#synonyms:")) index.#addSynonyms(title.split(", "), text.split(", "));
+      entry.labels = isDefinition ? "" : [...(labels.get(trail.length ? url : ROOT + page.name) ?? [])].join(" ");
+      return { id, text, trail: trail.join(" "), labels: entry.labels, [isDefinition ? "term" : "heading"]: title };
     });
     await index.#index.addAllAsync(documents, { chunkSize: 200 });
     return index;
   }
 
   /** Returns `{ entry, terms }` for each result, best first. `terms` are the stems that matched. */
-  search(query) {
-    const wanted = [...new Set([...keywords(query), ...compounds(query)])];
+  search(typed) {
+    // The examples call the client `sp`.
+    const query = typed.replace(/^@?sp\./, "Simpul.");
+    const matches = wordings(query, this.#synonyms).flatMap((wording) => this.#match(wording, wording === query));
+    return rank(matches, query);
+  }
+
+  #addSynonyms(terms, synonyms) {
+    for (const synonym of synonyms.map(synonymKey)) {
+      this.#synonyms.set(synonym, [...terms, ...(this.#synonyms.get(synonym) ?? [])]);
+    }
+  }
+
+  /** A match's score is the mean over the words, so that wordings of different lengths can be compared. */
+  #match(wording, isTyped) {
+    const wanted = [...new Set([...keywords(wording), ...compounds(wording)])];
     const matches = new Map();
+    let total = 0;
     for (const word of wanted) {
       const isLast = word === wanted.at(-1);
-      const weight = isIdentifier(query) && !isLast ? IDENTIFIER_PART_WEIGHT : 1;
-      for (const { id, score, terms } of this.#find(word, isLast)) {
-        const match = matches.get(id) ?? { entry: this.#entries[id], score: 0, coverage: 0, terms: [] };
-        match.score += score * weight;
-        match.coverage += 1 / wanted.length;
+      const hits = [...this.#find(word, isLast && isTyped)];
+      const rarity = Math.log(1 + this.#entries.length / (1 + hits.length));
+      const weight = rarity * (isIdentifier(wording) && !isLast ? IDENTIFIER_PART_WEIGHT : 1);
+      total += weight;
+      for (const { id, score, terms } of hits) {
+        const match = matches.get(id) ?? { entry: this.#entries[id], wording, score: 0, coverage: 0, terms: [] };
+        match.score += score * weight * (isTyped ? 1 : SYNONYM_WEIGHT);
+        match.coverage += weight;
         match.terms.push(...terms);
         matches.set(id, match);
       }
     }
-    return rank([...matches.values()], query);
+    return [...matches.values()].map((match) => ({
+      ...match,
+      score: match.score / total,
+      coverage: match.coverage / total,
+    }));
   }
 
   #tokenize(text, field) {
@@ -86,7 +112,8 @@ function linkLabels(contents) {
   const labels = new Map();
   for (const link of contents.flatMap((content) => [...content.querySelectorAll("a")]).filter(isPage)) {
     const url = link.pathname + link.hash;
-    labels.set(url, (labels.get(url) ?? new Set()).add(link.textContent.toLowerCase()));
+    const label = link.matches("td:first-child > a") && !link.hash ? link.closest("tr") : link;
+    labels.set(url, (labels.get(url) ?? new Set()).add(label.textContent.toLowerCase()));
   }
   return labels;
 }
