@@ -40,6 +40,7 @@ ESSENTIAL = {
     *("queue.sweep_reserving", "cache.evict"),
     *("queue.check_parent", "queue.collect_children", "queue.release_children", "queue.schedule_check"),
     "queue.advance_wind_down",
+    "queue.check_cleanup_wait",
     "queue.stop_awaiting_cleanup",
     "queue.stop_children",
 }

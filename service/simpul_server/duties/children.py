@@ -16,6 +16,7 @@ from simpul_server.limits import JOBS_AT_ONCE_MAX
 from simpul_server.queue.jobs.cancel import CANCEL
 from simpul_server.queue.jobs.wind_down import WIND_DOWN_FIELD
 from simpul_server.queue.steps.child_batch import CHECK_PARENT, SCHEDULE_CHECK
+from simpul_server.queue.steps.cleanup_deadlocks import UNCOUNTED_FIELD, check_cleanup_wait
 from simpul_server.queue.steps.outcomes import STEM_LENGTH
 from simpul_server.queue.topics import Topic, Topics
 from simpul_server.store.scripts.script_call import Script
@@ -51,6 +52,8 @@ class ChildSupervisor:
             if check.startswith(WIND_DOWN_FIELD):
                 job_id = check[1:].decode()
                 await check_wind_down(self._scripts, self._topics, topic, job_id, packed, claimed_until=claimed_until)
+            elif check.startswith(UNCOUNTED_FIELD):
+                await check_cleanup_wait(self._scripts, self._topics, topic, check[1:].decode())
             else:
                 await self._check_batch(topic, check.decode(), claimed_until, packed)
         except SimpulError as error:

@@ -43,6 +43,9 @@ end
 local function defer_count(queue, id, member, failed)
   local deferred = read_packed(queue.messages, uncounted_field .. id)
   redis.call("HSET", queue.messages, uncounted_field .. id, cmsgpack.pack({ batch = member.batch, stem = member.stem, failed = failed }))
+  if not deferred.batch then
+    schedule_check(queue, uncounted_field .. id, queue.now_ms + children_check_ms_min) -- see queue.check_cleanup_wait
+  end
   return deferred.stem ~= member.stem
 end
 
@@ -51,6 +54,7 @@ local function count_if_settled(queue, id)
   local deferred = read_packed(queue.messages, uncounted_field .. id)
   if deferred.batch and not is_unsettled(queue.messages, id) then
     redis.call("HDEL", queue.messages, uncounted_field .. id)
+    redis.call("ZREM", queue.expiring, uncounted_field .. id)
     count_member(queue, deferred, deferred.failed)
   end
 end

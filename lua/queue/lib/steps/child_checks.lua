@@ -2,7 +2,8 @@
 --
 -- The two may be in different partitions, so a script on either side only schedules a check. A check is a member of `expiring`:
 -- <nul>, the stem of the children's ids, and their topic. Its score is check_band + its time. The check of a wind-down is
--- the name of its field (see queue/lib/jobs/wind_down).
+-- the name of its field (see queue/lib/jobs/wind_down). The check of a child that has ended but not settled is the name of its
+-- uncounted_field (see queue.check_cleanup_wait).
 --- @use limits, queue/lib/steps/journal_entry, queue/lib/storage/due, queue/lib/storage/read_budget, queue/lib/storage/record
 --- @use queue/lib/storage/scores
 
@@ -45,7 +46,7 @@ local function batch_field_of(check)
 end
 
 -- Postpones the checks that are due, so that a failed one is repeated. Returns a list with the check, its new time, and the packed
--- wind-down, or the packed batch of the children, which is empty if they are not in this queue.
+-- field that it is about. For children that is their batch, which is empty if they are not in this queue.
 local function claim_checks(queue)
   local claimed, at = {}, queue.now_ms + check_claim_ms
   local due = redis.call("ZRANGEBYSCORE", queue.expiring, check_band, check_band + queue.now_ms, "LIMIT", 0, checks_at_once_max)
@@ -53,7 +54,7 @@ local function claim_checks(queue)
     if not has_read_budget(queue) then
       break
     end
-    local field = string.sub(check, 1, 1) == wind_down_field and check or batch_field_of(check)
+    local field = string.sub(check, 1, 1) == "\0" and batch_field_of(check) or check
     schedule_check(queue, check, at)
     claimed[number] = { check, at, count_read(queue, redis.call("HGET", queue.messages, field)) }
   end

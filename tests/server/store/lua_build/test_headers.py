@@ -58,6 +58,7 @@ OF_CHILDREN = {
     "queue.schedule_check",
     "queue.stop_children",
     "queue.advance_wind_down",
+    "queue.check_cleanup_wait",
     "queue.stop_awaiting_cleanup",
 }
 """Children are known by the ids that their parent's step has fixed."""

@@ -1,0 +1,81 @@
+"""A parent does not wait for ever for a cleanup that has enqueued a job with its ordering key, and waits for that."""
+
+import pytest
+
+from tests.lua.queue.steps.parent import HOUR_MS, MINUTE_MS, Parent
+from tests.lua.queue.steps.test_stop_awaiting_cleanup import is_waiting, start_cleanup
+
+
+async def fail_child(job: Parent) -> None:
+    await job.children(1)
+    child = await job.take("c")
+    await child.hold("release")
+    await child.send("bury")
+
+
+async def enqueue_note(job: Parent, key: str = "k") -> None:
+    await job.advance()
+    await job.ask("/queue/publish", topic="t", data="note", key=key)
+    await job.advance()
+
+
+async def wait(cleanup: Parent, kind: str) -> None:
+    if kind != "in flight":
+        await cleanup.send("suspend", name="noted", kind=kind, duration_ms=HOUR_MS)
+
+
+@pytest.mark.parametrize("kind", ["in flight", "wait", "sleep"])
+async def test_parent_goes_on_after_a_minute_if_a_waiting_cleanup_may_have_enqueued_a_job_with_its_key(
+    job: Parent, kind: str, caplog: pytest.LogCaptureFixture
+) -> None:
+    cleanup = await start_cleanup(job)
+    await enqueue_note(job)
+    await wait(cleanup, kind)
+    await job.advance(MINUTE_MS - 1_000)
+    assert await is_waiting(job)
+    await job.advance(MINUTE_MS)
+    assert not await is_waiting(job)
+    assert "the job 'j' of 't' no longer waits for the cleanup" in caplog.text
+
+
+async def test_wind_down_ends_if_a_waiting_cleanup_may_have_enqueued_a_job_with_its_key(job: Parent) -> None:
+    cleanup = await start_cleanup(job)
+    await job.send("bury")
+    await enqueue_note(job)
+    await wait(cleanup, "wait")
+    await job.advance(MINUTE_MS)
+    assert await job.drain() == ["refund", "note"]
+
+
+@pytest.mark.parametrize("is_blocked", [False, True])
+async def test_imported_cleanup_is_checked_only_against_jobs_since_its_release(job: Parent, is_blocked: bool) -> None:
+    await job.start(key="k")
+    await enqueue_note(job)
+    await fail_child(job)
+    cleanup = await job.take("c")
+    await enqueue_note(job, "k" if is_blocked else "b")
+    await wait(cleanup, "wait")
+    await job.export_and_import("c")
+    assert await is_waiting(job)
+    await job.advance(MINUTE_MS)
+    assert await is_waiting(job) != is_blocked
+
+
+@pytest.mark.parametrize("case", ["earlier job", "later job", "another key", "backoff", "short delivery"])
+async def test_parent_keeps_waiting_for_a_slow_cleanup_that_it_does_not_block(job: Parent, case: str) -> None:
+    await job.start(key="k")
+    await fail_child(job)
+    if case == "earlier job":
+        await enqueue_note(job)
+    cleanup = await job.take("c")
+    if case == "later job":
+        await wait(cleanup, "wait")
+    if case != "earlier job":
+        await enqueue_note(job, "b" if case == "another key" else "k")
+    if case in ("backoff", "short delivery"):
+        await cleanup.send("nack", delay_ms=HOUR_MS if case == "backoff" else MINUTE_MS)
+        assert await cleanup.resumes(MINUTE_MS, "c") == (case == "short delivery")
+    else:
+        await job.advance(MINUTE_MS)
+    await job.advance(MINUTE_MS - 1_000)
+    assert await is_waiting(job)
