@@ -365,8 +365,13 @@ def shortened_lock(cache: Any) -> Any:
     return cache.lock("l", timeout=60, blocking_timeout=0.3, sleep=0.01).acquire()
 
 
-def return_values(cache: Any) -> Any:
-    return cache.set("k", 1), cache.set_many({"k": 1}), cache.delete_many(["k"]), cache.clear()
+def return_values_of_writes(cache: Any) -> Any:
+    return cache.set("k", 1), cache.set_many({"k": 1})
+
+
+def return_values_of_deletes(cache: Any) -> Any:
+    cache.set("k", 1)
+    return cache.delete_many(["k"]), cache.clear()
 
 
 MISSING = "AttributeError"
@@ -378,7 +383,8 @@ DIFFERENCES: dict[str, tuple[Scenario, list[Any]]] = {
     "`touch(key, None)` of a key without a timeout": (touch_without_timeout, [False, False, True]),
     "`incr` of a value that is not a number": (incr_of_text, ["ResponseError", "TypeError", "TypeError"]),
     "`incr` above 53 bits": (large_counter, [(12, 12), (1, 12), (12, 12)]),
-    "return values": (return_values, [(None, [], None, True), (True, None, 1, None), (None, [], 1, None)]),
+    "return values of writes": (return_values_of_writes, [(None, []), (True, None), (None, [])]),
+    "return values of deletes": (return_values_of_deletes, [(None, True), (1, None), (1, None)]),
     "a key above 400 bytes, or with unprintable characters": (
         long_key_and_pattern,
         [MISSING, (1, 0, 0.5), (0, 0, None)],
