@@ -4,7 +4,8 @@
 -- ARGV:
 --   id: of the child
 -- Replies:
---   OK cleanup?:text from_ms? to_ms?: the id of that cleanup, if there is one, and the period in which it can have published
+--   OK cleanup?:text from_ms? to_ms?: the id of that cleanup, if there is one, and the period in which the job that it
+--     waits for can have been published
 -- Complexity: O(b + log m) with b bytes in the journal, about 1 MiB at most, and m messages of the topic
 -- Retry: always safe
 --- @use lib/memory, limits, queue/lib/jobs/chain, queue/lib/steps/child_checks, queue/lib/steps/journal
@@ -15,12 +16,15 @@ if refusal then
 end
 local check, minute_ago_ms = uncounted_field .. ARGV.id, queue.now_ms - children_check_ms_min
 
--- When the latest open sleep or wait of a job began, if it has one.
-local function suspended_ms(id)
+-- The end of the period for a suspended cleanup: the start of its latest sleep. During a wait for a signal the period stays open,
+-- because a third job may publish the signal's sender at any time.
+local function suspended_period_end_ms(id)
   local journal, latest_ms = read_journal(queue.messages, id) or "", nil
   for _, entry in ipairs(entries_in(journal, step_section)) do
     local state = state_of(entry)
-    if state == "sleeping" or state == "waiting" then
+    if state == "waiting" then
+      return queue.now_ms
+    elseif state == "sleeping" then
       local _, at_ms = next_in_state(entry, state, 1)
       latest_ms = math.max(latest_ms or 0, tonumber(at_ms))
     end
@@ -28,12 +32,12 @@ local function suspended_ms(id)
   return latest_ms
 end
 
--- Until when a job has run, if it is suspended or has been running for a minute.
-local function ran_until_ms(id, delivered)
+-- The end of the period, if the cleanup is suspended or has been running for a minute.
+local function period_end_ms(id, delivered)
   if redis.call("ZSCORE", queue.inflight, id) then
     return tonumber(delivered_ms(delivered) or queue.now_ms) <= minute_ago_ms and queue.now_ms
   end
-  return redis.call("ZSCORE", queue.delayed, id) and suspended_ms(id)
+  return redis.call("ZSCORE", queue.delayed, id) and suspended_period_end_ms(id)
 end
 
 ignore_maxmemory(queue.messages)
@@ -49,5 +53,5 @@ end
 -- After an import, the time of the first delivery is missing, or only exact to the second.
 local delivered = redis.call("HGET", queue.messages, delivery_field .. cleanup) or ""
 local from_ms = math.max(math.floor(first_taken_us(delivered) / 1000), published_ms(read_record(queue, cleanup)) or 0)
-local to_ms = from_ms <= minute_ago_ms and ran_until_ms(cleanup, delivered)
+local to_ms = from_ms <= minute_ago_ms and period_end_ms(cleanup, delivered)
 return to_ms and { OK, cleanup, from_ms, to_ms } or { OK }

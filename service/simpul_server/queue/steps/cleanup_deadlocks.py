@@ -71,7 +71,7 @@ async def check_full_topic(queues: QueueContext, caller: JobAddress, children_to
 
 
 async def check_cleanup_wait(scripts: Scripts, topics: Topics, topic: Topic, child_id: str) -> None:
-    """End the wait for a cleanup that waits, if an ancestor's key blocks a job that was published while it ran."""
+    """End the wait for a cleanup that waits, if an ancestor's key blocks a job that the cleanup may have caused."""
     waiting = await scripts.call(CHECK_CLEANUP_WAIT, topic, id=child_id)
     if not waiting.is_ok or not waiting.cleanup:
         return

@@ -38,6 +38,13 @@ async def test_parent_goes_on_after_a_minute_if_a_waiting_cleanup_may_have_enque
     assert "the job 'j' of 't' no longer waits for the cleanup" in caplog.text
 
 
+async def test_parent_goes_on_if_a_job_with_its_key_is_published_while_a_cleanup_awaits_a_signal(job: Parent) -> None:
+    await wait(await start_cleanup(job), "wait")
+    await enqueue_note(job)
+    await job.advance(MINUTE_MS)
+    assert not await is_waiting(job)
+
+
 async def test_wind_down_ends_if_a_waiting_cleanup_may_have_enqueued_a_job_with_its_key(job: Parent) -> None:
     cleanup = await start_cleanup(job)
     await job.send("bury")
@@ -69,7 +76,7 @@ async def test_parent_keeps_waiting_for_a_slow_cleanup_that_it_does_not_block(jo
         await enqueue_note(job)
     cleanup = await job.take("c")
     if case == "later job":
-        await wait(cleanup, "wait")
+        await wait(cleanup, "sleep")
     if case != "earlier job":
         await enqueue_note(job, "b" if case == "another key" else "k")
     if case in ("backoff", "short delivery"):

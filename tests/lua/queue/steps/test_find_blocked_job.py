@@ -8,7 +8,7 @@ from tests.lua.queue.steps.test_stop_awaiting_cleanup import is_waiting, start_c
 async def test_blocked_job_is_found_before_later_jobs_of_its_key(job: Parent) -> None:
     cleanup = await start_cleanup(job)
     await enqueue_note(job)
-    await wait(cleanup, "wait")
+    await wait(cleanup, "sleep")
     await enqueue_note(job)
     await job.advance(MINUTE_MS)
     assert not await is_waiting(job)
