@@ -1,5 +1,5 @@
 --- queue.find_blocked_job: find a job that was published in a period, and waits for the ordering key that a parent holds.
--- Promises: changes nothing. Finds no child, because a child's own parent checks it (see queue.find_blocked_child).
+-- Promises: changes nothing.
 -- KEYS: fence messages ordering_queue
 -- ARGV:
 --   id: of the parent
@@ -9,7 +9,7 @@
 --   OK id?:text: the id of that job, if there is one
 -- Complexity: O(n) with the last n jobs of the key, at most 1000
 -- Retry: read-only
---- @use queue/lib/jobs/wind_down, queue/lib/steps/children, queue/lib/storage/read_budget, queue/lib/storage/record
+--- @use queue/lib/jobs/wind_down, queue/lib/storage/read_budget, queue/lib/storage/record
 local queue, scan_max = { messages = KEYS.messages }, 1000
 
 local function held_key()
@@ -26,7 +26,7 @@ for _, place in ipairs(redis.call("ZREVRANGEBYLEX", KEYS.ordering_queue, to, fro
     break
   end
   local id = ordering_member_id(place)
-  local at_ms = not is_child_id(id) and published_ms(read_record(queue, id))
+  local at_ms = published_ms(read_record(queue, id))
   if at_ms and at_ms >= tonumber(ARGV.from_ms) and at_ms <= tonumber(ARGV.to_ms) then
     return { OK, id }
   end

@@ -14,10 +14,10 @@ async def test_blocked_job_is_found_before_later_jobs_of_its_key(job: Parent) ->
     assert not await is_waiting(job)
 
 
-async def test_child_of_an_unrelated_job_does_not_count_as_blocked(job: Parent) -> None:
+async def test_child_of_a_job_that_the_cleanup_may_have_enqueued_counts_as_blocked(job: Parent) -> None:
     cleanup = await start_cleanup(job)
     await job.ask("/queue/publish", topic="other", data=0)
     await (await job.take("other")).children(1, topic="t", each={"key": "k"})
     await wait(cleanup, "wait")
     await job.advance(MINUTE_MS)
-    assert await is_waiting(job)
+    assert not await is_waiting(job)
