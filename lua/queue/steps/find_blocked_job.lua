@@ -21,7 +21,7 @@ local function held_key()
 end
 
 local from, to = ordering_range(held_key())
-for _, place in ipairs(redis.call("ZREVRANGEBYLEX", KEYS.ordering_queue, to, from, "LIMIT", 0, scan_max)) do
+for _, place in ipairs(redis.call("ZRANGE", KEYS.ordering_queue, to, from, "BYLEX", "REV", "LIMIT", 0, scan_max)) do
   if not has_read_budget(queue) then
     break
   end
