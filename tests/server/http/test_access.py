@@ -83,7 +83,7 @@ def _named(fields: dict[str, Any], needs: Needs, name: str) -> dict[str, Any]:
             if is_list and "tokens" in fields:
                 fields["tokens"] = dict.fromkeys(fields[need.field], 1)
             if need.when:
-                fields[need.when] = 1_000
+                fields[need.when] = 1_000 if need.when.endswith("_ms") else name
         elif isinstance(need, NeedOfEach):
             for item in fields[need.field]:
                 _named(item, _needs_of(item), name)

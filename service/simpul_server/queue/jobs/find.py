@@ -130,10 +130,11 @@ async def find(queues: QueueContext, request: FindRequest, caller: Caller = PRES
 
 def _waiter_of(request: FindRequest) -> JobAddress:
     """Raises FieldMissing and FieldInvalid."""
+    for field, name in (("waiter_topic", request.waiter_topic), ("waiter_id", request.waiter_id)):
+        if name is not UNSET:
+            encode_name(field, name)
     if request.waiter_topic is UNSET or request.waiter_id is UNSET:
         raise FieldMissing(field="waiter_id" if request.waiter_topic else "waiter_topic")
-    encode_name("waiter_topic", request.waiter_topic)
-    encode_name("waiter_id", request.waiter_id)
     return JobAddress(request.waiter_topic, request.waiter_id)
 
 
