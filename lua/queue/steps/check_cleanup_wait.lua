@@ -1,5 +1,5 @@
 --- queue.check_cleanup_wait: find whether the awaited cleanup of a child is itself waiting, and schedule the next such check.
--- Promises: finds no cleanup that began less than a minute ago, nor one that only waits for a worker or for its next attempt.
+-- Promises: finds no cleanup that began less than a minute ago, nor one that only waits for a worker or backs off after a failure.
 -- KEYS: fence queue
 -- ARGV:
 --   id: of the child
@@ -16,28 +16,44 @@ if refusal then
 end
 local check, minute_ago_ms = uncounted_field .. ARGV.id, queue.now_ms - children_check_ms_min
 
--- The end of the period for a suspended cleanup: the start of its latest sleep. During a wait for a signal the period stays open,
--- because a third job may publish the signal's sender at any time.
-local function suspended_period_end_ms(id)
-  local journal, latest_ms = read_journal(queue.messages, id) or "", nil
+-- When the latest open sleep began, if there is one.
+local function sleep_start_ms(journal)
+  local latest_ms = nil
   for _, entry in ipairs(entries_in(journal, step_section)) do
-    local state = state_of(entry)
-    if state == "waiting" then
-      return queue.now_ms
-    elseif state == "sleeping" then
-      local _, at_ms = next_in_state(entry, state, 1)
+    if state_of(entry) == "sleeping" then
+      local _, at_ms = next_in_state(entry, "sleeping", 1)
       latest_ms = math.max(latest_ms or 0, tonumber(at_ms))
     end
   end
   return latest_ms
 end
 
--- The end of the period, if the cleanup is suspended or has been running for a minute.
-local function period_end_ms(id, delivered)
-  if redis.call("ZSCORE", queue.inflight, id) then
-    return tonumber(delivered_ms(delivered) or queue.now_ms) <= minute_ago_ms and queue.now_ms
+-- Whether a delayed job's latest run used up an attempt of the job or of a step. Such retries end by themselves.
+local function has_failed(journal, delivered)
+  local failure = find_entry(journal, error_section, attempt_of(delivered))
+  if has_state(journal, "retrying") then
+    return true
+  elseif failure then
+    local _, at_ms = next_in_state(failure, "failed", 1)
+    return tonumber(at_ms) >= tonumber(delivered_ms(delivered) or 0)
   end
-  return redis.call("ZSCORE", queue.delayed, id) and suspended_period_end_ms(id)
+  return attempt_of(delivered) > 0
+end
+
+-- The end of the period, if the cleanup may be waiting for a job. Except during a sleep, which ends by itself, the period stays
+-- open, because a third job may publish the awaited one at any time.
+local function period_end_ms(id, delivered)
+  local journal = read_journal(queue.messages, id) or ""
+  if has_state(journal, "children") then -- also while it is awake for a periodic check
+    return queue.now_ms
+  elseif redis.call("ZSCORE", queue.inflight, id) then
+    return tonumber(delivered_ms(delivered) or queue.now_ms) <= minute_ago_ms and queue.now_ms
+  elseif delivered == "" and journal == "" or not redis.call("ZSCORE", queue.delayed, id) then
+    return false -- it has never run, or waits for a worker
+  elseif has_state(journal, "waiting") then
+    return queue.now_ms
+  end
+  return sleep_start_ms(journal) or not has_failed(journal, delivered) and queue.now_ms
 end
 
 ignore_maxmemory(queue.messages)

@@ -20,11 +20,16 @@ async def enqueue_note(job: Parent, key: str = "k") -> None:
 
 
 async def wait(cleanup: Parent, kind: str) -> None:
-    if kind != "in flight":
+    if kind == "children":
+        await cleanup.children(1, topic="other")
+        await cleanup.send("suspend", name="s", kind="children")
+    elif kind == "uncounted retry":
+        await cleanup.send("nack", delay_ms=HOUR_MS, count_attempt=False)
+    elif kind != "in flight":
         await cleanup.send("suspend", name="noted", kind=kind, duration_ms=HOUR_MS)
 
 
-@pytest.mark.parametrize("kind", ["in flight", "wait", "sleep"])
+@pytest.mark.parametrize("kind", ["in flight", "wait", "sleep", "children", "uncounted retry"])
 async def test_parent_goes_on_after_a_minute_if_a_waiting_cleanup_may_have_enqueued_a_job_with_its_key(
     job: Parent, kind: str, caplog: pytest.LogCaptureFixture
 ) -> None:
@@ -43,6 +48,27 @@ async def test_parent_goes_on_if_a_job_with_its_key_is_published_while_a_cleanup
     await enqueue_note(job)
     await job.advance(MINUTE_MS)
     assert not await is_waiting(job)
+
+
+@pytest.mark.parametrize("is_polling", [False, True])
+async def test_cleanup_that_failed_once_is_awaited_unless_it_then_polls(job: Parent, is_polling: bool) -> None:
+    cleanup = await start_cleanup(job)
+    await cleanup.send("step", name="enqueue", result=0)
+    await enqueue_note(job)
+    await cleanup.send("nack", delay_ms=1_000, error="down")
+    assert await cleanup.resumes(1_000, "c")
+    await cleanup.send("nack", delay_ms=HOUR_MS, error="not yet", count_attempt=not is_polling)
+    await job.advance(MINUTE_MS)
+    assert await is_waiting(job) != is_polling
+
+
+async def test_parent_keeps_waiting_for_a_cleanup_whose_step_backs_off(job: Parent) -> None:
+    cleanup = await start_cleanup(job)
+    await enqueue_note(job)
+    await cleanup.send("fail-step", name="s", attempt=1, type="OSError", error="down", retry_in_ms=HOUR_MS)
+    await cleanup.send("suspend", name="s", kind="retry")
+    await job.advance(2 * MINUTE_MS)
+    assert await is_waiting(job)
 
 
 async def test_wind_down_ends_if_a_waiting_cleanup_may_have_enqueued_a_job_with_its_key(job: Parent) -> None:
