@@ -19,11 +19,10 @@ local check, minute_ago_ms = uncounted_field .. ARGV.id, queue.now_ms - children
 -- When the latest open sleep began, if there is one.
 local function sleep_start_ms(journal)
   local latest_ms = nil
-  for _, entry in ipairs(entries_in(journal, step_section)) do
-    if state_of(entry) == "sleeping" then
-      local _, at_ms = next_in_state(entry, "sleeping", 1)
-      latest_ms = math.max(latest_ms or 0, tonumber(at_ms))
-    end
+  local position, at_ms = next_in_state(journal, "sleeping", 1)
+  while position do
+    latest_ms = math.max(latest_ms or 0, tonumber(at_ms))
+    position, at_ms = next_in_state(journal, "sleeping", position)
   end
   return latest_ms
 end
@@ -48,12 +47,12 @@ local function period_end_ms(id, delivered)
     return queue.now_ms
   elseif redis.call("ZSCORE", queue.inflight, id) then
     return tonumber(delivered_ms(delivered) or queue.now_ms) <= minute_ago_ms and queue.now_ms
-  elseif delivered == "" and journal == "" or not redis.call("ZSCORE", queue.delayed, id) then
+  elseif (delivered == "" and journal == "") or not redis.call("ZSCORE", queue.delayed, id) then
     return false -- it has never run, or waits for a worker
   elseif has_state(journal, "waiting") then
     return queue.now_ms
   end
-  return sleep_start_ms(journal) or not has_failed(journal, delivered) and queue.now_ms
+  return sleep_start_ms(journal) or (not has_failed(journal, delivered) and queue.now_ms)
 end
 
 ignore_maxmemory(queue.messages)
