@@ -2,23 +2,22 @@
 
 from __future__ import annotations
 
-import asyncio
 import threading
 import time
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, closing, contextmanager
 from weakref import WeakKeyDictionary, WeakSet
 
-from sqlalchemy import Connection, Engine, event, util
+from sqlalchemy import Connection, Engine, event
 from sqlalchemy.pool import AssertionPool, SingletonThreadPool, StaticPool
 
 from simpul.outbox.store import Postponed
+from simpul.sqlalchemy.first_connect import open_only_one_connection, separate_pool
+from simpul.sqlalchemy.waiting import pause
 
 Connect = Callable[[Engine], AbstractContextManager[Connection]]
 
-await_ = getattr(util, "await_", None) or util.await_only  # its name in SQLAlchemy 2.0
 _SINGLE_CONNECTION_POOLS = StaticPool, SingletonThreadPool, AssertionPool
-_POLL_S = 0.002
 _IDLE_WAIT_S = 1.0
 _IN_USE = "the program is using the only connection of its engine"
 
@@ -39,7 +38,7 @@ def connect_for_relay(engine: Engine, *, has_own_loop: bool) -> Connect:
 
 @contextmanager
 def connect_unpooled(engine: Engine) -> Iterator[Connection]:
-    pool = engine.pool.recreate()
+    pool = separate_pool(engine)
     try:
         with closing(Connection(engine, pool.connect())) as connection:
             yield connection
@@ -76,6 +75,8 @@ class _SharedConnection:
         self._is_async = engine.dialect.is_async
         for name in ("engine_connect", "begin"):  # a connection may be older than the outbox
             event.listen(engine, name, self._on_use, insert=True)
+        open_only_one_connection(engine)
+        event.listen(engine, "engine_disposed", open_only_one_connection)
 
     @contextmanager
     def borrow(self, engine: Engine) -> Iterator[Connection]:
@@ -83,7 +84,7 @@ class _SharedConnection:
         while not self._try_borrow():
             if time.monotonic() > deadline:
                 raise Postponed(_IN_USE)
-            self._pause()
+            pause(is_async=self._is_async)
         try:
             with _Borrowed(engine) as connection:
                 yield connection
@@ -102,14 +103,7 @@ class _SharedConnection:
             with self._lock:
                 self._users.add(connection)
             while self._is_borrowed:
-                self._pause()
-
-    def _pause(self) -> None:
-        """Polling works across threads and event loops alike."""
-        if self._is_async:
-            await_(asyncio.sleep(_POLL_S))
-        else:
-            time.sleep(_POLL_S)
+                pause(is_async=self._is_async)
 
 
 class _Borrowed(Connection):

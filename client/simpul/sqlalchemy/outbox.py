@@ -20,10 +20,12 @@ from simpul.outbox.publishing import RowPublisher, described, warn_unpublished
 from simpul.outbox.relay import Relay, batches
 from simpul.outbox.rows import FIRST_CHECK_S, KEEP_S, Row, checked_keep, grouped, new_row
 from simpul.sqlalchemy.binds import Router, location_of
-from simpul.sqlalchemy.connections import await_, connect_for_drain, connect_for_relay, connect_unpooled
+from simpul.sqlalchemy.connections import connect_for_drain, connect_for_relay, connect_unpooled
+from simpul.sqlalchemy.first_connect import share_first_connect_lock
 from simpul.sqlalchemy.pending import AsyncConnectionRows, Destination, InsertedRows
 from simpul.sqlalchemy.store import SqlStore, chosen_schema, insert, schema_of
 from simpul.sqlalchemy.table import outbox_table
+from simpul.sqlalchemy.waiting import await_
 from simpul.tasks.functions import TaskCall
 from simpul.tasks.jobs import require_topic_name
 from simpul.tasks.origin import Origin, origin_of
@@ -106,6 +108,7 @@ class Outbox(Generic[AnyJob]):
         self._location = LocationCheck(self._relay_schema, _LOCATION_ADVICE)
         self._async_connections = weakref.WeakKeyDictionary[Connection, AsyncConnectionRows]()
         self._has_warned_of_client = False
+        share_first_connect_lock(engine)
         connect = connect_for_relay(engine, has_own_loop=isinstance(client, Simpul))
         Relay(client, SqlStore(engine, self.table, connect), self._publisher)
 
