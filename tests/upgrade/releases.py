@@ -9,7 +9,7 @@ from pathlib import Path
 
 from tests.harness.support import ROOT, NodeProcess
 
-LATEST = "a41d4839"
+LATEST = "6bc2e899"
 """The release from which the checkout must be reached node by node."""
 
 
