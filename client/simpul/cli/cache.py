@@ -7,8 +7,9 @@ import sys
 import click
 import msgspec
 
+from simpul.cli.data_input import single_value
 from simpul.cli.main import Commands
-from simpul.cli.options import Seconds, client, json_option, url_option, value_of
+from simpul.cli.options import Seconds, client, json_option, url_option
 from simpul.cli.output import echo, echo_data
 
 
@@ -53,7 +54,7 @@ def put(key: str, value: str | None, ttl: float | None, tags: tuple[str, ...], u
     Example:
       simpul cache put user:7 '{"name":"Ada"}' --ttl 60
     """
-    client(url).put(key, value_of(value), ttl=ttl, tags=tags)
+    client(url).put(key, single_value(value, "simpul cache put KEY < FILE"), ttl=ttl, tags=tags)
 
 
 @cache.command()

@@ -1,4 +1,4 @@
-"""Options that several commands share, and functions that read their input."""
+"""Options that several commands share."""
 
 from __future__ import annotations
 
@@ -7,15 +7,12 @@ import json
 import math
 import os
 import sys
-from collections.abc import Callable, Iterator
-from functools import cache
-from typing import TYPE_CHECKING, Any, TypeVar, cast
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any, TypeVar
 
 import click
-import msgspec
 
 from simpul.cli.output import echo
-from simpul.common.saved_text import NotUnicode, arriving_lines, text_of
 from simpul.common.seconds import duration_s
 from simpul.common.spelling import misspelt_variables
 
@@ -29,10 +26,6 @@ url_option = click.option(
     "or above.",
 )
 json_option = click.option("--json", "as_json", is_flag=True, help="Print one JSON object per line, for programs.")
-_READ_BYTES = 1 << 16
-_ORIGINAL_BYTES_MAX = 1 << 20
-"""The limit of a payload. Longer JSON may still fit without its white space and escapes."""
-_CONVERT = "Save it as UTF-8, or convert it, for example with iconv -f WINDOWS-1252 -t UTF-8"
 
 
 class Seconds(click.types.FloatParamType):
@@ -91,50 +84,3 @@ def _check_arguments() -> None:
         json.dumps({**given, "command": None}, ensure_ascii=False, default=str).encode()
     except UnicodeEncodeError:
         raise Unreadable("an argument is not UTF-8: check the encoding of your terminal or script") from None
-
-
-def parsed(text: str) -> Any:
-    """Valid JSON as its original bytes. Other text is taken as a string, so that nobody has to quote twice."""
-    try:
-        minimal = msgspec.json.encode(json.loads(text, parse_constant=_exact_number, parse_float=_exact_number))
-    except (ValueError, RecursionError):
-        if text.lstrip().startswith(("{", '["', "[{")):
-            _warn_of_broken_json()
-        return text
-    original = text.strip().encode()
-    return msgspec.Raw(original if len(original) <= _ORIGINAL_BYTES_MAX else minimal)
-
-
-def _exact_number(text: str) -> msgspec.Raw:
-    """Raises ValueError for NaN and Infinity, which Python reads although they are not JSON."""
-    if not math.isfinite(float(text)):
-        raise ValueError(text)
-    return msgspec.Raw(text)
-
-
-@cache
-def _warn_of_broken_json() -> None:
-    echo("simpul: a text begins like JSON but is not valid JSON, so it is sent as a string", err=True)
-
-
-def value_of(argument: str | None) -> Any:
-    """The value in the argument, or in the standard input if the argument is missing or "-"."""
-    if argument is not None and argument != "-":
-        return parsed(argument)
-    try:
-        text = text_of(sys.stdin.buffer.read())
-    except NotUnicode as error:
-        raise Unreadable(f"standard input: {error}. {_CONVERT}") from None
-    return parsed(text.removesuffix("\r\n" if text.endswith("\r\n") else "\n"))
-
-
-def input_lines() -> Iterator[list[str]]:
-    """The lines of the standard input that are not blank, in groups of as many as are available."""
-    stream, count = cast("io.BufferedReader", sys.stdin.buffer), 0
-    try:
-        for lines in arriving_lines(iter(lambda: stream.read1(_READ_BYTES), b"")):
-            yield lines
-            count += len(lines)
-    except NotUnicode as error:
-        done = f"Only the first {count} messages were published" if count else "Nothing was published"
-        raise Unreadable(f"standard input: {error}. {done}. {_CONVERT}") from None

@@ -12,8 +12,9 @@ from typing import TYPE_CHECKING
 import click
 
 from simpul.cli import queue_dead_letters, queue_jobs, queue_settings, queue_transfer
+from simpul.cli.data_input import argument_value, line_values
 from simpul.cli.main import Commands
-from simpul.cli.options import Seconds, client, input_lines, json_option, parsed, url_option
+from simpul.cli.options import Seconds, client, json_option, url_option
 from simpul.cli.output import as_line, compact, echo, echo_data, one_line
 from simpul.cli.queue_options import check_topic_name, counted, in_utc, moment_of, subscription_option, topic_of
 
@@ -135,18 +136,9 @@ def publish(
     if at is not None and delay:
         raise click.UsageError("give --delay or --at, not both")
     sp = client(url)
-    for texts in [list(data)] if data else input_lines():
-        publish_each(
-            sp,
-            topic,
-            [parsed(text) for text in texts],
-            id=name,
-            key=key,
-            delay=delay,
-            at=at,
-            keep=keep,
-            priority=priority,
-        )
+    arguments = [argument_value(text, "simpul queue publish TOPIC < FILE") for text in data]
+    for values in [arguments] if arguments else line_values():
+        publish_each(sp, topic, values, id=name, key=key, delay=delay, at=at, keep=keep, priority=priority)
 
 
 @queue.command()

@@ -4,14 +4,20 @@ from __future__ import annotations
 
 import sys
 from textwrap import indent
+from typing import TYPE_CHECKING
 
 import click
 import msgspec
 
-from simpul.cli.options import Seconds, client, json_option, url_option, value_of
+from simpul.cli.data_input import has_pending_input, single_value
+from simpul.cli.options import Seconds, client, json_option, url_option
 from simpul.cli.output import as_line, compact, echo, one_line
 from simpul.cli.queue_options import check_topic_name, in_utc, subscription_option, topic_of
+from simpul.common.spelling import is_typo_of
 from simpul.error import SimpulError
+
+if TYPE_CHECKING:
+    from simpul.blocking.topic import Topic
 
 _ENDED = ("done", "cancelled", "expired", "dead")
 EXIT_PENDING = 3
@@ -100,13 +106,37 @@ def signal(topic: str, job_id: str, name: str, data: str | None, subscription: s
     from simpul.tasks import jobs  # noqa: PLC0415
 
     source = topic_of(topic, subscription, url)
-    if not source._client._run(jobs.signal(source, job_id, name, None if data is None else value_of(data))):
+    value = None if data is None else single_value(data, "simpul queue signal TOPIC ID NAME - < FILE")
+    if not source._client._run(jobs.signal(source, job_id, name, value)):
         raise SimpulError(
             f"{job_id} will not get the signal {compact(name)}: it has an earlier signal of this name, its wait has "
             "timed out, or it has ended.",
             "`simpul queue find` shows its state.",
         )
     echo(f"{job_id}: signal {compact(name)} sent")
+    if data is None and has_pending_input():
+        echo(
+            "simpul: the signal's data is null, and the standard input was not read. Give - as DATA to send the input, "
+            "or null to avoid this warning",
+            err=True,
+        )
+    if meant := _similar_awaited_signal(source, job_id, name):
+        echo(f"simpul: {job_id} still awaits {compact(meant)}. If you meant that signal, send it too", err=True)
+
+
+def _similar_awaited_signal(source: Topic, job_id: str, name: str) -> str | None:
+    """The awaited signal of which `name` may be a misspelling. None also if the job cannot be looked up."""
+    from simpul.api_types import FindRequest  # noqa: PLC0415
+    from simpul.transport.call import call  # noqa: PLC0415
+
+    request = FindRequest(id=job_id, topic=source.name, subscription=source.subscription)
+    try:
+        awaited = _awaited_signals(source._client._call(call(request, is_optional=True)).body)
+    except (SimpulError, msgspec.DecodeError):  # the signal is stored, and the API key may allow no more than that
+        return None
+    if name in awaited:
+        return None
+    return next((candidate for candidate in awaited if is_typo_of(name, candidate)), None)
 
 
 @click.command()

@@ -5,9 +5,11 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterable, Iterator
 from difflib import get_close_matches
+from itertools import zip_longest
 
 _CHARS_MAX = 80
 """Longer texts are not compared, because that takes too long."""
+_TYPO_WORD_CHARS_MIN = 4
 _OF_CLIENTS = ("SIMPUL_URL", "SIMPUL_KEY", "SIMPUL_KEY_FILE", "SIMPUL_TEST_URL")
 _OF_KUBERNETES = re.compile(r"SIMPUL_(\w+_)?(SERVICE_(HOST|PORT\w*)|PORT_\d+_\w+)|SIMPUL_PORT")
 """Kubernetes sets these for a service whose name begins with simpul."""
@@ -21,6 +23,22 @@ def nearest(given: str, known: Iterable[str], *, likeness: float = 0.75) -> str 
     by_stem = {stem_of(name): name for name in known}
     found = get_close_matches(stem_of(given), by_stem, n=1, cutoff=likeness)
     return by_stem[found[0]] if found else None
+
+
+def is_typo_of(given: str, known: str) -> bool:
+    """Whether two names differ only in case and separators, or in one letter of a word, or in two swapped letters.
+    Names of a series, such as `part1` and `part2`, or `vote_a` and `vote_b`, do not count.
+    """
+    given_words, known_words = (re.findall(r"\d+|[^\W\d_]+", name.casefold()) for name in (given, known))
+    if "".join(given_words) == "".join(known_words):
+        return bool(known_words)
+    differences = [pair for pair in zip_longest(given_words, known_words, fillvalue="") if pair[0] != pair[1]]
+    typed, word = differences[0]
+    if len(differences) > 1 or len(word) < _TYPO_WORD_CHARS_MIN or word.isdigit():
+        return False
+    while typed[:1] == word[:1]:
+        typed, word = typed[1:], word[1:]
+    return typed[1:] in (word, word[1:]) or typed in (word[1:], word[:2][::-1] + word[2:])
 
 
 def misspelt_variables(variables: Iterable[str], settings: Collection[str] = ()) -> Iterator[str]:

@@ -256,7 +256,8 @@ def test_find_names_the_awaited_signals_and_signal_sends_one(queue, sp: Simpul, 
     with sp.running_workers():
         wait_until(lambda: is_suspended_at("paid"), "the first wait")
         assert json.loads(queue("find", job.topic, job.id, "--json").stdout)["awaited_signals"] == ["paid"]
-        queue("signal", job.topic, job.id, "paid")
+        assert 'still awaits "paid"' in queue("signal", job.topic, job.id, "Paid").stderr
+        assert queue("signal", job.topic, job.id, "paid").stderr == ""
         wait_until(lambda: is_suspended_at("verdict"), "the second wait")
         assert 'state       delayed\nawaits      signal "no" or "yes"\n' in queue("find", job.topic, job.id).stdout
         assert "will not get the signal" in queue("signal", job.topic, job.id, "paid", code=1).stderr
