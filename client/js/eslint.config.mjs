@@ -1,8 +1,31 @@
+import { readdirSync } from "node:fs";
+import { URL } from "node:url";
+
 import js from "@eslint/js";
 import ts from "typescript-eslint";
 
-export default ts.config({ ignores: ["dist", "src/openapi.ts"] }, js.configs.recommended, {
-  files: ["src/**/*.ts"],
-  extends: [ts.configs.recommendedTypeChecked],
-  languageOptions: { parserOptions: { projectService: true } },
-});
+/** The folders of src/. Each imports only from the layers after its own. A folder that is not listed imports none. */
+const LAYERS = [["client"], ["worker"], ["steps"], ["tasks"], ["lock", "queue"], ["cache"], ["transport"], ["common"]];
+
+function importsRunDownwards(folder) {
+  const layer = LAYERS.findIndex((folders) => folders.includes(folder));
+  const below = layer === -1 ? [] : LAYERS.slice(layer + 1).flat();
+  const pattern = {
+    regex: `^\\.\\./(?!(${[...below, "openapi"].join("|")})(/|$))`,
+    message: "Imports run downwards: see LAYERS in eslint.config.mjs.",
+  };
+  return { files: [`src/${folder}/**`], rules: { "no-restricted-imports": ["error", { patterns: [pattern] }] } };
+}
+
+const folders = readdirSync(new URL("src", import.meta.url)).filter((name) => !name.endsWith(".ts"));
+
+export default ts.config(
+  { ignores: ["dist", "src/openapi.ts"] },
+  js.configs.recommended,
+  {
+    files: ["src/**/*.ts"],
+    extends: [ts.configs.recommendedTypeChecked],
+    languageOptions: { parserOptions: { projectService: true } },
+  },
+  folders.map(importsRunDownwards),
+);

@@ -1,6 +1,6 @@
 // counted_tasks.py for the TypeScript client, whose folder is the argument.
 const { Simpul } = require(process.argv[2]);
-const { prototype } = require(`${process.argv[2]}/dist/queue/task-reports.js`).TaskReports;
+const { prototype } = require(`${process.argv[2]}/dist/worker/task-reports.js`).TaskReports;
 
 let isCounting = true;
 process.on("SIGWINCH", () => (isCounting = false)).on("SIGURG", () => (isCounting = true));

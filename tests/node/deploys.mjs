@@ -9,7 +9,7 @@ import { durable, internals, mockWorker, range, shorten } from "./helpers.mjs";
 
 /** An order that is paid and approved, and has no worker. */
 async function approvedOrder(t, { holdsCleanup = true } = {}) {
-  shorten(t, "queue/misfits", "MISFIT_DELAY_MS", 1);
+  shorten(t, "steps/misfits", "MISFIT_DELAY_MS", 1);
   const order = async ({ onFailure, step, waitFor }) => {
     if (holdsCleanup) await onFailure("refund", shop.tasks.call("refund", []));
     await step("charge", () => shop.events.push("charge"));
@@ -57,7 +57,7 @@ test("a misfit job outside a saga becomes a dead letter", async (t) => {
 });
 
 test("a misfit child that has begun in a saga uses no attempt", async (t) => {
-  shorten(t, "queue/misfits", "MISFIT_DELAY_MS", 1);
+  shorten(t, "steps/misfits", "MISFIT_DELAY_MS", 1);
   const versions = [(job) => job.step("charge", () => 0).then(() => job.sleep("nap", 1)), newKind];
   const pay = () => versions.shift()?.(currentJob()) ?? currentJob().attempt;
   const parent = async ({ onFailure, child }) => {
@@ -102,7 +102,7 @@ test("a parent with a cleanup is postponed if it lacks the calls for its remaini
 });
 
 test("an unknown task with an unreadable journal is postponed unless the active scripts have no steps", async () => {
-  const { Misfits } = internals("queue/misfits");
+  const { Misfits } = internals("steps/misfits");
   const isPostponed = async (code) => {
     const refusal = Object.assign(new SimpulError(code, "", ""), { retry: "later" });
     const run = { owner: { message: {} } };

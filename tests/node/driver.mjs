@@ -4,7 +4,7 @@ import dns from "node:dns";
 import { EventEmitter, once } from "node:events";
 import { createInterface } from "node:readline";
 
-import { advanced } from "../../client/js/dist/clock.js";
+import { advanced } from "../../client/js/dist/common/clock.js";
 import { currentJob, Reject, Simpul, SimpulError } from "../../client/js/dist/index.js";
 import timeouts from "../../client/js/dist/transport/attempt.js";
 

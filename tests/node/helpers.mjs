@@ -23,7 +23,7 @@ const TIMEOUTS = [
   ["transport/transport", "CLEANUP_TIMEOUT_MS"],
 ].map(([file, name]) => [file, name, internals(file)[name]]);
 for (const [file, name] of TIMEOUTS) internals(file)[name] = HANG_MS;
-internals("queue/fetcher").LAST_RESPONSE_MS = 0; // each worker would wait for it when it stops
+internals("worker/fetcher").LAST_RESPONSE_MS = 0; // each worker would wait for it when it stops
 
 export function withRealTimeouts(t) {
   for (const timeout of TIMEOUTS) shorten(t, ...timeout);
@@ -31,7 +31,7 @@ export function withRealTimeouts(t) {
 
 /** Moves the clock by which the client measures leases, but not that of the nodes. */
 export function advanceLeases(ms) {
-  internals("clock").advanced.ms += ms;
+  internals("common/clock").advanced.ms += ms;
 }
 
 /** The fields by which the client recognizes a node's success. A mock adds them to its responses. */

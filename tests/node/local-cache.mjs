@@ -21,7 +21,7 @@ async function clientOf(t, respond = () => found(), localCache = 2) {
 test("a real node allows a copy, and the client sees its own write", async (t) => {
   shorten(
     t,
-    "clock",
+    "common/clock",
     "leaseNow",
     (
       (time) => () =>

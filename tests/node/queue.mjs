@@ -187,7 +187,7 @@ for (const when of ["at their start", "after they have all started"]) {
     const visibilityMs = 600_000;
     const name = `blocking ${when}`;
     const topic = client(t, { timeoutMs: 10 * visibilityMs }).sp.topic(name);
-    shorten(t, "queue/settler", "TIMEOUT_MS", 10 * visibilityMs);
+    shorten(t, "worker/settler", "TIMEOUT_MS", 10 * visibilityMs);
     await topic.publishMany(range(8).map((data) => ({ id: `${data}`, data })));
     const [runs, completed, ends, started] = [[], [], [], gate()];
     // Each block takes a quarter of the visibility on the client's clock.
@@ -251,12 +251,12 @@ test("after a job that blocked, the next one does not wait for the acks of jobs 
 });
 
 test("an ack that timed out only because the event loop was blocked is sent again", async (t) => {
-  shorten(t, "queue/settler", "TIMEOUT_MS", HANG_MS);
-  const { now } = internals("clock");
+  shorten(t, "worker/settler", "TIMEOUT_MS", HANG_MS);
+  const { now } = internals("common/clock");
   const deliveries = [[200, { id: "a", receipt: "r", attempt: 1, message: { data: 1 } }]];
   let acks = 0;
   const { address } = await mockNode(t, ({ path, body }) => {
-    if (path === "/queue/ack" && ++acks === 1) shorten(t, "clock", "now", () => now() + HANG_MS + 1000);
+    if (path === "/queue/ack" && ++acks === 1) shorten(t, "common/clock", "now", () => now() + HANG_MS + 1000);
     else if (path === "/queue/consume" && deliveries.length > 0) return deliveries.pop();
     else if (!body.wait_ms) return [200, { refused: [] }];
     return new Promise(() => {});

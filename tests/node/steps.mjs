@@ -225,7 +225,7 @@ for (const [what, { concurrency, key, warning }] of Object.entries({
   "ordering key": { concurrency: 2, key: "k", warning: /the same key "k"/ },
 })) {
   test(`a job that waits for a job that needs its ${what} logs why`, async (t) => {
-    shorten(t, "queue/result-waits", "CHECK_EVERY_MS", 1);
+    shorten(t, "tasks/result-waits", "CHECK_EVERY_MS", 1);
     const { sp, log } = client(t);
     const tasks = sp.tasks(`waits for its ${what}`, KEEP);
     const parent = async () => (await tasks.enqueue("child", [], { key })).result();
@@ -237,7 +237,7 @@ for (const [what, { concurrency, key, warning }] of Object.entries({
 }
 
 test("a job that waits for another logs nothing while a slot of its worker can become free", async (t) => {
-  shorten(t, "queue/result-waits", "CHECK_EVERY_MS", 1);
+  shorten(t, "tasks/result-waits", "CHECK_EVERY_MS", 1);
   const [{ sp, log }, done] = [client(t), gate()];
   const tasks = sp.tasks("waits beside a busy slot", KEEP);
   const parent = async () => {
@@ -292,7 +292,7 @@ for (const ending of ["returns", "sleeps"]) {
       await Promise.race([step("hangs", () => (begun.open(), NEVER)), begun.opened]);
       if (ending === "sleeps") await sleep("nap", 1);
     };
-    shorten(t, "queue/run", "STEP_WAIT_MS_MIN", 1);
+    shorten(t, "steps/run", "STEP_WAIT_MS_MIN", 1);
     const { log, sent } = await mockWorker(t, handle, {}, { visibilityMs: 100 });
     await sent(ending === "sleeps" ? "/queue/suspend" : "/queue/ack");
     assert.equal(log.warnings.filter((line) => /has waited \d+ s for step "hangs"/.test(line)).length, 1);
@@ -300,7 +300,7 @@ for (const ending of ["returns", "sleeps"]) {
 }
 
 test("a cancel aborts the signal of a step that has outlasted its function, and ends the wait for it", async (t) => {
-  shorten(t, "queue/run", "UNWIND_MS", 1);
+  shorten(t, "steps/run", "UNWIND_MS", 1);
   const begun = gate();
   const { job } = await durable(t, ({ step, signal }) =>
     Promise.all([step("hangs", () => (begun.open(signal), NEVER)), step("check", assert.fail)]),

@@ -252,9 +252,9 @@ test("rateLimit ends with its signal, and fails fast only during an outage", asy
     [503, { code: "store_unavailable", retry: "later" }],
     [200, { allowed: true }],
   ];
-  const { now } = internals("clock");
+  const { now } = internals("common/clock");
   const controller = new AbortController();
-  const exhaustTimeout = () => (shorten(t, "clock", "now", () => now() + HANG_MS), down);
+  const exhaustTimeout = () => (shorten(t, "common/clock", "now", () => now() + HANG_MS), down);
   const script = [() => (controller.abort(), NEVER), exhaustTimeout, () => down, () => up, () => down, () => up];
   const { address, requests } = await mockNode(t, () => script.shift()());
   const { sp } = client(t, { urls: address });

@@ -130,14 +130,14 @@ for (const transport of ["sockets", "node:http"]) {
 }
 
 test("time in the queue does not count while responses arrive", async (t) => {
-  const { now } = internals("clock");
+  const { now } = internals("common/clock");
   const { address, requests } = await mockNode(t, () => [200, { version: 1 }]);
-  shorten(t, "clock", "now", () => now() + (requests.length * HANG_MS) / 4);
+  shorten(t, "common/clock", "now", () => now() + (requests.length * HANG_MS) / 4);
   const { Limiter } = internals("transport/limiter");
   const deadlines = [];
   const { acquire } = Limiter.prototype;
   t.mock.method(Limiter.prototype, "acquire", function (deadline, signal) {
-    return acquire.call(this, deadline, signal).finally(() => deadlines.push(deadline() - internals("clock").now()));
+    return acquire.call(this, deadline, signal).finally(() => deadlines.push(deadline() - internals("common/clock").now()));
   });
   const { cache } = client(t, { urls: address, maxConnections: 1 }).sp;
   await Promise.all(range(10).map((key) => cache.put(`${key}`, 1)));
@@ -197,10 +197,10 @@ test("a slow upload or download is not inactivity, but timeoutMs still ends it",
 });
 
 test("a request that may have been executed is not repeated when its id may be forgotten", async (t) => {
-  const { now } = internals("clock");
+  const { now } = internals("common/clock");
   const { address, requests } = await mockNode(t, ({ socket }) => {
     if (requests.length === 1) return [200, {}];
-    shorten(t, "clock", "now", () => now() + 3 * HANG_MS); // as after a blocked event loop
+    shorten(t, "common/clock", "now", () => now() + 3 * HANG_MS); // as after a blocked event loop
     socket.destroy();
     return NEVER;
   });
@@ -246,7 +246,7 @@ test("a program that intercepts node:https, for a proxy or for tracing, sees the
 
 test("a publish fails at its own timeout, also if it shares a later request", async (t) => {
   let time = 0;
-  shorten(t, "clock", "now", () => time);
+  shorten(t, "common/clock", "now", () => time);
   const { address, requests } = await mockNode(t, () => NEVER);
   const topic = new Simpul({ urls: address, timeoutMs: 2000, log }).topic("t");
   const failed = [];

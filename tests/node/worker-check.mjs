@@ -4,10 +4,10 @@ import { test } from "node:test";
 
 import { client, internals, KEEP, NEVER, shorten, until } from "./helpers.mjs";
 
-const { WorkerChecks } = internals("queue/worker-check");
+const { WorkerChecks } = internals("tasks/worker-check");
 
 function setUp(t) {
-  shorten(t, "queue/worker-check", "CHECK_AFTER_MS", 1);
+  shorten(t, "tasks/worker-check", "CHECK_AFTER_MS", 1);
   const { sp, log } = client(t);
   return { log, tasks: sp.tasks(t.name, KEEP), checks: t.mock.method(WorkerChecks.prototype, "check").mock };
 }

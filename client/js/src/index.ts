@@ -1,22 +1,27 @@
 /** The client of Simpul. What this file and testing.ts export is public; nothing else is. */
 
-export type { Answer, Path, Request, Schemas } from "./api";
-export type { Cache, CacheEntry, GetOptions, GetOrPutOptions, PutOptions } from "./cache";
-export { Simpul, type SimpulOptions } from "./client";
-export { JobFailed, Reject, Retry, SimpulError, StepFailed } from "./errors";
-export type { AroundJob, BeforePublish } from "./hooks";
-export type { Jsonified } from "./jsonified";
+export type { Cache, CacheEntry, GetOptions, GetOrPutOptions, PutOptions } from "./cache/cache";
+export type { RateLimitOptions, RateLimitVerdict } from "./cache/rate-limit";
+export { Simpul, type SimpulOptions } from "./client/client";
+export type { Job, JobStatus } from "./client/job";
+export type { CallOptions, EnqueueOptions, Tasks } from "./client/tasks";
+export type { Redriven, RedriveOptions, SearchOptions, Topic, TopicCounts } from "./client/topic";
+export type { StopOptions, Worker, WorkerOptions } from "./client/worker";
+export type { Answer, Path, Request, Schemas } from "./common/api";
+export { JobFailed, Reject, Retry, SimpulError, StepFailed } from "./common/errors";
+export type { Jsonified } from "./common/jsonified";
+export type { Log } from "./common/log";
 export type { LockOptions } from "./lock/acquire";
 export type { AcquiredLock, Held, HeldLocks } from "./lock/hold";
-export type { Log } from "./log";
-export type { Job, JobStatus } from "./queue/job";
-export { currentJob, type Message, type ReceivedSignal } from "./queue/message";
 export type { Published, PublishOptions } from "./queue/outgoing";
-export type { RetryingOptions, RetryingSteps } from "./queue/retrying";
 export type { ScheduleOptions } from "./queue/schedules";
-export type { WorkerEvents } from "./queue/settler";
-export type { TaskCall } from "./queue/task-call";
-export type { CallOptions, EnqueueOptions, Tasks } from "./queue/tasks";
-export type { Redriven, RedriveOptions, SearchOptions, Topic, TopicCounts } from "./queue/topic";
-export type { StopOptions, Worker, WorkerOptions } from "./queue/worker";
-export type { RateLimitOptions, RateLimitVerdict } from "./rate-limit";
+export type { AroundJob, BeforePublish } from "./tasks/hooks";
+export {
+  currentJob,
+  type Message,
+  type ReceivedSignal,
+  type RetryingOptions,
+  type RetryingSteps,
+} from "./tasks/message";
+export type { TaskCall } from "./tasks/task-call";
+export type { WorkerEvents } from "./worker/settler";

@@ -11,10 +11,10 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { inspect, types } from "node:util";
 
-import { advanced, sleep } from "./clock";
-import { asSimpulError } from "./errors";
-import { consoleLog, Logger } from "./log";
-import { checkOptions } from "./options";
+import { advanced, sleep } from "./common/clock";
+import { asSimpulError } from "./common/errors";
+import { consoleLog, Logger } from "./common/log";
+import { checkOptions } from "./common/options";
 import { readTopic } from "./queue/settings";
 import { refusalOf } from "./transport/refusals";
 import { findAddresses } from "./transport/settings";

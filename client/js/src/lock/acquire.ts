@@ -1,11 +1,11 @@
 /** Acquires locks, and runs a function under them. */
 
-import type { Request } from "../api";
-import { now } from "../clock";
-import { asSimpulError, clientClosed } from "../errors";
-import { newName, newRequestId } from "../names";
-import { checkOptions } from "../options";
-import { currentScope, type Scope } from "../scope";
+import type { Request } from "../common/api";
+import { now } from "../common/clock";
+import { asSimpulError, clientClosed } from "../common/errors";
+import { newName, newRequestId } from "../common/names";
+import { checkOptions } from "../common/options";
+import { currentScope, type Scope } from "../common/scope";
 import { CLEANUP_TIMEOUT_MS, type SendOptions, type Transport } from "../transport/transport";
 import { type HeldLocks, Hold } from "./hold";
 

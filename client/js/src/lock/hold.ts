@@ -1,9 +1,9 @@
 /** A lock that is held: its renewal, and the signal that stops the work before the lease ends. */
 
-import type { Schemas } from "../api";
-import { leaseNow, sleep } from "../clock";
-import { asSimpulError, SimpulError } from "../errors";
-import { hide } from "../hide";
+import type { Schemas } from "../common/api";
+import { leaseNow, sleep } from "../common/clock";
+import { asSimpulError, SimpulError } from "../common/errors";
+import { hide } from "../common/hide";
 import { CLEANUP_TIMEOUT_MS, type Timed, type Transport } from "../transport/transport";
 
 /** Fractions of a lease: when it is renewed, how long before its end the work is stopped, and the delay of a retry. */

@@ -1,8 +1,8 @@
 /** What a program has declared: settings and schedules. Redis stores them, so they are restored after it was emptied. */
 
-import type { Schemas } from "../api";
-import { sleep } from "../clock";
-import { asSimpulError } from "../errors";
+import type { Schemas } from "../common/api";
+import { sleep } from "../common/clock";
+import { asSimpulError } from "../common/errors";
 import type { Transport } from "../transport/transport";
 
 export const CHECK_EVERY_MS = 2_000;

@@ -1,8 +1,8 @@
 /** A message that is encoded and ready to be published. */
 
-import { toJson } from "../json";
-import type { Logger } from "../log";
-import { checkOptions, epochMs, wholeMs } from "../options";
+import { toJson } from "../common/json";
+import type { Logger } from "../common/log";
+import { checkOptions, epochMs, wholeMs } from "../common/options";
 
 export interface PublishOptions {
   /** Nothing is added while the topic has a message with this id. */

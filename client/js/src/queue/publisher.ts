@@ -1,12 +1,12 @@
 /** Combines the publishes to a topic into batches. One batch is in flight at a time, which keeps them in order. */
 
-import type { Schemas } from "../api";
-import { after, clearTimeout, nextIteration, now } from "../clock";
-import { Condition } from "../condition";
-import { SimpulError } from "../errors";
-import { toJson, withMembers } from "../json";
-import { newRequestId } from "../names";
-import { isInStep } from "../scope";
+import type { Schemas } from "../common/api";
+import { after, clearTimeout, nextIteration, now } from "../common/clock";
+import { Condition } from "../common/condition";
+import { SimpulError } from "../common/errors";
+import { toJson, withMembers } from "../common/json";
+import { newRequestId } from "../common/names";
+import { isInStep } from "../common/scope";
 import { noResponse } from "../transport/retry-policy";
 import type { Transport } from "../transport/transport";
 import type { Outgoing, Published } from "./outgoing";

@@ -1,10 +1,10 @@
 /** The schedules that a program declares. */
 
-import type { Schemas } from "../api";
-import { asSimpulError } from "../errors";
-import { toJson } from "../json";
-import { newRequestId } from "../names";
-import { checkOptions, epochMs, wholeMs } from "../options";
+import type { Schemas } from "../common/api";
+import { asSimpulError } from "../common/errors";
+import { toJson } from "../common/json";
+import { newRequestId } from "../common/names";
+import { checkOptions, epochMs, wholeMs } from "../common/options";
 import type { SendOptions, Transport } from "../transport/transport";
 import type { Declarations } from "./declarations";
 

@@ -1,7 +1,7 @@
 /** The settings of topics: changing them, and restoring them after Redis was emptied. */
 
-import type { Request, Schemas } from "../api";
-import { newRequestId } from "../names";
+import type { Request, Schemas } from "../common/api";
+import { newRequestId } from "../common/names";
 import type { Transport } from "../transport/transport";
 import type { Declaration, Declarations } from "./declarations";
 import type { Source } from "./source";

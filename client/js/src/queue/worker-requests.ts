@@ -2,11 +2,11 @@
 
 import { setMaxListeners } from "node:events";
 
-import type { Answer, Path, Request } from "../api";
-import { now } from "../clock";
-import { asSimpulError, SimpulError } from "../errors";
-import { toJson, withMembers } from "../json";
-import type { Logger } from "../log";
+import type { Answer, Path, Request } from "../common/api";
+import { now } from "../common/clock";
+import { asSimpulError, SimpulError } from "../common/errors";
+import { toJson, withMembers } from "../common/json";
+import type { Logger } from "../common/log";
 import type { SendOptions, Timed, Transport } from "../transport/transport";
 import type { Source } from "./source";
 

@@ -1,6 +1,6 @@
 /** One attempt to send a request to one node, and the rules by which it times out. */
 
-import { after, clearTimeout, now, setImmediate } from "../clock";
+import { after, clearTimeout, now, setImmediate } from "../common/clock";
 import type { Connection, Response, ResponseListener } from "./connection";
 import type { RequestHeaders } from "./headers";
 import type { Pool } from "./pool";

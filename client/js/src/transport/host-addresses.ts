@@ -3,7 +3,7 @@
 import dns from "node:dns";
 import type { LookupFunction } from "node:net";
 
-import { now } from "../clock";
+import { now } from "../common/clock";
 
 /** For how long an address comes last after it has failed. */
 const AVOIDED_MS = 60_000;

@@ -1,6 +1,6 @@
 /** A semaphore that serves its waiters in order. */
 
-import { after, clearTimeout, now } from "../clock";
+import { after, clearTimeout, now } from "../common/clock";
 
 /** Offers a slot to a waiter. Returns false if it no longer waits. */
 type Offer = () => boolean;

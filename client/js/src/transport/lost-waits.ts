@@ -5,7 +5,7 @@
  * not listed there has no queue position to lose, and is repeated with its id. Any other response aborts nothing.
  */
 
-import type { Schemas } from "../api";
+import type { Schemas } from "../common/api";
 import type { Failure } from "./attempt";
 import type { Response } from "./connection";
 import { parseObject } from "./refusals";

@@ -1,8 +1,8 @@
 /** The nodes of a cluster, and the choice of the node for each request. */
 
-import type { Schemas } from "../api";
-import { now } from "../clock";
-import type { Logger } from "../log";
+import type { Schemas } from "../common/api";
+import { now } from "../common/clock";
+import type { Logger } from "../common/log";
 
 /** For how long a node is avoided after it failed, while there is another one. */
 const AVOIDED_MS = 5_000;

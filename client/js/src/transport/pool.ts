@@ -1,6 +1,6 @@
 /** The connections of a client that are not in use. It is the only holder of the credentials. */
 
-import { clearInterval, now, setInterval } from "../clock";
+import { clearInterval, now, setInterval } from "../common/clock";
 import { type Connection, type Endpoint, SocketConnection } from "./connection";
 import { HostAddresses } from "./host-addresses";
 import { isIntercepted, NodeHttpConnection } from "./node-http-connection";

@@ -5,8 +5,8 @@
  * case, so its error has the `retry` of no response. `verdict.py` has the same rules.
  */
 
-import type { Schemas } from "../api";
-import { SimpulError } from "../errors";
+import type { Schemas } from "../common/api";
+import { SimpulError } from "../common/errors";
 import type { Response } from "./connection";
 import { UPKEEP } from "./lanes";
 

@@ -1,7 +1,7 @@
 /** The decisions for one request: which node to use, how long to wait, and whether to retry. */
 
-import { now } from "../clock";
-import { SimpulError } from "../errors";
+import { now } from "../common/clock";
+import { SimpulError } from "../common/errors";
 import { type AttemptPlan, type Failure, INTERRUPTED, TIMED_OUT, WAIT_LOST } from "./attempt";
 import type { Response } from "./connection";
 import { ID_MARGIN_MS } from "./headers";

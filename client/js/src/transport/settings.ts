@@ -4,7 +4,7 @@ import { existsSync, readFileSync, statSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
 
-import { errorSummary } from "../error-text";
+import { errorSummary } from "../common/error-text";
 
 const PORT = 8001;
 

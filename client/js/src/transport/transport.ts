@@ -1,12 +1,12 @@
 /** Sends the requests of a client, with retries and failover, over a bounded number of connections. */
 
-import type { Answer, Path, Request, Schemas } from "../api";
-import { leaseNow, now, sleep } from "../clock";
-import { Condition } from "../condition";
-import { errorSummary } from "../error-text";
-import { toJson, withMembers } from "../json";
-import type { Logger } from "../log";
-import { isInStep } from "../scope";
+import type { Answer, Path, Request, Schemas } from "../common/api";
+import { leaseNow, now, sleep } from "../common/clock";
+import { Condition } from "../common/condition";
+import { errorSummary } from "../common/error-text";
+import { toJson, withMembers } from "../common/json";
+import type { Logger } from "../common/log";
+import { isInStep } from "../common/scope";
 import { Attempt, type AttemptPlan, type Failure, TIMED_OUT } from "./attempt";
 import type { Response } from "./connection";
 import { type RequestHeaders, requestHeaders } from "./headers";

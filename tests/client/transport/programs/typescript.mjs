@@ -5,7 +5,7 @@ import { setTimeout } from "node:timers/promises";
 
 import { currentJob, Retry, Simpul } from "../../../../client/js/dist/index.js";
 import holds from "../../../../client/js/dist/lock/hold.js";
-import leases from "../../../../client/js/dist/queue/leases.js";
+import leases from "../../../../client/js/dist/worker/leases.js";
 
 const sp = new Simpul({ timeoutMs: 60_000 });
 const LEASE_MS = process.env.LEASE_S * 1000;

@@ -1,0 +1,189 @@
+/** The client of a cluster. */
+
+import { Cache } from "../cache/cache";
+import { LocalCache, writesValues } from "../cache/local-cache";
+import { rateLimit, type RateLimitOptions, type RateLimitVerdict } from "../cache/rate-limit";
+import type { Answer, Path, Request } from "../common/api";
+import { hide } from "../common/hide";
+import { consoleLog, type Log, Logger } from "../common/log";
+import { newRequestId } from "../common/names";
+import { checkOptions, checkPositiveInteger } from "../common/options";
+import { acquire, type LockNames, type LockOptions, withLock } from "../lock/acquire";
+import type { AcquiredLock, HeldLocks } from "../lock/hold";
+import { WITH_REQUEST_ID } from "../openapi";
+import type { AnyFunctions, Functions, MethodsOf } from "../tasks/functions";
+import type { AroundJob, BeforePublish } from "../tasks/hooks";
+import { findAddresses, findCertificateAuthority, findKey, type Urls } from "../transport/settings";
+import { Transport } from "../transport/transport";
+import { Context } from "./context";
+import { Job } from "./job";
+import { Tasks } from "./tasks";
+import { Topic } from "./topic";
+import { type StopOptions, stopTimeout } from "./worker";
+
+const STOP_SIGNALS = ["SIGTERM", "SIGINT"];
+
+export interface SimpulOptions {
+  /** The nodes, as a list or with commas. Default: SIMPUL_URL, else the cluster of `simpul up`, else port 8001. */
+  urls?: Urls;
+  /** The API key. Default: SIMPUL_KEY, else the file in SIMPUL_KEY_FILE. */
+  key?: string;
+  /** The certificate authority to trust: its file, or its text. Default: the file in SSL_CERT_FILE. */
+  ca?: string | Buffer;
+  /** The total limit for a request and its retries, in addition to the time that it waits. Default: 10 s. */
+  timeoutMs?: number;
+  /** How many requests may be in flight. Long polls, renewals and acks have their own connections. Default: 128. */
+  maxConnections?: number;
+  /** How many values of the cache to keep in this process, for reads that are not `strong`. Default: 0. */
+  localCache?: number;
+  /** Receives problems that have no caller to throw to. Default: the console. */
+  log?: Log;
+}
+
+type Work<Result> = (held: HeldLocks) => Result;
+
+/** Create one for the whole program. It connects on demand, and idle connections do not keep the process alive. */
+export class Simpul {
+  readonly cache: Cache;
+  private readonly context: Context;
+  private readonly localCache: LocalCache;
+  /** Ends the pending calls of `runWorkers`. */
+  private readonly onClose = new Set<() => void>();
+
+  /** Takes options, or only the addresses. */
+  constructor(given: SimpulOptions | Urls = {}) {
+    const options: SimpulOptions = isUrls(given) ? { urls: given } : given;
+    checkOptions(options, ["urls", "key", "ca", "timeoutMs", "maxConnections", "localCache", "log"]);
+    const { ca, timeoutMs = 10_000, maxConnections = 128 } = options;
+    const log = new Logger(options.log ?? consoleLog);
+    const addresses = findAddresses(options.urls);
+    const needsCa = ca !== undefined || addresses.urls.some((url) => url.startsWith("https:"));
+    const key = findKey(options.key);
+    const credentials = { key, logins: addresses.logins, ca: needsCa ? findCertificateAuthority(ca) : undefined };
+    if (key && addresses.logins.size > 0) {
+      log.warn("The password in an address is not sent, because the key needs the Authorization header.");
+    }
+    checkPositiveInteger("maxConnections", maxConnections);
+    this.context = new Context(new Transport({ addresses, credentials, timeoutMs, maxConnections, log }));
+    this.localCache = new LocalCache(options.localCache ?? 0);
+    this.cache = new Cache(this.context.transport, this.localCache);
+    hide(this, "context", "localCache", "onClose");
+  }
+
+  /**
+   * Runs `work` under one or several locks, which are renewed meanwhile, and returns its result.
+   * Throws `lock_held` if they are not free within `waitMs`, and `lock_lost` if one was lost before `work` ended.
+   */
+  withLock<Result>(names: LockNames, options: LockOptions, work: Work<Result>): Promise<Awaited<Result>>;
+  withLock<Result>(names: LockNames, work: Work<Result>): Promise<Awaited<Result>>;
+  withLock(names: LockNames, second: LockOptions | Work<unknown>, third?: Work<unknown>) {
+    if (typeof second !== "function") return withLock(this.context.transport, names, second, third!);
+    if (third !== undefined) throw new TypeError("withLock takes its options before the function");
+    return withLock(this.context.transport, names, {}, second);
+  }
+
+  /**
+   * Acquires one or several locks, and renews them until `release()`. That does not keep the process alive.
+   * Throws `lock_held` if they are not free within `waitMs`.
+   */
+  async acquire(names: LockNames, options: LockOptions = {}): Promise<AcquiredLock> {
+    const hold = await acquire(this.context.transport, names, options);
+    hold.startRenewing(false);
+    return hold;
+  }
+
+  /** Counts a call against a limit that all programs share. A refusal is a result, and not an error. */
+  rateLimit(key: string, options: RateLimitOptions): Promise<RateLimitVerdict> {
+    return rateLimit(this.context.transport, key, options);
+  }
+
+  /** A topic of messages. Its workers consume `subscription`, if one is given. */
+  topic<Data = unknown>(name: string, options: { subscription?: string } = {}): Topic<Data> {
+    checkOptions(options, ["subscription"]);
+    return new Topic(this.context, { topic: checkTopic(name), ...options });
+  }
+
+  /** The tasks of a topic. `keepMs`: for how long a finished job is kept. Without it there is no result. */
+  tasks<All extends Functions<All> = AnyFunctions>(topic: string, options?: { keepMs?: number }): Tasks<All>;
+  /** For a class that also has public fields. */
+  tasks<All extends object>(topic: string, options?: { keepMs?: number }): Tasks<MethodsOf<All>>;
+  tasks(topic: string, options: { keepMs?: number } = {}): Tasks {
+    checkOptions(options, ["keepMs"]);
+    return new Tasks(this.context, checkTopic(topic), options.keepMs);
+  }
+
+  /** A job that any program has enqueued. */
+  job<Result = unknown>(topic: string, id: string): Job<Result> {
+    return new Job(this.context, checkTopic(topic), id);
+  }
+
+  /** Adds a hook that may set headers on every message that this client publishes. Returns a function to remove it. */
+  beforePublish(hook: BeforePublish): () => void {
+    return addHook(this.context.hooks.beforePublish, hook);
+  }
+
+  /** Adds a hook around every job and message that this client's workers run. Returns a function to remove it. */
+  aroundJob(hook: AroundJob): () => void {
+    return addHook(this.context.hooks.aroundJob, hook);
+  }
+
+  /** Any POST of the HTTP API, with failover. It gets a request id if it takes one. */
+  async call<P extends Path>(path: P, request: Request<P>, options: { signal?: AbortSignal } = {}): Promise<Answer<P>> {
+    checkOptions(options, ["signal"]);
+    const fields = this.context.hooks.applyToRequest(path, request as object) as { request_id?: string };
+    const request_id = fields.request_id ?? (WITH_REQUEST_ID.has(path) ? newRequestId() : undefined);
+    const sendOptions = { ...options, idReusedForMs: fields.request_id ? Infinity : 0 };
+    const sent = this.context.transport.post(
+      encodeURI(path) as P,
+      { ...fields, request_id } as Request<P>,
+      sendOptions,
+    );
+    return writesValues(path) ? this.localCache.writing("any", sent) : sent;
+  }
+
+  /** Waits for SIGTERM, Ctrl-C or `close()`, and then until the workers have stopped. A second signal exits at once. */
+  async runWorkers(options?: StopOptions): Promise<void> {
+    if (this.context.workers.size === 0) throw new Error("There are no workers to run: start one first.");
+    const timeoutMs = stopTimeout(options, this.context.log);
+    await new Promise<void>((resolve) => {
+      const stop = () => {
+        STOP_SIGNALS.forEach((signal) => process.off(signal, stop));
+        this.onClose.delete(stop);
+        resolve();
+      };
+      STOP_SIGNALS.forEach((signal) => process.on(signal, stop));
+      this.onClose.add(stop);
+    });
+    await this.close({ timeoutMs });
+  }
+
+  /**
+   * Stops the workers, lets requests in flight finish, and closes the connections. Calls that still wait for a result
+   * or a lock throw `client_closed`. The client can be used again.
+   */
+  async close(options?: StopOptions): Promise<void> {
+    const { workers, declarations, publishers, transport, log } = this.context;
+    const timeoutMs = stopTimeout(options, log);
+    await Promise.all([...workers].map((worker) => worker.stop({ timeoutMs })));
+    declarations.close();
+    await publishers.flush();
+    await transport.close();
+    this.onClose.forEach((stop) => stop());
+  }
+}
+
+function isUrls(given: SimpulOptions | Urls): given is Urls {
+  return typeof given === "string" || given instanceof URL || Array.isArray(given);
+}
+
+/** Without this, an undefined name would mean the topic `default`. */
+function checkTopic(topic: string): string {
+  if (typeof topic !== "string") throw new TypeError(`${String(topic)} is not a topic name`);
+  return topic;
+}
+
+function addHook<Hook>(hooks: Set<Hook>, hook: Hook): () => void {
+  if (typeof hook !== "function") throw new TypeError("A hook must be a function");
+  hooks.add(hook);
+  return () => void hooks.delete(hook);
+}

@@ -1,0 +1,32 @@
+/** What the topics, tasks, jobs and workers of one client share. */
+
+import type { Logger } from "../common/log";
+import { Declarations } from "../queue/declarations";
+import { Publishers } from "../queue/publisher";
+import { Schedules } from "../queue/schedules";
+import { Hooks } from "../tasks/hooks";
+import { WorkerChecks } from "../tasks/worker-check";
+import { Limiter } from "../transport/limiter";
+import type { Transport } from "../transport/transport";
+
+const RESULT_POLLS = 128;
+
+export class Context {
+  readonly log: Logger;
+  readonly hooks = new Hooks();
+  readonly workers = new Set<{ stop(options: { timeoutMs?: number }): Promise<void> }>();
+  readonly publishers: Publishers;
+  readonly declarations: Declarations;
+  readonly schedules: Schedules;
+  readonly workerChecks: WorkerChecks;
+  /** Each wait for a result needs a connection. When the long polls are used up, further waits share short ones. */
+  readonly resultPolls = { long: new Limiter(RESULT_POLLS), short: new Limiter(RESULT_POLLS) };
+
+  constructor(readonly transport: Transport) {
+    this.log = transport.log;
+    this.publishers = new Publishers(transport);
+    this.declarations = new Declarations(transport, () => this.workers.size > 0);
+    this.schedules = new Schedules(transport, this.declarations);
+    this.workerChecks = new WorkerChecks(transport);
+  }
+}

@@ -1,0 +1,144 @@
+/** A job: a message whose outcome can be queried. */
+
+import type { Schemas } from "../common/api";
+import { now } from "../common/clock";
+import { clientClosed, JobFailed, SimpulError } from "../common/errors";
+import { newRequestId } from "../common/names";
+import { checkOptions } from "../common/options";
+import { jobStorage } from "../tasks/message";
+import { CHECK_EVERY_MS, ResultWait } from "../tasks/result-waits";
+import type { Context } from "./context";
+
+const LONG_POLL_MS = 60_000;
+const SHORT_POLL_MS = 1_000;
+const FINAL_STATES = ["done", "cancelled", "expired", "dead"];
+
+/** The response of `/queue/find`: `state`, `attempts`, `progress`, `result`, `error` and more. */
+export type JobStatus = Schemas["Found"];
+
+export class Job<Result = unknown> {
+  readonly #context: Context;
+
+  /** @internal */
+  constructor(
+    context: Context,
+    readonly topic: string,
+    readonly id: string,
+  ) {
+    this.#context = context;
+  }
+
+  status(): Promise<JobStatus> {
+    return this.#context.transport.post("/queue/find", { topic: this.topic, id: this.id });
+  }
+
+  /**
+   * What its function returned, or null for nothing. By default it waits for as long as it takes.
+   * Throws `JobFailed`, `job_cancelled`, `job_pending` after `waitMs`, or `client_closed` after `close()`.
+   * Inside a job, `job_failed` is a plain `SimpulError` instead of a `JobFailed`.
+   */
+  result(options: { waitMs?: number; signal?: AbortSignal } = {}): Promise<Result> {
+    const result: Promise<Result> = this.waitForResult(options).catch((error: unknown) => {
+      // A wait that the program has abandoned must not crash its shutdown with an unhandled rejection.
+      if (error instanceof SimpulError && error.code === "client_closed") result.catch(() => {});
+      throw error;
+    });
+    return result;
+  }
+
+  /** A waiting job never starts, and a running one has its signal aborted. False if it had already ended otherwise. */
+  async cancel(): Promise<boolean> {
+    const request = { topic: this.topic, id: this.id, request_id: newRequestId() };
+    return (await this.#context.transport.post("/queue/cancel", request)).cancelled;
+  }
+
+  /**
+   * Sends a signal to the job, before or while it waits for it with `waitFor`. False if the job will not get it: it has
+   * an earlier signal of this name, its wait has timed out, or it has ended.
+   */
+  async signal(name: string, data: unknown = null): Promise<boolean> {
+    const request = { topic: this.topic, id: this.id, name, data, request_id: newRequestId() };
+    return (await this.#context.transport.post("/queue/signal", request)).outcome === "stored";
+  }
+
+  private async waitForResult(options: { waitMs?: number; signal?: AbortSignal }): Promise<Result> {
+    checkOptions(options, ["waitMs", "signal"]);
+    const { transport, log } = this.#context;
+    const label = `job ${this.id} of ${this.topic}`;
+    const deadline = now() + (options.waitMs ?? Infinity);
+    const { closeCount } = transport;
+    const isClosed = () => transport.closeCount !== closeCount;
+    const ownTopicWait = ResultWait.begin(this.topic);
+    const pollMs = ownTopicWait ? CHECK_EVERY_MS : LONG_POLL_MS;
+    const endWorkerCheck = this.#context.workerChecks.begin(this.topic, this.id);
+    try {
+      await this.reportWaiter(options.signal);
+      while (!isClosed()) {
+        const found = await this.poll(deadline, pollMs, isClosed, options.signal).catch((error: unknown) => {
+          if (!isClosed()) throw error;
+        });
+        if (!found) break;
+        if (found.state === "done" && !found.result_dropped) return (found.result ?? null) as Result;
+        if (FINAL_STATES.includes(found.state) || now() >= deadline) throw whyNoResult(this, found);
+        ownTopicWait?.warnIfBlocked(found, log);
+        if (found.state === "waiting") await this.reportWaiter(options.signal);
+      }
+    } finally {
+      endWorkerCheck();
+      ownTopicWait?.end();
+    }
+    throw clientClosed(`the result of ${label}`);
+  }
+
+  /** Lets the node end a deadlock: a parent may hold this job's ordering key while it waits for a cleanup. */
+  private async reportWaiter(signal?: AbortSignal): Promise<void> {
+    const waiter = jobStorage.getStore();
+    if (!waiter || !("cleanup-of" in waiter.headers || "parent-id" in waiter.headers)) return;
+    const request = { topic: this.topic, id: this.id, waiter_topic: waiter.topic, waiter_id: waiter.id };
+    // An older node or another API key may refuse these fields. The poll that follows throws any other lasting error.
+    await this.#context.transport.post("/queue/find", request, { signal }).catch(() => {});
+  }
+
+  private async poll(
+    deadline: number,
+    pollMs: number,
+    isClosed: () => boolean,
+    signal?: AbortSignal,
+  ): Promise<JobStatus | undefined> {
+    const { transport, resultPolls } = this.#context;
+    const request = { topic: this.topic, id: this.id };
+    const isLong = resultPolls.long.tryAcquire();
+    if (!isLong && !(await resultPolls.short.acquire(deadline, signal))) {
+      return transport.post("/queue/find", request, { signal });
+    }
+    try {
+      if (isClosed()) return undefined;
+      const wait_ms = Math.min(Math.max(Math.ceil(deadline - now()), 0), isLong ? pollMs : SHORT_POLL_MS);
+      return await transport.post("/queue/find", { ...request, wait_ms }, { signal, lane: "unlimited" });
+    } finally {
+      (isLong ? resultPolls.long : resultPolls.short).release();
+    }
+  }
+}
+
+function whyNoResult({ topic, id }: Job, status: JobStatus): SimpulError {
+  const { state, attempts = 0, reason = state, error, traceback } = status;
+  const job = `The job ${id} of ${topic}`;
+  // Jobs catch JobFailed to undo their work. This failure is not stored, so the next run might not see it.
+  const failed = (detail: string, action: string, fields: SimpulError["fields"] & { reason: string }) =>
+    jobStorage.getStore()
+      ? new SimpulError("job_failed", detail, action, fields)
+      : new JobFailed(topic, id, fields.reason, error, { detail, action, fields });
+  if (state === "cancelled") return new SimpulError("job_cancelled", `${job} was cancelled.`, "");
+  if (state === "done") {
+    const detail = `${job} is done, but its result was dropped because Redis was nearly full.`;
+    return failed(detail, "Give Redis more memory.", { reason: "result_dropped" });
+  }
+  if (!FINAL_STATES.includes(state)) {
+    const action = "Wait longer, and check that a worker is running for its topic.";
+    const pending = new SimpulError("job_pending", `${job} has not finished: it is ${state}.`, action, { state });
+    return Object.assign(pending, { retry: "later" as const });
+  }
+  const detail = `${job} failed after ${attempts} attempt(s): ${(reason === "max_deliveries" && error) || reason}`;
+  return failed(detail, "", { reason, error, traceback });
+}

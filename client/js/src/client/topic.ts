@@ -1,0 +1,143 @@
+/** A topic: messages of one kind, and the workers for them. */
+
+import type { Schemas } from "../common/api";
+import { hide } from "../common/hide";
+import { newRequestId } from "../common/names";
+import { checkOptions } from "../common/options";
+import { encodeMessage, type Published, type PublishOptions } from "../queue/outgoing";
+import type { ScheduleOptions } from "../queue/schedules";
+import { configure, readTopic, type Settings } from "../queue/settings";
+import type { Source } from "../queue/source";
+import type { Message } from "../tasks/message";
+import type { Context } from "./context";
+import { Worker, type WorkerOptions } from "./worker";
+
+/** How many messages a topic has in each state. `waiting` ones wait for an earlier message with the same key. */
+export type TopicCounts = Pick<Schemas["TopicState"], "ready" | "delayed" | "inflight" | "waiting" | "dead">;
+
+export interface SearchOptions {
+  /** Finds only messages in this state. */
+  state?: NonNullable<Schemas["SearchRequest"]["state"]>;
+  /** Gets the number of messages scanned so far, and of all. */
+  onProgress?: (scanned: number, total: number) => void;
+  signal?: AbortSignal;
+}
+
+export interface RedriveOptions {
+  /** The dead letters. By default the oldest `max`, which is at most 1000. */
+  ids?: string[];
+  max?: number;
+  /** Only dead letters of this group of `/queue/dead-groups`. */
+  group?: string;
+  /** The topic to send them to. By default each goes back to where it died. */
+  to?: string;
+  /** Durable jobs forget their stored steps, and run from their beginning. */
+  restart?: boolean;
+}
+
+export interface Redriven {
+  redriven: number;
+  left: number;
+  /** How many durable jobs stay dead letters, because their work may have been undone. */
+  skipped: number;
+  /** The first 100 of them, with the reasons. */
+  skippedJobs: Schemas["SkippedJob"][];
+}
+
+export class Topic<Data = unknown> {
+  readonly name: string;
+
+  /** @internal */
+  constructor(
+    private readonly context: Context,
+    private readonly source: Source,
+  ) {
+    this.name = source.topic;
+    hide(this, "context", "source");
+  }
+
+  /** Concurrent calls share requests, and are stored in the order of the calls. */
+  async publish(data: Data, options: PublishOptions = {}): Promise<Published> {
+    return await this.context.publishers.publish(this.name, encodeMessage(this.context, this.name, data, options));
+  }
+
+  /**
+   * Publishes any number of messages in order, with few requests. It is not atomic: if it throws, `fields.index` of the
+   * error is the first message that failed. Give messages an `id` to make a second call safe.
+   */
+  async publishMany(messages: Iterable<{ data: Data } & PublishOptions>): Promise<Published[]> {
+    const encoded = Array.from(messages, (message) => {
+      if (typeof message !== "object" || message === null || !("data" in message)) {
+        throw new TypeError("publishMany takes objects with data and options: publishMany([{ data, id }])");
+      }
+      const { data, ...options } = message;
+      return encodeMessage(this.context, this.name, data, options);
+    });
+    return await this.context.publishers.publishMany(this.name, encoded);
+  }
+
+  /**
+   * Creates or changes a schedule that publishes `data` repeatedly, and returns its next ticks. If Redis is emptied
+   * while this client is open, it declares the schedule again.
+   */
+  async schedule(name: string, data: Data, options: ScheduleOptions): Promise<Date[]> {
+    const headers = this.context.hooks.headersFor(this.name, options?.headers);
+    return await this.context.schedules.declare(this.name, name, data, { ...options, headers });
+  }
+
+  /** Removes a schedule. False if there was none. */
+  unschedule(name: string): Promise<boolean> {
+    return this.context.schedules.remove(this.name, name);
+  }
+
+  async counts(): Promise<TopicCounts> {
+    const { ready, delayed, inflight, waiting, dead } = await readTopic(this.context.transport, this.source);
+    return { ready, delayed, inflight, waiting, dead };
+  }
+
+  /**
+   * Yields the messages with `text` in their id, ordering key, task, arguments, headers or error, ignoring case. It
+   * scans the whole topic, in no order, until you leave the loop.
+   */
+  async *search(text: string, options: SearchOptions = {}): AsyncGenerator<Schemas["SearchMatch"], void> {
+    checkOptions(options, ["state", "onProgress", "signal"]);
+    const { state, onProgress, signal } = options;
+    const seen = new Set<string>();
+    let scanned = 0;
+    let cursor: string | null = "";
+    while (cursor !== null) {
+      const request: Schemas["SearchRequest"] = { ...this.source, text, state, cursor };
+      const page = await this.context.transport.post("/queue/search", request, { signal });
+      scanned += page.scanned;
+      onProgress?.(scanned, Math.max(scanned, page.total));
+      for (const match of page.messages) {
+        if (!seen.has(match.id)) yield match;
+        seen.add(match.id);
+      }
+      cursor = page.cursor;
+    }
+  }
+
+  /** Makes dead letters ready again. */
+  async redrive(options: RedriveOptions = {}): Promise<Redriven> {
+    checkOptions(options, ["ids", "max", "group", "to", "restart"]);
+    const request = { ...this.source, ...options, restart: options.restart || undefined, request_id: newRequestId() };
+    const { redriven, left, skipped, skipped_jobs } = await this.context.transport.post("/queue/redrive", request);
+    return { redriven, left, skipped: skipped ?? 0, skippedJobs: skipped_jobs ?? [] };
+  }
+
+  /**
+   * Changes the given settings in the cluster, for all programs, and returns all settings. If Redis is emptied while
+   * this client is open, it sends them again.
+   */
+  configure(settings: Settings): Promise<Schemas["TopicSettings"]> {
+    return configure(this.context.transport, this.context.declarations, this.source, settings);
+  }
+
+  /** Starts a worker. A message is done when `handle` returns, and is retried when it throws. */
+  worker(handle: (message: Message<Data>) => unknown, options: WorkerOptions = {}): Worker {
+    if (typeof handle !== "function") throw new TypeError("worker takes its function first, and then the options");
+    const handler = async (message: Message) => void (await handle(message as Message<Data>));
+    return new Worker(this.context, this.source, handler, options);
+  }
+}

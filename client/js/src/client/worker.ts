@@ -1,0 +1,101 @@
+/** A worker fetches the messages of a topic, and runs a function for each until it is stopped. */
+
+import { EventEmitter } from "node:events";
+
+import { after, clearTimeout } from "../common/clock";
+import { errorSummary, traceLines } from "../common/error-text";
+import { hide } from "../common/hide";
+import type { Logger } from "../common/log";
+import { newName } from "../common/names";
+import { checkOptions, checkPositiveInteger } from "../common/options";
+import type { Source } from "../queue/source";
+import { WorkerRequests } from "../queue/worker-requests";
+import type { Handler } from "../tasks/message";
+import { Dispatcher } from "../worker/dispatcher";
+import type { Emit, WorkerEvents } from "../worker/settler";
+import type { Context } from "./context";
+
+export interface WorkerOptions {
+  /** How many messages are handled at the same time. Default: 1. */
+  concurrency?: number;
+  /** How long others wait for a message if this program dies. It is extended while the function runs. Default: 60 s. */
+  visibilityMs?: number;
+  /** After this time the attempt fails, and `signal` is aborted. */
+  timeLimitMs?: number;
+}
+
+export interface StopOptions {
+  /**
+   * How long running functions may take. Then their signals are aborted with `worker_stopped`, and their messages are
+   * requeued without counting the attempt. Default: no limit.
+   */
+  timeoutMs?: number;
+}
+
+export class Worker extends EventEmitter<WorkerEvents> {
+  /** The name under which it is listed. */
+  readonly name: string = newName("worker");
+  private readonly log: Logger;
+  private readonly dispatcher: Dispatcher;
+  private readonly stopped: Promise<void>;
+
+  /** @internal */
+  constructor({ transport, hooks, workers, log }: Context, source: Source, handler: Handler, options: WorkerOptions) {
+    super();
+    checkOptions(options, ["concurrency", "visibilityMs", "timeLimitMs"]);
+    const visibilityMs = Math.ceil(options.visibilityMs ?? 60_000);
+    if (visibilityMs === 0 || visibilityMs === Infinity) {
+      throw new TypeError(`visibilityMs: ${visibilityMs} is not a finite time above 0`);
+    }
+    this.log = log;
+    this.dispatcher = new Dispatcher(new WorkerRequests(transport, source), {
+      name: this.name,
+      concurrency: checkPositiveInteger("concurrency", options.concurrency ?? 1),
+      visibilityMs,
+      timeLimitMs: options.timeLimitMs ?? Infinity,
+      hooks,
+      handler,
+      emit: this.emitSafely,
+    });
+    workers.add(this);
+    this.stopped = this.dispatcher.run().finally(() => workers.delete(this));
+    hide(this, "log", "dispatcher", "stopped", "emitSafely");
+  }
+
+  /** Starts no more functions, requeues prefetched messages, and resolves when the running functions have finished. */
+  stop(options?: StopOptions): Promise<void> {
+    this.dispatcher.stop();
+    const timeoutMs = stopTimeout(options, this.log);
+    if (timeoutMs === undefined) return this.stopped;
+    const timer = after(timeoutMs, () => this.dispatcher.abandon());
+    return this.stopped.finally(() => clearTimeout(timer));
+  }
+
+  /** A listener that throws affects neither the job nor other listeners. */
+  private readonly emitSafely: Emit = (name, ...args) => {
+    const warn = (error: unknown) => this.log.warn(`A listener for "${name}" threw:`, traceLines(error));
+    for (const listener of (this as EventEmitter).rawListeners(name)) {
+      try {
+        const returned: unknown = listener.apply(this, args);
+        if (returned instanceof Promise) returned.catch(warn);
+      } catch (error) {
+        warn(error);
+      }
+    }
+  };
+}
+
+/**
+ * @internal A shutdown is never refused, so invalid options only get a warning. What a signal or a test hook passes to
+ * a bound method is ignored.
+ */
+export function stopTimeout(options: StopOptions | undefined, log: Logger): number | undefined {
+  if (typeof options !== "number" && options?.constructor?.name !== "Object") return undefined;
+  try {
+    checkOptions(options, ["timeoutMs"]);
+    return options.timeoutMs;
+  } catch (error) {
+    log.warn(`Stopping without a time limit: ${errorSummary(error)}`);
+    return undefined;
+  }
+}

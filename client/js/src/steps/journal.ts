@@ -1,0 +1,340 @@
+/** The stored steps and signals of a durable job, and the requests with which one run reads and extends them. */
+
+import type { Answer, Path, Schemas } from "../common/api";
+import { nextIteration, now, sleep } from "../common/clock";
+import { errorSummary } from "../common/error-text";
+import { asSimpulError, explainOldNodes, Reject, SimpulError } from "../common/errors";
+import { resultToJson } from "../common/jsonified";
+import { newRequestId } from "../common/names";
+import type { WorkerRequests } from "../queue/worker-requests";
+import { FailureWriter } from "./failure-writer";
+import type { RunOwner } from "./run";
+import type { StepOrder } from "./step-order";
+
+export type Step = Schemas["Step"];
+/** A step of an earlier run, with its position in the journal. `dueAt` is the end of its backoff, by `now()`. */
+export type StoredStep = Step & { position: number; dueAt: number };
+export type StepKind = "step" | "sleep" | "wait" | "wait for any" | "call of children";
+export type Pause = Pick<Schemas["SuspendRequest"], "name" | "kind" | "signals" | "duration_ms">;
+
+/** A result that waits to be stored. */
+interface PendingResult {
+  name: string;
+  /** Its name and result, encoded. */
+  members: string;
+  resolve: (step: Step) => void;
+  reject: (error: unknown) => void;
+}
+
+export const STEPS_MAX = 1_000;
+const BATCH_STEPS_MAX = 101;
+const BATCH_BYTES_MAX = 256 * 1024;
+const RETRY_DELAY_MS = 500;
+const KIND_OF_STATE: Record<Step["state"], StepKind> = {
+  done: "step",
+  sleeping: "sleep",
+  slept: "sleep",
+  waiting: "wait",
+  received: "wait",
+  timed_out: "wait",
+};
+/** A retry of the job would get these refusals again, after repeating the step. */
+const FINAL_REFUSALS = ["journal_full", "payload_too_large", "field_invalid"];
+
+export class Journal {
+  /**
+   * Why a step could not be stored. This run then begins no other: a handler would take the error for a failure of the
+   * step, and undo its work while another worker continues the job.
+   */
+  failure: SimpulError | undefined;
+  /** The steps whose children this run need not check. */
+  stillWaiting = new Set<string>();
+  /** Whether a failure of the job would undo its work. */
+  wouldBeUndone = false;
+  private readonly steps = new Map<string, StoredStep>();
+  private readonly signals = new Map<string, unknown>();
+  /** The names of the stored steps, and of those that this run has begun. */
+  private readonly allNames = new Set<string>();
+  private readonly usedNames = new Set<string>();
+  private readonly nestedNames = new Set<string>();
+  private nodesMarkNested = true;
+  private loading: Promise<number | undefined> | undefined;
+  /** In the order in which the steps ended. The first of them are in flight. */
+  private readonly pending: PendingResult[] = [];
+  private batchStepsMax = BATCH_STEPS_MAX;
+  private readonly failures: FailureWriter;
+  private storedCount = 0;
+  /** The last write that may conclude a step. These are sent one at a time, so their order is that of the journal. */
+  private lastWrite: Promise<unknown> = Promise.resolve();
+  private cleanups: Schemas["Cleanup"][] = [];
+  private readonly usedCleanupNames = new Set<string>();
+
+  /** `retryMs`: for how long a write is retried during an outage. */
+  constructor(
+    private readonly requests: WorkerRequests,
+    private readonly owner: RunOwner,
+    private readonly order: StepOrder,
+    private readonly retryMs: number,
+  ) {
+    this.failures = new FailureWriter(requests);
+  }
+
+  get earlierSteps(): Iterable<Step> {
+    return this.steps.values();
+  }
+
+  /** Reads the journal once. Returns a delay if the job must not begin now, because Redis is nearly full. */
+  load(): Promise<number | undefined> {
+    return (this.loading ??= this.read());
+  }
+
+  /** The error for a name that an earlier run has used for another kind of step. */
+  kindMismatch(given: string, kind: StepKind): Error | undefined {
+    const name = given.toWellFormed();
+    const step = this.steps.get(name);
+    if (!step || this.usedNames.has(name) || kindOf(step) === kind) return undefined;
+    return new Error(`"${name}" is stored as a ${kindOf(step)}. Give the ${kind} another name.`);
+  }
+
+  /** Reserves a name for this run, and returns its stored step. */
+  reserveName(given: string, kind: StepKind, isNested: boolean): StoredStep | undefined {
+    const name = given.toWellFormed(); // as a node stores it
+    if (this.usedNames.has(name)) {
+      throw new Error(`The step "${name}" is used twice in this job. ${adviceForLoop(name, kind)}.`);
+    }
+    const step = this.steps.get(name);
+    if (!step && this.allNames.size >= STEPS_MAX) {
+      throw new Reject(`step ${name} did not run: a job can have ${STEPS_MAX} steps. Continue the work in a new job`);
+    }
+    this.usedNames.add(name);
+    if (isNested) this.nestedNames.add(given);
+    this.allNames.add(name);
+    return step;
+  }
+
+  /** For a step that was not stored. */
+  releaseName(name: string): void {
+    this.usedNames.delete(name.toWellFormed());
+    this.allNames.delete(name.toWellFormed());
+  }
+
+  signalData(name: string): unknown {
+    return this.signals.get(name.toWellFormed());
+  }
+
+  /** Resolves after the concurrent steps that were stored before this one. */
+  replay(step: StoredStep): Promise<Step> {
+    return new Promise((resolve) => this.order.add(step.position, () => resolve(step)));
+  }
+
+  /** Resolves in the same order. Results that are ready together share a request. */
+  store(name: string, result: unknown): Promise<Step> {
+    const { task, topic } = this.owner.message;
+    let members = `"name":${JSON.stringify(name.toWellFormed())},"result":`;
+    try {
+      const source = `a step of ${task ?? topic}`;
+      members += resultToJson(
+        result ?? null,
+        this.requests.log,
+        source,
+        `The result of step "${name}" of ${task ?? topic}`,
+      );
+    } catch (error) {
+      throw new Reject(`result of step ${name} cannot be stored: ${errorSummary(error)}`);
+    }
+    return new Promise((resolve, reject) => {
+      if (this.pending.push({ name, members, resolve, reject }) === 1) void this.storePending();
+    });
+  }
+
+  /** Stores a failed attempt. The step that it returns may have been concluded earlier. */
+  async storeFailure(failure: Omit<Schemas["FailStepRequest"], "receipt">): Promise<Step> {
+    const request = { ...failure, receipt: this.owner.message.receipt };
+    const post = (nested?: true) => this.failures.writeAttempt({ ...request, nested });
+    const send = () => this.withMark(failure.name, post).catch(explainOldNodes("job.retrying()", "0.7.0"));
+    return this.conclude(send, `failure of step ${failure.name}`);
+  }
+
+  /** `members` are the encoded fields of the request. */
+  storeChildren(name: string, members: string, beside: () => string[]): Promise<Schemas["ChildrenProgress"]> {
+    const post = (nested?: true) => this.failures.writeChildren(this.withReceipt(marked(members, nested)), beside);
+    const send = () => this.withMark(name, post).catch(explainOldNodes("job.children()", "0.7.0"));
+    return this.conclude(send, `children ${name}`);
+  }
+
+  /** Stores an encoded message, unless an earlier run has done so. Cleanups have their own names, and no position. */
+  async storeCleanup(given: string, message: string): Promise<void> {
+    const name = given.toWellFormed();
+    if (this.usedCleanupNames.has(name)) {
+      throw new Error(`The cleanup "${name}" is used twice in this job. In a loop, add the item's id to the name.`);
+    }
+    this.usedCleanupNames.add(name);
+    const stored = this.cleanups.find((cleanup) => cleanup.name === name);
+    if (stored?.released) throw new Reject("its cleanups were released. Redrive it with restart");
+    if (stored) return;
+    this.wouldBeUndone = true;
+    const members = `"name":${JSON.stringify(name)},"message":${message}`;
+    const send = () => this.post("/queue/on-failure", members).catch(explainOldNodes("job.onFailure()", "0.7.0"));
+    await this.write(send).catch((error: unknown) => {
+      throw this.onWriteFailed(error, `cleanup ${name}`);
+    });
+  }
+
+  /** Returns the step if it is over. Otherwise the delivery has ended. */
+  async suspend(pause: Pause): Promise<Step | undefined> {
+    const request = { ...pause, receipt: this.owner.message.receipt, request_id: newRequestId() };
+    const send = () => {
+      const response = this.withMark(pause.name, (nested) =>
+        this.requests.post("/queue/suspend", { ...request, nested }),
+      );
+      return pause.signals ? response.catch(explainOldNodes("waitForAny")) : response;
+    };
+    const { suspended, step, data } = await this.write(send).catch((error: unknown) => {
+      throw this.onWriteFailed(error, `${pause.kind} ${pause.name}`);
+    });
+    if (suspended) return undefined;
+    if (step.state === "received") this.signals.set(step.signal ?? step.name, data);
+    return step;
+  }
+
+  /** Sends a write that may conclude a step, and resolves after the steps that were stored before it. */
+  private async conclude<Response>(send: () => Promise<Response>, what: string): Promise<Response> {
+    const response = await this.writeInOrder(send).catch((error: unknown) => {
+      throw this.onWriteFailed(error, what);
+    });
+    return new Promise((resolve) => this.resumeLast(() => resolve(response)));
+  }
+
+  private resumeLast(resume: () => void): void {
+    this.order.add(this.steps.size + this.storedCount++, resume);
+  }
+
+  private async storePending(): Promise<void> {
+    while (this.pending.length > 0) {
+      await nextIteration();
+      const batch = this.nextBatch();
+      try {
+        const steps = await this.storeBatch(batch);
+        batch.forEach(({ resolve }, index) => this.resumeLast(() => resolve(steps[index]!)));
+      } catch (error) {
+        if (batch.length > 1 && error instanceof SimpulError && error.retry === "no") {
+          // Either the cluster is older than 0.7.0, or single requests show which result it refuses.
+          this.batchStepsMax = 1;
+          continue;
+        }
+        for (const { name, reject } of batch) reject(this.onWriteFailed(error, `result of step ${name}`));
+      }
+      this.pending.splice(0, batch.length);
+    }
+  }
+
+  private nextBatch(): PendingResult[] {
+    const batch = this.pending.slice(0, this.batchStepsMax);
+    let bytes = 0;
+    const isNested = this.nestedNames.has(batch[0]!.name); // a request marks all of its steps, or none
+    const end = batch.findIndex(
+      ({ name, members }) =>
+        (bytes += Buffer.byteLength(members)) > BATCH_BYTES_MAX || this.nestedNames.has(name) !== isNested,
+    );
+    return end < 0 ? batch : batch.slice(0, Math.max(end, 1));
+  }
+
+  private async storeBatch([first, ...others]: PendingResult[]): Promise<Step[]> {
+    let { members } = first!;
+    if (others.length > 0) members += `,"following":[${others.map((other) => `{${other.members}}`).join()}]`;
+    const post = (nested?: true) => this.post("/queue/step", marked(members, nested));
+    const { following = [], ...step } = await this.writeInOrder(() => this.withMark(first!.name, post));
+    return [step, ...following];
+  }
+
+  private async read(): Promise<number | undefined> {
+    try {
+      const { receipt } = this.owner.message;
+      const response = await this.requests.post("/queue/steps", { receipt });
+      const { steps, signals, cleanups = [], postpone_ms, now_ms = 0 } = response;
+      this.cleanups = cleanups;
+      this.owner.isInSaga = response.in_saga ?? cleanups.length > 0;
+      const holdsCleanup = cleanups.some(({ released }) => !released);
+      this.wouldBeUndone = holdsCleanup || (response.in_saga === true && steps.length > 0);
+      this.stillWaiting = new Set(response.still_waiting);
+      const clockOffset = now() - now_ms;
+      steps.forEach((step, position) =>
+        this.steps.set(step.name, Object.assign(step, { position, dueAt: (step.until_ms ?? 0) + clockOffset })),
+      );
+      for (const { name } of steps) this.allNames.add(name);
+      for (const { name, data } of signals) this.signals.set(name, data);
+      return postpone_ms;
+    } catch (error) {
+      this.loading = undefined;
+      throw error;
+    }
+  }
+
+  private post<P extends Path>(path: P, members: string): Promise<Answer<P>> {
+    return this.requests.postMembers(path, this.withReceipt(members));
+  }
+
+  /** Adds the mark of a nested step, unless the nodes are older than 0.8.0. */
+  private withMark<Response>(name: string, post: (nested?: true) => Promise<Response>): Promise<Response> {
+    if (!this.nestedNames.has(name) || !this.nodesMarkNested) return post();
+    return post(true).catch((error: unknown) => {
+      if (asSimpulError(error).code !== "field_unknown") throw error;
+      this.nodesMarkNested = false;
+      return post();
+    });
+  }
+
+  private withReceipt(members: string): string {
+    return `"receipt":${JSON.stringify(this.owner.message.receipt)},${members}`;
+  }
+
+  private writeInOrder<Response>(send: () => Promise<Response>): Promise<Response> {
+    const response = this.lastWrite.then(() => (this.failure ? Promise.reject(this.failure) : this.write(send)));
+    this.lastWrite = response.catch(() => {});
+    return response;
+  }
+
+  private async write<Response>(send: () => Promise<Response>): Promise<Response> {
+    for (const deadline = now() + this.retryMs; ; await sleep(RETRY_DELAY_MS, this.requests.signal)) {
+      try {
+        return await send();
+      } catch (thrown) {
+        const error = asSimpulError(thrown);
+        const isTransient = error.retry !== "no" && error.code !== "script_absent";
+        if (!isTransient || now() >= deadline || this.owner.interruption) throw error;
+      }
+    }
+  }
+
+  /** Returns the error for the job's function. */
+  private onWriteFailed(error: unknown, what: string): unknown {
+    if (!(error instanceof SimpulError)) return error;
+    if (FINAL_REFUSALS.includes(error.code)) return new Reject(`${what} cannot be stored: ${errorSummary(error)}`);
+    return (this.failure = error);
+  }
+}
+
+/** Whether the step has its outcome. */
+export function isConcluded({ state }: Step): boolean {
+  return state !== "sleeping" && state !== "waiting";
+}
+
+function marked(members: string, nested?: true): string {
+  return nested ? `"nested":true,${members}` : members;
+}
+
+function adviceForLoop(name: string, kind: StepKind): string {
+  if (kind !== "wait" && kind !== "wait for any") return "In a loop, add the item's id to the name";
+  const signals = kind === "wait" ? JSON.stringify([name]) : "names";
+  return (
+    "To wait again after a timeout, give each wait a `name`: " +
+    `waitForAny(${signals}, { timeoutMs, name: "wait " + round }). ` +
+    "If each round has its own signal, put the round into the signal's name"
+  );
+}
+
+function kindOf({ state, signals, children, failure }: Step): StepKind {
+  if (children) return "call of children";
+  if (failure) return "step";
+  return signals ? "wait for any" : KIND_OF_STATE[state];
+}

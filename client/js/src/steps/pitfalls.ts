@@ -1,0 +1,78 @@
+/** Warns of two ways to undo work that look right and are not: a saga of plain steps, and a step after a cancel. */
+
+import { causesOf } from "../common/error-text";
+import { type SimpulError, storedFailureIn } from "../common/errors";
+import type { Logger } from "../common/log";
+import type { Scope, ScopeKind } from "../common/scope";
+import type { Message } from "../tasks/message";
+
+interface UnstoredError {
+  step: Scope;
+  error: unknown;
+  /** The first step that was called after the error, and ran. */
+  follower?: string;
+}
+
+/** Observes the steps of one run. JavaScript does not reveal whether code runs in a `catch`, so this goes by order. */
+export class Pitfalls {
+  hasCleanup = false;
+  /** The job's cancel, once a step has thrown because of it. */
+  cancellation: Error | undefined;
+  private errors: UnstoredError[] = [];
+  /** For each step, the errors that its caller may have been handling. */
+  private readonly handled = new WeakMap<Scope, UnstoredError[]>();
+
+  constructor(
+    private readonly owner: { message: Message; label: string; interruption: SimpulError | undefined },
+    private readonly log: Logger,
+  ) {}
+
+  onStepCall(scope: Scope, { step: around }: Scope): void {
+    const visible = this.errors.filter(({ step, follower }) => !follower && (!around || step.path.includes(around)));
+    if (visible.length > 0) this.handled.set(scope, visible);
+  }
+
+  onStepStart(scope: Scope): void {
+    this.errors = this.errors.filter(({ step }) => step.name !== scope.name); // the function tries it again
+    for (const unstored of this.handled.get(scope) ?? []) unstored.follower ??= scope.name;
+  }
+
+  onStepError(step: Scope, error: unknown): void {
+    if (this.owner.interruption?.code === "job_cancelled") this.cancellation = this.owner.interruption;
+    else if (!storedFailureIn(error)) this.errors.push({ step, error });
+  }
+
+  /** The steps inside it never run again. */
+  onStepStored(scope: Scope): void {
+    this.errors = this.errors.filter(({ step }) => !step.path.includes(scope));
+  }
+
+  /** The call throws, because the job is cancelled. A job with a cleanup expects that of its next step. */
+  onCallSkipped(kind: ScopeKind, name: string): void {
+    if (kind === "step" && (this.cancellation || !this.hasCleanup)) {
+      const advice = "To clean up after a cancel, register a call with job.onFailure() beforehand.";
+      this.warn("skipped step", `is cancelled, so its step "${name}" did not run. ${advice}`);
+    }
+    this.cancellation = this.owner.interruption;
+  }
+
+  /** If the job fails with the error of one step, it had got over those of the others. */
+  onJobError(error: unknown): void {
+    if (this.owner.interruption || storedFailureIn(error)) return;
+    const causes = causesOf(error);
+    const rethrown = this.errors.filter((unstored) => causes.includes(unstored.error));
+    const { step, follower } = (rethrown.length > 0 ? rethrown : this.errors).find(({ follower }) => follower) ?? {};
+    if (!step) return;
+    this.warn(
+      "saga",
+      `ran its step "${follower}" after an error of its step "${step.name}", and then failed. That error is not ` +
+        `stored, so the next run may complete "${step.name}" although "${follower}" stays done. ` +
+        "Use job.retrying(...).step(), which stores the last failure.",
+    );
+  }
+
+  private warn(kind: string, text: string): void {
+    const { label, message } = this.owner;
+    this.log.warnOnce(`${label} ${text}`, `${kind} of ${message.task} in ${message.topic}`);
+  }
+}

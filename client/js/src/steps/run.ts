@@ -1,0 +1,341 @@
+/**
+ * One run of a job's function. A run owns what it starts: whether the function returns, throws or sleeps, the run ends
+ * only when its steps have ended. JavaScript has no error that passes `catch`, so code that must not continue is parked
+ * on a promise that never settles, and the run releases the locks that this code holds.
+ */
+
+import { after, clearTimeout, nextIteration, now, waitAtMost } from "../common/clock";
+import { causesOf } from "../common/error-text";
+import { isStoreFull, Reject, Retry, SimpulError } from "../common/errors";
+import type { Logger } from "../common/log";
+import { currentScope, Scope } from "../common/scope";
+import { UnknownTask } from "../tasks/failure";
+import type { Hooks } from "../tasks/hooks";
+import type { Handler, Message } from "../tasks/message";
+import type { Pitfalls } from "./pitfalls";
+import { StepOrder } from "./step-order";
+
+/** A run waits for a step for the visibility timeout, but at least this long. */
+export const STEP_WAIT_MS_MIN = 30_000;
+/** How long a step has to react to its aborted signal. */
+export const UNWIND_MS = 2_000;
+/** Waits for steps end this long before the time limit, but at most a tenth of it, so the job keeps its outcome. */
+const TIME_LIMIT_MARGIN_MS = 1_000;
+/** The delay of a job whose step could not write, because Redis is nearly full. */
+const STORE_FULL_DELAY_MS = 10_000;
+/** The interruptions after which the worker still has the delivery. */
+const KEEP_DELIVERY = ["job_cancelled", "time_limit_exceeded"];
+
+export interface RunSettings {
+  handler: Handler;
+  hooks: Hooks;
+  visibilityMs: number;
+  timeLimitMs: number;
+}
+
+/** What a run needs of its delivery. */
+export interface RunOwner {
+  readonly message: Message;
+  readonly label: string;
+  readonly interruption: SimpulError | undefined;
+  /** Whether the function has learned of a cancel from its signal or from `progress`. */
+  readonly hasNoticedCancel: boolean;
+  /** Asks the cluster, because an earlier run may have stored one. */
+  hasStoredCleanup(): Promise<boolean>;
+  /** Sets `misfit` of the run if the job must wait for a worker that has its task. */
+  onUnknownTask(error: Error): Promise<void>;
+  onReturned(): void;
+  /** Whether the journal has said that the job, or one of its ancestors, holds a cleanup. */
+  isInSaga: boolean;
+  /** Whether a cleanup may wait for the job's end. For a child without steps, this asks the cluster. */
+  mayPrecedeCleanup(): Promise<boolean>;
+  interrupt(reason: SimpulError): void;
+  /** Stores the last progress, within a bounded time. Undefined if there is none to wait for. */
+  flushProgress(): Promise<void> | undefined;
+}
+
+/** The run has stopped without an outcome. With `postponeMs`, the worker has yet to end the delivery. */
+export interface Suspension {
+  postponeMs?: number;
+  /** Becomes the job's last error, and the run counts as failed. */
+  error?: Error;
+  /** Whether a step has failed in this run and awaits its next attempt. The run then counts as failed, too. */
+  isBackoff?: boolean;
+}
+
+/** The handler, or the hooks around it, while the run waits for it. */
+interface Phase {
+  resolve: (result: unknown) => void;
+  reject: (error: unknown) => void;
+}
+
+export class Run {
+  suspension: Suspension | undefined;
+  /** This worker cannot run the job. The run ends in this way when its running steps have, whatever the function does. */
+  misfit: Suspension | undefined;
+  /** Whether it has stopped waiting for a step that may still be running. */
+  hasAbandonedSteps = false;
+  isOver = false;
+  /** How many steps have failed in this run and await their next attempt. */
+  stepsInBackoff = 0;
+  /** Set by its first step. */
+  pitfalls: Pitfalls | undefined;
+  readonly order = new StepOrder();
+  private readonly root = new Scope("phase", "");
+  /** That of the handler is the root, unless there are hooks. */
+  private handlerScope: Scope | undefined;
+  private readonly phases = new Map<Scope, Phase>();
+  private readonly lockReleases: Promise<void>[] = [];
+  private interruptedAt = Infinity;
+  /** Since when the run has waited for code that a cancel or the time limit has made it leave behind. */
+  private leftBehindAt: number | undefined;
+  /** What the handler, or the hooks around it, have returned. The time limit does not settle it. */
+  private rootWork: Promise<unknown> | undefined;
+  /** A step that outlasted the function has a result that cannot be stored. A retry would only repeat its work. */
+  private leftoverRejection: Reject | undefined;
+  /** The errors that have escaped from steps because Redis is nearly full, with the names of those steps. */
+  private storeFullErrors: WeakMap<object, string> | undefined;
+
+  constructor(
+    readonly owner: RunOwner,
+    readonly settings: RunSettings,
+    private readonly log: Logger,
+  ) {}
+
+  /** For how long it waits for one step. */
+  get stepWaitMs(): number {
+    return Math.max(this.settings.visibilityMs, STEP_WAIT_MS_MIN);
+  }
+
+  /** The scope of the caller. A callback may come from the async context of another job, or of none. */
+  get callerScope(): Scope {
+    const scope = currentScope();
+    if (scope?.open === this.root.open) return scope;
+    return this.handlerScope && !this.handlerScope.outcome ? this.handlerScope : this.root;
+  }
+
+  /** Settles like the function, or resolves with `suspension` set. */
+  async execute(): Promise<unknown> {
+    const { handler, hooks, timeLimitMs } = this.settings;
+    const { message } = this.owner;
+    const timeLimit = timeLimitMs < Infinity ? after(timeLimitMs, () => this.exceedTimeLimit()) : undefined;
+    const runHandler = (scope: Scope) => this.runPhase((this.handlerScope = scope), () => handler(message));
+    // Hooks see the end of the function only after its steps have ended, and may have steps of their own.
+    const runHooks = () => hooks.runJob(message, () => runHandler(new Scope("phase", "", this.callerScope)));
+    try {
+      const result = await (hooks.aroundJob.size > 0 ? this.runPhase(this.root, runHooks) : runHandler(this.root));
+      if (this.owner.hasNoticedCancel || this.pitfalls?.cancellation) {
+        // The function may have skipped work, and an ack would discard its cleanups.
+        if (this.pitfalls?.hasCleanup || (await this.owner.hasStoredCleanup())) throw this.owner.interruption!;
+      }
+      if (!this.owner.interruption) this.owner.onReturned();
+      return result;
+    } catch (error) {
+      this.pitfalls?.onJobError(error);
+      throw error;
+    } finally {
+      if (this.leftBehindAt !== undefined) await this.outlastWorkOfSaga(this.leftBehindAt);
+      this.rootWork = undefined;
+      this.pitfalls = undefined;
+      this.isOver = true;
+      this.phases.clear();
+      this.leftoverRejection = undefined;
+      if (this.hasAbandonedSteps) timeLimit?.unref();
+      else clearTimeout(timeLimit);
+      // Unless the run is suspended, a function under a lock that is not blocked continues, and releases it by itself.
+      this.releaseLocks([...this.root.open].filter(({ isBlocked }) => isBlocked || this.suspension));
+      if (this.lockReleases.length > 0) await Promise.all(this.lockReleases);
+    }
+  }
+
+  /** Ends the run as if the function had returned. */
+  suspend(suspension: Suspension): void {
+    if (this.suspension || this.isOver) return;
+    this.suspension = { ...suspension, isBackoff: this.stepsInBackoff > 0 };
+    const detail = `${this.owner.label} ${suspension.postponeMs ? "is postponed" : "sleeps or waits"}.`;
+    this.owner.interrupt(new SimpulError("job_suspended", detail, "Stop its work."));
+    if (this.handlerScope) this.phases.get(this.handlerScope)?.resolve(undefined);
+  }
+
+  onInterrupted(): void {
+    this.interruptedAt = Math.min(this.interruptedAt, now());
+    this.root.changed.notify();
+  }
+
+  onStepFailed(name: string, error: unknown): void {
+    for (const cause of causesOf(error).filter(isStoreFull)) (this.storeFullErrors ??= new WeakMap()).set(cause, name);
+  }
+
+  onResultRejected(step: Scope, rejection: Reject): void {
+    if (step.phaseOutcome && !this.isOver) this.leftoverRejection ??= rejection;
+  }
+
+  /** What code awaits that must not continue. */
+  park(scope: Scope): Promise<never> {
+    scope.block();
+    if (this.isOver) this.releaseLocks(scope.path);
+    const isHook = !this.handlerScope || !scope.path.includes(this.handlerScope);
+    if (this.suspension && isHook) this.phases.get(this.root)?.resolve(undefined);
+    else if (this.misfit) this.phases.get(isHook ? this.root : this.handlerScope!)?.resolve(undefined);
+    return new Promise(() => {});
+  }
+
+  /**
+   * Resolves when `isReady` and nothing else in the run can make progress, so that it may be suspended. Returns false
+   * as soon as the caller's function has ended, the run is interrupted, or `dueAt` has come.
+   */
+  async waitUntilIdle(caller: Scope, isReady: () => boolean, dueAt = Infinity): Promise<boolean> {
+    const isNeedless = () => Boolean(caller.phaseOutcome ?? this.owner.interruption) || now() >= dueAt;
+    while (!isReady() && !isNeedless()) {
+      const changed = this.root.changed.wait();
+      await (dueAt < Infinity ? waitAtMost(dueAt - now(), changed) : changed);
+    }
+    await this.waitForScopes(() => (isNeedless() ? [] : [...this.runningSteps(), ...this.runningLocks()]), dueAt);
+    return !isNeedless();
+  }
+
+  private async runPhase(scope: Scope, work: () => unknown): Promise<unknown> {
+    try {
+      const result = await new Promise((resolve, reject) => {
+        this.phases.set(scope, { resolve, reject });
+        const working = Promise.resolve(scope.enter(work)).then(resolve, reject);
+        if (scope === this.root) this.rootWork = working;
+      });
+      scope.outcome = "returned";
+      if (scope.open.size > 0) await this.finishSteps(scope);
+      return result;
+    } catch (error) {
+      scope.outcome = "failed";
+      if (scope.open.size > 0) await this.finishSteps(scope);
+      if (error instanceof UnknownTask && scope === this.handlerScope) await this.owner.onUnknownTask(error);
+      if (this.misfit) return;
+      if (this.leftoverRejection) throw this.leftoverRejection;
+      if (!this.postponeIfStoreIsFull(error)) throw error;
+    } finally {
+      if (this.misfit) this.suspend(this.misfit);
+    }
+  }
+
+  private async finishSteps(phase: Scope): Promise<void> {
+    const isInPhase = (scope: Scope) => scope.path.includes(phase);
+    const running = () => this.runningSteps().filter(isInPhase);
+    const locksAround = (steps: Scope[]) => steps.flatMap(({ path }) => path.filter(isLock)).filter(isInPhase);
+    const locks = locksAround(running());
+    phase.changed.notify();
+    await this.waitForScopes(() => {
+      // A running step may be waiting for the lock of a parked branch.
+      const steps = running();
+      const inUse = new Set(locksAround(steps));
+      const parked = [...phase.open].filter((scope) => isLock(scope) && scope.isBlocked && isInPhase(scope));
+      this.releaseLocks(parked.filter((lock) => !inUse.has(lock)));
+      return steps;
+    });
+    // The next run may need the locks around those steps.
+    const areReleased = () => locks.every((lock) => lock.isBlocked || lock.isClosed);
+    if (!areReleased() && !this.hasAbandonedSteps) await waitAtMost(UNWIND_MS, phase.changed.until(areReleased));
+  }
+
+  /** Code may ignore its signal. In a saga the worker keeps the delivery meanwhile, because its end starts cleanups. */
+  private async outlastWorkOfSaga(since: number): Promise<void> {
+    const { owner, root } = this;
+    let isInFunction = this.rootWork !== undefined;
+    void this.rootWork?.then(() => {
+      isInFunction = false;
+      root.changed.notify();
+    });
+    const hasDelivery = () => !owner.interruption || KEEP_DELIVERY.includes(owner.interruption.code);
+    const hasSteps = () => [...root.open].some(({ kind, isBlocked }) => kind === "step" && !isBlocked);
+    const isOver = () => !hasDelivery() || !(hasSteps() || (isInFunction && !root.isBlocked));
+    if (isOver() || !(this.pitfalls?.hasCleanup || (await owner.mayPrecedeCleanup()))) return;
+    await waitAtMost(Math.max(since + this.stepWaitMs - now(), 0), root.changed.until(isOver));
+    if (isOver()) return;
+    this.log.warn(
+      `${owner.label} has waited ${Math.round(this.stepWaitMs / 1000)} s for code that is still running, and ends ` +
+        "without it. That code may have its effect after a cleanup. Pass the job's signal to its calls.",
+    );
+  }
+
+  /** Includes the sleeps and waits whose request is in flight. */
+  private runningSteps(): Scope[] {
+    return [...this.root.open].filter((scope) => !isLock(scope) && isRunning(scope));
+  }
+
+  /** A `withLock` may be about to start a step. One that has no lock yet may be waiting for that of a blocked one. */
+  private runningLocks(): Scope[] {
+    const locks = [...this.root.open].filter(isLock);
+    const isOneBlocked = locks.some(({ isBlocked }) => isBlocked);
+    return locks.filter((scope) => isRunning(scope) && (scope.release !== undefined || !isOneBlocked));
+  }
+
+  /** Waits until `running` is empty, and abandons each scope that takes too long. It also checks at `dueAt`. */
+  private async waitForScopes(running: () => Scope[], dueAt = Infinity): Promise<void> {
+    const { timeLimitMs } = this.settings;
+    const beganAt = now();
+    const limitAt = this.root.startedAt + timeLimitMs - Math.min(TIME_LIMIT_MARGIN_MS, timeLimitMs / 10);
+    const deadlineOf = ({ startedAt }: Scope) =>
+      this.owner.interruption
+        ? Math.min(this.interruptedAt + UNWIND_MS, beganAt + this.stepWaitMs)
+        : Math.min(Math.max(beganAt, startedAt) + this.stepWaitMs, limitAt);
+    for (;;) {
+      await this.order.untilEmpty(); // to check all scopes after each step that returns would take quadratic time
+      await nextIteration(); // the code after a step may start the next one
+      const scopes = running();
+      if (scopes.length === 0) return;
+      const time = now();
+      const overdue = scopes.filter((scope) => deadlineOf(scope) <= time);
+      if (overdue.length > 0) this.abandon(overdue, time - beganAt);
+      else await waitAtMost(Math.min(dueAt, ...scopes.map(deadlineOf)) - time, this.root.changed.wait());
+    }
+  }
+
+  private abandon(scopes: Scope[], waitedMs: number): void {
+    scopes.forEach((scope) => (scope.isAbandoned = true));
+    this.hasAbandonedSteps = true;
+    this.leftBehindAt ??= now() - waitedMs;
+    if (this.owner.interruption) return;
+    const names = scopes.map(({ kind, name }) => `${kind === "lock" ? "the function under lock" : kind} "${name}"`);
+    this.log.warn(
+      `${this.owner.label} has waited ${Math.round(waitedMs / 1000)} s for ${names.join(", ")}, and continues ` +
+        "without them. Their results may not be stored, so they may run again.",
+    );
+  }
+
+  private releaseLocks(scopes: Scope[]): void {
+    for (const scope of scopes) {
+      if (scope.release) this.lockReleases.push(scope.release());
+      scope.close();
+    }
+  }
+
+  private exceedTimeLimit(): void {
+    const detail = `The function ran for more than ${this.settings.timeLimitMs} ms.`;
+    const error = new SimpulError("time_limit_exceeded", detail, "");
+    this.leftBehindAt = now();
+    this.phases.get(this.root)?.reject(error);
+    this.owner.interrupt(error);
+  }
+
+  private postponeIfStoreIsFull(error: unknown): boolean {
+    if (!this.storeFullErrors || this.owner.interruption) return false;
+    if (error instanceof Reject || error instanceof Retry) return false; // the program has decided
+    const step = causesOf(error)
+      .map((cause) => this.storeFullErrors!.get(cause as object))
+      .find((name) => name !== undefined);
+    if (step === undefined) return false;
+    this.log.warn(
+      `${this.owner.label} could not write in step "${step}", because Redis is nearly full. ` +
+        `The step runs again in ${STORE_FULL_DELAY_MS / 1000} s, which uses no attempt.`,
+    );
+    this.suspend({ postponeMs: STORE_FULL_DELAY_MS });
+    return true;
+  }
+}
+
+function isLock({ kind }: Scope): boolean {
+  return kind === "lock";
+}
+
+function isRunning(scope: Scope): boolean {
+  const isInAbandonedStep = scope.path.some(({ kind, isAbandoned }) => kind === "step" && isAbandoned);
+  return !scope.isBlocked && !scope.isAbandoned && !isInAbandonedStep;
+}

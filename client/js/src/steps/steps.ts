@@ -1,0 +1,375 @@
+/** The steps, sleeps, waits, children and cleanups of one run: when each may begin, and what it returns. */
+
+import { createHash } from "node:crypto";
+
+import { now, sleep } from "../common/clock";
+import { traceLines } from "../common/error-text";
+import { Reject, SimpulError, StepFailed } from "../common/errors";
+import type { Logger } from "../common/log";
+import { checkOptions } from "../common/options";
+import type { Scope, ScopeKind } from "../common/scope";
+import type { EncodingContext } from "../queue/outgoing";
+import type { WorkerRequests } from "../queue/worker-requests";
+import type { ReceivedSignal, RetryingOptions, RetryingSteps } from "../tasks/message";
+import type { TaskCall } from "../tasks/task-call";
+import { Children, MissingCalls } from "./children";
+import { encodeCleanup } from "./cleanup";
+import { isConcluded, Journal, type Pause, type Step, type StepKind, STEPS_MAX, type StoredStep } from "./journal";
+import { Misfits } from "./misfits";
+import { Pitfalls } from "./pitfalls";
+import { ReplayCheck } from "./replay-check";
+import { countsAsAttempt, describeFailure, RetryPolicy } from "./retrying";
+import type { Run } from "./run";
+
+const NAME_BYTES_MAX = 512;
+const SIGNALS_MAX = 100;
+/** A step keeps its worker for backoffs of this length in total. For longer ones, the job is suspended. */
+export const SHORT_BACKOFFS_MS = 1_000;
+
+const SCOPE_KINDS: Record<CallKind, ScopeKind> = {
+  step: "step",
+  "call of children": "step",
+  cleanup: "cleanup",
+  sleep: "sleep",
+  wait: "wait",
+  "wait for any": "wait",
+};
+
+type CallKind = StepKind | "cleanup";
+/** A step as it is stored, with the error of the attempt that has just failed. */
+type Attempted = Step & { cause?: unknown; delayMs?: number };
+
+export class Steps {
+  readonly misfits: Misfits;
+  private readonly journal: Journal;
+  private readonly log: Logger;
+  private readonly pitfalls: Pitfalls;
+  private readonly replayCheck = new ReplayCheck();
+  private readonly context: EncodingContext;
+  /**
+   * The pauses that are not over, in the order of the calls. Only one may send its request: the first sleep or wait,
+   * if there is one, because every suspension also ends with a backoff or with the last of some children.
+   */
+  private readonly pauses: Pause[] = [];
+  /** That request. New steps wait for it, because it may end the delivery. It never rejects. */
+  private suspending: Promise<unknown> | undefined;
+  /** For each signal, the first wait of this run that returned it. */
+  private readonly receivedBy = new Map<string, string>();
+
+  constructor(
+    requests: WorkerRequests,
+    private readonly run: Run,
+  ) {
+    this.journal = new Journal(requests, run.owner, run.order, run.stepWaitMs);
+    this.log = requests.log;
+    this.misfits = new Misfits(run, this.journal, this.log);
+    this.pitfalls = run.pitfalls = new Pitfalls(run.owner, this.log);
+    this.context = { hooks: run.settings.hooks, log: this.log };
+  }
+
+  async step<Result>(name: string, work: () => Result, policy?: RetryPolicy): Promise<Awaited<Result>> {
+    if (typeof work !== "function") throw new TypeError('step takes a name and a function: step("a", () => charge())');
+    const step: Attempted = await this.openStep("step", name, (scope, stored) =>
+      policy ? this.retry(scope, work, policy, stored) : this.execute(scope, work),
+    );
+    if (!step.failure?.final) return step.result as Awaited<Result>;
+    const failed = new StepFailed(name, step.failure.type, step.failure.error, step.failed_attempts ?? 1);
+    throw Object.defineProperty(failed, "cause", { value: step.cause, writable: true, configurable: true });
+  }
+
+  retrying(options?: RetryingOptions): RetryingSteps {
+    const policy = new RetryPolicy(options);
+    return { step: (name, work) => this.step(name, work, policy) };
+  }
+
+  async child<Result>(name: string, call: TaskCall<Result>): Promise<Result> {
+    return (await this.children(name, [call]))[0] as Result;
+  }
+
+  async children(name: string, calls: readonly TaskCall[], options: { returnFailures?: boolean } = {}) {
+    checkOptions(options, ["returnFailures"]);
+    const children = new Children(this.context, this.run.owner, name, calls, options.returnFailures ?? false);
+    const concluded = await this.openStep("call of children", name, async (scope, stored) => {
+      await this.begin(scope);
+      if (this.journal.stillWaiting.has(name)) return (await this.pauseIn(scope, { name, kind: "children" }))!;
+      const { step, check_in_ms } = await this.stored(scope, () =>
+        children.advance(this.journal, stored, () => stepsBeside(scope)),
+      );
+      if (isConcluded(step)) return step;
+      return (await this.pauseIn(scope, { name, kind: "children", duration_ms: check_in_ms }))!;
+    });
+    return children.outcomes(concluded);
+  }
+
+  /** A cancelled job still stores it, because the work that it undoes may be done. */
+  async onFailure(name: string, call: TaskCall): Promise<void> {
+    checkName(name, "cleanup");
+    const { run, journal } = this;
+    const message = encodeCleanup(this.context, run.owner.message.topic, call);
+    this.pitfalls.hasCleanup = true;
+    await this.open("cleanup", name, async (scope) => {
+      while (this.suspending) await this.suspending;
+      await this.stored(scope, () => journal.storeCleanup(name, message));
+    });
+  }
+
+  async sleep(name: string, ms: number): Promise<void> {
+    await this.pause({ name, kind: "sleep", duration_ms: durationMs(ms) });
+  }
+
+  async waitFor<Signal>(name: string, options: { timeoutMs?: number } = {}): Promise<Signal> {
+    checkOptions(options, ["timeoutMs"]);
+    return (await this.receive(name, undefined, options.timeoutMs)).data as Signal;
+  }
+
+  async waitForAny(names: readonly string[], options: { timeoutMs?: number; name?: string } = {}) {
+    checkOptions(options, ["timeoutMs", "name"]);
+    const signals = distinctSignals(names);
+    return await this.receive(options.name ?? nameOfWait(signals), signals, options.timeoutMs);
+  }
+
+  onJobReturned(): void {
+    this.replayCheck.warnOfUnasked(this.log, this.run.owner.label, this.journal.earlierSteps);
+  }
+
+  /** Resolves if the step may begin its work. */
+  private async begin(scope: Scope): Promise<void> {
+    while (this.suspending) await this.suspending;
+    if (this.mustPark("step", scope.name)) await this.run.park(scope);
+    this.pitfalls.onStepStart(scope);
+  }
+
+  /** Runs the step's function once. With a policy, an error of it is stored too. */
+  private async execute(scope: Scope, work: () => unknown, policy?: RetryPolicy, attempt = 1): Promise<Attempted> {
+    const { run, journal } = this;
+    await this.begin(scope);
+    let result: unknown;
+    try {
+      result = await work();
+    } catch (error) {
+      if (policy && !run.owner.interruption && !journal.failure && countsAsAttempt(error)) {
+        return this.stored(scope, () => this.storeFailure(scope, error, policy, attempt));
+      }
+      journal.releaseName(scope.name); // it may be tried again in the same run
+      run.onStepFailed(scope.name, error);
+      this.pitfalls.onStepError(scope, error);
+      throw error;
+    }
+    return this.stored(scope, () => journal.store(scope.name, result));
+  }
+
+  private async storeFailure(scope: Scope, cause: unknown, policy: RetryPolicy, attempt: number): Promise<Attempted> {
+    const { name } = scope;
+    const failed = `step "${name}" failed on attempt ${attempt} of ${policy.attempts}`;
+    this.log.warn(`${this.run.owner.label}: ${failed}:`, traceLines(cause));
+    const delayMs = policy.delayMs(attempt, cause);
+    const failure = { name, attempt, ...describeFailure(cause), retry_in_ms: delayMs, beside: stepsBeside(scope) };
+    return { ...(await this.journal.storeFailure(failure)), cause, delayMs };
+  }
+
+  private async retry(scope: Scope, work: () => unknown, policy: RetryPolicy, stored?: StoredStep): Promise<Attempted> {
+    const { run } = this;
+    const backoff: Pause = { name: scope.name, kind: "retry" };
+    if (stored && stored.dueAt > now()) await this.pauseIn(scope, backoff, stored.dueAt);
+    for (let attempt = (stored?.failed_attempts ?? 0) + 1, totalMs = 0; ; attempt++) {
+      scope.startedAt = now();
+      const step = await this.execute(scope, work, policy, attempt);
+      if (isConcluded(step)) return step;
+      const { delayMs = 0 } = step;
+      run.stepsInBackoff++;
+      if (scope.hasNestedSteps) {
+        // Only a new run can replay the calls inside the step, whose names this one has used.
+        await this.pauseIn(scope, backoff);
+        run.suspend({ postponeMs: 1 });
+      } else if ((totalMs += delayMs) > SHORT_BACKOFFS_MS) await this.pauseIn(scope, backoff, now() + delayMs);
+      else await sleep(delayMs, run.owner.message.signal);
+      run.stepsInBackoff--;
+      if (this.isTooLate(scope.parent!, "step", scope.name)) return run.park(scope);
+    }
+  }
+
+  /** Awaits a write to the journal. An abandoned step has no caller that could handle a refusal. */
+  private async stored<Response>(scope: Scope, write: () => Promise<Response>): Promise<Response> {
+    const { run } = this;
+    if (run.suspension || (run.misfit && scope.isBlocked)) return run.park(scope);
+    try {
+      return await write();
+    } catch (error) {
+      if (error instanceof Reject) run.onResultRejected(scope, error);
+      if (run.suspension || (run.isOver && !run.owner.interruption)) return run.park(scope);
+      if (error instanceof MissingCalls) return this.misfits.onEntryError(scope, error);
+      throw error;
+    }
+  }
+
+  private async receive(name: string, signals: string[] | undefined, timeoutMs = Infinity): Promise<ReceivedSignal> {
+    const duration_ms = timeoutMs === Infinity ? undefined : durationMs(timeoutMs);
+    const { state, signal = name } = await this.pause({ name, kind: "wait", signals, duration_ms });
+    if (state === "received") {
+      this.warnIfReceivedBefore(name, signal);
+      return { name: signal, data: this.journal.signalData(signal) };
+    }
+    const expected = (signals ?? [name]).map((signal) => `"${signal}"`).join(" or ");
+    throw new SimpulError("signal_timeout", `The job received no signal ${expected} before its timeout.`, "");
+  }
+
+  private pause(pause: Pause & { kind: "sleep" | "wait" }): Promise<Step> {
+    return this.openStep(pause.signals ? "wait for any" : pause.kind, pause.name, async (scope) => {
+      return (await this.pauseIn(scope, pause))!;
+    });
+  }
+
+  /** Suspends the run once it is idle. Returns the step if the pause is over, or nothing if `dueAt` comes first. */
+  private async pauseIn(scope: Scope, pause: Pause, dueAt = Infinity): Promise<Step | undefined> {
+    this.warnIfConcurrent(pause);
+    this.pauses.push(pause);
+    let step: Step | undefined;
+    try {
+      const unblock = scope.block();
+      const isNext = () => !this.suspending && pause === (this.pauses.find(isSleepOrWait) ?? this.pauses[0]);
+      const untilIdle = async () => {
+        while ((await this.run.waitUntilIdle(scope, isNext, dueAt)) && !isNext());
+      };
+      await untilIdle();
+      // Progress needs the delivery, which a suspension ends. A step may begin while it is sent.
+      await this.run.owner.flushProgress()?.then(untilIdle);
+      unblock();
+      if (scope.phaseOutcome && !this.run.owner.interruption) this.warnIfNotAwaited(scope, pause.kind, pause.name);
+      else if (now() >= dueAt) return undefined;
+      else if (!this.mustPark("wait", pause.name)) step = await this.suspend(pause);
+    } finally {
+      this.pauses.splice(this.pauses.indexOf(pause), 1);
+      scope.changed.notify();
+    }
+    return step ?? this.run.park(scope);
+  }
+
+  /** Returns the step if it is over, and otherwise suspends the run. */
+  private async suspend(pause: Pause): Promise<Step | undefined> {
+    const request = this.journal.suspend(pause).then((step) => step ?? void this.run.suspend({}));
+    await (this.suspending = request.catch(() => {}).then(() => (this.suspending = undefined)));
+    return request;
+  }
+
+  /** Replays the step of this name if it is concluded. Otherwise calls `work`, with what is stored of the step. */
+  private openStep(kind: StepKind, name: string, work: (scope: Scope, stored?: StoredStep) => Promise<Step>) {
+    checkName(name, "step");
+    this.replayCheck.onCall(name);
+    return this.open(kind, name, async (scope) => {
+      const mismatch = this.journal.kindMismatch(name, kind);
+      if (mismatch) return this.misfits.onEntryError(scope, mismatch);
+      const isNested = scope.parent!.path.some((around) => around.kind === "step");
+      const stored = this.journal.reserveName(name, kind, isNested);
+      const step = await (stored && isConcluded(stored) ? this.journal.replay(stored) : work(scope, stored));
+      this.pitfalls.onStepStored(scope);
+      this.replayCheck.onReturn(name);
+      return step;
+    });
+  }
+
+  /** Calls `work` in a scope of its own, once the journal is loaded. */
+  private open<Result>(kind: CallKind, name: string, work: (scope: Scope) => Promise<Result>): Promise<Result> {
+    const { run, journal } = this;
+    const caller = run.callerScope;
+    if (this.isTooLate(caller, kind, name) || this.mustPark(kind, name)) return run.park(caller);
+    for (const around of caller.path) around.hasNestedSteps = true;
+    return caller.child(SCOPE_KINDS[kind], name, async (scope) => {
+      this.pitfalls.onStepCall(scope, caller);
+      const postponeMs = await journal.load();
+      if (postponeMs && !run.owner.interruption) run.suspend({ postponeMs });
+      return await (this.mustPark(kind, name) ? run.park(scope) : work(scope));
+    });
+  }
+
+  /** Whether the function that makes this call has ended. */
+  private isTooLate(caller: Scope, kind: CallKind, name: string): boolean {
+    if (this.run.misfit && (!caller.step || caller.step.isBlocked)) return true;
+    if ((!this.run.isOver && caller.admitsSteps) || this.run.owner.interruption) return false;
+    this.warnIfNotAwaited(caller, kind, name);
+    return true;
+  }
+
+  /** Whether the run has stopped. Throws if it was interrupted, or could not store an earlier step. */
+  private mustPark(kind: CallKind, name: string): boolean {
+    const { suspension, owner, isOver } = this.run;
+    if (suspension) return true;
+    if (owner.interruption?.code === "job_cancelled") {
+      if (kind === "cleanup" && !isOver) return false;
+      this.pitfalls.onCallSkipped(SCOPE_KINDS[kind], name);
+    }
+    const error = owner.interruption ?? this.journal.failure;
+    if (error) throw error;
+    return isOver;
+  }
+
+  private warnIfNotAwaited(caller: Scope, kind: string, name: string): void {
+    if (caller.phaseOutcome !== "returned" || this.run.misfit) return; // the next attempt gets there
+    const { label } = this.run.owner;
+    this.log.warn(
+      `${label}: ${kind} "${name}" did not run, because the job's function had returned. Await every step.`,
+    );
+  }
+
+  private warnIfReceivedBefore(wait: string, signal: string): void {
+    const earlier = this.receivedBy.get(signal);
+    if (earlier === undefined) return void this.receivedBy.set(signal, wait);
+    const { label, message } = this.run.owner;
+    this.log.warnOnce(
+      `${label}: the wait "${wait}" returned the signal "${signal}", which the wait "${earlier}" has already returned. ` +
+        "A job keeps the first signal of each name. In a loop, put the round into the signal's name.",
+      `repeated signal of ${message.task} in ${message.topic}`,
+    );
+  }
+
+  /** `Promise.all` and `Promise.race` look the same from here, and only the first is correct. */
+  private warnIfConcurrent(pause: Pause): void {
+    if (!isSleepOrWait(pause)) return;
+    const other = this.pauses.filter(isSleepOrWait).find(({ kind }) => kind === "wait" || pause.kind === "wait");
+    if (!other) return;
+    const { label, message } = this.run.owner;
+    this.log.warnOnce(
+      `${label} waits for "${other.name}" and "${pause.name}" concurrently, and wakes only for one at a time. ` +
+        "That is correct if it needs all of them. To continue with the first, use waitForAny(), or timeoutMs.",
+      `concurrent waits of ${message.task} in ${message.topic}`,
+    );
+  }
+}
+
+function isSleepOrWait({ kind }: Pause): boolean {
+  return kind === "sleep" || kind === "wait";
+}
+
+/** The names of the other open steps. For a redrive, they do not count as having followed a failure of this one. */
+function stepsBeside(step: Scope): string[] {
+  const others = [...step.open].filter((scope) => scope.kind === "step" && scope !== step);
+  return others.slice(0, STEPS_MAX).map(({ name }) => name);
+}
+
+/** A node would refuse the name of a step only after the step has run. */
+function checkName(name: string, of: "step" | "signal" | "cleanup"): void {
+  if (typeof name !== "string" || !/^\P{Cc}+$/u.test(name) || Buffer.byteLength(name) > NAME_BYTES_MAX) {
+    throw new TypeError(`The name of a ${of} is a string of 1 to ${NAME_BYTES_MAX} bytes without control characters.`);
+  }
+}
+
+/** In the order of their code points, as in Python. */
+function distinctSignals(names: readonly string[]): string[] {
+  const signals = typeof names === "object" && names !== null && Symbol.iterator in names ? [...new Set(names)] : [];
+  if (signals.length === 0 || signals.length > SIGNALS_MAX) {
+    throw new TypeError(`waitForAny takes a list of 1 to ${SIGNALS_MAX} names: waitForAny(["approved", "rejected"])`);
+  }
+  signals.forEach((signal) => checkName(signal, "signal"));
+  return signals.sort((left, right) => Buffer.compare(Buffer.from(left), Buffer.from(right)));
+}
+
+function nameOfWait(signals: string[]): string {
+  const json = JSON.stringify(signals);
+  const fits = Buffer.byteLength(`any:${json}`) <= NAME_BYTES_MAX;
+  return `any:${fits ? json : createHash("sha256").update(json).digest("hex")}`;
+}
+
+/** A time that has passed counts as 0, so that a job may sleep until a moment that it computes. */
+function durationMs(ms: number): number {
+  if (!Number.isFinite(ms)) throw new TypeError(`${String(ms)} is not a finite number of milliseconds`);
+  return Math.max(Math.ceil(ms), 0);
+}

@@ -1,0 +1,78 @@
+/** Reports that a worker's function has thrown: the message is retried later, or becomes a dead letter. */
+
+import { errorSummary, errorTrace } from "../common/error-text";
+import { asSimpulError, Reject, Retry, SimpulError, storedFailureIn } from "../common/errors";
+import { newRequestId } from "../common/names";
+import { wholeMs } from "../common/options";
+import type { WorkerRequests } from "../queue/worker-requests";
+import type { Message } from "./message";
+
+/** The delay after the first failure, unless the topic has a backoff. It doubles up to about an hour. */
+const RETRY_MS = 1_000;
+const DOUBLINGS_MAX = 12;
+/** The delays after each attempt of an unknown task. They stay below 30 s in total, whatever backoff the topic has. */
+const UNKNOWN_TASK_DELAYS_MS = [1_000, 3_000, 7_000, 15_000];
+export const ERROR_LENGTH_MAX = 2_000;
+const TRACEBACK_LENGTH_MAX = 8_000;
+const REASON_BYTES_MAX = 512;
+
+/** This worker does not have the job's task. During a deploy, another worker may. */
+export class UnknownTask extends Error {
+  override readonly name = "UnknownTask";
+}
+
+/** Returns the state of the message afterwards, or undefined if it is ready again. */
+export async function reportFailure(
+  requests: WorkerRequests,
+  { receipt, attempt }: Message,
+  error: unknown,
+  timeoutMs: number,
+): Promise<string | undefined> {
+  const reason = deadLetterReason(error, attempt);
+  const send = async (traceback?: string) => {
+    const common = { receipt, traceback, request_id: newRequestId() };
+    if (reason !== undefined) {
+      await requests.post("/queue/bury", { ...common, reason: validReason(reason) }, { timeoutMs });
+      return "dead";
+    }
+    return (await requests.post("/queue/nack", { ...common, ...retryFields(error, attempt) }, { timeoutMs })).state;
+  };
+  try {
+    // A node would keep the end, but in JavaScript the innermost frames come first.
+    return await send(errorTrace(error).slice(0, TRACEBACK_LENGTH_MAX));
+  } catch (refusal) {
+    if (asSimpulError(refusal).fields.field !== "traceback") throw refusal;
+    return send(); // a node of release 0.2.0
+  }
+}
+
+/** Undefined if another attempt may succeed. */
+function deadLetterReason(error: unknown, attempt: number): string | undefined {
+  if (error instanceof Reject) return error.message;
+  if (error instanceof UnknownTask && attempt > UNKNOWN_TASK_DELAYS_MS.length) return error.message;
+  const stored = storedFailureIn(error);
+  return stored && errorSummary(stored);
+}
+
+function retryFields(error: unknown, attempt: number) {
+  const backoffMs = Math.round(RETRY_MS * 2 ** Math.min(attempt - 1, DOUBLINGS_MAX) * (0.8 + Math.random() * 0.4));
+  const { delayMs, countAttempt } =
+    error instanceof Retry
+      ? error
+      : { delayMs: error instanceof UnknownTask ? UNKNOWN_TASK_DELAYS_MS[attempt - 1] : undefined, countAttempt: true };
+  const isTimeLimit = error instanceof SimpulError && error.code === "time_limit_exceeded";
+  const text = isTimeLimit ? `TimeLimitExceeded: ${error.message}` : errorSummary(error);
+  return {
+    error: text.slice(0, ERROR_LENGTH_MAX) || undefined,
+    // The topic's backoff ignores attempts that do not count. Such a message would come back at once, forever.
+    delay_ms: wholeMs(delayMs) ?? (countAttempt ? undefined : backoffMs),
+    default_delay_ms: backoffMs,
+    count_attempt: countAttempt ? undefined : false,
+  };
+}
+
+/** A valid reason is one line of 1 to 512 bytes. */
+function validReason(text: string): string {
+  const line = text.replace(/\p{Cc}+/gu, " ");
+  return line.slice(0, new TextEncoder().encodeInto(line, new Uint8Array(REASON_BYTES_MAX)).read) || "rejected";
+}

@@ -1,0 +1,55 @@
+/** Task functions: how a call becomes the data of a job, and how a worker finds the function again. */
+
+import { Reject } from "../common/errors";
+import { warnOfChangedFields } from "../common/jsonified";
+import type { Logger } from "../common/log";
+import { UnknownTask } from "./failure";
+import type { Message } from "./message";
+
+type Task = (...args: never[]) => unknown;
+/** An object with a function for each task. */
+export type Functions<All> = Record<keyof All, Task>;
+/** The functions of an object, without its other fields. */
+export type MethodsOf<All> = { [Name in MethodName<All>]: Extract<All[Name], Task> };
+type MethodName<All> = { [Name in keyof All]-?: All[Name] extends Task ? Name : never }[keyof All];
+export type AnyFunctions = Record<string, (...args: unknown[]) => unknown>;
+
+export function jobData(log: Logger, task: string, args: unknown[], kwargs: Record<string, unknown> | undefined) {
+  if (!Array.isArray(args))
+    throw new TypeError(`The arguments of ${task} must be an array: enqueue("${task}", [first])`);
+  // JSON would turn an omitted argument into null, and the function would not use its default.
+  const data = { task, args: args.slice(0, args.findLastIndex((arg) => arg !== undefined) + 1), kwargs };
+  warnOfChangedFields(data, log, `the arguments of ${task}`, `A call of ${task}`);
+  return data;
+}
+
+export function runTask(functions: object, { data }: Message): unknown {
+  const { task, args = [], kwargs = {} } = (data ?? {}) as Record<string, unknown>;
+  if (typeof task !== "string" || !Array.isArray(args) || typeof kwargs !== "object" || !kwargs) {
+    throw new Reject('not a job: its data is not {"task": name, "args": […], "kwargs": {…}}');
+  }
+  const found = findTask(functions, task);
+  if (!found) {
+    const names = new Set(prototypeChain(functions).flatMap((holder) => Object.getOwnPropertyNames(holder)));
+    const known = [...names].filter((name) => findTask(functions, name));
+    throw new UnknownTask(`unknown task ${task}: this worker has ${known.join(", ")}`);
+  }
+  return found.call(functions, ...(args as unknown[]), ...(Object.keys(kwargs).length > 0 ? [kwargs] : []));
+}
+
+/** An own function or a method of the object's classes. Constructors and inherited getters are not tasks. */
+function findTask(functions: object, name: string): AnyFunctions[string] | undefined {
+  let found: unknown;
+  if (Object.hasOwn(functions, name)) found = (functions as AnyFunctions)[name];
+  else if (name !== "constructor") {
+    const holder = prototypeChain(functions).find((prototype) => Object.hasOwn(prototype, name));
+    found = holder && Object.getOwnPropertyDescriptor(holder, name)?.value;
+  }
+  return typeof found === "function" ? (found as AnyFunctions[string]) : undefined;
+}
+
+/** The object and its prototypes, without Object.prototype. */
+function prototypeChain(object: object): object[] {
+  const prototype = Object.getPrototypeOf(object) as object | null;
+  return prototype && Object.getPrototypeOf(prototype) ? [object, ...prototypeChain(prototype)] : [object];
+}

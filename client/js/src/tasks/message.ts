@@ -1,0 +1,97 @@
+/** The message or job that a worker passes to its function. */
+
+import { AsyncLocalStorage } from "node:async_hooks";
+
+import type { JobFailed } from "../common/errors";
+import { shared } from "../common/shared";
+import type { ResultsOf, TaskCall } from "./task-call";
+
+/** What the function of a worker receives. */
+export interface Message<Data = unknown> {
+  readonly topic: string;
+  readonly id: string;
+  readonly data: Data;
+  /** The name of the task, if the message is a job. */
+  readonly task?: string;
+  /** 1 for the first delivery. */
+  readonly attempt: number;
+  readonly key: string | undefined;
+  readonly headers: Readonly<Record<string, string>>;
+  /** Identifies this delivery, for an ack in `/atomic`. */
+  readonly receipt: string;
+  /** Aborted with `job_cancelled`, `time_limit_exceeded`, `worker_stopped`, `job_suspended`, or another error. */
+  readonly signal: AbortSignal;
+  /** Reports progress, as any JSON. The latest value is sent in the background. Throws once `signal` is aborted. */
+  progress(value: unknown): void;
+  /**
+   * Calls `run` and stores its result, unless an earlier attempt has stored a step of this name. Returns the result as
+   * JSON has it, on the first run too: see `Jsonified`. A step that is interrupted before it is stored runs again.
+   * The job fails, completes or sleeps only after its running steps have ended.
+   */
+  step<Result>(name: string, run: () => Result): Promise<Awaited<Result>>;
+  /**
+   * Stops here, and runs the job again after `ms`. Meanwhile it needs no worker and uses no attempt. The promise of the
+   * stopped run never settles, so neither `catch` nor `finally` runs. The locks of `withLock` are released.
+   */
+  sleep(name: string, ms: number): Promise<void>;
+  /** The data of the signal with this name. Until it is sent, the job stops as in `sleep`. Throws `signal_timeout`. */
+  waitFor<Signal = unknown>(name: string, options?: { timeoutMs?: number }): Promise<Signal>;
+  /**
+   * The first of these signals to be sent. Every later run gets the same one. `name` names the step, for a job that
+   * waits for the same signals twice. Throws `signal_timeout`.
+   */
+  waitForAny<Signals = Record<string, unknown>, Name extends keyof Signals & string = keyof Signals & string>(
+    names: readonly Name[],
+    options?: { timeoutMs?: number; name?: string },
+  ): Promise<ReceivedSignal<Signals, Name>>;
+  /** Steps that have their own attempts, and use none of the job's. For a long backoff, the job stops as in `sleep`. */
+  retrying(options?: RetryingOptions): RetryingSteps;
+  /** Enqueues a job once, and returns its result. Until then this job stops as in `sleep`. Throws `JobFailed`. */
+  child<Result>(name: string, call: TaskCall<Result>): Promise<Result>;
+  /**
+   * Like `child` for many calls of one topic, as one step. When all have ended, it returns their results in order or
+   * throws the first failure. With `returnFailures`, each `JobFailed` stands in the place of its result.
+   */
+  children<const Calls extends readonly TaskCall[], ReturnFailures extends boolean = false>(
+    name: string,
+    calls: Calls,
+    options?: { returnFailures?: ReturnFailures },
+  ): Promise<ResultsOf<Calls, ReturnFailures extends true ? JobFailed : never>>;
+  /**
+   * Stores a call of a task of this topic, which runs if this job becomes a dead letter, is cancelled, expires or is
+   * dropped. Several run in reverse order. Await it before the step that it undoes.
+   */
+  onFailure(name: string, call: TaskCall): Promise<void>;
+}
+
+export interface RetryingOptions {
+  /** How often the step may run, the first time included. Default: 5. */
+  attempts?: number;
+  /** The delay after the first failure. It doubles after each further one. Default: 1 s. */
+  backoffMs?: number;
+  /** The longest delay. Default: an hour, or `backoffMs` if that is longer. */
+  maxBackoffMs?: number;
+}
+
+export interface RetryingSteps {
+  /** Like `step` of the job. After the last attempt, or a `Reject`, it throws the same `StepFailed` in every run. */
+  step<Result>(name: string, run: () => Result): Promise<Awaited<Result>>;
+}
+
+/** The result of `waitForAny`. `Signals` has the type of the data for each name. */
+export type ReceivedSignal<Signals = Record<string, unknown>, Name extends keyof Signals = keyof Signals> = {
+  [Each in Name]: { name: Each; data: Signals[Each] };
+}[Name];
+
+/** Its result is that of the job. */
+export type Handler = (message: Message) => unknown;
+
+/** @internal */
+export const jobStorage = shared("currentJob", () => new AsyncLocalStorage<Message>());
+
+/** The job or message that this code runs for. */
+export function currentJob(): Message {
+  const message = jobStorage.getStore();
+  if (!message) throw new Error("There is no current job: this function was not called by a worker. Use enqueue().");
+  return message;
+}

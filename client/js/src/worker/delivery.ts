@@ -1,0 +1,166 @@
+/** One delivery of a message to a worker, from its fetch until it is settled. */
+
+import type { Schemas } from "../common/api";
+import { waitAtMost } from "../common/clock";
+import { SimpulError } from "../common/errors";
+import { toJson } from "../common/json";
+import type { WorkerRequests } from "../queue/worker-requests";
+import { Run, type RunSettings, type Suspension } from "../steps/run";
+import { Steps } from "../steps/steps";
+import type { Message } from "../tasks/message";
+import { CLEANUP_TIMEOUT_MS } from "../transport/transport";
+
+const PROGRESS_BYTES_MAX = 16 * 1024;
+
+/** @internal */
+export class Delivery {
+  readonly message: Message;
+  /** Earlier deliveries lapsed, and this is the last. It may crash the process, so nothing else may run beside it. */
+  readonly mustRunAlone: boolean;
+  /** Why its function should stop, or not start. */
+  interruption: SimpulError | undefined;
+  hasNoticedCancel = false;
+  isInSaga = false;
+  /** As JSON. */
+  unsentProgress: string | undefined;
+  private run: Run | undefined;
+  /** These two are created on demand, because they cost more than an empty job. */
+  private startedSteps: Steps | undefined;
+  private controller: AbortController | undefined;
+
+  constructor(
+    private readonly requests: WorkerRequests,
+    { id, receipt, attempt, message, handle_alone }: Schemas["Delivery"],
+    readonly fetchedAt: number,
+    private readonly leases: { flushProgress(delivery: Delivery): Promise<void> | undefined },
+  ) {
+    this.mustRunAlone = handle_alone ?? false;
+    const task = (message.data as { task?: unknown } | null)?.task;
+    const getSignal = () => this.signal;
+    this.message = {
+      topic: requests.source.topic,
+      id,
+      data: message.data,
+      task: typeof task === "string" ? task : undefined,
+      attempt,
+      key: message.key ?? undefined,
+      headers: (message.headers ?? {}) as Record<string, string>,
+      receipt,
+      get signal() {
+        return getSignal();
+      },
+      progress: (value) => this.setProgress(value),
+      step: (name, run) => this.steps.step(name, run),
+      sleep: (name, ms) => this.steps.sleep(name, ms),
+      waitFor: (name, options) => this.steps.waitFor(name, options),
+      waitForAny: (names, options) => this.steps.waitForAny(names, options) as Promise<never>,
+      retrying: (options) => this.steps.retrying(options),
+      child: (name, call) => this.steps.child(name, call),
+      children: (name, calls, options) => this.steps.children(name, calls, options) as Promise<never>,
+      onFailure: (name, call) => this.steps.onFailure(name, call),
+    };
+  }
+
+  get label(): string {
+    const { task, id, topic } = this.message;
+    return task === undefined ? `Message ${id} of ${topic}` : `Job ${task} (id ${id}) of ${topic}`;
+  }
+
+  get isCancelled(): boolean {
+    return this.interruption?.code === "job_cancelled";
+  }
+
+  get suspension(): Suspension | undefined {
+    return this.run?.suspension;
+  }
+
+  /** Settles with the handler, or resolves when the job is suspended. */
+  start(settings: RunSettings): Promise<unknown> {
+    this.run = new Run(this, settings, this.requests.log);
+    return this.run.execute();
+  }
+
+  /**
+   * Call this when the run is over. Every socket and timer that the job has created keeps the delivery alive through
+   * its async context, so the delivery must not keep the job's results, or its variables through a signal's listeners.
+   */
+  forgetRun(): void {
+    this.startedSteps = undefined;
+    if (!this.run?.hasAbandonedSteps || this.interruption) this.controller = undefined;
+  }
+
+  flushProgress(): Promise<void> | undefined {
+    const sent = this.leases.flushProgress(this);
+    return sent && waitAtMost(CLEANUP_TIMEOUT_MS, sent);
+  }
+
+  hasStoredCleanup(): Promise<boolean> {
+    return this.requests.post("/queue/steps", { receipt: this.message.receipt }).then(
+      ({ cleanups }) => cleanups !== undefined,
+      () => false, // the ack reports a lost delivery or an outage
+    );
+  }
+
+  onUnknownTask(error: Error): Promise<void> {
+    return this.steps.misfits.onUnknownTask(error);
+  }
+
+  onReturned(): void {
+    this.startedSteps?.onJobReturned();
+  }
+
+  async mayPrecedeCleanup(): Promise<boolean> {
+    const { headers, receipt } = this.message;
+    if (this.isInSaga || ("cleanup-cause" in headers && !("dead-topic" in headers))) return true;
+    if (!("parent-id" in headers)) return false;
+    return await this.requests.post("/queue/steps", { receipt }).then(
+      ({ in_saga, postpone_ms }) => Boolean(in_saga ?? postpone_ms), // a postponement does not say it
+      (error: SimpulError) => error.retry !== "no", // otherwise the delivery is lost
+    );
+  }
+
+  cancel(): void {
+    this.interrupt(new SimpulError("job_cancelled", `${this.label} was cancelled.`, "Stop its work."));
+  }
+
+  interrupt(reason: SimpulError): void {
+    void reason.stack; // until its stack is formatted, an error keeps the functions on it, with their variables
+    this.interruption ??= reason;
+    this.run?.onInterrupted();
+    this.abortSignal();
+  }
+
+  /** After a cancel, the signal records whether anybody checks it. */
+  private abortSignal(): void {
+    const { controller, interruption } = this;
+    if (!controller || !interruption || Object.hasOwn(controller.signal, "aborted")) return;
+    for (const property of this.isCancelled ? ["aborted", "reason", "throwIfAborted"] : []) {
+      const get = () => {
+        const value: unknown = Reflect.get(AbortSignal.prototype, property, controller.signal);
+        this.hasNoticedCancel ||= Boolean(value);
+        return value;
+      };
+      Object.defineProperty(controller.signal, property, { get, configurable: true });
+    }
+    controller.abort(interruption);
+  }
+
+  private get steps(): Steps {
+    return (this.startedSteps ??= new Steps(this.requests, this.run!));
+  }
+
+  private get signal(): AbortSignal {
+    this.controller ??= new AbortController();
+    this.abortSignal();
+    return this.controller.signal;
+  }
+
+  private setProgress(value: unknown): void {
+    this.hasNoticedCancel ||= this.isCancelled;
+    if (this.interruption) throw this.interruption;
+    const json = toJson(value ?? null, this.requests.log, `The progress of a job of ${this.message.topic}`);
+    const bytes = Buffer.byteLength(json);
+    if (bytes > PROGRESS_BYTES_MAX) throw new RangeError(`progress: ${bytes} bytes exceed ${PROGRESS_BYTES_MAX}`);
+    this.unsentProgress = json;
+  }
+}

@@ -1,0 +1,243 @@
+/**
+ * The main loops of a worker. A delivery is fetched into the buffer, started when a slot is free, and passed to the
+ * settler when its function ends. `Leases` extends it during all of that.
+ */
+
+import { AsyncResource } from "node:async_hooks";
+
+import { after, clearInterval, nextIteration, now, setInterval, waitAtMost } from "../common/clock";
+import { Condition } from "../common/condition";
+import { Retry, SimpulError } from "../common/errors";
+import type { WorkerRequests } from "../queue/worker-requests";
+import type { RunSettings } from "../steps/run";
+import { jobStorage } from "../tasks/message";
+import { workerSlots } from "../tasks/result-waits";
+import { CLEANUP_TIMEOUT_MS } from "../transport/transport";
+import { Delivery } from "./delivery";
+import { type Fetched, Fetcher } from "./fetcher";
+import { sendHeartbeats } from "./heartbeat";
+import { Leases } from "./leases";
+import { Prefetch } from "./prefetch";
+import { type Emit, Settler } from "./settler";
+import { StallGuard } from "./stall-guard";
+import { TaskReports } from "./task-reports";
+
+/** How often leases and progress are checked, unless the visibility timeout needs it more often. */
+const TICK_MS = 200;
+/** Prefetched messages that have waited this long for a slot are requeued, so that other workers can take them. */
+const PREFETCH_WAIT_MS_MAX = 1_000;
+/** If two starts are this far apart, the first function may have blocked the event loop. */
+const BLOCKED_MS = 100;
+/** After the event loop has stalled for this fraction of the visibility timeout, a thread extends the leases. */
+const STALLED_AFTER = 1 / 6;
+/** Fetching pauses while this many finished deliveries are not settled yet. */
+const UNSETTLED_MAX = 2_000;
+
+export interface DispatcherSettings extends RunSettings {
+  name: string;
+  concurrency: number;
+  emit: Emit;
+}
+
+export class Dispatcher {
+  private readonly buffer: Delivery[] = [];
+  /** With the time at which each was started. */
+  private readonly running = new Map<Delivery, number>();
+  private readonly changed = new Condition();
+  private readonly stopping = new AbortController();
+  private readonly prefetch = new Prefetch();
+  private readonly leases: Leases;
+  private readonly settler: Settler;
+  private readonly fetcher: Fetcher;
+  private readonly stallGuard: StallGuard;
+  private readonly reports: TaskReports;
+  /** The last delivery that was fetched with `mustRunAlone`. */
+  private alone: Delivery | undefined;
+  private lastFinishedAt = 0;
+
+  constructor(
+    private readonly requests: WorkerRequests,
+    private readonly settings: DispatcherSettings,
+  ) {
+    const { name, visibilityMs, emit } = settings;
+    this.leases = new Leases(requests, visibilityMs, () => this.changed.notify());
+    this.reports = new TaskReports(requests.source.topic);
+    this.settler = new Settler(requests, this.leases, (event, ...args) => {
+      const [message, error] = args;
+      if (event === "completed") this.reports.addOutcome(message, "done");
+      else if (!(error instanceof Retry) || error.countAttempt) this.reports.addOutcome(message, "failed");
+      emit(event, ...args);
+    });
+    this.fetcher = new Fetcher(requests, { consumer: name, visibility_ms: visibilityMs }, this.stopping.signal);
+    const stallMs = Math.max(visibilityMs * STALLED_AFTER, BLOCKED_MS);
+    this.stallGuard = new StallGuard(stallMs, () => this.leases.extendWhileBlocked());
+  }
+
+  /** Resolves after `stop`, when all deliveries are settled. */
+  async run(): Promise<void> {
+    const { name, concurrency, visibilityMs } = this.settings;
+    const finished = new AbortController();
+    const cancel = (id: string) => this.leases.cancel(id);
+    const worker = { consumer: name, concurrency };
+    const heartbeats = sendHeartbeats(this.requests, worker, this.reports, cancel, finished.signal);
+    const ticker = setInterval(() => this.tick(), Math.min(visibilityMs / 20, TICK_MS));
+    const running = () => Array.from(this.running.keys(), ({ message }) => message);
+    const slots = { topic: this.requests.source.topic, concurrency, running };
+    workerSlots.add(slots);
+    try {
+      await Promise.all([this.fetchLoop(), this.startLoop()]);
+      await this.changed.until(() => this.leases.size === 0);
+    } finally {
+      workerSlots.delete(slots);
+      clearInterval(ticker);
+      this.stallGuard.disable();
+      finished.abort();
+      await heartbeats;
+    }
+  }
+
+  /** Starts no more functions. */
+  stop(): void {
+    this.stopping.abort();
+    this.changed.notify();
+  }
+
+  /** After `stop`: aborts the running functions and requeues their messages. Then it gives up on the nodes. */
+  abandon(): void {
+    const deliveries = [...this.running.keys()];
+    for (const delivery of deliveries) {
+      this.finish(delivery);
+      delivery.interrupt(new SimpulError("worker_stopped", "The worker's time to stop is over.", "Stop this job."));
+      this.requests.log.warn(`${delivery.label} was still running when the worker stopped, and is requeued.`);
+    }
+    void this.settler.requeue(deliveries);
+    after(CLEANUP_TIMEOUT_MS, () => this.requests.abort()).unref();
+  }
+
+  private get isStopping(): boolean {
+    return this.stopping.signal.aborted;
+  }
+
+  /** How many buffered messages have no free slot. Negative if slots are left. */
+  private get surplus(): number {
+    return this.buffer.length + this.running.size - this.settings.concurrency;
+  }
+
+  /** How many messages to fetch now. The buffer is refilled when it is half empty. */
+  private get room(): number {
+    if (this.alone && (this.running.has(this.alone) || this.buffer.includes(this.alone))) return 0;
+    if (this.leases.size - this.buffer.length - this.running.size >= UNSETTLED_MAX) return 0;
+    const { count } = this.prefetch;
+    return this.surplus > count / 2 ? 0 : count - this.surplus;
+  }
+
+  private get canStart(): boolean {
+    const next = this.buffer[0];
+    if (!next) return false;
+    if (next.interruption) return true;
+    // If it crashes the process, no other message may be lost with it, not even one whose ack is in flight.
+    if (next.mustRunAlone) return this.leases.size === this.buffer.length;
+    return this.running.size < this.settings.concurrency;
+  }
+
+  private async fetchLoop(): Promise<void> {
+    for (;;) {
+      await this.changed.until(() => this.isStopping || this.room > 0);
+      if (this.isStopping) break;
+      this.receive(await this.fetcher.fetch(Math.max(this.room, 1)));
+    }
+    this.receive(await this.fetcher.recover());
+  }
+
+  private receive(fetched: Fetched | undefined): void {
+    if (!fetched) return;
+    if (!fetched.isFull) this.prefetch.reset();
+    const time = now();
+    for (const delivered of fetched.deliveries) {
+      const delivery = new Delivery(this.requests, delivered, time, this.leases);
+      this.leases.add(delivery, fetched.requestedAt);
+      this.buffer.push(delivery);
+      if (delivery.mustRunAlone) this.alone = delivery;
+    }
+    if (this.isStopping) void this.settler.requeue(this.buffer.splice(0));
+    this.changed.notify();
+  }
+
+  /**
+   * A function may block the event loop. So each starts in an iteration of its own, and only after the extensions
+   * that are due have been confirmed. If the last one blocked, the same holds for acks.
+   */
+  private async startLoop(): Promise<void> {
+    let lastStartAt = Infinity;
+    while (!this.isStopping) {
+      if (!this.canStart) {
+        await this.changed.wait();
+        continue;
+      }
+      await nextIteration();
+      if (now() - lastStartAt >= BLOCKED_MS) await waitAtMost(this.leases.timeoutMs, this.settler.flush());
+      if (this.leases.isDue) await waitAtMost(this.leases.timeoutMs, this.maintain());
+      lastStartAt = now();
+      if (!this.isStopping && this.canStart) this.start(this.buffer.shift()!);
+    }
+    await this.settler.requeue(this.buffer.splice(0));
+  }
+
+  private tick(): void {
+    if (this.leases.size === 0) this.stallGuard.disable();
+    this.stallGuard.tick();
+    void this.maintain();
+  }
+
+  /** Requeues what has waited too long, and extends the rest. */
+  private maintain(): Promise<void> {
+    const firstSurplus = Math.max(this.settings.concurrency - this.running.size, 0);
+    if (now() - (this.buffer[firstSurplus]?.fetchedAt ?? Infinity) >= PREFETCH_WAIT_MS_MAX) {
+      this.prefetch.reset();
+      void this.settler.requeue(this.buffer.splice(firstSurplus));
+    }
+    return this.leases.extendDue();
+  }
+
+  private start(delivery: Delivery): void {
+    // It was cancelled, or its lease was lost, while it waited.
+    if (delivery.interruption) return void this.settler.requeue([delivery]);
+    this.running.set(delivery, now());
+    this.stallGuard.enable();
+    // A resource of its own keeps what one job sets with `enterWith` from leaking into the next.
+    new AsyncResource("SimpulJob")
+      .runInAsyncScope(() => jobStorage.run(delivery.message, () => delivery.start(this.settings)))
+      .then(
+        (result) => this.settle(delivery, () => this.settler.complete(delivery, result, this.buffer.length > 0)),
+        (error) => this.settle(delivery, () => void this.settler.fail(delivery, error)),
+      );
+  }
+
+  private settle(delivery: Delivery, report: () => void): void {
+    delivery.forgetRun();
+    if (!this.finish(delivery)) return;
+    const { postponeMs, isBackoff, error } = delivery.suspension ?? {};
+    // A suspension with an error is counted when it is settled.
+    if (isBackoff && !error) this.reports.addOutcome(delivery.message, "failed");
+    if (delivery.suspension && !postponeMs) return this.leases.delete(delivery);
+    const end = postponeMs ? () => void this.settler.postpone(delivery, postponeMs) : report;
+    const progress = delivery.flushProgress();
+    if (progress) void progress.then(end);
+    else end();
+  }
+
+  /** Frees the slot of a delivery. False if `abandon` has already done so. */
+  private finish(delivery: Delivery): boolean {
+    const startedAt = this.running.get(delivery);
+    if (startedAt === undefined) return false;
+    this.running.delete(delivery);
+    const time = now();
+    this.reports.addRun(delivery.message, time - startedAt);
+    // Functions that wait overlap, but those that block the event loop run one after the other.
+    const exclusiveMs = time - Math.max(startedAt, this.lastFinishedAt);
+    this.prefetch.onFinished(Math.max((time - startedAt) / this.settings.concurrency, exclusiveMs));
+    this.lastFinishedAt = time;
+    this.changed.notify();
+    return true;
+  }
+}

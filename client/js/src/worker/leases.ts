@@ -1,0 +1,119 @@
+/** Keeps the deliveries of a worker hidden from other consumers, whether they wait, run or are being settled. */
+
+import { leaseNow } from "../common/clock";
+import { asSimpulError } from "../common/errors";
+import type { WorkerRequests } from "../queue/worker-requests";
+import type { Delivery } from "./delivery";
+
+/** Fractions of the visibility timeout. A node that hangs must leave time to try another one. */
+export const EXTEND_AFTER = 1 / 3;
+const EXTENSION_TIMEOUT = 1 / 5;
+export const RETRY_DELAY = 1 / 20;
+
+interface Lease {
+  /** Whether the last extension carried progress. */
+  hasProgress?: boolean;
+  extendAt: number;
+  extension?: Promise<void>;
+}
+
+export class Leases {
+  private readonly leases = new Map<Delivery, Lease>();
+  /** No lease is due before this time. */
+  private nextDueAt = Infinity;
+  readonly timeoutMs: number;
+
+  constructor(
+    private readonly requests: WorkerRequests,
+    private readonly visibilityMs: number,
+    private readonly onChange: () => void,
+  ) {
+    this.timeoutMs = Math.min(visibilityMs * EXTENSION_TIMEOUT, requests.transport.timeoutMs);
+  }
+
+  get size(): number {
+    return this.leases.size;
+  }
+
+  get isDue(): boolean {
+    return leaseNow() >= this.nextDueAt;
+  }
+
+  /** The lease counts from `requestedAt`, because nobody knows for how long the response was in flight. */
+  add(delivery: Delivery, requestedAt: number): void {
+    const extendAt = requestedAt + this.visibilityMs * EXTEND_AFTER;
+    this.leases.set(delivery, { extendAt });
+    this.nextDueAt = Math.min(this.nextDueAt, extendAt);
+  }
+
+  delete(delivery: Delivery): void {
+    this.leases.delete(delivery);
+    this.onChange();
+  }
+
+  /** Extends the leases that are due, and sends new progress. Resolves when the due ones have their responses. */
+  async extendDue(): Promise<void> {
+    const time = leaseNow();
+    const due: Promise<void>[] = [];
+    this.nextDueAt = Infinity;
+    for (const [delivery, lease] of this.leases) {
+      this.nextDueAt = Math.min(this.nextDueAt, lease.extendAt);
+      if (time >= lease.extendAt) due.push(this.extend(delivery, lease));
+      else if (delivery.unsentProgress !== undefined) void this.extend(delivery, lease);
+    }
+    await Promise.all(due);
+  }
+
+  /** For a stalled event loop. The leases stay due, so `extendDue` learns afterwards whether they are still valid. */
+  extendWhileBlocked(): void {
+    const { transport, source } = this.requests;
+    const requests = [...this.leases.keys()].map(({ message: { receipt } }) => {
+      return { ...source, receipt, visibility_ms: this.visibilityMs };
+    });
+    if (requests.length > 0) transport.postWhileBlocked("/queue/extend", requests, this.visibilityMs);
+  }
+
+  /** Sends the last progress, so that a finished job does not show an earlier one. Undefined if there is none. */
+  flushProgress(delivery: Delivery): Promise<void> | undefined {
+    const lease = this.leases.get(delivery);
+    if (!lease) return undefined;
+    if (delivery.unsentProgress === undefined) return lease.hasProgress ? lease.extension : undefined;
+    return Promise.resolve(lease.extension).then(() => this.extend(delivery, lease));
+  }
+
+  cancel(id: string): void {
+    for (const delivery of this.leases.keys()) if (delivery.message.id === id) delivery.cancel();
+    this.onChange();
+  }
+
+  private extend(delivery: Delivery, lease: Lease): Promise<void> {
+    if (lease.extendAt === Infinity) return Promise.resolve();
+    return (lease.extension ??= this.sendExtension(delivery, lease).finally(() => {
+      lease.extension = undefined;
+      this.onChange();
+    }));
+  }
+
+  private async sendExtension(delivery: Delivery, lease: Lease): Promise<void> {
+    const json = delivery.unsentProgress;
+    lease.hasProgress = json !== undefined;
+    delivery.unsentProgress = undefined;
+    try {
+      const progress: unknown = json && JSON.parse(json);
+      const request = { receipt: delivery.message.receipt, visibility_ms: this.visibilityMs, progress };
+      const { response, sentAt } = await this.requests.postTimed("/queue/extend", request, {
+        timeoutMs: this.timeoutMs,
+      });
+      lease.extendAt = sentAt + this.visibilityMs * EXTEND_AFTER;
+      if (response.cancelling) delivery.cancel();
+    } catch (thrown) {
+      const error = asSimpulError(thrown);
+      // Progress that a node refuses is dropped, so that it cannot prevent the extension.
+      if (error.code === "no_answer" || error.retry === "same-id") delivery.unsentProgress ??= json;
+      const hasEnded = json === undefined && error.retry === "no";
+      lease.extendAt = hasEnded ? Infinity : leaseNow() + this.visibilityMs * RETRY_DELAY;
+      // The function may have acknowledged it, with `/atomic`.
+      if (hasEnded && error.code !== "already_acked") delivery.interrupt(error);
+    }
+  }
+}
