@@ -157,6 +157,12 @@ CHILD_ERRORS_MAX = 100
 CHILDREN_CHECK_MS_MIN = 60_000
 CHILDREN_CHECK_MS_MAX = 60 * 60 * 1000
 """A parent and its children check on each other after a quarter of the time that it has waited, within these limits."""
+SAGA_WAIT_CHECK_MS = 60_000
+"""How often a parent's wait for the cleanups of a child is checked."""
+DEADLOCK_SUSPECTED_MS = 60_000
+"""How long a job must be blocked by an ordering key or a full topic before a deadlock is suspected."""
+REPORTS_PER_READ = 5
+"""How many nodes' reports of message rates one script call reads."""
 TRACEBACK_CHARS_MAX = 8_000
 """The end of a `traceback` that a dead letter keeps."""
 BATCH_OPEN_MS_DEFAULT = 60 * 60 * 1000

@@ -16,9 +16,9 @@
 -- Complexity: O(n log m) with n messages, at most 100, and m messages of the queue
 --- @use lib/idempotency, limits, queue/lib/delivery/ending, queue/lib/delivery/waiting_consumers, queue/lib/jobs/chain
 --- @use queue/lib/jobs/cleanup, queue/lib/jobs/cleanup_entry, queue/lib/jobs/wind_down, queue/lib/steps/journal
---- @use queue/lib/storage/due, queue/lib/storage/headers, queue/lib/storage/import_reserves, queue/lib/storage/memory_reserve
---- @use queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/read_budget, queue/lib/storage/record
---- @use queue/lib/storage/scores, queue/lib/storage/shared_payloads
+--- @use queue/lib/storage/due, queue/lib/storage/headers, queue/lib/storage/import_reserves, queue/lib/storage/job_record
+--- @use queue/lib/storage/memory_reserve, queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/read_budget
+--- @use queue/lib/storage/record, queue/lib/storage/scores, queue/lib/storage/shared_payloads
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
@@ -37,7 +37,7 @@ end
 
 -- Removes a job that still holds a cleanup which the exported queue has released. Otherwise it would be both undone and completed.
 local function end_outdated(job_id, cleanup_id, cause)
-  local job = job_id and cleanup_id and read_packed(queue.messages, job_field .. job_id) or {}
+  local job = job_id and cleanup_id and read_job(queue.messages, job_id) or {}
   if not job.has_cleanups or job.state then
     return
   end
@@ -54,7 +54,7 @@ local function skip_code(message)
   local record = read_record(queue, message.id)
   if record ~= "" then
     -- Each copy of a job releases the same cleanups, at another time.
-    local is_same = published_ms(record) == message.published_ms or read_packed(queue.messages, job_field .. message.id).cleanup_of
+    local is_same = published_ms(record) == message.published_ms or read_job(queue.messages, message.id).cleanup_of
     return is_same and 0 or -1
   end
   local payload = count_read(queue, queue.shared and redis.call("HGET", queue.shared, message.id))
@@ -82,12 +82,14 @@ local function write_fields(message)
     [delivery_field] = delivered,
     [reason_field] = message.reason,
     [traceback_field] = message.traceback,
-    [job_field] = message.job and cmsgpack.pack(message.job),
     [result_field] = message.result,
     [progress_field] = message.progress,
     [journal_field] = message.journal,
   }) do
     redis.call("HSET", queue.messages, field .. id, value)
+  end
+  if message.job then
+    create_imported_job(queue.messages, id, message.job)
   end
   if queue.shared then
     retain_payload(queue, id, message.data)
@@ -111,7 +113,7 @@ local function set_state(message)
   local cleanup_of = restore_cleanup_marks(queue, id, message.headers, message.journal or "")
   if state == "dead" then
     redis.call("ZADD", queue.dead, message.at_ms, id)
-    local job = read_packed(queue.messages, job_field .. id)
+    local job = read_job(queue.messages, id)
     if job.has_cleanups or job.in_saga and next(job.children or {}) then
       end_saga_run(queue, id, job, "dead", "")
       adjust_imported_wind_down(queue, id, job.has_cleanups and message.key or "")

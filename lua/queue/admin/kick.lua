@@ -17,8 +17,8 @@
 --     the others stayed in their state, and the id and reason of each such job
 -- Complexity: O(n log m) with n messages, at most 1000, and m in the state
 --- @use lib/idempotency, lib/memory, limits, queue/lib/delivery/waiting_consumers, queue/lib/jobs/chain, queue/lib/jobs/redrive
---- @use queue/lib/steps/journal, queue/lib/storage/headers, queue/lib/storage/message, queue/lib/storage/queue
---- @use queue/lib/storage/read_budget, queue/lib/storage/record
+--- @use queue/lib/steps/journal, queue/lib/storage/headers, queue/lib/storage/job_record, queue/lib/storage/message
+--- @use queue/lib/storage/queue, queue/lib/storage/read_budget, queue/lib/storage/record
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
@@ -56,7 +56,7 @@ local function kick(id)
   if are_dead and ARGV.leaves_sent == "1" and was_sent_here(record) then
     return false
   end
-  local job = are_dead and queue.config.has_jobs and read_packed(messages, job_field .. id)
+  local job = are_dead and queue.config.has_jobs and read_job(messages, id)
   if job and not prepare_journal(id, job) then
     return false
   end

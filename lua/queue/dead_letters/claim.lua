@@ -20,8 +20,8 @@
 -- Complexity: O(n log m) with n = 1000 messages examined, or the ids, and m in the topic; see also queue/lib/storage/read_budget
 -- Retry: safe with the same request id; a retry claims what is left of the same messages
 --- @use lib/idempotency, queue/lib/jobs/job, queue/lib/jobs/redrive, queue/lib/steps/journal, queue/lib/storage/due
---- @use queue/lib/storage/headers, queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/read_budget
---- @use queue/lib/storage/record, queue/lib/storage/scores
+--- @use queue/lib/storage/headers, queue/lib/storage/job_record, queue/lib/storage/message, queue/lib/storage/queue
+--- @use queue/lib/storage/read_budget, queue/lib/storage/record, queue/lib/storage/scores
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -56,7 +56,7 @@ local function examine(id, is_ready)
     local journal = count_read(queue, queue.config.has_jobs and read_journal(messages, id))
     local unresumable
     if which ~= "dead" and queue.config.has_jobs then
-      journal, unresumable = journal_after_redrive(queue, read_packed(messages, job_field .. id), journal, ARGV.restart == "1")
+      journal, unresumable = journal_after_redrive(queue, read_job(messages, id), journal, ARGV.restart == "1")
       limit = math.min(limit + (journal and 0 or 1), 100)
     end
     found[#found + 1] = {

@@ -11,8 +11,8 @@
 --   OK ended: number of claims that ended
 -- Complexity: O(n log m) with n messages, at most 100, and m dead letters
 --- @use lib/idempotency, queue/lib/delivery/ending, queue/lib/delivery/waiting_consumers, queue/lib/jobs/redrive
---- @use queue/lib/steps/journal, queue/lib/storage/due, queue/lib/storage/message, queue/lib/storage/queue
---- @use queue/lib/storage/record
+--- @use queue/lib/steps/journal, queue/lib/storage/due, queue/lib/storage/job_record, queue/lib/storage/message
+--- @use queue/lib/storage/queue, queue/lib/storage/record
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
@@ -35,7 +35,7 @@ for at = math.min(#ARGV, FIRST.id + 99), FIRST.id, -1 do
   if reason and claimed_until(reason) == tonumber(ARGV.claimed_until) then
     if ARGV.has_moved == "1" and queue.config.has_jobs and redis.call("ZSCORE", queue.dead, id) then
       if ARGV.restarted == "1" then
-        supersede_run(queue, id, read_packed(queue.messages, job_field .. id), read_journal(queue.messages, id) or "")
+        supersede_run(queue, id, read_job(queue.messages, id), read_journal(queue.messages, id) or "")
       end
       restore(id, reason)
       discard(queue, id, "dead")

@@ -17,7 +17,8 @@
 --   CLAIM_EXPIRED now_ms: refused: the claim has ended; now_ms is the time of this server
 -- Complexity: O(n s log m) with n messages, at most 100, s subscriptions, at most 16, and m messages of one
 --- @use lib/clock, queue/lib/delivery/ending, queue/lib/jobs/chain, queue/lib/jobs/cleanup, queue/lib/publishing/fan_out
---- @use queue/lib/publishing/options, queue/lib/storage/due, queue/lib/storage/queue, queue/lib/storage/record
+--- @use queue/lib/publishing/options, queue/lib/storage/due, queue/lib/storage/job_record, queue/lib/storage/queue
+--- @use queue/lib/storage/record
 local now_ms, subscription, remembered_ms = redis_now_ms(), ARGV.subscription, 3600000
 local queues, config, is_current = queues_from(
   KEYS, FIRST.part, KEYS.topic_settings, KEYS.due, KEYS.sessions, KEYS.shared, now_ms
@@ -47,11 +48,11 @@ local function is_taken(name)
   return queues[1].shared and redis.call("HEXISTS", queues[1].shared, name) == 1
 end
 
--- A job that was kept when it moved away as a dead letter makes room for its return. Returns the table of its job_field.
+-- A job that was kept when it moved away as a dead letter makes room for its return. Returns its job record.
 local function remove_moved_job(name)
   local moved
   for _, queue in ipairs(queues) do
-    local job = queue.config.has_jobs and read_packed(queue.messages, job_field .. name)
+    local job = queue.config.has_jobs and read_job(queue.messages, name)
     if job and job.state == "dead" then
       moved = job
       end_message(queue, name, "removed", "")
@@ -89,7 +90,7 @@ for _, at in ipairs(new) do
   own.keep_ms = moved.keep_ms
   own.acquire = function(queue, stored_id, key)
     if moved.in_saga then
-      redis.call("HSET", queue.messages, job_field .. stored_id, cmsgpack.pack({ keep_ms = moved.keep_ms, in_saga = true }))
+      create_returned_job(queue.messages, stored_id, moved.keep_ms)
     end
     return acquire_slots(queue, stored_id, key, restore_cleanup_marks(queue, stored_id, own.headers, journal))
   end

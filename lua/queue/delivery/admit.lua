@@ -14,7 +14,7 @@
 -- Complexity: O(b) with b bytes in the last page of the journal
 -- Retry: always safe
 --- @use lib/memory, queue/lib/delivery/receipt, queue/lib/jobs/job, queue/lib/steps/children, queue/lib/steps/journal_entry
---- @use queue/lib/steps/journal_pages, queue/lib/storage/queue, queue/lib/storage/record
+--- @use queue/lib/steps/journal_pages, queue/lib/storage/job_record, queue/lib/storage/queue, queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -30,7 +30,7 @@ if journal.full.steps > 0 or next_entry(journal.last, step_section, 1) then
 end
 
 local stall_ms = 60000 -- see the promises
-local is_full = ARGV.is_full == "1" and not is_child_id(id) and not read_packed(messages, job_field .. id).cleanup_of
+local is_full = ARGV.is_full == "1" and not is_child_id(id) and not read_job(messages, id).cleanup_of
 -- No consumer has an empty name.
 local consumer = is_full and "" or consumer_of(delivered or "")
 local last = redis.call("HGET", KEYS.admitted, consumer) or id

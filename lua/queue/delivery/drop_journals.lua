@@ -8,8 +8,8 @@
 --   OK examined dropped: how many of the ids the call has reached, and how many journals it has deleted
 -- Complexity: O(n + p) with n ids, at most 1000, and p pages of their journals, within the read budget
 -- Retry: always safe
---- @use lib/memory, queue/lib/steps/journal, queue/lib/steps/journal_pages, queue/lib/storage/queue
---- @use queue/lib/storage/read_budget, queue/lib/storage/record
+--- @use lib/memory, queue/lib/steps/journal, queue/lib/steps/journal_pages, queue/lib/storage/job_record, queue/lib/storage/queue
+--- @use queue/lib/storage/read_budget
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -21,12 +21,12 @@ for at = FIRST.id, queue.config.has_jobs and #ARGV or 0 do
     return { OK, at - FIRST.id, dropped }
   end
   local id = ARGV[at]
-  local job = read_packed(messages, job_field .. id)
+  local job = read_job(messages, id)
   local journal = job.state == "done" and not (job.in_saga and job.children) and open_journal(queue, id)
   if journal and journal.full.bytes + #count_read(queue, journal.last) > tonumber(ARGV.bytes_max) then
     delete_journal(queue, id)
-    job.is_journal_dropped, dropped = true, dropped + 1
-    redis.call("HSET", messages, job_field .. id, cmsgpack.pack(job))
+    mark_journal_dropped(messages, id, job)
+    dropped = dropped + 1
   end
 end
 return { OK, #ARGV - FIRST.id + 1, dropped }

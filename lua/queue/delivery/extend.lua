@@ -14,8 +14,8 @@
 --     requested
 --   EXTENSION_TOO_LONG most_ms: refused: most_ms is the longest extension that is still possible
 -- Complexity: O(log f) with f in flight
---- @use lib/clock, lib/fence, lib/idempotency, lib/memory, limits, queue/lib/delivery/receipt, queue/lib/storage/queue
---- @use queue/lib/storage/record
+--- @use lib/clock, lib/fence, lib/idempotency, lib/memory, limits, queue/lib/delivery/receipt, queue/lib/storage/job_record
+--- @use queue/lib/storage/queue, queue/lib/storage/record
 local found = redis.call("MGET", KEYS.fence, KEYS.settings)
 local refusal = refuse_fence(found[1], ARGV.fence) or refuse_keys(found[2], true, KEYS.shared)
 if refusal then
@@ -35,7 +35,7 @@ end
 local may_be_job = found[2] and string.find(found[2], "has_jobs", 1, true)
 local is_cancelling
 if may_be_job then
-  is_cancelling = read_packed(queue.messages, job_field .. id).is_cancelled and 1
+  is_cancelling = read_job(queue.messages, id).is_cancelled and 1
 end
 -- This check comes after the look-up of the first outcome: a retry must not report a delivery as extended if it has timed out
 -- since.

@@ -8,8 +8,8 @@
 --   OK state:text: cancelled; cancelling for a message in flight; else the state of a message that had ended before
 --   MESSAGE_UNKNOWN: there is no such message
 -- Complexity: O(log m) with m messages of the topic
---- @use lib/idempotency, lib/memory, queue/lib/delivery/ending, queue/lib/delivery/waiting_consumers, queue/lib/storage/message
---- @use queue/lib/storage/queue, queue/lib/storage/record
+--- @use lib/idempotency, lib/memory, queue/lib/delivery/ending, queue/lib/delivery/waiting_consumers, queue/lib/storage/job_record
+--- @use queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/record
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
@@ -19,7 +19,7 @@ local id, messages = ARGV.id, queue.messages
 if redis.call("HEXISTS", messages, id) == 0 then
   return { MESSAGE_UNKNOWN }
 end
-local job = read_packed(messages, job_field .. id)
+local job = read_job(messages, id)
 if job.state then
   return { OK, job.state }
 end

@@ -14,7 +14,7 @@
 -- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
 -- Retry: always safe
 --- @use lib/memory, limits, queue/lib/delivery/receipt, queue/lib/jobs/cleanup_entry, queue/lib/steps/journal_entry
---- @use queue/lib/steps/journal_pages, queue/lib/storage/queue, queue/lib/storage/record
+--- @use queue/lib/steps/journal_pages, queue/lib/storage/job_record, queue/lib/storage/queue, queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -37,9 +37,7 @@ refusal = append_text(journal, entry)
 if refusal then
   return refusal
 end
-local job = read_packed(queue.messages, job_field .. id)
-job.has_cleanups = true
 ignore_maxmemory(queue.messages)
 save_journal(journal)
-redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
+mark_has_cleanups(queue.messages, id, read_job(queue.messages, id))
 return { OK, entry }

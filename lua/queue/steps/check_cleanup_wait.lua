@@ -14,7 +14,7 @@ local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
 end
-local check, minute_ago_ms = uncounted_field .. ARGV.id, queue.now_ms - children_check_ms_min
+local check, minute_ago_ms = uncounted_field .. ARGV.id, queue.now_ms - deadlock_suspected_ms
 
 -- When the latest open sleep began, if there is one.
 local function sleep_start_ms(journal)
@@ -60,7 +60,7 @@ if redis.call("HEXISTS", queue.messages, check) == 0 then
   redis.call("ZREM", queue.expiring, check)
   return { OK }
 end
-schedule_check(queue, check, queue.now_ms + children_check_ms_min)
+schedule_check(queue, check, queue.now_ms + saga_wait_check_ms)
 local is_awaited, cleanup = is_unsettled(queue.messages, ARGV.id)
 if not is_awaited or not cleanup then
   return { OK }

@@ -15,9 +15,9 @@
 --     ordering key; 1 if its cancellation was requested; 1 if it is in a saga
 -- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
 -- Retry: always safe
---- @use lib/memory, queue/lib/delivery/receipt, queue/lib/jobs/wind_down, queue/lib/steps/child_checks, queue/lib/steps/children
---- @use queue/lib/steps/journal_entry, queue/lib/steps/journal_failures, queue/lib/steps/journal_pages, queue/lib/storage/queue
---- @use queue/lib/storage/record
+--- @use lib/memory, queue/lib/delivery/receipt, queue/lib/steps/child_checks, queue/lib/steps/children
+--- @use queue/lib/steps/journal_entry, queue/lib/steps/journal_failures, queue/lib/steps/journal_pages
+--- @use queue/lib/storage/job_record, queue/lib/storage/queue, queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -27,7 +27,7 @@ local code, delivered = look_up_receipt(queue, id, ARGV.delivery, ARGV.generatio
 if code ~= OK then
   return { code }
 end
-local journal, job = open_journal(queue, id), read_packed(queue.messages, job_field .. id)
+local journal, job = open_journal(queue, id), read_job(queue.messages, id)
 local stored = find_step(journal, ARGV.name)
 if stored and state_of(stored) ~= "children" then
   return { OK, stored, "", 0 }
@@ -47,9 +47,7 @@ if refusal then
 end
 ignore_maxmemory(queue.messages)
 save_journal(journal)
-job.children = job.children or {}
-job.children[check] = is_open or nil
-redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
+set_children_open(queue.messages, id, job, check, is_open)
 if not is_open then
   schedule_check(queue, check, now_ms)
 end

@@ -14,7 +14,7 @@
 --     unfinished, vanished, or how the child has ended
 -- Complexity: O(n) with n children, at most 200, within the read budget
 -- Retry: always safe
---- @use lib/memory, limits, queue/lib/jobs/batches, queue/lib/jobs/chain, queue/lib/jobs/wind_down, queue/lib/steps/children
+--- @use lib/memory, limits, queue/lib/jobs/batches, queue/lib/jobs/chain, queue/lib/steps/children, queue/lib/storage/job_record
 --- @use queue/lib/storage/queue, queue/lib/storage/read_budget, queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then

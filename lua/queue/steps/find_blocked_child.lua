@@ -13,7 +13,7 @@
 --- @use lib/clock, limits, queue/lib/steps/child_checks, queue/lib/steps/children, queue/lib/storage/record
 local page_max = 1000
 local batch = read_packed(KEYS.messages, batch_field .. ARGV.stem)
-local is_overdue = batch.parents and redis_now_ms() - batch[opened_at] >= children_check_ms_min
+local is_overdue = batch.parents and redis_now_ms() - batch[opened_at] >= deadlock_suspected_ms
 if not batch.parents or not is_overdue and ARGV.at_once ~= "1" then
   return { OK, 0 }
 end

@@ -7,8 +7,8 @@
 --   OK is_cleanup queue?:text id?:text: 1 if the message is a cleanup; the queue and id of the parent, if there is one
 -- Complexity: O(1)
 -- Retry: read-only
---- @use queue/lib/steps/child_checks, queue/lib/steps/children, queue/lib/storage/record
-local job = read_packed(KEYS.messages, job_field .. ARGV.id)
+--- @use queue/lib/steps/child_checks, queue/lib/steps/children, queue/lib/storage/job_record, queue/lib/storage/record
+local job = read_job(KEYS.messages, ARGV.id)
 local child, is_cleanup = job.cleanup_of or ARGV.id, job.cleanup_of and 1 or 0
 local batch = is_child_id(child) and read_packed(KEYS.messages, batch_field .. string.sub(child, 1, stem_bytes)) or {}
 local parent = next(batch.parents or {})

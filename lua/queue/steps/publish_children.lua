@@ -20,7 +20,7 @@
 -- Complexity: O(n log m) with n messages, at most 1000, and m messages of the topic
 -- Retry: always safe
 --- @use limits, queue/lib/delivery/waiting_consumers, queue/lib/publishing/options, queue/lib/publishing/store
---- @use queue/lib/steps/children, queue/lib/storage/queue, queue/lib/storage/record
+--- @use queue/lib/steps/children, queue/lib/storage/job_record, queue/lib/storage/queue
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if early_reply then
   return early_reply
@@ -45,12 +45,11 @@ end
 -- Returns whether the next child gets the place of its parent.
 local function borrow_place()
   local parent_queue, parent_id = parse_parent(ARGV.parent)
-  local parent = parent_queue == ARGV.topic_name and read_packed(queue.messages, job_field .. parent_id) or {}
+  local parent = parent_queue == ARGV.topic_name and read_job(queue.messages, parent_id) or {}
   if not parent.children or parent.lent_to and state_of_child(queue, parent.lent_to) == "unfinished" then
     return false
   end
-  parent.lent_to = id_of(1)
-  redis.call("HSET", queue.messages, job_field .. parent_id, cmsgpack.pack(parent))
+  mark_place_lent(queue.messages, parent_id, parent, id_of(1))
   return true
 end
 
@@ -68,7 +67,7 @@ drop_oldest(queue, excess)
 local options, pending_before = unpack_options(ARGV.options), batch.pending
 for number = repeated + 1, repeated + count do
   local id, own = id_of(number - repeated), named_options(options[number])
-  local job = { own_keep_ms = own.keep_ms, in_saga = ARGV.in_saga == "1" or nil }
+  local job = new_child_job(own.keep_ms, ARGV.in_saga == "1")
   own.keep_ms = keep_finished_ms_max
   if store(queue, id, messages[3 * number - 1], messages[3 * number], own, number) == 1 then
     adopt_child(queue, batch, stem, id, job)

@@ -11,7 +11,7 @@
 --   OK orphans:text[]: ids of the unfinished children of a parent that is gone, which the caller must cancel
 -- Complexity: O(n log m) with n children, at most 200, and m messages of the topic
 -- Retry: always safe
---- @use lib/memory, limits, queue/lib/steps/children, queue/lib/storage/due, queue/lib/storage/queue, queue/lib/storage/record
+--- @use lib/memory, limits, queue/lib/steps/children, queue/lib/storage/due, queue/lib/storage/job_record, queue/lib/storage/queue
 --- @use queue/lib/storage/scores
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
@@ -22,16 +22,16 @@ ignore_maxmemory(queue.messages)
 for index = tonumber(ARGV.first), math.min(ARGV.last, ARGV.first + jobs_at_once_max - 1) do
   local id = child_id(ARGV.stem, index)
   if redis.call("HEXISTS", queue.messages, id) == 1 then
-    local job = read_packed(queue.messages, job_field .. id)
-    job.keep_ms = job.own_keep_ms or config.keep_finished_ms or 0
+    local job = read_job(queue.messages, id)
+    local keep_ms = job.own_keep_ms or config.keep_finished_ms or 0
     if not job.state and ARGV.is_orphaned == "1" and not redis.call("ZSCORE", queue.dead, id) then
       reply[#reply + 1] = id
     elseif not job.state or job.state == "dead" or job.has_dead_descendants and not job.is_superseded then
-      job.keep_ms = math.max(job.keep_ms, config.dead_retention_ms or dead_retention_ms_default)
+      keep_ms = math.max(keep_ms, config.dead_retention_ms or dead_retention_ms_default)
     end
-    redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
+    set_keep_ms(queue.messages, id, job, keep_ms)
     if job.state then
-      redis.call("ZADD", queue.expiring, finished_band + (job.finished_ms or queue.now_ms) + job.keep_ms, id)
+      redis.call("ZADD", queue.expiring, finished_band + (job.finished_ms or queue.now_ms) + keep_ms, id)
     end
   end
 end

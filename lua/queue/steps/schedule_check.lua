@@ -10,14 +10,15 @@
 --   OK: done
 -- Complexity: O(log m) with m messages of the topic
 -- Retry: always safe
---- @use lib/memory, limits, queue/lib/steps/child_checks, queue/lib/steps/children, queue/lib/storage/due
---- @use queue/lib/storage/queue, queue/lib/storage/record
+--- @use lib/memory, queue/lib/steps/child_checks, queue/lib/steps/children, queue/lib/storage/due, queue/lib/storage/queue
+--- @use queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
 end
 local check, field, now_ms = ARGV.check, batch_field_of(ARGV.check), queue.now_ms
 local batch = read_packed(queue.messages, field)
+local released_batch_keep_ms = 60000 -- see the promises
 
 local function request_check()
   local is_wind_down = string.sub(check, 1, 1) == wind_down_field and redis.call("HEXISTS", queue.messages, check) == 1
@@ -38,8 +39,8 @@ local function schedule_next_check()
     schedule_check(queue, check, now_ms)
   else
     batch.check = nil
-    redis.call("ZADD", queue.expiring, now_ms + children_check_ms_min, field)
-    wake_owner_by(queue, now_ms + children_check_ms_min)
+    redis.call("ZADD", queue.expiring, now_ms + released_batch_keep_ms, field)
+    wake_owner_by(queue, now_ms + released_batch_keep_ms)
   end
   redis.call("HSET", queue.messages, field, cmsgpack.pack(batch))
 end

@@ -9,8 +9,8 @@
 --   OK journal:bytes now_ms? in_saga?: see queue/lib/steps/journal_entry; Redis time; 1 if its parent was in a saga
 -- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
 -- Retry: always safe
---- @use lib/memory, queue/lib/delivery/receipt, queue/lib/steps/children, queue/lib/steps/journal, queue/lib/storage/queue
---- @use queue/lib/storage/record
+--- @use lib/memory, queue/lib/delivery/receipt, queue/lib/steps/children, queue/lib/steps/journal, queue/lib/storage/job_record
+--- @use queue/lib/storage/queue, queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -25,5 +25,5 @@ if not journal then
   mark_jobs(queue)
   redis.call("HSET", queue.messages, journal_field .. ARGV.id, "")
 end
-local in_saga = is_child_id(ARGV.id) and read_packed(queue.messages, job_field .. ARGV.id).in_saga
+local in_saga = is_child_id(ARGV.id) and read_job(queue.messages, ARGV.id).in_saga
 return { OK, journal or "", queue.now_ms, in_saga and 1 or nil }

@@ -8,16 +8,15 @@
 --   OK: done
 -- Complexity: O(log m) with m messages of the topic
 -- Retry: always safe
---- @use lib/memory, queue/lib/jobs/batches, queue/lib/storage/queue, queue/lib/storage/record
+--- @use lib/memory, queue/lib/jobs/batches, queue/lib/storage/job_record, queue/lib/storage/queue
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
 end
-local job = read_packed(queue.messages, job_field .. ARGV.id)
+local job = read_job(queue.messages, ARGV.id)
 if job.is_awaited and job.cleanup_of and queue.now_ms >= tonumber(ARGV.not_before_ms) then
-  job.is_awaited = nil
   ignore_maxmemory(queue.messages)
-  redis.call("HSET", queue.messages, job_field .. ARGV.id, cmsgpack.pack(job))
+  mark_not_awaited(queue.messages, ARGV.id, job)
   count_if_settled(queue, job.cleanup_of)
 end
 return { OK }

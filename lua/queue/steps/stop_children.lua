@@ -9,7 +9,7 @@
 --   is_concluded?: 1 = the step is concluded, so all children were published
 --   count: of all children
 --   offset: how many of the last children to skip
---   undoes?: 1 = mark them as undone (see queue/lib/jobs/wind_down)
+--   undoes?: 1 = mark them as undone (see queue/lib/storage/job_record)
 --   supersedes?: 1 = also mark their cleanups as superseded
 --   awaits_missing?: 1 = a missing child has not settled, because it may still be imported
 -- Replies:
@@ -19,8 +19,8 @@
 -- Complexity: O(n log m) with n children, at most 200, within the read budget, and m messages of the topic
 -- Retry: always safe
 --- @use lib/memory, limits, queue/lib/delivery/ending, queue/lib/delivery/waiting_consumers, queue/lib/jobs/chain
---- @use queue/lib/jobs/redrive, queue/lib/jobs/wind_down, queue/lib/steps/children, queue/lib/steps/journal, queue/lib/storage/queue
---- @use queue/lib/storage/read_budget, queue/lib/storage/record
+--- @use queue/lib/jobs/redrive, queue/lib/jobs/wind_down, queue/lib/steps/children, queue/lib/steps/journal
+--- @use queue/lib/storage/job_record, queue/lib/storage/queue, queue/lib/storage/read_budget
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -28,10 +28,9 @@ end
 local stem, count = ARGV.stem, tonumber(ARGV.count)
 local undoes, supersedes = ARGV.undoes == "1", ARGV.supersedes == "1"
 
-local function mark(id, job)
-  job.in_saga, job.is_undone = true, job.is_undone or undoes or nil
+local function mark(id, job, is_superseded)
   mark_jobs(queue)
-  redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
+  mark_stopped(queue.messages, id, job, undoes, is_superseded)
 end
 
 local function stop(id)
@@ -47,8 +46,7 @@ local function stop(id)
       begin_wind_down(queue, id, {}, true, supersedes)
     end
   elseif supersedes and not job.is_superseded and (state ~= "done" or job.children) then
-    job.is_superseded = true
-    mark(id, job)
+    mark(id, job, true)
     supersede_run(queue, id, job, count_read(queue, (read_journal(queue.messages, id))))
   elseif undoes and not job.is_undone and (state == "dead" or job.children) then
     mark(id, job)

@@ -1,7 +1,7 @@
 -- How a message ends: it leaves the queue, or becomes a dead letter.
---- @use limits, queue/lib/jobs/job, queue/lib/steps/journal, queue/lib/storage/due, queue/lib/storage/message
---- @use queue/lib/storage/queue, queue/lib/storage/read_budget, queue/lib/storage/record, queue/lib/storage/scores
---- @use queue/lib/storage/shared_payloads
+--- @use limits, queue/lib/jobs/job, queue/lib/steps/journal, queue/lib/storage/due, queue/lib/storage/job_record
+--- @use queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/read_budget, queue/lib/storage/record
+--- @use queue/lib/storage/scores, queue/lib/storage/shared_payloads
 
 -- Ends a message that is in no state any more. `how`: done, cancelled, expired, or dead for a dead letter that has moved to
 -- another topic; with these it may be kept as finished. With removed it never is, and with dropped only if it has cleanups. All but
@@ -63,7 +63,7 @@ local function discard(queue, id, how)
   end_message(queue, id, how, key)
 end
 
--- Cancels a message that is not finished. One in flight is only marked. `job`: the table of its job_field. Returns its new state.
+-- Cancels a message that is not finished. One in flight is only marked. `job`: its job record. Returns its new state.
 local function cancel_message(queue, id, job)
   if tonumber(redis.call("ZSCORE", queue.inflight, id) or 0) <= queue.now_ms then
     discard(queue, id, "cancelled")
@@ -72,9 +72,8 @@ local function cancel_message(queue, id, job)
     return "cancelled"
   end
   local consumer = consumer_of(redis.call("HGET", queue.messages, delivery_field .. id) or "")
-  job.is_cancelled = true
   mark_jobs(queue)
-  redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
+  mark_cancelling(queue.messages, id, job)
   redis.call("ZADD", queue.expiring, cancelling_score(consumer), id)
   notify_cancel(queue, consumer)
   return "cancelling"

@@ -44,7 +44,7 @@ local function defer_count(queue, id, member, failed)
   local deferred = read_packed(queue.messages, uncounted_field .. id)
   redis.call("HSET", queue.messages, uncounted_field .. id, cmsgpack.pack({ batch = member.batch, stem = member.stem, failed = failed }))
   if not deferred.batch then
-    schedule_check(queue, uncounted_field .. id, queue.now_ms + children_check_ms_min) -- see queue.check_cleanup_wait
+    schedule_check(queue, uncounted_field .. id, queue.now_ms + saga_wait_check_ms) -- see queue.check_cleanup_wait
   end
   return deferred.stem ~= member.stem
 end

@@ -3,7 +3,7 @@
 -- its id. A new one that has an ordering key waits for that instead, so that it keeps its place.
 --
 -- During a wind-down (see queue/lib/jobs/wind_down), no cleanup becomes active and the field is empty.
---- @use queue/lib/storage/message, queue/lib/storage/read_budget, queue/lib/storage/record
+--- @use queue/lib/storage/job_record, queue/lib/storage/message, queue/lib/storage/read_budget, queue/lib/storage/record
 
 -- Whether a message may become ready now: acquire_key_slot for one that may have to wait in a chain. `cleanup_of`: the id of its
 -- job, if it is a cleanup.
@@ -55,7 +55,7 @@ local function is_unsettled(messages, id)
   elseif redis.call("HEXISTS", messages, wind_down_field .. id) == 1 then
     return true
   end
-  return read_packed(messages, job_field .. active).is_awaited == true, active
+  return read_job(messages, active).is_awaited == true, active
 end
 
 -- The id of the job in whose chain a message waits, given its member of `ordering_queue`; else false.

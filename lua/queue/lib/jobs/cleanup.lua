@@ -1,7 +1,8 @@
 -- Cleanups: messages that a job holds in its journal, and that are released into its queue if it fails.
 --- @use queue/lib/jobs/chain, queue/lib/jobs/cleanup_entry, queue/lib/jobs/wind_down, queue/lib/steps/children
---- @use queue/lib/steps/journal, queue/lib/steps/journal_entry, queue/lib/storage/headers, queue/lib/storage/message
---- @use queue/lib/storage/queue, queue/lib/storage/read_budget, queue/lib/storage/record, queue/lib/storage/shared_payloads
+--- @use queue/lib/steps/journal, queue/lib/steps/journal_entry, queue/lib/storage/headers, queue/lib/storage/job_record
+--- @use queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/read_budget, queue/lib/storage/record
+--- @use queue/lib/storage/shared_payloads
 
 -- No setting of the queue applies, so nothing refuses a cleanup and it never expires. `cleanup`: from held_message.
 local function publish_cleanup(queue, cleanup, job_id, cause)
@@ -11,8 +12,7 @@ local function publish_cleanup(queue, cleanup, job_id, cause)
   if redis.call("HSETNX", queue.messages, id, with_cleanup_origin(record, job_id, cause)) == 0 then
     return
   end
-  local job = { keep_ms = cleanup.keep_ms, cleanup_of = job_id, is_awaited = cleanup.is_awaited }
-  redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
+  create_cleanup_job(queue.messages, id, cleanup.keep_ms, job_id, cleanup.is_awaited)
   if queue.shared then
     retain_payload(queue, id, cleanup.data)
   end
@@ -80,13 +80,10 @@ end
 -- cleanup that another topic sent here is an ordinary message.
 local function restore_cleanup_marks(queue, id, headers, journal)
   local cleanup_of = not has_dead_topic(headers) and cleanup_origin(headers) or nil
-  local has_cleanups = has_cleanup(journal, "held") or nil
-  local children = groups_in(queue, journal)[1] and {}
-  if cleanup_of or has_cleanups or children then
-    local job = read_packed(queue.messages, job_field .. id)
-    job.cleanup_of, job.has_cleanups, job.children = cleanup_of, has_cleanups, job.children or children
+  local has_cleanups, has_children = has_cleanup(journal, "held"), groups_in(queue, journal)[1] ~= nil
+  if cleanup_of or has_cleanups or has_children then
     mark_jobs(queue)
-    redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
+    restore_saga_marks(queue.messages, id, read_job(queue.messages, id), cleanup_of, has_cleanups, has_children)
   end
   return cleanup_of
 end

@@ -5,8 +5,9 @@
 --
 -- Nodes are notified of jobs on one channel: `e` or `c`, the queue's key `ready`, <nul>, and the id of a message that has ended or
 -- the consumer whose message is being cancelled (simpul_server/queue/jobs/job_notices.py).
---- @use queue/lib/jobs/batches, queue/lib/jobs/chain, queue/lib/jobs/cleanup, queue/lib/jobs/wind_down, queue/lib/steps/child_checks
---- @use queue/lib/steps/children, queue/lib/storage/due, queue/lib/storage/record, queue/lib/storage/scores
+--- @use queue/lib/jobs/batches, queue/lib/jobs/chain, queue/lib/jobs/cleanup, queue/lib/jobs/wind_down
+--- @use queue/lib/steps/child_checks, queue/lib/steps/children, queue/lib/storage/due, queue/lib/storage/job_record
+--- @use queue/lib/storage/record, queue/lib/storage/scores
 
 local jobs_channel = ":jobs"
 
@@ -15,7 +16,7 @@ local function is_finished(messages, id)
 end
 
 local function is_cancelled(queue, id)
-  return queue.config.has_jobs and read_packed(queue.messages, job_field .. id).is_cancelled
+  return queue.config.has_jobs and read_job(queue.messages, id).is_cancelled
 end
 
 local function notify_cancel(queue, consumer)
@@ -57,12 +58,9 @@ local function start_followers(queue, id, how, key, job)
     keeps_slot = keep_slot_for_next_cleanup(queue, job.cleanup_of or id, key)
   end
   if must_count then
-    job.is_counted = true
+    mark_counted(queue.messages, id, job, how == "buried")
     if not is_deferred then
       count_member(queue, job, failed)
-    end
-    if how == "buried" then
-      redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
     end
   end
   return keeps_slot
@@ -73,7 +71,7 @@ end
 -- finished, and the ordering key whose slot the caller must free, or an empty text.
 local function end_job(queue, id, how, key, result)
   local messages, now_ms = queue.messages, queue.now_ms
-  local job = read_packed(messages, job_field .. id)
+  local job = read_job(messages, id)
   local keep_ms = not job.state and (job.keep_ms or queue.config.keep_finished_ms) or 0
   if job.group and read_packed(messages, coalesce_field .. job.group).id == id then
     redis.call("HDEL", messages, coalesce_field .. job.group)
@@ -91,9 +89,8 @@ local function end_job(queue, id, how, key, result)
   elseif how == "buried" or how == "removed" or how == "dropped" then
     return false, key
   end
-  job.state, job.finished_ms, job.is_cancelled = how, now_ms, nil
   redis.call("HDEL", messages, reserve_field .. id)
-  redis.call("HSET", messages, job_field .. id, cmsgpack.pack(job), result_field .. id, result or "")
+  mark_finished(messages, id, job, how, now_ms, result or "")
   if how == "cancelled" or how == "expired" then
     redis.call("HDEL", messages, reason_field .. id, place_field .. id, traceback_field .. id)
   end

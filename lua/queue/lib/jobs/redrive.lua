@@ -1,6 +1,6 @@
 -- Whether a dead job may run again, and with which journal. simpul_server/queue/dead_letters/skipped_jobs.py explains the reasons.
 --- @use queue/lib/jobs/cleanup_entry, queue/lib/jobs/wind_down, queue/lib/steps/child_checks, queue/lib/steps/journal
---- @use queue/lib/steps/journal_failures, queue/lib/storage/read_budget, queue/lib/storage/record
+--- @use queue/lib/steps/journal_failures, queue/lib/storage/job_record, queue/lib/storage/read_budget
 
 local function has_dead_cleanup(queue, journal)
   for _, id in ipairs(cleanup_ids(journal, "released")) do
@@ -12,7 +12,7 @@ local function has_dead_cleanup(queue, journal)
   return false
 end
 
--- Returns the text of the journal with which a job runs again; or nil, and why it may not. `job`: the table of its job_field.
+-- Returns the text of the journal with which a job runs again; or nil, and why it may not. `job`: its job record.
 local function journal_after_redrive(queue, job, journal, restarts)
   if job.is_undone then
     return nil, "parent_undone"
@@ -32,10 +32,9 @@ end
 local function supersede_cleanups(queue, journal)
   for _, id in ipairs(cleanup_ids(journal, "released")) do
     count_work(queue, cleanup_lookup_cost)
-    local cleanup = read_packed(queue.messages, job_field .. id)
+    local cleanup = read_job(queue.messages, id)
     if cleanup.cleanup_of and not cleanup.state then
-      cleanup.is_superseded = true
-      redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(cleanup))
+      mark_cleanup_superseded(queue.messages, id, cleanup)
       if cleanup.children and redis.call("ZSCORE", queue.dead, id) then
         begin_wind_down(queue, id, groups_in(queue, count_read(queue, (read_journal(queue.messages, id)))), true)
       end
@@ -57,7 +56,6 @@ local function forget_run(queue, id, job, journal)
   delete_journal(queue, id)
   if job.children or job.has_cleanups then
     check_children_of(queue, job)
-    job.children, job.has_cleanups, job.lent_to = nil, false, nil -- an empty table would be packed as an array
-    redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
+    mark_restarted(queue.messages, id, job)
   end
 end

@@ -13,22 +13,13 @@
 --   grace_until_ms  after an import: until when missing children may still be imported
 --   progress        stopped and settled: how many children, from the last, were cancelled and have settled; has_dead: a dead letter
 --                   is among them or below them; awaited: topic and id of a job that has not ended
---
--- The marks in the job_field:
---   in_saga               its parent was in a saga. A job that has cleanups is in one without this mark
---   is_undone             a job above it was undone or restarted, so no redrive may run it
---   has_dead_descendants  it is kept like a dead letter, so that a later wind-down finds them. Its own dead cleanup counts, too
---   is_awaited            of a cleanup: its job's parent waits for it
---   is_superseded         a job above it was restarted, so no redrive may run it. A child with this mark has passed it on
---- @use limits, queue/lib/jobs/chain, queue/lib/steps/child_checks, queue/lib/steps/journal_entry, queue/lib/storage/read_budget
---- @use queue/lib/storage/record
+--- @use queue/lib/jobs/chain, queue/lib/steps/child_checks, queue/lib/steps/journal_entry, queue/lib/storage/job_record
+--- @use queue/lib/storage/read_budget, queue/lib/storage/record
 
 -- The messages of an import come in several requests.
 local import_pause_ms = 1000
-
-local function is_in_saga(job)
-  return job.in_saga or job.has_cleanups
-end
+-- How long an imported wind-down waits for children that are missing.
+local import_grace_ms = 60000
 
 local function groups_in(queue, journal)
   local groups = {}
@@ -79,10 +70,9 @@ local function begin_wind_down(queue, id, groups, undoes, supersedes)
 end
 
 local function keep_for_dead_descendants(queue, id)
-  local job = read_packed(queue.messages, job_field .. id)
+  local job = read_job(queue.messages, id)
   if job.in_saga then
-    job.has_dead_descendants = true
-    redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
+    mark_dead_descendants(queue.messages, id, job)
   end
 end
 
@@ -98,7 +88,7 @@ local function adjust_imported_wind_down(queue, id, key)
     redis.call("HSET", queue.messages, key_holder_field .. key, id)
     wind_down.key = key
   end
-  wind_down.grace_until_ms = queue.now_ms + children_check_ms_min
+  wind_down.grace_until_ms = queue.now_ms + import_grace_ms
   save_wind_down(queue, id, wind_down)
   schedule_check(queue, wind_down_field .. id, queue.now_ms + import_pause_ms)
 end

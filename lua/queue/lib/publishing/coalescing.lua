@@ -3,8 +3,8 @@
 --
 -- `coalesce_field` names the newest message of a group (see queue/lib/storage/record). It is no lock: whether that message can be
 -- replaced is read from the message itself. end_job deletes the field when the message ends or becomes a dead letter.
---- @use queue/lib/publishing/options, queue/lib/publishing/store, queue/lib/storage/message, queue/lib/storage/queue
---- @use queue/lib/storage/record
+--- @use queue/lib/publishing/options, queue/lib/publishing/store, queue/lib/storage/job_record, queue/lib/storage/message
+--- @use queue/lib/storage/queue, queue/lib/storage/record
 
 -- Positions in the list of options (see queue/lib/publishing/options). Only messages that coalesce have them.
 local group_option, max_delay_option = 6, 7
@@ -24,13 +24,13 @@ local function replace_content(queue, newest, data, options)
   local _, expires_at = record_with(queue, options, "")
   local expiry = tonumber(redis.call("ZSCORE", queue.expiring, id))
   expires_at = expiry and expires_at > 0 and math.max(expires_at, math.floor(expiry)) or 0
-  local job, topic_keep_ms = read_packed(messages, job_field .. id), queue.config.keep_finished_ms or 0
-  if (options.keep_ms or topic_keep_ms) > (job.keep_ms or topic_keep_ms) then
-    job.keep_ms = options.keep_ms
-  end
   local record = new_record(newest.first_ms, newest.priority, expires_at, options.key, options.headers, data)
   -- This is the first write, so that a full Redis refuses it (see lib/memory).
-  redis.call("HSET", messages, id, record, job_field .. id, cmsgpack.pack(job))
+  redis.call("HSET", messages, id, record)
+  local job, topic_keep_ms = read_job(messages, id), queue.config.keep_finished_ms or 0
+  if (options.keep_ms or topic_keep_ms) > (job.keep_ms or topic_keep_ms) then
+    set_keep_ms(messages, id, job, options.keep_ms)
+  end
   if expires_at > 0 then
     redis.call("ZADD", queue.expiring, expires_at, id)
   elseif expiry then
@@ -79,10 +79,9 @@ local function publish_coalescing(queue, messages, lists)
     elseif present[id] or store(queue, id, delay_ms, data, options, number) == 0 then
       result = present_as(queue.messages, queue.delayed, id)
     elseif group then
-      redis.call(
-        "HSET", queue.messages, job_field .. id, cmsgpack.pack({ keep_ms = options.keep_ms, group = group }),
-        coalesce_field .. group, cmsgpack.pack({ id = id, first_ms = queue.now_digits, priority = options.priority })
-      )
+      local packed_newest = cmsgpack.pack({ id = id, first_ms = queue.now_digits, priority = options.priority })
+      create_coalescing_job(queue.messages, id, options.keep_ms, group)
+      redis.call("HSET", queue.messages, coalesce_field .. group, packed_newest)
     end
     results[2 * number - 1], results[2 * number] = id, result
   end

@@ -3,9 +3,9 @@
 --   TOPIC_PAUSED: publishing is paused
 --   TOPIC_FULL length: the topic or a subscription has this many messages and is full
 --   BATCH_TOO_LARGE limit: so many messages never fit: one request can publish at most `limit`
---- @use limits, queue/lib/delivery/ending, queue/lib/jobs/chain, queue/lib/storage/due, queue/lib/storage/memory_reserve
---- @use queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/read_budget, queue/lib/storage/record
---- @use queue/lib/storage/scores
+--- @use limits, queue/lib/delivery/ending, queue/lib/jobs/chain, queue/lib/storage/due, queue/lib/storage/job_record
+--- @use queue/lib/storage/memory_reserve, queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/read_budget
+--- @use queue/lib/storage/record, queue/lib/storage/scores
 
 -- A publish may drop at most this many messages in addition to one for each that it stores, and may skip at most this many
 -- removed ones. It also stops at the read budget. Later publishes drop the rest; until then the queue is longer than its
@@ -117,7 +117,7 @@ local function drop_oldest(queue, excess)
       break
     elseif not id then
       skipped = skipped + 1
-    elseif queue.config.has_jobs and read_packed(queue.messages, job_field .. id).cleanup_of then
+    elseif queue.config.has_jobs and read_job(queue.messages, id).cleanup_of then
       make_ready(queue, id, priority_max + 1) -- where no later call has to skip it
       skipped = skipped + 1
     else
@@ -183,8 +183,7 @@ local function store(queue, id, delay_ms, data, options, at, is_held)
   end
   if options.keep_ms or options.batch then
     mark_jobs(queue)
-    local job = { keep_ms = options.keep_ms, batch = options.batch, stem = options.stem }
-    redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
+    create_job(queue.messages, id, options)
   end
   local is_delayed = not is_held and delay_ms ~= "0" and delay(queue, id, delay_ms, at)
   local acquire = options.acquire or options.key == "" and acquire_slots or acquire_key_slot

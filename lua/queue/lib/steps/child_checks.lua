@@ -33,7 +33,7 @@ local function periodic_check_at(now_ms, since_ms)
   return now_ms + math.min(math.max(math.floor((now_ms - since_ms) / 4), children_check_ms_min), children_check_ms_max)
 end
 
--- Has the uncollected children of a job checked now. `job`: the table of its job_field.
+-- Has the uncollected children of a job checked now. `job`: its job record.
 local function check_children_of(queue, job)
   for check in pairs(job.children or {}) do
     schedule_check(queue, check, queue.now_ms)

@@ -6,7 +6,7 @@
 --   has_ended  set when the last pending child ends, until the parent has been woken
 --   released   how many children are no longer kept for the parent
 -- A child is kept for the longest time possible until its release. Its job_field has its `own_keep_ms` meanwhile.
---- @use limits, queue/lib/steps/child_checks, queue/lib/storage/queue, queue/lib/storage/record
+--- @use limits, queue/lib/steps/child_checks, queue/lib/storage/job_record, queue/lib/storage/queue, queue/lib/storage/record
 
 -- The key under which every batch, and each of its members, stores what distinguishes it from earlier batches of its name.
 local opened_at = "stem"
@@ -24,9 +24,9 @@ local function parse_parent(parent)
   return string.match(parent, "^(%Z*)%z(%Z*)")
 end
 
--- How a child has ended, or unfinished; and the table of its job_field.
+-- How a child has ended, or unfinished; and its job record.
 local function state_of_child(queue, id)
-  local job = read_packed(queue.messages, job_field .. id)
+  local job = read_job(queue.messages, id)
   if job.state then
     return job.state, job
   elseif redis.call("HEXISTS", queue.messages, id) == 0 then
@@ -65,9 +65,8 @@ local function save_children(queue, batch, stem, topic, parent)
   end
 end
 
--- Makes an unfinished child a pending member of the batch. `job`: the table of its job_field.
+-- Makes an unfinished child a pending member of the batch. `job`: its job record.
 local function adopt_child(queue, batch, stem, id, job)
-  job.batch, job[opened_at], job.is_counted, job.keep_ms = stem, batch[opened_at], nil, keep_finished_ms_max
-  redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
+  join_children(queue.messages, id, job, stem, batch[opened_at])
   batch.pending = batch.pending + 1
 end

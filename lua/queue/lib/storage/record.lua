@@ -18,12 +18,7 @@
 --                         its publication, the last 13 bytes are that time in ms; without a reserve they are the whole field
 --
 -- In a queue with `has_jobs` it can have more (see queue/lib/jobs/job):
---   job_field .. id       packed, by name: keep_ms; batch, its stem, and is_counted once the batch knows of its end;
---                         is_cancelled; for a finished message state and finished_ms; has_cleanups if its journal may hold
---                         any; for a released cleanup cleanup_of, the id of its job
---                         for a child own_keep_ms; for a parent children, the checks of its open steps (see
---                         queue/lib/steps/children)
---                         and lent_to (see queue.publish_children); the marks of a saga (see queue/lib/jobs/wind_down)
+--   job_field .. id       see queue/lib/storage/job_record
 --   result_field .. id    its result, empty if there is none. A message has this field exactly when it is finished
 --   progress_field .. id  what its consumer reported last
 --   journal_field .. id   the last page of its journal, which has its steps and signals (see queue/lib/steps/journal_pages)

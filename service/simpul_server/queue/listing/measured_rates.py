@@ -14,6 +14,7 @@ import msgspec
 
 from simpul_server.errors import SimpulError
 from simpul_server.keys import Keys
+from simpul_server.limits import REPORTS_PER_READ
 from simpul_server.queue.listing.topic_summaries import REPORTS, SAVE_REPORT
 from simpul_server.queue.topics import Topic
 from simpul_server.runtime import background
@@ -31,8 +32,6 @@ REPORTED_MAX = 1_000
 """Largest number of topics that a node reports, the busiest first. The number is limited because each page of topics
 reads all rates."""
 
-READ_AT_ONCE = 5
-"""Number of nodes whose rates one call reads."""
 
 Rate = tuple[float, float]
 """Messages published and messages acknowledged per second."""
@@ -64,8 +63,8 @@ class Rates(background.Daemon, work="rates of topics"):
         keys = [self._partition.rates + name.encode() for name in self._members()]
         replies = await asyncio.gather(
             *(
-                self._scripts.call(REPORTS, self._partition, keys=tuple(keys[at : at + READ_AT_ONCE]))
-                for at in range(0, len(keys), READ_AT_ONCE)
+                self._scripts.call(REPORTS, self._partition, keys=tuple(keys[at : at + REPORTS_PER_READ]))
+                for at in range(0, len(keys), REPORTS_PER_READ)
             )
         )
         nodes = [_decode(packed) for reply in replies for packed in reply.reports if packed]

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from msgspec import UNSET, UnsetType
 
-from simpul_server.limits import CHILDREN_CHECK_MS_MIN
+from simpul_server.limits import DEADLOCK_SUSPECTED_MS
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.steps.child_batch import BlockedChild, ChildBatch
 from simpul_server.queue.topics import Topic, Topics
@@ -58,7 +58,7 @@ async def check_result_wait(queues: QueueContext, caller: JobAddress, awaited: J
     cleanup, ancestors = await _nearest_cleanup(queues.scripts, queues.topics, caller)
     is_certain = blocked.slots == 1 and JobAddress(awaited.queue, blocked.holder) in ancestors
     if cleanup:
-        await _stop_awaiting(queues, cleanup, 0 if is_certain else blocked.published_ms + CHILDREN_CHECK_MS_MIN)
+        await _stop_awaiting(queues, cleanup, 0 if is_certain else blocked.published_ms + DEADLOCK_SUSPECTED_MS)
 
 
 async def check_full_topic(queues: QueueContext, caller: JobAddress, children_topic: str, since_ms: int) -> None:
@@ -67,7 +67,7 @@ async def check_full_topic(queues: QueueContext, caller: JobAddress, children_to
         return
     cleanup, ancestors = await _nearest_cleanup(queues.scripts, queues.topics, caller)
     if cleanup and any(ancestor.queue == children_topic for ancestor in ancestors):
-        await _stop_awaiting(queues, cleanup, since_ms + CHILDREN_CHECK_MS_MIN)
+        await _stop_awaiting(queues, cleanup, since_ms + DEADLOCK_SUSPECTED_MS)
 
 
 async def check_cleanup_wait(scripts: Scripts, topics: Topics, topic: Topic, child_id: str) -> None:
