@@ -16,6 +16,7 @@ import msgspec
 from simpul.aio.silent_nodes import SilentNodes
 from simpul.aio.wire import Connection, Connector
 from simpul.transport.call import Call
+from simpul.transport.host_addresses import FAILED_STATUSES
 from simpul.transport.lost_waits import CHECK_TIMEOUT_S, FIRST_CHECK_S, WaitCheck, WaitLost
 from simpul.transport.nodes import Headers
 from simpul.transport.response_errors import ConnectionFailed
@@ -81,8 +82,8 @@ class Connections:
     ) -> tuple[int, str | None, bytes]:
         """Send a request. Returns status, Retry-After and body of the response. Raises ConnectionFailed.
 
-        After a failure or a 503, no idle connection to this address is used again. They may all lead to one useless
-        node behind a balancer, or the balancer may have forgotten them.
+        After a failure or a 502, 503 or 504, no idle connection to this address is used again. They may all lead to
+        one useless node behind a balancer, or the balancer may have forgotten them.
         """
         now, address = monotonic(), url if redirect is None else redirect.address
         pool = self._pools.get((url, address)) or self._open(url, address)
@@ -115,7 +116,7 @@ class Connections:
         finally:
             if is_long_poll:
                 self._silent_nodes.unwatch(connection)
-        if response.status == 503:
+        if response.status in FAILED_STATUSES:
             pool.connector.host.failed(connection.address)
             pool.clear()
         if response.will_close or idle is not pool.idle or self._is_closed:

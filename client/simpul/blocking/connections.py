@@ -12,7 +12,7 @@ from weakref import finalize
 from simpul.blocking.silent_nodes import SilentNodes
 from simpul.transport.blocking_connection import Connection
 from simpul.transport.call import Call
-from simpul.transport.host_addresses import HostAddresses
+from simpul.transport.host_addresses import FAILED_STATUSES, HostAddresses
 from simpul.transport.lost_waits import CHECK_TIMEOUT_S, FIRST_CHECK_S, WaitCheck, WaitLost
 from simpul.transport.nodes import Headers
 from simpul.transport.response_errors import ConnectionFailed
@@ -46,8 +46,8 @@ class Connections:
     ) -> tuple[int, str | None, bytes]:
         """Send a request. Returns status, Retry-After and body of the response. Raises ConnectionFailed.
 
-        After a failure or a 503, no idle connection to this address is used again. They may all lead to one useless
-        node behind a balancer, or the balancer may have forgotten them.
+        After a failure or a 502, 503 or 504, no idle connection to this address is used again. They may all lead to
+        one useless node behind a balancer, or the balancer may have forgotten them.
         """
         idle = self._idle[url]
         while (connection := _pop(idle)) and connection.has_ended():
@@ -76,7 +76,7 @@ class Connections:
             # The response to an aborted request must not be read as the response to the next one.
             connection.close()
             raise
-        if response.status == 503:
+        if response.status in FAILED_STATUSES:
             connection.close_as_failed()
             _close_all(idle)
         elif response.will_close or len(idle) >= IDLE_MAX:

@@ -6,12 +6,14 @@ from collections.abc import Iterable
 from time import monotonic
 from typing import Any
 
+FAILED_STATUSES = (502, 503, 504)
+"""The responses of a node or a proxy after which another address may do better."""
 _AVOIDED_S = 60.0
 """How many seconds an address comes last after it has failed."""
 
 
 class HostAddresses:
-    """A node that hangs or responds with 503 still accepts connections, so connecting alone would not skip it."""
+    """A node that hangs or cannot serve still accepts connections, so connecting alone would not skip it."""
 
     def __init__(self) -> None:
         self._avoided_until: dict[str, float] = {}

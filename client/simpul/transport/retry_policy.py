@@ -21,6 +21,7 @@ import msgspec
 from simpul.common.clock import steady_s
 from simpul.error import NoAnswer, SimpulError
 from simpul.transport.call import Call, Reply
+from simpul.transport.earlier_attempts import allow_for_earlier_attempt, without_no_effect_claim
 from simpul.transport.lost_waits import CHECKED_PATHS, FIRST_CHECK_S, WaitLost
 from simpul.transport.nodes import Nodes
 from simpul.transport.real_node_guard import require_fixture
@@ -123,7 +124,7 @@ class Exchange:
 
     def timed_out_in_queue(self) -> SimpulError:
         if self._last_error is not None:
-            return self._last_error
+            return self._final(self._last_error)
         error = NoAnswer(
             f"{self.call.method} {self.call.path} timed out while all connections were waiting for a response.",
             f"{'It may have been executed' if self._may_have_executed else 'Nothing was sent'}. {self._nodes.advice}",
@@ -190,8 +191,8 @@ class Exchange:
         is_transient = is_node_local or (error.retry == "later" and (status == 503 or error.code == "quota_exceeded"))
         if not is_transient and not (status == 503 and self._has_other_nodes):
             # The caller decides what to do if a lock is held or a topic is full.
-            raise error
-        self._reasons[self._node] = error.detail.removesuffix(".")
+            raise self._final(error)
+        self._reasons[self._node] = without_no_effect_claim(error.detail).removesuffix(".")
         self._add_other_reasons(error)
         if is_node_local:
             self._try_another_node(error)
@@ -233,6 +234,12 @@ class Exchange:
             error.retry = "later"
         self._try_another_node(error)
 
+    def _final(self, error: SimpulError) -> SimpulError:
+        """The error of one attempt, as the caller gets it."""
+        if self._may_have_executed:
+            allow_for_earlier_attempt(self.call, error)
+        return error
+
     def _add_other_reasons(self, refusal: SimpulError) -> None:
         """Adds the reasons why other nodes failed, because one node may refuse a request on account of another's
         problem.
@@ -269,7 +276,7 @@ class Exchange:
         if isinstance(error, NoAnswer):
             self._nodes.all_failed(error.detail, self._began_at)
         if self.call.is_optional or self._is_failing_fast:
-            raise error from None
+            raise self._final(error) from None
         if not self._was_refused:
             self._nodes.try_silent_again()
         self._tried, self._was_refused = (), False
@@ -283,9 +290,9 @@ class Exchange:
         if now + pause_s >= self._ends_at:
             if error.code != "quota_exceeded":
                 self._nodes.outage_s = max(self._nodes.outage_s, self._timeout_s)
-            raise error from None
+            raise self._final(error) from None
         if self._is_failing_fast and now - self._began_at >= _FAIL_FAST_S:
-            raise error from None
+            raise self._final(error) from None
         self.pause_s, self._last_error = pause_s, error
 
     @property

@@ -1,6 +1,8 @@
 """One request until its answer, without a server: which answers are repeated, where, and after what pause."""
 
 import os
+import re
+import tomllib
 from collections.abc import Callable
 from pathlib import Path
 from socket import gaierror
@@ -15,7 +17,13 @@ from simpul.transport.call import Call, Reply
 from simpul.transport.nodes import FIRST_REFRESH_S, NODE_FILE, REFRESH_EVERY_S, Nodes, addresses, nodes_at
 from simpul.transport.retry_policy import RESPONSE_TIMEOUT_S, Exchange
 
+from simpul_server import error_registry
+from simpul_server.http.problem import problem
+from tests.harness.support import ROOT
+
 URLS = ("http://n1", "http://n2", "http://n3")
+INCREMENT = Call("/cache/increment", b"{}")
+ERROR_TEXTS = tomllib.loads((ROOT / "lua/errors.toml").read_text())
 
 
 @pytest.fixture
@@ -412,3 +420,48 @@ def test_a_node_that_timed_out_is_left_out_while_the_others_answer(
         refuse(one, fail) if isinstance(fail, str) else one.failed(fail)
         now[0] += 1
     assert (silent in asked) == asked_again
+
+
+def final_refusal(call: Call, code: str, *, was_sent: bool = True) -> SimpulError:
+    """The error of a call whose first attempt gets no response, and whose others get the node's own text."""
+    kind = error_registry.BY_CODE[code]
+    status, _, body = problem(kind(**dict.fromkeys(re.findall(r"{(\w+)}", str(ERROR_TEXTS[code])), 1)))
+    request = exchange(call.as_optional())
+    request.begin()
+    request.failed(ConnectionResetError(), was_sent=was_sent)
+    while True:
+        request.begin()
+        try:
+            request.on_response(status, None, body)
+        except SimpulError as error:
+            return error
+
+
+def test_refusal_before_the_script_becomes_same_id_after_a_write_that_may_have_run() -> None:
+    codes = {code for code, kind in BY_CODE.items() if kind.retry == "later" and kind.status != 409}
+    for code in codes - {"topic_full"}:
+        error = final_refusal(INCREMENT, code)
+        assert (type(error), error.code, error.retry) == (BY_CODE[code], code, "same-id")
+        assert error.fields["retry"] == "same-id"
+        assert "may have been executed" in str(error)
+        assert not re.search("not sent|Nothing was", repr(error))
+
+
+def test_retry_of_reads_unsent_writes_and_verdicts_is_that_of_the_node() -> None:
+    assert final_refusal(INCREMENT, "store_unavailable", was_sent=False).retry == "later"
+    for read in (Call("/cache/get", b"{}"), Call("/queue/publish", b"")):
+        assert final_refusal(read, "store_unavailable").retry == "later"
+    for code in ("lock_held", "topic_full", "topic_paused", "lock_lost", "store_refused"):
+        assert final_refusal(INCREMENT, code).retry == BY_CODE[code].retry
+
+
+def test_earlier_refusal_does_not_hide_a_later_attempt_that_may_have_run() -> None:
+    request = exchange(INCREMENT)
+    request.begin()
+    request.on_response(503, None, problem(error_registry.StoreUnavailable(address="redis", reason="down"))[2])
+    for was_reused in (True, False):
+        request.begin()
+        request.failed(ConnectionResetError(), was_reused=was_reused)
+        error = request.timed_out_in_queue()
+        assert error.retry == "same-id"
+        assert "not sent" not in str(error)

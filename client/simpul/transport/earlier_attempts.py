@@ -1,0 +1,41 @@
+"""Makes an error describe the whole call. `earlier-attempts.ts` has the same rules.
+
+A node's refusal describes one attempt. An earlier attempt whose response was lost may still have been executed.
+"""
+
+from __future__ import annotations
+
+import re
+
+from simpul.error import SimpulError
+from simpul.transport.call import Call
+
+_READ_PATH = re.compile(r"/cache/(get|mget|wait)|/queue/(dead-groups|export|find|find-batch|left|peek|search|steps)")
+_NO_EFFECT = re.compile(r" ?(The request was not sent|Nothing was (changed|granted|published|sent))\.")
+_MAY_HAVE_RUN = "An earlier attempt may have been executed."
+
+
+def without_no_effect_claim(text: str) -> str:
+    return _NO_EFFECT.sub("", text).strip()
+
+
+def allow_for_earlier_attempt(call: Call, error: SimpulError) -> None:
+    """Corrects the error of a call of which an earlier attempt may have been executed."""
+    is_read = not call.body or _READ_PATH.fullmatch(call.path)
+    if is_read or not _leaves_outcome_open(error):
+        return
+    if error.retry == "later":
+        error.retry = "same-id"
+    detail = f"{without_no_effect_claim(error.detail)} {_MAY_HAVE_RUN}".strip()
+    action = without_no_effect_claim(error.action)
+    corrected = {"detail": detail, "action": action, "retry": error.retry}
+    fields = {name: corrected.get(name, value) for name, value in error.fields.items()}
+    SimpulError.__init__(error, detail, action, fields)
+
+
+def _leaves_outcome_open(error: SimpulError) -> bool:
+    """A script looks up the request id before it refuses, so its verdict covers all attempts."""
+    if error.retry == "later":
+        is_script_verdict = error.status == 409 or error.code == "topic_full"
+        return not is_script_verdict
+    return error.retry == "no" and error.status == 503
