@@ -2,6 +2,7 @@
 
 from unittest.mock import ANY
 
+from tests.client.transport.scripted_server import response
 from tests.node.programs import Program
 from tests.node.stage import LONG_MS, UNSAFE_MS, Stage
 
@@ -98,7 +99,23 @@ def errors_of_requests(stage: Stage) -> None:
     expect_error(stage, client, "no_answer", "later")
 
 
+def a_refusal_after_a_lost_response_says_that_the_write_may_have_run(stage: Stage) -> None:
+    client = stage.start()
+    # A Retry-After beyond the client's timeout makes the refusal final at once.
+    stage.ways.refusal = response(b'{"code":"store_busy","retry":"later"}', "Retry-After: 3600", status="503 Busy")
+    orders = {"/cache/increment": ("increment", stage.name), "/queue/publish": ("burst", stage.name, 3)}
+    for path, order in orders.items():
+        client.do(*order)
+        expect_error(stage, client, "store_busy", "later")
+        stage.ways.drop_response_to.add(path)
+        client.do(*order)
+        expect_error(stage, client, "store_busy", "same-id")
+    assert stage.other.ok("/cache/increment", key=stage.name)["value"] == 2
+    assert stage.topic()["ready"] == 3
+
+
 SCENARIOS = (
+    a_refusal_after_a_lost_response_says_that_the_write_may_have_run,
     errors_of_locks,
     errors_of_results,
     errors_in_a_job_end_it_at_once_only_if_they_are_stored,

@@ -247,7 +247,8 @@ def settings_and_schedules_are_declared_again_after_redis_was_emptied(stage: Sta
 
 def the_next_address_of_a_host_name_is_used_if_the_first_hangs_or_is_unavailable(stage: Stage) -> None:
     unavailable = response(b'{"code":"store_unavailable","retry":"later"}', status="503 Service Unavailable")
-    for count, first_response in enumerate((unavailable, b""), 1):
+    pages = [response(b"<html></html>", status=status) for status in ("502 Bad Gateway", "504 Gateway Timeout")]
+    for count, first_response in enumerate((unavailable, *pages, b""), 1):
         stage.use_one_host_name()
         stage.ways.first_response = first_response
         assert stage.start().do("increment", stage.name) == count

@@ -19,6 +19,8 @@ class Ways:
         """Whether everything is lost in silence."""
         self.first_response: bytes | None = None
         """What the first address sends in place of its node's responses. With no bytes, it hangs."""
+        self.refusal = b""
+        """What all addresses send in place of forwarding a request, unless it is in `drop_response_to`."""
         self.rewrite: Callable[[bytes], bytes] = lambda data: data
         """Changes what the client sends."""
         self.sent_bytes = Counter[str]()
@@ -66,6 +68,8 @@ class Ways:
                     self.sent_bytes[path] += len(data)
                     if port == self._ports[0] and self.first_response is not None:
                         client.sendall(self.first_response)
+                    elif self.refusal and not loses.is_set():
+                        client.sendall(self.refusal)
                     elif not self.is_cut:
                         node.sendall(self.rewrite(data))
             _end(node)

@@ -3,6 +3,7 @@
 import { after, clearTimeout, now, setImmediate } from "../common/clock";
 import type { Connection, Response, ResponseListener } from "./connection";
 import type { RequestHeaders } from "./headers";
+import { FAILED_STATUSES } from "./host-addresses";
 import type { Pool } from "./pool";
 
 export const TIMED_OUT = "timed out";
@@ -90,7 +91,7 @@ export class Attempt implements ResponseListener {
 
   onResponse(response: Response): void {
     // Behind a load balancer, a new connection may lead to a node that can serve.
-    if (response.status === 503) this.pool.closeAsFailed(this.plan.node, this.connection);
+    if (FAILED_STATUSES.includes(response.status)) this.pool.closeAsFailed(this.plan.node, this.connection);
     else this.pool.release(this.plan.node, this.connection);
     this.end(response);
   }

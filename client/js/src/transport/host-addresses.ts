@@ -5,10 +5,12 @@ import type { LookupFunction } from "node:net";
 
 import { now } from "../common/clock";
 
+/** The responses of a node or a proxy after which another address may do better. */
+export const FAILED_STATUSES = [502, 503, 504];
 /** For how long an address comes last after it has failed. */
 const AVOIDED_MS = 60_000;
 
-/** A node that hangs or responds with 503 still accepts connections, so connecting alone would not skip it. */
+/** A node that hangs or cannot serve still accepts connections, so connecting alone would not skip it. */
 export class HostAddresses {
   private readonly avoidedUntil = new Map<string, number>();
 

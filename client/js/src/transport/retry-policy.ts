@@ -4,6 +4,7 @@ import { now } from "../common/clock";
 import { SimpulError } from "../common/errors";
 import { type AttemptPlan, type Failure, INTERRUPTED, TIMED_OUT, WAIT_LOST } from "./attempt";
 import type { Response } from "./connection";
+import { allowForEarlierAttempt, withoutNoEffectClaim } from "./earlier-attempts";
 import { ID_MARGIN_MS } from "./headers";
 import type { Nodes } from "./nodes";
 import { refusalOf } from "./refusals";
@@ -107,7 +108,7 @@ export class RetryPolicy {
       if (status < 500) this.endOutage(); // a held lock shows that Redis works
     }
     this.mayBeExecuted ||= error.retry === "same-id";
-    this.reasons[this.node] = error.detail;
+    this.reasons[this.node] = withoutNoEffectClaim(error.detail);
     if (NODE_SPECIFIC.has(error.code) || error.retry === "same-id") return this.failOver(error, 0);
     const delayMs = Number(retryAfter ?? 0) >= 0 ? Number(retryAfter ?? 0) * 1000 : 1000; // a proxy may send a date
     if (status === 503 && (error.retry === "later" || this.hasUntriedNodes)) return this.failOver(error, delayMs);
@@ -138,6 +139,11 @@ export class RetryPolicy {
     if (this.lastError) return this.lastError;
     const advice = `${this.advice} If so, make fewer calls at once, or raise \`timeoutMs\` or \`maxConnections\`.`;
     return noResponse(`${this.path} timed out while all connections were busy.`, this.mayBeExecuted, advice);
+  }
+
+  /** The error that has ended a POST, as the caller gets it. */
+  final(error: SimpulError): SimpulError {
+    return this.mayBeExecuted ? allowForEarlierAttempt(this.path, error) : error;
   }
 
   private endOutage(): void {

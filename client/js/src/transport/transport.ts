@@ -4,6 +4,7 @@ import type { Answer, Path, Request, Schemas } from "../common/api";
 import { leaseNow, now, sleep } from "../common/clock";
 import { Condition } from "../common/condition";
 import { errorSummary } from "../common/error-text";
+import { SimpulError } from "../common/errors";
 import { toJson, withMembers } from "../common/json";
 import type { Logger } from "../common/log";
 import { isInStep } from "../common/scope";
@@ -203,6 +204,9 @@ export class Transport {
         if ("reason" in outcome) await sleep(policy.failed(outcome), signal);
         else await sleep(policy.refused(outcome, Buffer.byteLength(body(0))), signal);
       }
+    } catch (error) {
+      const isOwnError = error instanceof SimpulError && error !== signal?.reason;
+      throw isPost && isOwnError ? policy.final(error) : error;
     } finally {
       signal?.removeEventListener("abort", interrupt);
       this.pending.delete(request);

@@ -64,7 +64,8 @@ def promises_no_change(failure: BaseException | None) -> bool:
 
 def _partly_done(failure: BaseException | None) -> OutcomeUnknown:
     assert isinstance(failure, SimpulError)  # noqa: S101 - others promise nothing
-    return OutcomeUnknown(reason=f"it was only partly applied: {failure.detail.rstrip('.')}")
+    cause = failure.detail.removesuffix(" Nothing was changed.").removesuffix(" The request was not sent.")
+    return OutcomeUnknown(reason=f"it was only partly applied: {cause.rstrip('.')}")
 
 
 async def few_at_a_time(calls: Iterable[Coroutine[Any, Any, Value]], at_once_max: int) -> list[Value]:
