@@ -13497,7 +13497,7 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/ImportedStep'
-          maxItems: 1000
+          maxItems: 2000
           description: Steps of the job.
         signals:
           type: array
@@ -13517,6 +13517,9 @@ components:
             $ref: '#/components/schemas/ImportedCleanup'
           maxItems: 100
           description: Its cleanups.
+        concurrent_waits:
+          type: boolean
+          description: Whether it waits for all its open sleeps and waits at once.
       required:
       - steps
       - signals
@@ -14806,8 +14809,51 @@ components:
         nested:
           type: boolean
           description: As in /queue/step.
+        others:
+          type: array
+          items:
+            $ref: '#/components/schemas/OpenCall'
+          maxItems: 999
+          description: The job's other open sleeps and waits in call order, each with `name`, `kind`, and optionally `duration_ms`,
+            `signals` and `nested`. The job waits for all of them. Once you have sent this field for a job, always send it.
       required:
       - receipt
+      - name
+      - kind
+      additionalProperties: false
+    OpenCall:
+      type: object
+      description: A further sleep or wait of the job.
+      properties:
+        name:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Name of the step, unique in its job.
+        kind:
+          $ref: '#/components/schemas/SuspensionKind'
+          description: '`sleep`, or `wait` for a signal.'
+        duration_ms:
+          type: integer
+          minimum: 0
+          maximum: 31622400000
+          format: int64
+          description: Milliseconds of the sleep or the timeout. A timeout starts when no sleep or wait precedes it in a request.
+        signals:
+          type: array
+          items:
+            pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+            type: string
+            maxLength: 512
+            minLength: 1
+          maxItems: 100
+          minItems: 1
+          description: The wait ends with the first of these signals.
+        nested:
+          type: boolean
+          description: As in /queue/step.
+      required:
       - name
       - kind
       additionalProperties: false
@@ -16959,6 +17005,10 @@ components:
           items:
             $ref: '#/components/schemas/Cleanup'
           description: What it has stored with /queue/on-failure. Given only if there is any.
+        concurrent_waits:
+          type: boolean
+          description: True once /queue/suspend has got `others` for the job. Its open sleeps and waits are then the last
+            of `steps`. Before that, /queue/steps gives false if the cluster accepts `others`.
       required:
       - steps
       - signals
@@ -18020,6 +18070,10 @@ components:
           items:
             $ref: '#/components/schemas/Cleanup'
           description: What it has stored with /queue/on-failure. Given only if there is any.
+        concurrent_waits:
+          type: boolean
+          description: True once /queue/suspend has got `others` for the job. Its open sleeps and waits are then the last
+            of `steps`. Before that, /queue/steps gives false if the cluster accepts `others`.
         postpone_ms:
           type: integer
           format: int64
@@ -18063,7 +18117,8 @@ components:
           description: '`true`: the delivery has ended, so stop the work and send no ack. `false`: the step is over, so continue.'
         step:
           $ref: '#/components/schemas/Step'
-          description: The step as it is stored. If the name was used for another kind of step, this is that step.
+          description: The step as it is stored. If the name was used for another kind of step, this is that step. If one
+            of `others` has ended first, it is that one.
         data:
           description: Data of the signal, if the state is `received`.
       required:

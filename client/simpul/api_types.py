@@ -504,6 +504,7 @@ class Journal(Struct, kw_only=True):
     signals: list[Signal]
     errors: list[FailedAttempt]
     cleanups: list[Cleanup] | None = None
+    concurrent_waits: bool | None = None
 
 
 class ExportedMessage(Struct, kw_only=True, omit_defaults=True):
@@ -754,6 +755,7 @@ class ImportedJournal(Struct, kw_only=True, omit_defaults=True):
     signals: list[ImportedSignal]
     errors: list[ImportedAttempt]
     cleanups: list[ImportedCleanup] | None = None
+    concurrent_waits: bool | None = None
 
 
 class ImportedMessage(Struct, kw_only=True, omit_defaults=True):
@@ -1166,6 +1168,7 @@ class RunJournal(Struct, kw_only=True):
     signals: list[Signal]
     errors: list[FailedAttempt]
     cleanups: list[Cleanup] | None = None
+    concurrent_waits: bool | None = None
     postpone_ms: int | None = None
     now_ms: int | None = None
     still_waiting: list[str] | None = None
@@ -1185,6 +1188,14 @@ class Subscribed(Struct, kw_only=True):
     created: bool
 
 
+class OpenCall(Struct, kw_only=True, omit_defaults=True):
+    name: str
+    kind: str
+    duration_ms: int | None = None
+    signals: list[str] | None = None
+    nested: bool | None = None
+
+
 class SuspendRequest(Request):
     path = "/queue/suspend"
     receipt: str
@@ -1196,6 +1207,7 @@ class SuspendRequest(Request):
     request_id: str | None = None
     signals: list[str] | None = None
     nested: bool | None = None
+    others: list[OpenCall] | None = None
 
 
 class Suspension(Struct, kw_only=True):

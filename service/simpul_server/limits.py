@@ -138,6 +138,8 @@ TINY_TEXT_BYTES_MAX = 64
 PROGRESS_BYTES_MAX = 16 * 1024
 STEPS_MAX = 1_000
 """Steps of one job, including its sleeps and waits."""
+OPEN_CALLS_MAX = 1_000
+"""Sleeps and waits for which one job waits at once. Each counts as a step only when it ends."""
 SIGNALS_MAX = 100
 """Signals of one job."""
 CLEANUPS_MAX = 100

@@ -74,4 +74,7 @@ def _continue_job(node: HttpNode, answers: dict[str, Any], delivery: dict[str, s
     assert node.ok("/queue/signal", topic=delivery["topic"], id="j", name="too late")["outcome"] == "late"
     journal = node.ok("/queue/steps", **delivery)
     assert [step["name"] for step in journal["steps"][-2:]] == ["new", "early"]
-    assert journal | {"steps": journal["steps"][:-2]} == stored
+    assert not journal.pop("concurrent_waits", False)
+    assert journal | {"steps": journal["steps"][:-2]} == {
+        field: value for field, value in stored.items() if field != "concurrent_waits"
+    }

@@ -8,6 +8,7 @@
 
 Format 2 adds the `journal` of durable jobs and the `coalesce` of schedules. Format 3 adds waits for one of several
 signals. Format 4 adds cleanups, failed steps and child jobs. Format 5 adds nested steps and the header `simpul-saga`.
+Format 6 adds jobs that wait for several calls at once.
 An export is a stream, so it may begin in format 1, and another line with `simpul_export` raises the format before the
 first job that needs it. A file without them stays readable for earlier releases.
 
@@ -42,7 +43,8 @@ FORMAT = 1
 _FORMAT_WITH_JOURNALS = 2
 _FORMAT_WITH_SIGNAL_LISTS = 3
 _FORMAT_WITH_CLEANUPS = 4
-LATEST_FORMAT = 5
+_FORMAT_WITH_SAGAS = 5
+LATEST_FORMAT = 6
 _JOURNAL_WEIGHT = 8
 """A request may have only so many names and texts, and a journal has many for its size."""
 _MESSAGES_MAX = 100
@@ -213,8 +215,10 @@ def _export_queue(
 
 def _format_of(message: api_types.ExportedMessage) -> int:
     journal = message.journal
-    if "simpul-saga" in (message.headers or ()) or (journal and any(step.nested for step in journal.steps)):
+    if journal and journal.concurrent_waits:
         return LATEST_FORMAT
+    if "simpul-saga" in (message.headers or ()) or (journal and any(step.nested for step in journal.steps)):
+        return _FORMAT_WITH_SAGAS
     if "cleanup-cause" in (message.headers or ()):  # earlier releases would run the cleanups of a job all at once
         return _FORMAT_WITH_CLEANUPS
     if journal is None:

@@ -3,6 +3,8 @@
 --   delivery ends in the same call, so no signal is missed. It does not count as an attempt, and the job is delayed and keeps its
 --   slot of the ordering key. A job that has expired, or whose cancellation was requested, ends instead. A step that is over keeps
 --   its outcome. The job also wakes for the next attempt of any step, and to check the children of any step.
+--   With `others`, the job is marked and waits for all these calls (see queue/lib/steps/open_calls). All are stored or none, and
+--   only the first that is ready ends.
 -- KEYS: fence outcome queue
 -- ARGV:
 --   id: of the message
@@ -14,15 +16,16 @@
 --   signals?: the signals of which the oldest ends the wait, as in queue/lib/steps/journal_entry; empty = the one with the name
 --     of the step
 --   nested?: 1 = the step runs inside another step
+--   others?: the job's other open sleeps and waits in call order, as a MessagePack array for register_calls
 -- Replies:
 --   OK is_suspended entry:bytes signal:bytes: is_suspended = 1 if the delivery has ended; the step and the signal that it has
 --     received, if any (see queue/lib/steps/journal_entry). The step may be an earlier one of this name and of another kind, and is
---     empty if it had to be stored
+--     empty if it had to be stored. It is one of `others` if that one is over
 -- Complexity: O(b + log m) with b bytes in the journal, about 1 MiB at most, and m delayed messages
 --- @use lib/idempotency, lib/memory, limits, queue/lib/delivery/ending, queue/lib/delivery/receipt
 --- @use queue/lib/delivery/subscription, queue/lib/delivery/waiting_consumers, queue/lib/jobs/job, queue/lib/steps/child_checks
---- @use queue/lib/steps/journal_entry, queue/lib/steps/journal_pages, queue/lib/storage/due, queue/lib/storage/queue
---- @use queue/lib/storage/record
+--- @use queue/lib/steps/journal_entry, queue/lib/steps/journal_pages, queue/lib/steps/open_calls, queue/lib/storage/due
+--- @use queue/lib/storage/queue, queue/lib/storage/record
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
@@ -36,38 +39,124 @@ elseif not delivered then
   return { RECEIPT_SUPERSEDED } -- Redis has lost the record of the delivery
 end
 local journal = open_journal(queue, id)
-local entry, signal = find_entry(text_of(journal), step_section, name), nil
-local is_new = not entry
-if is_new and (ARGV.state == "retrying" or ARGV.state == "children") then
-  return { OK, 0, "", "" }
-elseif is_new then
-  local ends_at = ARGV.duration_ms ~= "" and now_ms + ARGV.duration_ms or 0
-  entry = step_entry(name, ARGV.state, now_ms, ends_at, ARGV.signals, ARGV.nested == "1")
-  local refusal = add_entries(journal, step_section, { entry })
+local is_pause = ARGV.state == "sleeping" or ARGV.state == "waiting"
+
+-- The reply with which the job continues.
+local function outcome_reply(entry)
+  return { OK, 0, entry, state_of(entry) == "received" and signal_of(text_of(journal), entry) or "" }
+end
+
+local function save()
+  ignore_maxmemory(queue.messages)
+  save_journal(journal)
+end
+
+-- Each await_ function returns the reply if the job is not suspended. Otherwise it returns nil, when the job is due, and the entry.
+
+local function await_retry_or_children()
+  local entry = find_entry(text_of(journal), step_section, name)
+  if not entry then
+    return { OK, 0, "", "" }
+  end
+  local _, state, until_ms = parse_entry(entry)
+  if state ~= ARGV.state or state == "retrying" and until_ms <= now_ms then
+    return outcome_reply(entry)
+  end
+  return nil, state == "children" and now_ms + (tonumber(ARGV.duration_ms) or children_check_ms_max) or until_ms, entry
+end
+
+-- The entry of an unmarked job never moves, because workers before 0.9.0 depend on its position.
+local function await_single_call()
+  local entry = find_entry(text_of(journal), step_section, name)
+  local is_new = not entry
+  if is_new then
+    local ends_at = ARGV.duration_ms ~= "" and now_ms + ARGV.duration_ms or 0
+    entry = step_entry(name, ARGV.state, now_ms, ends_at, ARGV.signals, ARGV.nested == "1")
+    local refusal = add_entries(journal, step_section, { entry })
+    if refusal then
+      return refusal
+    end
+  end
+  local _, state, until_ms = parse_entry(entry)
+  if state ~= ARGV.state then
+    return outcome_reply(entry)
+  end
+  -- A signal that comes during the wait ends it in queue.signal.
+  local signal = is_new and state == "waiting" and signal_of(text_of(journal), entry)
+  if signal or until_ms > 0 and until_ms <= now_ms then
+    entry = set_step_state(journal, entry, signal and "received" or state == "waiting" and "timed_out" or "slept")
+    save()
+    return { OK, 0, entry, signal or "" }
+  elseif is_new then
+    save()
+  end
+  return nil, until_ms > 0 and until_ms or math.huge, entry
+end
+
+-- A worker before 0.9.0 names only the first call of a marked job, so the stored ones stay open. It may hide new calls, which a
+-- newer worker must start.
+local is_partial, partial_suspension_ms_max = is_pause and ARGV.others == "", 60000
+
+local function requested_calls(stored)
+  local requested = ARGV.others ~= "" and cmsgpack.unpack(ARGV.others) or {}
+  if is_pause then
+    table.insert(requested, 1, { name, ARGV.state, tonumber(ARGV.duration_ms) or false, ARGV.signals, ARGV.nested == "1" })
+  end
+  for _, call in ipairs(is_partial and stored or {}) do
+    if call.name ~= name then
+      requested[#requested + 1] = { call.name, call.state }
+    end
+  end
+  return requested
+end
+
+local function await_open_calls()
+  local stored, dropped_before
+  if journal.full.is_marked then
+    stored, dropped_before = read_open_calls(journal)
+  else
+    stored, dropped_before = parse_calls(take_open_steps(journal)), {}
+  end
+  local calls, dropped, taken = register_calls(journal, requested_calls(stored), stored, dropped_before)
+  if taken then
+    return outcome_reply(taken)
+  end
+  local entry = is_pause and in_section(calls[1].entry, step_section)
+  local ready_at, position, state = first_ready(calls, text_of(journal))
+  local concluded, refusal
+  if ready_at <= now_ms or state == "received" then
+    concluded, refusal = conclude_call(journal, calls, dropped, position, state)
+  else
+    refusal = set_open_calls(journal, calls, dropped, delivered_ms(delivered))
+  end
   if refusal then
     return refusal
   end
-end
-local _, state, until_ms = parse_entry(entry)
--- A signal that comes during the wait ends it in queue.signal.
-if state == "received" or is_new and state == "waiting" then
-  signal = signal_of(text_of(journal), entry)
-end
-if state ~= ARGV.state or state == "retrying" and until_ms <= now_ms then
-  return { OK, 0, entry, signal or "" }
+  save()
+  if concluded and is_partial and position > 1 then
+    return nil, now_ms, entry -- the next run replays the outcome
+  elseif concluded then
+    return outcome_reply(concluded)
+  end
+  return nil, is_partial and math.min(ready_at, now_ms + partial_suspension_ms_max) or ready_at, entry
 end
 
-ignore_maxmemory(queue.messages)
-if state == "children" then
-  until_ms = now_ms + (tonumber(ARGV.duration_ms) or children_check_ms_max)
-elseif signal or until_ms > 0 and until_ms <= now_ms then
-  state = signal and "received" or state == "waiting" and "timed_out" or "slept"
-  entry = set_step_state(journal, entry, state)
-  save_journal(journal)
-  return { OK, 0, entry, signal or "" }
-elseif is_new then
-  save_journal(journal)
+local has_open_calls = journal.full.is_marked or ARGV.others ~= ""
+local reply, due_at, entry = nil, math.huge, nil
+if not is_pause then
+  reply, due_at, entry = await_retry_or_children()
+elseif not has_open_calls then
+  reply, due_at, entry = await_single_call()
 end
+if has_open_calls and not reply then
+  local ready_at, first_call
+  reply, ready_at, first_call = await_open_calls()
+  due_at, entry = math.min(due_at, ready_at or math.huge), entry or first_call
+end
+if reply then
+  return reply
+end
+ignore_maxmemory(queue.messages)
 
 -- When the open steps in this state next need a run. A time before this run began does not count: the job no longer calls that
 -- step, and would never rest.
@@ -96,8 +185,7 @@ if how then
   end_message(queue, id, how, key)
 else
   -- Without a timeout, the job runs after the longest delay and is suspended again.
-  local due_at = until_ms > 0 and until_ms or now_ms + delay_ms_max
-  due_at = math.min(due_at, earliest_due("retrying"), earliest_due("children"))
+  due_at = math.min(due_at, now_ms + delay_ms_max, earliest_due("retrying"), earliest_due("children"))
   redis.call("ZADD", queue.delayed, due_at, id)
   wake_owner_by(queue, due_at)
 end

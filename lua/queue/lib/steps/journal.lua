@@ -12,7 +12,8 @@ local function read_journal(messages, id)
   if not packed then
     return last, pages
   end
-  local count = cmsgpack.unpack(packed).pages
+  local full = cmsgpack.unpack(packed)
+  local count = full.pages
   for first = 1, count, pages_per_command do
     local fields = {}
     for number = first, math.min(first + pages_per_command - 1, count) do
@@ -22,7 +23,8 @@ local function read_journal(messages, id)
       pages[#pages + 1] = page
     end
   end
-  return table.concat(pages) .. last .. (redis.call("HGET", messages, page_field(id, errors_page)) or ""), pages
+  local open = full.is_marked and redis.call("HGET", messages, page_field(id, open_page)) or ""
+  return table.concat(pages) .. last .. open .. (redis.call("HGET", messages, page_field(id, errors_page)) or ""), pages
 end
 
 -- Deletes all but the last page of a journal. `full`: the value of its pages_field.
@@ -31,7 +33,7 @@ local function delete_pages(queue, id, full)
   for number = -index_pages, count do
     redis.call("HDEL", queue.messages, page_field(id, number))
   end
-  redis.call("HDEL", queue.messages, pages_field .. id)
+  redis.call("HDEL", queue.messages, pages_field .. id, page_field(id, open_page))
   count_work(queue, page_deletion_cost * count)
 end
 

@@ -11,6 +11,11 @@
 --                         or child_failed                for them, or 0
 --   g        of a signal  sent                           0                          its data
 --   e        the attempt  failed                         0                          the error
+--   m        open         marked                         0
+--   o, x     of the call  sleeping, waiting              as for a step              as for a step
+--
+-- The last three sections are those of queue/lib/steps/open_calls: the mark, the open calls and the dropped calls. They follow
+-- each other. The at_ms of the mark is the start of the delivery that was suspended for these calls, or 0.
 --
 -- The four parts, with "\2" between them: the number of failed attempts, or the stem and topic of the children; hashes of the
 -- steps that ran beside a failure; details as JSON; the result. The states retrying and children are open:
@@ -19,6 +24,7 @@
 -- The at_ms of a step that ran inside another one has a leading zero. Readers that do not know this mark get the same number.
 
 local step_section, signal_section, error_section = "\0s", "\0g", "\0e"
+local mark_section, open_section, dropped_section = "\0m", "\0o", "\0x"
 local all_sections = "\0"
 
 local function journal_entry(section, name, state, at_ms, until_ms, value)
@@ -37,6 +43,14 @@ end
 
 local function section_of(entry)
   return string.sub(entry, 1, 2)
+end
+
+local function in_section(entry, section)
+  return section_of(entry) == section and entry or section .. string.sub(entry, 3)
+end
+
+local function stored_ms_of(entry)
+  return tonumber(string.match(entry, "\1%S+ (%d+)"))
 end
 
 local function state_of(entry)
@@ -146,4 +160,36 @@ local function next_in_state(text, state, from)
   if to then
     return to, string.match(text, "^ (%d+) (%d+)", to)
   end
+end
+
+local function mark_entry(suspended_ms)
+  return journal_entry(mark_section, "open", "marked", suspended_ms, 0, "")
+end
+
+local function has_mark(text)
+  return string.find(text, mark_section, 1, true) ~= nil
+end
+
+-- Splits a text into the mark with its calls, and the rest.
+local function split_off_calls(text)
+  local from = string.find(text, mark_section, 1, true)
+  if not from then
+    return "", text
+  end
+  local rest_at = string.find(text, "%z[^mox]", from) or #text + 1
+  return string.sub(text, from, rest_at - 1), string.sub(text, 1, from - 1) .. string.sub(text, rest_at)
+end
+
+-- The calls in a text of sleeps and waits, as queue/lib/steps/open_calls describes them.
+local function parse_calls(text)
+  local calls = {}
+  for entry, name, state, at_ms, until_ms, signals in string.gmatch(text, "(%z[sox]([^\1]+)\1(%S+) (%d+) (%d+) (%Z*))") do
+    calls[#calls + 1] = { entry = entry, name = name, state = state, at_ms = at_ms, until_ms = until_ms + 0, signals = signals }
+  end
+  return calls
+end
+
+-- Iterates over the names of the signals that end a call.
+local function awaited_signals(call)
+  return string.gmatch(call.signals ~= "" and call.signals or call.name, "[^\2]+")
 end

@@ -11,20 +11,26 @@ local function failure_entry(text, entry)
   return has_failure(text) and without_beside(entry) or entry
 end
 
+-- A sleep or a wait of a marked job gets its position at its end, but keeps the time of its start.
+local function is_pause_from_before(entry, failed_ms)
+  local state = state_of(entry)
+  return (state == "slept" or state == "received" or state == "timed_out") and stored_ms_of(entry) < failed_ms
+end
+
 -- The text of a journal in which failed steps run again, and failed children are read again. Returns nothing if a step has
 -- followed a failure, because the job may have undone its work. Steps that were running beside the failed one do not count.
 local function without_failures(text)
   if not has_failure(text) then
     return text
   end
-  local entries, beside = entries_in(text, all_sections), nil
+  local entries, beside, failed_ms = entries_in(text, all_sections), nil, nil
   for number, entry in ipairs(entries) do
     if section_of(entry) == step_section then
       local name, state = parse_entry(entry)
-      if beside and not is_beside(beside, name) then
+      if beside and not is_beside(beside, name) and not is_pause_from_before(entry, failed_ms) then
         return
       elseif state == "gave_up" or state == "child_failed" then
-        beside = beside or beside_of(entry)
+        beside, failed_ms = beside or beside_of(entry), failed_ms or stored_ms_of(entry)
         entries[number] = state == "gave_up" and "" or with_step_state(entry, name, "children")
       end
     end

@@ -5,6 +5,7 @@
 -- was moved or imported, is all in it until the next write. queue/lib/storage/record has the fields.
 --
 -- A small index has a hash of each step's name in the full pages, so that a new step is stored without reading them.
+-- The open calls of a marked job (see queue/lib/steps/open_calls) have a page of their own, and do not count towards the limits.
 -- Replies:
 --   JOURNAL_FULL unit:text limit: refused: the job would have more than this many steps, signals or bytes
 --- @use limits, queue/lib/steps/journal, queue/lib/steps/journal_entry, queue/lib/storage/queue, queue/lib/storage/record
@@ -15,7 +16,22 @@ local page_bytes = 512
 local function open_journal(queue, id)
   local last, packed = unpack(redis.call("HMGET", queue.messages, journal_field .. id, pages_field .. id))
   local full = packed and cmsgpack.unpack(packed) or { pages = 0, steps = 0, signals = 0, bytes = 0 }
-  return { queue = queue, id = id, last = last or "", full = full, index = {}, changed = {} }
+  local journal = { queue = queue, id = id, last = last or "", full = full, index = {}, changed = {} }
+  if not packed and string.find(journal.last, mark_section, 1, true) then -- rare
+    journal.open_text, journal.last = split_off_calls(last)
+    full.is_marked = true
+  end
+  return journal
+end
+
+-- The mark and the calls of a marked job.
+local function open_text_of(journal)
+  return journal.open_text or redis.call("HGET", journal.queue.messages, page_field(journal.id, open_page))
+end
+
+-- save_journal writes the change.
+local function replace_open_text(journal, text)
+  journal.open_text, journal.full.is_marked = text, true
 end
 
 -- The whole text, as it is stored.
@@ -86,6 +102,34 @@ local function replace_step(journal, stored, entry)
   end
 end
 
+-- Removes the sleeps and waits that have not ended from the steps, and returns their text. save_journal writes the change.
+local function take_open_steps(journal)
+  local full, taken = journal.full, {}
+  local function without_open_steps(page)
+    if not has_state(page, "sleeping") and not has_state(page, "waiting") then
+      return page
+    end
+    local kept = {}
+    for _, entry in ipairs(entries_in(page, all_sections)) do
+      local state = state_of(entry)
+      table.insert((state == "sleeping" or state == "waiting") and taken or kept, entry)
+    end
+    return table.concat(kept)
+  end
+  text_of(journal) -- reads the pages
+  for number, page in ipairs(journal.pages) do
+    local rest = without_open_steps(page)
+    if rest ~= page then
+      journal.pages[number], journal.changed[number] = rest, rest
+      full.bytes = full.bytes + #rest - #page
+    end
+  end
+  full.steps = full.steps - #taken
+  journal.last = without_open_steps(journal.last)
+  journal.text = table.concat(journal.pages) .. journal.last
+  return table.concat(taken)
+end
+
 -- Adds a step, or replaces its open entry `stored`. Returns a refusal if it does not fit.
 local function put_step(journal, stored, entry, concludes)
   if stored then
@@ -154,7 +198,9 @@ local function save_journal(journal)
     local id = journal.id
     redis.call("HSET", journal.queue.messages, page_field(id, number), page, pages_field .. id, cmsgpack.pack(journal.full))
   end
-  if #journal.last > page_bytes then -- rare
+  local is_newly_marked = journal.open_text
+    and redis.call("HSET", journal.queue.messages, page_field(journal.id, open_page), journal.open_text) == 1
+  if is_newly_marked or #journal.last > page_bytes then -- rare
     fill_pages(journal)
   end
   redis.call("HSET", journal.queue.messages, journal_field .. journal.id, journal.last)

@@ -22,7 +22,8 @@
 --   result_field .. id    its result, empty if there is none. A message has this field exactly when it is finished
 --   progress_field .. id  what its consumer reported last
 --   journal_field .. id   the last page of its journal, which has its steps and signals (see queue/lib/steps/journal_pages)
---   pages_field .. id     if the journal has full pages, what they hold; packed, by name: pages, steps, signals, bytes
+--   pages_field .. id     if the journal has full pages, what they hold; packed, by name: pages, steps, signals, bytes;
+--                         is_marked if it has the open_page (see queue/lib/steps/open_calls)
 --   page_field(id, n)     those pages, from 1; the journal's errors, as errors_page; its index, from -1 to -index_pages
 --   coalesce_field .. group  the newest message that was published with `coalesce` for a task and key, until it ends or is
 --                         buried; packed, by name: id, first_ms, priority. Its job_field has the `group`
@@ -43,7 +44,7 @@ local coalesce_field = "\14"
 local wind_down_field, uncounted_field, key_holder_field = "\15", "\16", "\17"
 -- No ordering key has this byte, and it sorts last, so an export shows the active cleanup of a chain before the others.
 local chain_field = "\255"
-local errors_page, index_pages = 0, 16
+local errors_page, index_pages, open_page = 0, 16, -17
 
 local function page_field(id, number)
   return pages_field .. id .. "\0" .. number

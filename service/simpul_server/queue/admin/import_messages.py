@@ -146,6 +146,9 @@ def _prepare(queues: QueueContext, access: Access, topic: str, prefix: str, mess
         limit_access_to_children(access, topic, journal)
     saga_field = f"{prefix}headers.{SAGA_HEADER}"
     saga = take_saga(saga_field, headers)
+    if isinstance(journal, ImportedJournal) and (journal.concurrent_waits or (saga and saga.concurrent_waits)):
+        queues.scripts.require_argument(SUSPEND, "others")  # it came with layout 9
+        journal.concurrent_waits = True
     stored = _as_stored(prefix, message)
     if saga:
         queues.scripts.require_argument(PUBLISH_CHILDREN, "in_saga")  # it came with layout 8

@@ -40,6 +40,8 @@ class _WindDown(msgspec.Struct, forbid_unknown_fields=True):
 
 class _Saga(_Marks, forbid_unknown_fields=True):
     wind_down: _WindDown | None = None
+    concurrent_waits: bool = False
+    """Repeats the journal's field, which clients before 0.9.0 drop."""
     published_header: str | None = None
     """The publisher's header of the same name."""
 
@@ -48,11 +50,17 @@ _SAGA_PREFIXES = tuple(f'{{"{name}":' for name in _Saga.__struct_fields__)
 
 
 def with_saga_header(
-    headers: dict[str, str] | None, topic: str, packed_job: bytes, ended_id: str, packed_wind_down: bytes
+    headers: dict[str, str] | None,
+    topic: str,
+    packed_job: bytes,
+    ended_id: str,
+    packed_wind_down: bytes,
+    *,
+    concurrent_waits: bool = False,
 ) -> dict[str, str] | None:
     """A publisher's header of this name is wrapped if it is in the way, or if an import would trust it."""
     marks = msgspec.msgpack.decode(packed_job, type=_Marks) if packed_job else _Marks()
-    saga = _Saga(**msgspec.structs.asdict(marks))
+    saga = _Saga(**msgspec.structs.asdict(marks), concurrent_waits=concurrent_waits)
     if packed_job and packed_wind_down:
         stored = wind_down_of(packed_wind_down)
         groups = [replace(group, topic="") if group.topic == topic else group for group in stored.groups]
@@ -80,7 +88,7 @@ def take_saga(field: str, headers: dict[str, str]) -> _Saga | None:
 
 def restore_saga(field: str, saga: _Saga, topic: str, access: Access, stored: dict[str, Any]) -> None:
     """Adds the state of a saga to a message for queue.import. Raises FieldInvalid, and what `access` raises."""
-    job = stored.get("job", {}) | msgspec.to_builtins(replace(saga, wind_down=None))
+    job = stored.get("job", {}) | msgspec.to_builtins(replace(saga, wind_down=None, concurrent_waits=False))
     stored["job"] = job or {"has_cleanups": False}  # Lua would pack an empty table as an array
     if saga.wind_down:
         stored["wind_down"] = _checked(field, saga.wind_down, topic, access)

@@ -15,6 +15,7 @@ from simpul_server.limits import (
     JOURNAL_BYTES_MAX,
     JOURNAL_ERROR_BYTES_MAX,
     JOURNAL_ERRORS_MAX,
+    OPEN_CALLS_MAX,
     SIGNALS_MAX,
     STEPS_MAX,
 )
@@ -32,6 +33,7 @@ StepState = Literal["done", "sleeping", "slept", "waiting", "received", "timed_o
 _TimeMs = Annotated[int, Meta(ge=1, le=10**14)]
 SignalNames = Annotated[list[Name], Meta(min_length=1, max_length=SIGNALS_MAX)]
 _STEP, _SIGNAL, _ERROR = b"s", b"g", b"e"
+_MARK, _OPEN_CALL = b"m", b"o"
 _NESTED = b"0"
 """Precedes the at_ms of a nested step."""
 _BETWEEN_SIGNALS = _BETWEEN_PARTS = b"\2"
@@ -106,6 +108,9 @@ class Journal(msgspec.Struct):
     """Its last failed attempts."""
     cleanups: list[Cleanup] | UnsetType = UNSET
     """What it has stored with /queue/on-failure. Given only if there is any."""
+    concurrent_waits: bool | UnsetType = UNSET
+    """True once /queue/suspend has got `others` for the job. Its open sleeps and waits are then the last of `steps`.
+    Before that, /queue/steps gives false if the cluster accepts `others`."""
 
 
 class ImportedStep(Step, forbid_unknown_fields=True):
@@ -128,7 +133,7 @@ class ImportedAttempt(FailedAttempt, forbid_unknown_fields=True):
 class ImportedJournal(msgspec.Struct, forbid_unknown_fields=True):
     """A journal as /queue/export has shown it. Unlike a response, it may have no unknown fields."""
 
-    steps: Annotated[list[ImportedStep], Meta(max_length=STEPS_MAX)]
+    steps: Annotated[list[ImportedStep], Meta(max_length=STEPS_MAX + OPEN_CALLS_MAX)]
     """Steps of the job."""
     signals: Annotated[list[ImportedSignal], Meta(max_length=SIGNALS_MAX)]
     """The signals that were sent to it."""
@@ -136,15 +141,17 @@ class ImportedJournal(msgspec.Struct, forbid_unknown_fields=True):
     """Its last failed attempts."""
     cleanups: Annotated[list[ImportedCleanup], Meta(max_length=CLEANUPS_MAX)] | UnsetType = UNSET
     """Its cleanups."""
+    concurrent_waits: bool | UnsetType = UNSET
+    """Whether it waits for all its open sleeps and waits at once."""
 
 
 def decode_journal(stored: bytes) -> Journal:
     """Also takes single entries."""
-    journal = Journal([], [], [])
+    journal, open_calls = Journal([], [], []), list[Step]()
     for entry in stored.split(b"\0")[1:]:
         name, _, rest = entry[1:].partition(b"\1")
         state, at_ms, until_ms, value = rest.split(b" ", 3)
-        if entry.startswith(_STEP):
+        if entry.startswith((_STEP, _OPEN_CALL)):
             step = Step(name.decode(), cast(StepState, state.decode()), int(at_ms), int(until_ms) or None)
             step.nested = at_ms.startswith(_NESTED) or UNSET
             if step.state == "done":
@@ -153,13 +160,18 @@ def decode_journal(stored: bytes) -> Journal:
                 _decode_parts(step, value)
             elif value:
                 step.signals = [awaited.decode() for awaited in value.split(_BETWEEN_SIGNALS)[1:-1]]
-            journal.steps.append(step)
+            (journal.steps if entry.startswith(_STEP) else open_calls).append(step)
         elif entry.startswith(_SIGNAL):
             journal.signals.append(Signal(name.decode(), int(at_ms), msgspec.Raw(value)))
         elif entry.startswith(CLEANUP_SECTION):
             journal.cleanups = [*(journal.cleanups or ()), decode_cleanup(entry)]
-        else:  # the script may have cut the last character in two
+        elif entry.startswith(_MARK):
+            journal.concurrent_waits = True
+        elif entry.startswith(_ERROR):  # the script may have cut the last character in two
             journal.errors.append(FailedAttempt(int(name), int(at_ms), value.decode(errors="ignore")))
+    if open_calls:
+        taken = {step.name for step in journal.steps}  # /queue/step does not read the open calls
+        journal.steps += (call for call in open_calls if call.name not in taken)
     for step in journal.steps:
         if step.signals and step.state == "received" and (winner := _first_awaited(step, journal.signals)):
             step.signal = winner.name
@@ -214,14 +226,26 @@ def encode_journal(field: str, journal: ImportedJournal) -> bytes:
         if len(set(names)) < len(names):
             raise FieldInvalid(field=f"{field}.{part}", reason="has a name twice")
     entries = encode_cleanups(f"{field}.cleanups", journal.cleanups or ())
+    open_calls = []
     for position, step in enumerate(journal.steps):
-        entries.append(_encode_step(f"{field}.steps[{position}]", step, journal.signals))
+        path = f"{field}.steps[{position}]"
+        if journal.concurrent_waits and step.state in ("sleeping", "waiting") and not (step.children or step.failure):
+            entry = _encode_step(path, step, ())  # its signal may be stored already
+            open_calls.append(b"\0" + _OPEN_CALL + entry.removeprefix(b"\0" + _STEP))
+        else:
+            entries.append(_encode_step(path, step, journal.signals))
+    if len(journal.steps) - len(open_calls) > STEPS_MAX or len(open_calls) > OPEN_CALLS_MAX:
+        reason = f"has more than {STEPS_MAX} steps, or more than {OPEN_CALLS_MAX} concurrent sleeps and waits"
+        raise FieldInvalid(field=f"{field}.steps", reason=reason)
     for position, signal in enumerate(journal.signals):
         path = f"{field}.signals[{position}]"
         name, data = encode_name(f"{path}.name", signal.name), check_payload(f"{path}.data", signal.data)
         entries.append(_entry(_SIGNAL, name, "sent", signal.at_ms, data))
-    if (size := sum(map(len, entries))) > _IMPORTED_BYTES_MAX:
+    size = max(sum(map(len, entries)), sum(map(len, open_calls)))
+    if size > _IMPORTED_BYTES_MAX:
         raise PayloadTooLarge(field=field, size_bytes=size, limit_bytes=JOURNAL_BYTES_MAX)
+    if journal.concurrent_waits:
+        entries += [_entry(_MARK, b"open", "marked", 0, b""), *open_calls]
     for failed in journal.errors:
         error = failed.error.replace("\0", "").encode(errors="replace")
         entries.append(_entry(_ERROR, b"%d" % failed.attempt, "failed", failed.at_ms, error))

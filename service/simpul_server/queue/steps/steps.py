@@ -15,6 +15,7 @@ from simpul_server.queue.delivery.receipt_format import parse
 from simpul_server.queue.fields import TOPIC_DEFAULT, Receipt
 from simpul_server.queue.refusals import DELIVERY_ERRORS
 from simpul_server.queue.steps.journal import Journal, Step, decode_journal, wake_times
+from simpul_server.queue.steps.suspend import SUSPEND
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
 
@@ -64,6 +65,8 @@ async def steps(queues: QueueContext, request: StepsRequest) -> RunJournal:
     is_retrying = any(step.failure and not step.failure.final for step in stored.steps)
     journal = RunJournal(**msgspec.structs.asdict(stored), now_ms=reply.now_ms if is_retrying else UNSET)
     journal.in_saga = bool(reply.in_saga or stored.cleanups) or UNSET
+    if queues.scripts.accepts(SUSPEND, "others"):
+        journal.concurrent_waits = bool(stored.concurrent_waits)
     # A failed attempt may have used up a wake-up without storing the outcomes.
     if any(step.children for step in stored.steps) and parse("receipt", request.receipt).delivery.startswith("1."):
         journal.still_waiting = _still_waiting(stored, wake_times(reply.journal), reply.now_ms) or UNSET

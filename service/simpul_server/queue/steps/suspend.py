@@ -1,9 +1,9 @@
 """Let a delivered job sleep, or wait for a signal, for the next attempt of a step, or for children."""
 
-from typing import Literal
+from typing import Annotated, Literal
 
 import msgspec
-from msgspec import UNSET, UnsetType
+from msgspec import UNSET, Meta, UnsetType
 
 from simpul_server.api.memory_classes import BEGUN
 from simpul_server.api.names import Name, RequestId, encode_name
@@ -11,6 +11,7 @@ from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import FieldInvalid, FieldMissing, JournalFull
+from simpul_server.limits import OPEN_CALLS_MAX
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, DelayMs, Receipt
 from simpul_server.queue.refusals import DELIVERY_ERRORS
@@ -25,6 +26,21 @@ SUSPEND = Script("queue.suspend", rank=Rank.ENDING)
 SuspensionKind = Literal["sleep", "wait", "retry", "children"]
 """What a job waits for."""
 _STATES = {"sleep": "sleeping", "wait": "waiting", "retry": "retrying", "children": "children"}
+
+
+class OpenCall(msgspec.Struct, forbid_unknown_fields=True):
+    """A further sleep or wait of the job."""
+
+    name: Name
+    """Name of the step, unique in its job."""
+    kind: Literal["sleep", "wait"]
+    """`sleep`, or `wait` for a signal."""
+    duration_ms: DelayMs | None = None
+    """Milliseconds of the sleep or the timeout. A timeout starts when no sleep or wait precedes it in a request."""
+    signals: SignalNames | UnsetType = UNSET
+    """The wait ends with the first of these signals."""
+    nested: bool | UnsetType = UNSET
+    """As in /queue/step."""
 
 
 class SuspendRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -46,6 +62,9 @@ class SuspendRequest(msgspec.Struct, forbid_unknown_fields=True):
     are stored, too, for later waits. The first request with this name decides the list."""
     nested: bool | UnsetType = UNSET
     """As in /queue/step."""
+    others: Annotated[list[OpenCall], Meta(max_length=OPEN_CALLS_MAX - 1)] | UnsetType = UNSET
+    """The job's other open sleeps and waits in call order, each with `name`, `kind`, and optionally `duration_ms`,
+    `signals` and `nested`. The job waits for all of them. Once you have sent this field for a job, always send it."""
 
 
 class Suspension(msgspec.Struct):
@@ -54,7 +73,8 @@ class Suspension(msgspec.Struct):
     suspended: bool
     """`true`: the delivery has ended, so stop the work and send no ack. `false`: the step is over, so continue."""
     step: Step
-    """The step as it is stored. If the name was used for another kind of step, this is that step."""
+    """The step as it is stored. If the name was used for another kind of step, this is that step. If one
+    of `others` has ended first, it is that one."""
     data: msgspec.Raw | UnsetType = UNSET
     """Data of the signal, if the state is `received`."""
 
@@ -78,10 +98,7 @@ async def suspend(queues: QueueContext, request: SuspendRequest) -> Suspension:
     The job is `delayed` meanwhile. It keeps its ordering key, and the delivery does not count as an attempt. It
     also wakes for the retries and children of its other steps.
     """
-    if request.kind == "sleep" and request.duration_ms is None:
-        raise FieldMissing(field="duration_ms")
-    if request.kind != "wait" and request.signals:
-        raise FieldInvalid(field="signals", reason="is possible only for a wait")
+    _check_call("", request)
     if request.kind in ("retry", "children"):
         queues.scripts.require(FAIL_STEP, "kind")
     reply = await queues.call_on_delivery(
@@ -92,6 +109,7 @@ async def suspend(queues: QueueContext, request: SuspendRequest) -> Suspension:
         duration_ms=b"" if request.duration_ms is None else request.duration_ms,
         signals=encode_signal_names("signals", request.signals),
         nested=nested_argument(queues, SUSPEND, request.nested),
+        others=_pack_others(request),
     )
     if not reply.entry:
         raise FieldInvalid(
@@ -99,3 +117,28 @@ async def suspend(queues: QueueContext, request: SuspendRequest) -> Suspension:
         )
     stored = decode_journal(reply.entry + reply.signal)
     return Suspension(bool(reply.is_suspended), stored.steps[0], stored.signals[0].data if stored.signals else UNSET)
+
+
+def _check_call(prefix: str, call: SuspendRequest | OpenCall) -> None:
+    if call.kind == "sleep" and call.duration_ms is None:
+        raise FieldMissing(field=f"{prefix}duration_ms")
+    if call.kind != "wait" and call.signals:
+        raise FieldInvalid(field=f"{prefix}signals", reason="is possible only for a wait")
+
+
+def _pack_others(request: SuspendRequest) -> bytes:
+    """The script's argument `others`. Raises FieldInvalid and FieldMissing."""
+    if request.others is UNSET:
+        return b""
+    names, calls = {request.name}, []
+    for position, call in enumerate(request.others):
+        prefix = f"others[{position}]."
+        _check_call(prefix, call)
+        encode_name(f"{prefix}name", call.name)
+        if call.name in names:
+            raise FieldInvalid(field=f"{prefix}name", reason="is used twice in this request")
+        names.add(call.name)
+        duration_ms = False if call.duration_ms is None else call.duration_ms
+        signals = encode_signal_names(f"{prefix}signals", call.signals).decode()
+        calls.append((call.name, _STATES[call.kind], duration_ms, signals, bool(call.nested)))
+    return msgspec.msgpack.encode(calls)

@@ -44,7 +44,8 @@ async def test_job_whose_cleanup_was_released_is_skipped_until_it_is_restarted(n
     assert await drain(node) == [["a"]]
     assert await node.ask("/queue/redrive", **request, restart=True) == {"redriven": 1, "left": 0}
     delivery = await deliver(node, request.get("to", "t"))
-    assert await node.ask("/queue/steps", **delivery) == {"steps": [], "signals": [], "errors": []}
+    empty = {"steps": [], "signals": [], "errors": [], "concurrent_waits": False}
+    assert await node.ask("/queue/steps", **delivery) == empty
     await hold(node, delivery, "a")
     await bury(node, delivery)
     assert await drain(node, delivery["topic"]) == [["a"]]

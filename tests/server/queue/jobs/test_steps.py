@@ -45,7 +45,8 @@ async def test_first_result_of_a_step_stays_and_a_stale_receipt_stores_nothing(n
     assert [step["name"] for step in journal["steps"]] == ["a b"]
     assert [(failed["attempt"], failed["error"]) for failed in journal["errors"]] == [(1, "boom")]
     await node.ask("/queue/ack", **second)
-    assert await node.ask("/queue/steps", **await start(node)) == {"steps": [], "signals": [], "errors": []}
+    empty = {"steps": [], "signals": [], "errors": [], "concurrent_waits": False}
+    assert await node.ask("/queue/steps", **await start(node)) == empty
 
 
 async def test_signal_wakes_a_waiting_job_which_kept_its_key_and_its_attempts(node: DirectNode) -> None:
@@ -105,7 +106,7 @@ async def test_journal_survives_redrive_and_import(node: DirectNode, route: str)
         topic, page = "copy", await node.ask("/queue/export", topic="t")
         await node.ask("/queue/import", topic=topic, messages=page["messages"])
     await node.ask("/queue/redrive", topic="grave" if route == "dead-letter topic" else topic)
-    assert await node.ask("/queue/steps", **await deliver(node, topic)) == journal
+    assert await node.ask("/queue/steps", **await deliver(node, topic)) == journal | {"concurrent_waits": False}
 
 
 async def test_limits_refuse_one_more_step_signal_or_byte_and_keep_the_rest(node: DirectNode) -> None:

@@ -1,0 +1,126 @@
+-- The sleeps and waits of a job that waits for several calls at once. Such a job is marked, and keeps its open calls apart from its
+-- steps (see queue/lib/steps/journal_entry). A call becomes a step when it ends, so the steps have the order of their outcomes.
+--
+-- Each suspension names all open calls. A stored call that it leaves out is dropped, and neither wakes the job nor ends. It keeps
+-- its times while there is room, because its branch may only have been late.
+--
+-- A call is a table with its `entry`, and the `name`, `state`, `at_ms`, `until_ms` and `signals` in that.
+-- Replies:
+--   JOURNAL_FULL unit:text limit: refused: the open calls would have more than this many bytes
+--- @use limits, queue/lib/steps/journal_entry, queue/lib/steps/journal_pages
+
+local dropped_bytes_max = 8192
+
+-- Returns the open calls of a marked job in call order, and its dropped calls, latest first.
+local function read_open_calls(journal)
+  local calls, dropped = {}, {}
+  for _, call in ipairs(parse_calls(open_text_of(journal))) do
+    table.insert(section_of(call.entry) == open_section and calls or dropped, call)
+  end
+  return calls, dropped
+end
+
+-- `suspended_ms`: when the delivery began that is suspended for exactly these calls, or 0. Returns a refusal if they do not fit.
+-- save_journal writes them.
+local function set_open_calls(journal, calls, dropped, suspended_ms)
+  local entries, bytes = { mark_entry(suspended_ms) }, 0
+  for _, call in ipairs(calls) do
+    entries[#entries + 1], bytes = in_section(call.entry, open_section), bytes + #call.entry
+  end
+  if bytes > journal_bytes_max then
+    return { JOURNAL_FULL, "bytes of open sleeps and waits", journal_bytes_max }
+  end
+  local room = dropped_bytes_max
+  for _, call in ipairs(dropped) do
+    room = room - #call.entry
+    if room < 0 then
+      break
+    end
+    entries[#entries + 1] = in_section(call.entry, dropped_section)
+  end
+  replace_open_text(journal, table.concat(entries))
+end
+
+-- Matches the calls of a request, each a list of name, state, duration_ms or false, signals and is_nested, with the stored ones.
+-- Returns the open calls and the dropped ones; or nil, nil and the entry of a name that has ended or is of another kind.
+local function register_calls(journal, requested, stored, dropped_before)
+  local now_ms, by_name, calls, dropped = journal.queue.now_ms, {}, {}, {}
+  for _, list in ipairs({ stored, dropped_before }) do
+    for _, call in ipairs(list) do
+      by_name[call.name] = call
+    end
+  end
+  for position, request in ipairs(requested) do
+    local name, state, duration_ms, signals, is_nested = unpack(request, 1, 5)
+    local call = by_name[name]
+    if not call or call.state ~= state then
+      local taken = call and section_of(call.entry) ~= dropped_section and call.entry or find_step(journal, name)
+      if taken then
+        return nil, nil, in_section(taken, step_section)
+      end
+      call = parse_calls(step_entry(name, state, now_ms, 0, signals, is_nested))[1]
+    end
+    -- The timeout of a wait starts when the calls before it have ended.
+    if duration_ms and call.until_ms == 0 and (state == "sleeping" or position == 1) then
+      call.until_ms = now_ms + duration_ms
+      call.entry = with_until(call.entry, call.until_ms)
+    end
+    calls[position], by_name[name] = call, nil
+  end
+  for _, list in ipairs({ stored, dropped_before }) do
+    for _, call in ipairs(list) do
+      dropped[#dropped + 1] = by_name[call.name]
+    end
+  end
+  return calls, dropped
+end
+
+-- When each signal in a text was sent, by name. A fraction keeps the order of those within one millisecond.
+local function signal_times(text)
+  local sent_at = {}
+  for position, signal in ipairs(entries_in(text, signal_section)) do
+    sent_at[(parse_entry(signal))] = stored_ms_of(signal) + position / (signals_max + 1)
+  end
+  return sent_at
+end
+
+-- Returns when a call is ready, which is the later of its start and its event, and the state in which it then ends.
+local function ready_time(call, sent_at)
+  local ends_at = call.until_ms > 0 and call.until_ms or math.huge
+  if call.state == "sleeping" then
+    return ends_at, "slept"
+  end
+  local first_at = math.huge
+  for name in awaited_signals(call) do
+    first_at = math.min(first_at, sent_at[name] or math.huge)
+  end
+  if first_at < ends_at + 1 then
+    return math.max(call.at_ms, first_at), "received"
+  end
+  return ends_at, "timed_out"
+end
+
+-- Returns when the first of the calls is ready, its position, and the state in which it ends. Ties go by call order. `text` has
+-- the job's signals.
+local function first_ready(calls, text)
+  local sent_at, first_at, first, outcome = signal_times(text), math.huge, nil, nil
+  for position, call in ipairs(calls) do
+    local ready_at, state = ready_time(call, sent_at)
+    if ready_at < first_at then
+      first_at, first, outcome = ready_at, position, state
+    end
+  end
+  return math.floor(first_at), first, outcome
+end
+
+-- Makes an open call the last step. Returns its entry, or nil and a refusal. save_journal writes the change.
+local function conclude_call(journal, calls, dropped, position, state)
+  local call = table.remove(calls, position)
+  local entry, refusal = find_step(journal, call.name), nil
+  if not entry then
+    entry = with_outcome(in_section(call.entry, step_section), state, call.signals)
+    refusal = add_entries(journal, step_section, { entry })
+  end
+  refusal = refusal or set_open_calls(journal, calls, dropped, 0)
+  return not refusal and entry or nil, refusal
+end
