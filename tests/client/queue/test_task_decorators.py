@@ -6,6 +6,7 @@ from typing import Any
 
 import msgspec
 import pytest
+import wrapt
 from simpul.tasks.functions import TaskFunction, _decode_call
 
 Function = Callable[..., Any]
@@ -32,6 +33,15 @@ class WithTenant:
         return kwargs.get("tenant"), self.function(*args, **kwargs)
 
 
+@wrapt.decorator
+def with_wrapt(wrapped: Function, _instance: Any, args: Any, kwargs: Any) -> Any:
+    return kwargs.get("tenant"), wrapped(*args, **kwargs)
+
+
+def with_subscript(function: Function, key: str = "tenant") -> Function:
+    return wraps(function)(lambda *args, **kwargs: (kwargs[key] if kwargs else None, function(*args, **kwargs)))
+
+
 def forwarding(function: Function) -> Function:
     return wraps(function)(lambda *args, **kwargs: function(*args, **kwargs))  # noqa: PLW0108
 
@@ -54,7 +64,7 @@ def enqueue_and_run(function: Function) -> Any:
     return function(*args, **kwargs)
 
 
-@pytest.mark.parametrize("decorator", [with_tenant, with_named_tenant, WithTenant])
+@pytest.mark.parametrize("decorator", [with_tenant, with_named_tenant, WithTenant, with_wrapt, with_subscript])
 def test_keyword_that_a_decorator_gets_by_position_is_logged_once(
     decorator: Function, caplog: pytest.LogCaptureFixture
 ) -> None:
@@ -69,6 +79,8 @@ def test_keyword_that_a_decorator_gets_by_position_is_logged_once(
     [
         (bill, "acme"),
         (forwarding(bill), "acme"),
+        (with_subscript(bill, "other"), (None, "acme")),
+        (wraps(bill)(lambda *args, **kwargs: kwargs.get("tenant") or args[1]), "acme"),
         (with_tenant(bill_by_keyword), ("acme", "acme")),
         (wraps(bill)(lambda order, tenant, **kwargs: (tenant, kwargs)), ("acme", {})),
     ],
