@@ -58,6 +58,12 @@ async def asp(urls: list[str]) -> AsyncIterator[AsyncSimpul]:
         yield client
 
 
+@pytest.fixture(params=["blocking", "async"])
+def client(request: pytest.FixtureRequest, sp: Simpul, asp: AsyncSimpul) -> Simpul | AsyncSimpul:
+    """For tests that use `either_client`."""
+    return sp if request.param == "blocking" else asp
+
+
 _numbers = itertools.count(1)
 
 

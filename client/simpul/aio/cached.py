@@ -10,6 +10,7 @@ from typing import Any, Concatenate, Generic, ParamSpec, TypeVar, overload
 
 from simpul.aio.base_client import AsyncBaseClient
 from simpul.cache.caching import CachedFunction, Caching
+from simpul.cache.class_methods import class_of
 from simpul.common import function_checks
 from simpul.common.cancellation import shielded
 
@@ -37,7 +38,7 @@ class AsyncCached(Generic[Arguments, Result]):
         self._own_object = own_object
         function_checks.counts_as_async(self)  # async only
 
-    async def __call__(self, *args: Arguments.args, **kwargs: Arguments.kwargs) -> Result:
+    async def __call__(self, /, *args: Arguments.args, **kwargs: Arguments.kwargs) -> Result:
         all_args = (*self._own_object, *args)
         key = self._rules.key(all_args, kwargs)
         if key is None:
@@ -58,12 +59,17 @@ class AsyncCached(Generic[Arguments, Result]):
             raise
         return value
 
-    async def invalidate(self, *args: Arguments.args, **kwargs: Arguments.kwargs) -> int:
+    async def invalidate(self, /, *args: Arguments.args, **kwargs: Arguments.kwargs) -> int:
         """Remove the cached result for these arguments, so that the next call computes it. Returns how many results
         were removed.
         """
-        key = self._rules.key((*self._own_object, *args), kwargs)
-        return 0 if key is None else await self._client._run(self._client._cache_writer.invalidate([key]))
+        owner = None if self._own_object else self._owner
+        keys = self._rules.keys_to_invalidate(owner, (*self._own_object, *args), kwargs)
+        return await self._client._run(self._client._cache_writer.invalidate(keys)) if keys else 0
+
+    @functools.cached_property
+    def _owner(self) -> type | None:
+        return class_of(self)
 
     @overload
     def __get__(self, instance: None, owner: type | None = None) -> AsyncCached[Arguments, Result]: ...
@@ -73,7 +79,7 @@ class AsyncCached(Generic[Arguments, Result]):
     ) -> AsyncCached[Others, Result]: ...
     def __get__(self, instance: Any, owner: type | None = None) -> Any:
         """Binds the function to an object when it is used as a method."""
-        if instance is None:
+        if instance is None or self._own_object or isinstance(self._function, staticmethod):
             return self
         return AsyncCached(self._client, MethodType(self._function, instance), self._rules, (instance,))
 

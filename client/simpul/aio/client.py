@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from contextlib import AbstractAsyncContextManager  # async only
+from datetime import tzinfo
 
 # blocking only: from contextlib import AbstractContextManager
 from types import UnionType
@@ -201,7 +202,7 @@ class AsyncSimpul(AsyncCacheClient):
         concurrency: int | None = None,
         cron: str | None = None,
         every: Seconds | None = None,
-        time_zone: str | None = None,
+        time_zone: str | tzinfo | None = None,
     ) -> Callable[[Callable[Arguments, Awaitable[Result]]], AsyncTask[Arguments, Result]]: ...
     def task(
         self,
@@ -213,7 +214,7 @@ class AsyncSimpul(AsyncCacheClient):
         concurrency: int | None = None,
         cron: str | None = None,
         every: Seconds | None = None,
-        time_zone: str | None = None,
+        time_zone: str | tzinfo | None = None,
     ) -> Any:
         """Decorates an async function that workers run as jobs of `topic`. Several tasks may share a topic.
 

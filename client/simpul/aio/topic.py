@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Callable, Coroutine, Iterable, Mapping, Sequence
-from datetime import datetime
+from datetime import datetime, tzinfo
 from typing import IO, Any, Generic, Unpack, overload
 
 from simpul.aio.atomic import AsyncAtomic
@@ -383,7 +383,7 @@ class AsyncTopic(Generic[Data]):
         *,
         cron: str | None = None,
         every: Seconds | None = None,
-        time_zone: str | None = None,
+        time_zone: str | tzinfo | None = None,
         starts_at: datetime | float | None = None,
         ends_at: datetime | float | None = None,
         missed: Missed | None = None,

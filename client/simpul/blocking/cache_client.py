@@ -31,7 +31,9 @@ class CacheClient(BaseClient):
         return decode(read.value, type) if read.found else default
 
     def get_many(self, keys: Iterable[str], *, type: Any = None, strong: bool = False) -> dict[str, Any]:
-        """The values of several keys, by key. Keys without a value are left out."""
+        """The values of several keys, by key. Keys without a value are left out. Raises ValueError, with a note that
+        names the key, if a value is not of this `type`.
+        """
         return self._run(self._cache_reader.read_many(keys, type, strong=strong))
 
     def entry(self, key: str, *, type: Any = None, strong: bool = True) -> Entry | None:
@@ -103,7 +105,9 @@ class CacheClient(BaseClient):
             return decode(read.value, type)
         try:
             value = make()
-            storing = filling.put_unless_there(self._cache_writer, key, value, ttl, type, evictable=evictable)
+            storing = filling.put_unless_there(
+                self._cache_writer, key, value, ttl, type, evictable=evictable, make=make
+            )
             return self._run(storing)
         except BaseException:
             with shielded():
@@ -199,8 +203,8 @@ class CacheClient(BaseClient):
         values with one of the `tags`. These may have fields, too: with `tags=["sku:{sku}"]`, name the tag "sku:b-7".
 
         Values are stored as JSON. A value from the cache is converted to the function's annotated return type. Without
-        an annotation, a date comes back as a string, and a tuple as a list. Results are evicted when Redis runs short
-        of memory.
+        an annotation, a date comes back as a string, and a tuple as a list; one warning says so. Results are evicted
+        when Redis runs short of memory.
 
         If the function raises an error, the old value is returned if there is one; otherwise the error is raised, and
         the next caller computes the value. If no node responds, the function runs without the cache. A result that the

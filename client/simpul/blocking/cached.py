@@ -10,6 +10,7 @@ from typing import Any, Concatenate, Generic, ParamSpec, TypeVar, overload
 
 from simpul.blocking.base_client import BaseClient
 from simpul.cache.caching import CachedFunction, Caching
+from simpul.cache.class_methods import class_of
 from simpul.common import function_checks
 from simpul.common.cancellation import shielded
 
@@ -36,7 +37,7 @@ class Cached(Generic[Arguments, Result]):
         self._rules = rules
         self._own_object = own_object
 
-    def __call__(self, *args: Arguments.args, **kwargs: Arguments.kwargs) -> Result:
+    def __call__(self, /, *args: Arguments.args, **kwargs: Arguments.kwargs) -> Result:
         all_args = (*self._own_object, *args)
         key = self._rules.key(all_args, kwargs)
         if key is None:
@@ -57,12 +58,17 @@ class Cached(Generic[Arguments, Result]):
             raise
         return value
 
-    def invalidate(self, *args: Arguments.args, **kwargs: Arguments.kwargs) -> int:
+    def invalidate(self, /, *args: Arguments.args, **kwargs: Arguments.kwargs) -> int:
         """Remove the cached result for these arguments, so that the next call computes it. Returns how many results
         were removed.
         """
-        key = self._rules.key((*self._own_object, *args), kwargs)
-        return 0 if key is None else self._client._run(self._client._cache_writer.invalidate([key]))
+        owner = None if self._own_object else self._owner
+        keys = self._rules.keys_to_invalidate(owner, (*self._own_object, *args), kwargs)
+        return self._client._run(self._client._cache_writer.invalidate(keys)) if keys else 0
+
+    @functools.cached_property
+    def _owner(self) -> type | None:
+        return class_of(self)
 
     @overload
     def __get__(self, instance: None, owner: type | None = None) -> Cached[Arguments, Result]: ...
@@ -72,7 +78,7 @@ class Cached(Generic[Arguments, Result]):
     ) -> Cached[Others, Result]: ...
     def __get__(self, instance: Any, owner: type | None = None) -> Any:
         """Binds the function to an object when it is used as a method."""
-        if instance is None:
+        if instance is None or self._own_object or isinstance(self._function, staticmethod):
             return self
         return Cached(self._client, MethodType(self._function, instance), self._rules, (instance,))
 

@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from datetime import tzinfo
 
 from contextlib import AbstractContextManager
 from types import UnionType
@@ -196,7 +197,7 @@ class Simpul(CacheClient):
         concurrency: int | None = None,
         cron: str | None = None,
         every: Seconds | None = None,
-        time_zone: str | None = None,
+        time_zone: str | tzinfo | None = None,
     ) -> Callable[[Callable[Arguments, Result]], Task[Arguments, Result]]: ...
     def task(
         self,
@@ -208,7 +209,7 @@ class Simpul(CacheClient):
         concurrency: int | None = None,
         cron: str | None = None,
         every: Seconds | None = None,
-        time_zone: str | None = None,
+        time_zone: str | tzinfo | None = None,
     ) -> Any:
         """Decorates a function that workers run as jobs of `topic`. Several tasks may share a topic.
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from datetime import datetime
+from datetime import datetime, tzinfo
 from typing import IO, Any, Generic, Unpack, overload
 
 from simpul.api_types import CONSUME_WAIT_S_MAX, Delivery
@@ -384,7 +384,7 @@ class Topic(Generic[Data]):
         *,
         cron: str | None = None,
         every: Seconds | None = None,
-        time_zone: str | None = None,
+        time_zone: str | tzinfo | None = None,
         starts_at: datetime | float | None = None,
         ends_at: datetime | float | None = None,
         missed: Missed | None = None,

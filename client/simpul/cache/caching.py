@@ -7,7 +7,7 @@ import logging
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from functools import cached_property, partial
+from functools import cached_property
 from typing import Any, get_type_hints
 
 import msgspec
@@ -15,11 +15,12 @@ import msgspec
 from simpul.api_types import FILL_S_MAX, PutRequest
 from simpul.cache import cache_calls
 from simpul.cache.cache_calls import Entry
+from simpul.cache.class_methods import possible_arguments
 from simpul.cache.filling import require_compute
 from simpul.cache.reader import CacheReader
 from simpul.cache.writer import CacheWriter
 from simpul.common.clock import steady_s
-from simpul.common.function_checks import signature_of
+from simpul.common.function_checks import innermost, signature_of
 from simpul.common.name_template import NameTemplate
 from simpul.common.orm_rows import LOAD_ADVICE, describe_unloaded, rows_in
 from simpul.common.require_list import require_list
@@ -97,6 +98,7 @@ class CachedFunction:
         self._has_warned = False
         """Whether it was logged that the cached result differs from the computed one."""
         self._has_warned_of_unloaded = False
+        self._has_warned_of_unfit = False
         self._bypass_until = 0.0
         self._log_muted_until = 0.0
         """Until when errors of the cache are not logged again."""
@@ -109,6 +111,19 @@ class CachedFunction:
     def key(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> str | None:
         """None if the result of this call cannot be cached."""
         return self._name.fill_unambiguously(args, kwargs)
+
+    def keys_to_invalidate(self, owner: type | None, args: tuple[Any, ...], kwargs: dict[str, Any]) -> list[str]:
+        """`owner`: the class of a class method, if the arguments may lack it."""
+        calls = [args] if owner is None else possible_arguments(owner, signature_of(self._function), args, kwargs)
+        keys, errors = set(), []
+        for arguments in calls:
+            try:
+                keys.add(self.key(arguments, kwargs))
+            except (AttributeError, TypeError) as error:  # a base class may lack what the key names
+                errors.append(error)
+        if not keys:
+            raise errors[0]
+        return sorted(filter(None, keys))
 
     def tags(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> list[str]:
         return [tag.fill(args, kwargs) for tag in self._tags]
@@ -144,8 +159,13 @@ class CachedFunction:
         )
         try:
             entry = read.entry(self._kind)
-        except ValueError as error:
-            _log.warning("%s is recomputed: the cached value does not match the return type: %s", key, error)
+        except Exception as error:  # a validator of the program may raise anything
+            if not self._has_warned_of_unfit:
+                self._has_warned_of_unfit = True
+                _log.warning(
+                    "%s is recomputed: the cached value does not match the return type: %s. This is logged once.",
+                    *(key, error),
+                )
             return Found(None, False, read.fill_token, read.sent_at, lease_s, incompatible_version=read.version)
         return Found(entry, read.stale, read.fill_token, read.sent_at, lease_s, read.filling_ms is not None)
 
@@ -164,7 +184,7 @@ class CachedFunction:
             key, value, ttl=options.ttl, stale=options.stale, tags=tags, fill_token=found.fill_token
         )
         if not self._has_warned and isinstance(request.value, msgspec.Raw):
-            self._has_warned = warn_of_change(name, value, request.value, self._kind)
+            self._has_warned = warn_of_change(name, value, request.value, self._kind or object)
         return self._write(request)
 
     def _write(self, request: PutRequest) -> Flow[Reply]:
@@ -252,8 +272,8 @@ def _send_optional(call: Call) -> Flow[Reply]:
 
 def _return_type(function: Callable[..., Any]) -> Any:
     """The annotated return type of a function, or None. Its other annotations need not exist at run time."""
-    annotated = inspect.unwrap(function.func if isinstance(function, partial) else function)
-    if not inspect.isfunction(getattr(annotated, "__func__", annotated)):
+    annotated = innermost(function)
+    if not inspect.isfunction(annotated):
         return None
     if (annotation := signature_of(annotated).return_annotation) is inspect.Signature.empty:
         return None
@@ -261,5 +281,8 @@ def _return_type(function: Callable[..., Any]) -> Any:
     def returns() -> None: ...
 
     returns.__annotations__ = {"return": annotation}
-    kind = get_type_hints(returns, getattr(annotated, "__globals__", None), include_extras=True)["return"]
+    try:
+        kind = get_type_hints(returns, annotated.__globals__, include_extras=True)["return"]
+    except NameError:  # only type checkers import it
+        return None
     return None if kind in (Any, type(None)) else kind

@@ -10,8 +10,8 @@ import msgspec
 from simpul.api_types import FILL_S_MAX, GET_MANY_MAX, ChangedValues, WaitForValuesRequest
 from simpul.cache.cache_calls import Entry
 from simpul.common.clock import steady_s
-from simpul.common.payload import decode
 from simpul.common.seconds import Seconds, seconds_to_wait, to_ms
+from simpul.common.unfit_items import raising_item, value_or_error
 from simpul.transport.call import Call, Flow, call
 
 
@@ -26,10 +26,20 @@ def changes(versions: Mapping[str, int], wait: Seconds | None, kind: Any) -> Flo
             batch = {key: versions[key] for key in keys[start : start + GET_MANY_MAX]}
             reply = yield _waiting(batch, min(left_s, FILL_S_MAX))
             for change in msgspec.json.decode(reply.body, type=ChangedValues).changed:
-                changed[change.key] = Entry(decode(change.value, kind), change.version) if change.version else None
+                changed[change.key] = _entry(change.value, change.version, kind) if change.version else None
         left_s = ends_at - steady_s()
         if changed or not keys or left_s < 0.001:
             return changed
+
+
+class _UnfitEntry(Entry):
+    value = raising_item(0)
+
+
+def _entry(raw: msgspec.Raw, version: int, kind: Any) -> Entry:
+    value = value_or_error(raw, kind)
+    record = _UnfitEntry if isinstance(value, Exception) else Entry
+    return record(value, version)
 
 
 def _waiting(versions: dict[str, int], wait_s: float) -> Call:

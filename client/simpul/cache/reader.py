@@ -76,7 +76,15 @@ class CacheReader:
                 batch_size = len(batch) // 2  # their values are too large for one response
                 continue
             del left[:batch_size]
-        return {key: decode(read.value, kind) for key, read in reads.items() if read is not None and read.found}
+        values = {}
+        for key, read in reads.items():
+            if read is not None and read.found:
+                try:
+                    values[key] = decode(read.value, kind)
+                except ValueError as error:
+                    error.add_note(f"This is the value of the key {key!r}.")
+                    raise
+        return values
 
     def read_batch(
         self, keys: list[str], *, strong: bool, is_optional: bool = False, linked_to: tuple[str, ...] = ()

@@ -10,7 +10,9 @@ class ExtendedTuple:
 
     def _asdict(self) -> dict[str, Any]:
         names = (name for base in reversed(type(self).__mro__) for name in getattr(base, "__annotations__", ()))
-        return {name: getattr(self, name) for name in names}
+        record: Any = self
+        items = dict(zip(record._fields, record, strict=True))
+        return {name: items[name] if name in items else getattr(self, name) for name in names}
 
     def _replace(self, /, **changes: Any) -> Self:
         values = self._asdict() | changes

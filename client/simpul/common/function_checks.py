@@ -5,7 +5,8 @@ from __future__ import annotations
 import asyncio
 import inspect
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from functools import partial
 from typing import Any, TypeVar
 
 if sys.version_info >= (3, 14):
@@ -25,7 +26,7 @@ def require_async(function: Callable[..., Any]) -> None:
     """Raises TypeError for a function that cannot be awaited."""
     _refuse_generator(function)
     # A decorator from another package may return a plain function that calls the async one.
-    if not _is_async(function) and not _is_async(inspect.unwrap(function)):
+    if not any(map(_is_async, _layers(function))):
         raise TypeError(f"{_name(function)} is not async: use Simpul, or make it `async def`")
 
 
@@ -50,6 +51,24 @@ def signature_of(function: Callable[..., Any]) -> inspect.Signature:
     if sys.version_info >= (3, 14):
         return inspect.signature(function, annotation_format=annotationlib.Format.FORWARDREF)
     return inspect.signature(function)
+
+
+def innermost(function: Any) -> Any:
+    """The function below all decorators, partials, bound methods and callable objects."""
+    *_, last = _layers(function)
+    return last
+
+
+def _layers(function: Any) -> Iterator[Any]:
+    yield function
+    if hasattr(function, "__wrapped__"):
+        yield from _layers(function.__wrapped__)
+    elif isinstance(function, partial):
+        yield from _layers(function.func)
+    elif inspect.ismethod(function):
+        yield from _layers(function.__func__)
+    elif callable(function) and not isinstance(function, type) and inspect.isfunction(type(function).__call__):
+        yield from _layers(type(function).__call__)
 
 
 def finished(function: Callable[..., Any], value: Value) -> Value:

@@ -7,6 +7,7 @@ import math
 import re
 import sys
 from collections.abc import Callable, Hashable, Iterable
+from contextlib import suppress
 from enum import Enum
 from functools import lru_cache
 from pathlib import PurePath
@@ -18,6 +19,7 @@ import msgspec
 from simpul.common.alias_loss import warning_of_aliases
 from simpul.common.orm_rows import warn_of_omissions
 from simpul.common.sqlmodel_decoding import converting_rows
+from simpul.common.unions import Codec, Placeholder, with_placeholders
 
 if TYPE_CHECKING:
     # Type checkers know this default without the package, so a bare `Message` has data of any type.
@@ -105,13 +107,26 @@ def decode(raw: bytes | msgspec.Raw, kind: Any = None) -> Any:
 
 @lru_cache
 def _decoder(kind: Any) -> Callable[[bytes], Any]:
-    """A decoder for a type. Pydantic reads its own types and unions with them, because msgspec does not know them."""
-    if not hasattr(kind, "__pydantic_validator__"):
-        try:
-            return msgspec.json.Decoder(kind, dec_hook=_from_json).decode
-        except TypeError:
-            if "pydantic" not in sys.modules:
-                raise
+    """A decoder for a type. If the program uses Pydantic, that reads its own types, and those that msgspec refuses."""
+    if hasattr(kind, "__pydantic_validator__"):
+        return _pydantic_decoder(kind)
+    with suppress(TypeError):
+        return msgspec.json.Decoder(kind, dec_hook=_from_json).decode
+    if pydantic := sys.modules.get("pydantic"):
+        with suppress(ImportError, getattr(pydantic, "PydanticUserError", TypeError)):  # version 1 has no TypeAdapter
+            return _pydantic_decoder(kind)
+    return msgspec.json.Decoder(with_placeholders(kind, Codec(_from_plain, _to_plain)), dec_hook=_from_json).decode
+
+
+def _from_plain(kind: Any, value: Any) -> Any:
+    return decode(to_json(value), kind)
+
+
+def _to_plain(value: Any) -> Any:
+    return decode(to_json(value))
+
+
+def _pydantic_decoder(kind: Any) -> Callable[[bytes], Any]:
     from pydantic import TypeAdapter  # noqa: PLC0415 - there if the program has it
 
     adapter: TypeAdapter[Any] = TypeAdapter(kind)
@@ -124,6 +139,8 @@ def _from_json(kind: type[Any], value: Any) -> Any:
     """
     if kind is object:
         return value
+    if isinstance(kind, Placeholder):
+        return kind.convert(value)
     if (get_origin(kind) or kind) is Iterable:
         return decode(msgspec.json.encode(value), GenericAlias(list, get_args(kind) or Any))
     if get_origin(kind) is None and issubclass(kind, PurePath):

@@ -22,16 +22,40 @@ _log = logging.getLogger("simpul")
 
 def warn_of_change(function: str, value: Any, raw: bytes | msgspec.Raw, kind: Any) -> bool:
     """Logs and returns whether the stored result of a function differs from `value` as a value of its return type."""
-    change = None
-    with suppress(Exception):  # a result that does not fit its type raises an error where it is read
-        if kind not in (None, Any):
-            change = first_change(value, decode(raw, kind), "the result")
-    if change:
+    if change := change_of_result(value, raw, kind):
         _log.warning(
-            "%s(): %s. It is stored as JSON and converted to the function's return type. This is logged once.",
+            "%s(): %s. It is stored as JSON and converted to the function's return type, so annotate the type that it "
+            "returns. This is logged once.",
             *(function, change),
         )
     return bool(change)
+
+
+def change_of_result(value: Any, raw: bytes | msgspec.Raw, kind: Any) -> str | None:
+    """Without a type, all readers get plain JSON. Then only changed keys count, because lookups miss them silently.
+    With the type `object`, every change counts.
+    """
+    with suppress(Exception):  # a result that does not fit its type raises an error where it is read
+        if kind not in (None, Any):
+            return first_change(value, decode(raw, kind), "the result")
+        if not isinstance(value, _SCALARS) and not _is_equal(value, decode(raw)):
+            return next(_changed_keys(value, "the result"), None)
+    return None
+
+
+def _changed_keys(value: Any, path: str) -> Iterator[str]:
+    if isinstance(value, Mapping):
+        for key, part in value.items():
+            if not isinstance(key, str):
+                yield _key_change(key, path)
+            yield from _changed_keys(part, f"{path}[{key!r}]")
+    elif isinstance(value, (list, tuple)):
+        for index, part in enumerate(value):
+            yield from _changed_keys(part, f"{path}[{index}]")
+
+
+def _key_change(key: object, path: str) -> str:
+    return f"{path} has a key of type {type(key).__name__} that would arrive changed"
 
 
 def first_change(given: Any, arrived: Any, path: str) -> str | None:
@@ -48,7 +72,7 @@ def _first_difference(given: Any, arrived: Any, path: str) -> str | None:
         if isinstance(given, Mapping) and isinstance(arrived, Mapping):
             for key in given:
                 if key not in arrived:
-                    return f"{path} has a key of type {type(key).__name__} that would arrive changed"
+                    return _key_change(key, path)
             parts = [(given[key], arrived[key], f"{path}[{key!r}]") for key in given]
         elif type(given) is not type(arrived):
             return f"{path} would arrive as {type(arrived).__name__} instead of {type(given).__name__}"

@@ -5,7 +5,7 @@ from __future__ import annotations
 import logging
 from collections.abc import Mapping
 from contextlib import suppress
-from datetime import UTC, datetime
+from datetime import UTC, datetime, tzinfo
 from typing import Any, Literal, NamedTuple
 
 import msgspec
@@ -13,8 +13,9 @@ import msgspec
 from simpul import api_types
 from simpul.api_types import Scheduled, ScheduleRequest, Unscheduled, UnscheduleRequest
 from simpul.common.moment import moment
-from simpul.common.payload import decode, encode
+from simpul.common.payload import encode
 from simpul.common.seconds import to_ms
+from simpul.common.unfit_items import raising_item, value_or_error
 from simpul.errors import FieldInvalid, ScopeMissing
 from simpul.queue.cron import normalised
 from simpul.transport.call import Call, Flow, call, read
@@ -42,12 +43,26 @@ class Schedule(NamedTuple):
     """What is published later if messages could not be published in time."""
 
 
-def times_of_task(cron: str | None, every: float | None, time_zone: str | None) -> dict[str, Any]:
+class _UnfitSchedule(Schedule):
+    data = raising_item(1)
+
+
+def _zone_name(zone: str | tzinfo | None) -> str | None:
+    if not isinstance(zone, tzinfo):
+        return zone
+    name = "UTC" if zone == UTC else getattr(zone, "key", None) or getattr(zone, "zone", None)  # zoneinfo, pytz
+    if not isinstance(name, str):
+        raise TypeError(f'time_zone: {zone!r} has no name. Pass a ZoneInfo, or a name such as "Europe/Berlin"')
+    return name
+
+
+def times_of_task(cron: str | None, every: float | None, time_zone: str | tzinfo | None) -> dict[str, Any]:
     """The arguments of `request` for the schedule of a task; empty if it has none. Nodes check the rest."""
     if cron is not None and every is not None:
         raise TypeError("Give `cron` or `every`, not both")
     if time_zone is not None and cron is None:
         raise TypeError("`time_zone` applies only to `cron`")
+    time_zone = _zone_name(time_zone)
     for name, text in {"cron": cron, "time_zone": time_zone}.items():
         if not isinstance(text, str | None):
             raise TypeError(f"{name}: {text!r} is not a string")
@@ -64,7 +79,7 @@ def request(
     *,
     cron: str | None = None,
     every: float | None = None,
-    time_zone: str | None = None,
+    time_zone: str | tzinfo | None = None,
     starts_at: datetime | float | None = None,
     ends_at: datetime | float | None = None,
     missed: Missed | None = None,
@@ -81,7 +96,7 @@ def request(
         data=msgspec.Raw(encode(data)),
         cron=cron,
         every_ms=None if every is None else to_ms(every),
-        time_zone=time_zone,
+        time_zone=_zone_name(time_zone),
         starts_at_ms=_since_1970("starts_at", starts_at),
         ends_at_ms=_since_1970("ends_at", ends_at),
         missed=missed,
@@ -173,9 +188,11 @@ def stored(topic: str) -> Flow[list[api_types.Schedule]]:
 
 
 def _shown(schedule: api_types.Schedule, kind: Any) -> Schedule:
-    return Schedule(
+    data = value_or_error(schedule.data, kind)
+    record = _UnfitSchedule if isinstance(data, Exception) else Schedule
+    return record(
         name=schedule.name,
-        data=decode(schedule.data, kind),
+        data=data,
         next_at=None if schedule.next_ms is None else _in_utc(schedule.next_ms),
         cron=schedule.cron or None,
         every=schedule.every_ms / 1000 if schedule.every_ms else None,

@@ -23,6 +23,7 @@ from simpul.common.extended_tuple import ExtendedTuple
 from simpul.common.payload import decode
 from simpul.common.require_list import require_list
 from simpul.common.seconds import to_ms
+from simpul.common.unfit_items import raising_item, value_or_error
 from simpul.queue.message import Source
 from simpul.transport.call import Call, Flow, call, read
 from simpul.transport.request_id import new_request_id
@@ -39,6 +40,7 @@ RestingState = Literal["ready", "delayed", "waiting", "dead", "finished"]
 class _PeekedFields(NamedTuple):
     id: str
     data: Any
+    """Raises ValueError if the data does not fit the type of the topic."""
     attempts: int
     consumer: str | None
     """The consumer that received it last."""
@@ -78,6 +80,10 @@ class Peeked(ExtendedTuple, _PeekedFields):
     """The batch of which it is a member."""
     call: str | None = None
     """The call of a job for people, such as `fulfil(4711, express=True)`. Only `search` returns it."""
+
+
+class _UnfitPeeked(Peeked):
+    data = raising_item(1)
 
 
 class Found(NamedTuple):
@@ -230,9 +236,11 @@ def peeked(body: bytes, kind: type[Any] | None) -> list[Peeked]:
 
 def peeked_of(entry: _Entry, kind: type[Any] | None) -> Peeked:
     headers = _headers_of(entry)
-    return Peeked(
+    data = value_or_error(entry.message.data, kind)
+    record = _UnfitPeeked if isinstance(data, Exception) else Peeked
+    return record(
         id=entry.id,
-        data=decode(entry.message.data, kind),
+        data=data,
         attempts=entry.attempts or int(headers.get("dead-attempts", 0)),
         consumer=entry.consumer or headers.get("dead-consumer"),
         reason=entry.reason or headers.get("dead-reason"),

@@ -17,6 +17,8 @@ from simpul.api_types import RESULT_BYTES_MAX
 from simpul.common.function_checks import signature_of
 from simpul.common.payload import Data, decode, encode
 from simpul.common.seconds import require_time_limit
+from simpul.common.value_changes import change_of_result
+from simpul.common.warn_once import warn_once
 from simpul.former_modules import pickled_by_former_name
 from simpul.queue.failure import Reject, UnknownTask
 from simpul.queue.message import Attempt, task_name_of
@@ -151,21 +153,35 @@ class TaskFunction:
         except TypeError as error:
             raise TypeError(f"{self.name}(): {error}") from None
         for name, value in given.items():
-            self._warn_of_change(name, value, arrived[name], f"the argument {name}")
+            if name not in self._warned:
+                self._warn_of_change(name, first_change(value, arrived[name], f"the argument {name}"))
+        if args and args[0] is not None and self._own_object_name:
+            warn_once(
+                self,
+                "%s(): a task is not bound to an object or class, so the job's first argument becomes `%s`. Make the "
+                "task from a function, a static method or a bound method, as in sp.task(topic)(shop.method).",
+                *(self.name, self._own_object_name),
+            )
         return call
 
+    @cached_property
+    def _own_object_name(self) -> str | None:
+        """The first parameter of an unbound method, unless its annotation lets a job carry the object."""
+        first = next(iter(self._types), None)
+        scope = getattr(self.function, "__qualname__", "").rpartition(".")[0]
+        is_in_class = bool(scope) and not scope.endswith("<locals>")
+        return first if is_in_class and first in ("self", "cls") and self._types[first] is None else None
+
     def encode_result(self, value: Any) -> bytes | None:
-        """Raises Reject. Logs a warning if the annotation promises a type in which the value would not arrive equal."""
+        """Raises Reject. Logs a warning if the value would arrive changed."""
         raw = result_of(self.name, value)
         if raw is not None and "return" not in self._warned:
-            # A result that does not fit its type raises an error where it is read.
-            with suppress(Exception):
-                if self.result_type not in (None, Any):
-                    self._warn_of_change("return", value, decode(raw, self.result_type), "the result")
+            with suppress(Exception):  # an invalid annotation raises its error where the result is read
+                self._warn_of_change("return", change_of_result(value, raw, self.result_type))
         return raw
 
-    def _warn_of_change(self, name: str, given: Any, arrived: Any, path: str) -> None:
-        if name not in self._warned and (change := first_change(given, arrived, path)):
+    def _warn_of_change(self, name: str, change: str | None) -> None:
+        if change:
             self._warned.add(name)
             _log.warning(
                 "%s(): %s. Values are sent as JSON and converted to their annotated types, so annotate the type that "

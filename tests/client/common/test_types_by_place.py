@@ -1,0 +1,275 @@
+"""Each kind of annotation in each place that encodes or decodes, with and without Pydantic."""
+
+import sys
+import typing
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from datetime import UTC, date, datetime
+from decimal import Decimal
+from enum import Enum
+from pathlib import Path
+from typing import Annotated, Any, Generic, Literal, NamedTuple, NewType, NotRequired, TypedDict, TypeVar
+from uuid import UUID
+from zoneinfo import ZoneInfo
+
+import msgspec
+import pydantic
+import pytest
+from simpul import current_job
+from simpul.common import payload
+
+from tests.client.either_client import done, for_client, run_next_job
+from tests.harness.support import redis_server, shared_cluster
+
+pytestmark = pytest.mark.slow
+Item = TypeVar("Item")
+DAY, ID = date(2031, 5, 1), UUID(int=7)
+
+
+@dataclass
+class Card:
+    amount: int
+
+
+@dataclass
+class Transfer:
+    amount: int
+    due: date
+
+
+@dataclass
+class Refund:
+    amount: int
+
+
+@dataclass
+class Order:
+    payment: Card | Transfer
+    parts: "list[Order]" = field(default_factory=list)
+
+
+@dataclass
+class Page(Generic[Item]):
+    items: list[Item]
+
+
+class Pair(NamedTuple):
+    payment: Card | Transfer
+    day: date
+
+
+class Row(TypedDict):
+    id: UUID | str
+    day: NotRequired[date]
+
+
+class Cash(msgspec.Struct, rename="camel"):
+    till_id: UUID | str
+
+
+class Cheque(msgspec.Struct):
+    bank: str
+
+
+class Color(Enum):
+    RED = "red"
+
+
+class Model(pydantic.BaseModel):
+    day: date
+
+
+TRANSFER = Transfer(5, DAY)
+KEPT = [
+    (None, {"a": [1]}),
+    (dict[int, str], {1: "a"}),
+    (tuple[int, date], (1, DAY)),
+    (set[Color], {Color.RED}),
+    (NewType("UserId", UUID), ID),
+    (Card | None, Card(5)),
+    (Page[date], Page([DAY])),
+    (Card | Transfer, Card(5)),
+    (Card | Transfer | None, TRANSFER),
+    (UUID | str, ID),
+    (UUID | str, "ada"),
+    (Color | str, "blue"),
+    (date | datetime, datetime(2031, 5, 1, 12)),
+    (Decimal | Literal["free"], Decimal("1.10")),
+    (Path | int, Path("a")),
+    (list[int] | list[date], [DAY]),
+    (Sequence[Card | Transfer], [Card(5), TRANSFER]),
+    (dict[int, tuple[Card | Transfer, ...]], {1: (TRANSFER,)}),
+    (Annotated[Card | Transfer, {"doc": "unhashable"}], TRANSFER),
+    (Order, Order(Card(5), [Order(TRANSFER)])),
+    (Page[Card | Transfer], Page([TRANSFER])),
+    (Pair, Pair(TRANSFER, DAY)),
+    (Row, {"id": ID, "day": DAY}),
+    (NewType("Reference", Order), Order(TRANSFER)),
+    (Cheque | Cash, Cash(ID)),
+]
+if sys.version_info >= (3, 12):
+    KEPT.append((typing.TypeAliasType("Result", Card | Item, type_params=(Item,))[Transfer], TRANSFER))
+KEPT_WITH_PYDANTIC = [(kind, Model(day=DAY)) for kind in (Model, Card | Model, Cheque | Model)]
+CHANGED_KEYS = [(None, {1: "a"}), (Any, [(0, {1: "a"})]), (dict, {1: "a"})]
+CHANGED = [
+    (None, DAY),
+    (None, (1, 2)),
+    (Card, TRANSFER),
+    (Card | Refund, Refund(5)),
+    (UUID | str, str(ID)),
+    (Counter[int], Counter([1])),
+    (int, "no number"),
+]
+
+
+def returning(client, name, kind, value):
+    scope = {"value": value}
+    exec(compile("def compute(): return value", name(), "exec"), scope)  # noqa: S102 - warnings are per function
+    scope["compute"].__qualname__ = name()
+    scope["compute"].__annotations__ = {} if kind is None else {"return": kind}
+    return for_client(client, scope["compute"])
+
+
+async def cached(client, name, kind, value):
+    function = client.cached(name(), ttl=600)(returning(client, name, kind, value))
+    return [await done(function()) for _ in range(3)]
+
+
+async def get_or_put(client, name, kind, value):
+    key, make = name(), returning(client, name, kind, value)
+    return [await done(client.get_or_put(key, make, type=kind)) for _ in range(2)]
+
+
+async def cache_reads(client, name, kind, value):
+    await done(client.put(key := name(), value))
+    return [
+        await done(client.get(key, type=kind)),
+        (await done(client.get_many([key], type=kind)))[key],
+        (await done(client.entry(key, type=kind))).value,
+        (await done(client.changes({key: 0}, type=kind)))[key].value,
+    ]
+
+
+async def listings(topic):
+    return [
+        await done(topic.peek()),
+        sorted(found.message for found in await done(topic.search("id-"))),
+        [(await done(topic.find(message.id))).message for message in await done(topic.peek())],
+        sorted(await done(topic.schedules())),
+        await done(topic.consume(10)),
+    ]
+
+
+async def topic_with(client, name, kind, values):
+    topic = client.topic(name(), type=kind)
+    for number, value in enumerate(values):
+        await done(topic.publish(value, id=f"id-{number}"))
+        await done(topic.schedule(f"id-{number}", value, every=3600, paused=True))
+    return topic
+
+
+async def messages(client, name, kind, value):
+    return [message.data for (message,) in await listings(await topic_with(client, name, kind, [value]))]
+
+
+async def argument(client, name, kind, value):
+    def receive(given):
+        arrived.append(given)
+
+    arrived, receive.__annotations__ = [], {} if kind is None else {"given": kind}
+    await done(client.task(name())(for_client(client, receive)).enqueue(value))
+    await run_next_job(client)
+    return arrived
+
+
+async def result(client, name, kind, value):
+    job = await done(client.task(name(), keep=600)(returning(client, name, kind, value)).enqueue())
+    await run_next_job(client)
+    return [await done(job.result(wait=0))]
+
+
+async def step(client, name, kind, value):
+    def blocking():
+        arrived.append(current_job().step("only", compute))
+
+    async def awaiting():
+        arrived.append(await current_job().astep("only", compute))
+
+    arrived, compute = [], returning(client, name, kind, value)
+    await done(client.task(name())(awaiting if hasattr(client, "__aenter__") else blocking).enqueue())
+    await run_next_job(client)
+    return arrived
+
+
+@pytest.fixture(scope="module")
+def nodes(tmp_path_factory):
+    """With this many topics, the shared cluster would serve its listings to other tests from a cache."""
+    folder = tmp_path_factory.mktemp("types")
+    with redis_server(folder / "redis") as server, shared_cluster(folder, server.url) as running:
+        yield running
+
+
+@pytest.fixture
+def urls(nodes):
+    return [node.url for node in nodes]
+
+
+@pytest.fixture(params=["with-pydantic", "without-pydantic"])
+def kept(request, monkeypatch):
+    payload._decoder.cache_clear()
+    if request.param == "without-pydantic":
+        monkeypatch.delitem(sys.modules, "pydantic")
+    yield KEPT + (KEPT_WITH_PYDANTIC if "pydantic" in sys.modules else [])
+    payload._decoder.cache_clear()
+
+
+CHANGED_IN = {
+    cached: [*CHANGED_KEYS, *CHANGED, ("OnlyForTypeCheckers", Card(5))],
+    get_or_put: CHANGED_KEYS + CHANGED[:3],
+    **dict.fromkeys((argument, result, step), CHANGED_KEYS),
+    **dict.fromkeys((cache_reads, messages), ()),
+}
+"""The values that must cause a warning. In the last two places, the writer does not know the reader's type."""
+
+
+@pytest.mark.parametrize("place", CHANGED_IN)
+async def test_value_arrives_equal_or_with_one_warning(client, name, kept, place, caplog):
+    faults = []
+    for is_kept, cases in ((True, kept), (False, CHANGED_IN[place])):
+        for kind, value in cases:
+            caplog.clear()
+            try:
+                arrived = await place(client, name, kind, value)
+            except Exception as error:
+                faults.append(f"{kind}: {error!r:.100}")
+                continue
+            is_equal = {repr(copy) for copy in arrived} == {repr(value)}
+            is_right = is_equal and not caplog.messages
+            if not is_right and (is_kept or len(caplog.messages) != 1):
+                faults.append(f"{kind}: {arrived}, {len(caplog.messages)} warnings")
+    assert not faults, "\n".join(faults)
+
+
+@pytest.mark.parametrize(("kind", "unfit"), [(Card, "text"), (Card | Transfer, {})])
+async def test_value_that_does_not_fit_is_listed_and_only_its_data_raises(client, name, kind, unfit):
+    value = Card(5)
+    for bad, good in await listings(await topic_with(client, name, kind, [unfit, value])):
+        assert (good.data, "id-0" in repr(bad)) == (value, True)
+        with pytest.raises(ValueError, match=r"Expected|fits none|validation error"):
+            _ = bad.data
+    values = {name(): unfit, name(): value}
+    await done(client.put_many(values))
+    changed = await done(client.changes(dict.fromkeys(values, 0), type=kind))
+    bad_key, good_key = values
+    assert (changed[good_key].value, changed[bad_key].version > 0) == (value, True)
+    with pytest.raises(ValueError, match=bad_key):
+        await done(client.get_many(values, type=kind))
+
+
+@pytest.mark.parametrize(("zone", "text"), [(ZoneInfo("Europe/Berlin"), "Europe/Berlin"), (UTC, "UTC")])
+async def test_time_zone_may_be_an_object(client, name, zone, text):
+    topic = client.topic(name())
+    task = client.task(topic, cron="0 2 * * *", time_zone=zone)(returning(client, name, None, 1))
+    await done(topic.schedule("nightly", 1, cron="0 2 * * *", time_zone=zone, paused=True))
+    assert (await done(topic.schedules()))[0].time_zone == task._task.schedule["time_zone"] == text
