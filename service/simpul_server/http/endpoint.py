@@ -12,7 +12,7 @@ from simpul_server.api.operation import Operation, Services
 from simpul_server.api.read import Read
 from simpul_server.api.remote_caller import CallerGone, RemoteCaller
 from simpul_server.http.body import read_body
-from simpul_server.http.exchange import Exchange, Head
+from simpul_server.http.exchange import Exchange, Head, RequestHandler
 from simpul_server.http.http_caller import AsgiCaller
 from simpul_server.http.problem import Headers, HttpResponse, headers_of
 from simpul_server.settings.config import Config
@@ -32,6 +32,8 @@ class Endpoint:
         self._keyring: Keyring = services[Keyring]
         self._body_bytes_max: int = services[Config].body_bytes_max
         self._tasks: set[asyncio.Task[None]] = set()
+        self.with_query: RequestHandler = self
+        """Handles the requests that have a query."""
 
     async def handle(self, exchange: Exchange, caller: RemoteCaller, /) -> HttpResponse:
         """Raises CallerGone."""
@@ -63,7 +65,7 @@ class Endpoint:
     async def _serve(self, scope: Scope, caller: AsgiCaller, receive: Receive) -> None:
         REFUSED_FROM.set(self.operation.memory.refused_from)  # the task has the context of the middleware
         target, headers = b"%b?%b" % (scope["path"].encode(), scope["query_string"]), scope["headers"]
-        head = Head.of(self, target, headers, dict(headers))
+        head = Head.of(self.with_query if scope["query_string"] else self, target, headers, dict(headers))
         try:
             caller.exchange = Exchange(head, await read_body(receive, self._body_bytes_max))
             await self._respond(scope, caller.exchange, caller, caller.send)
@@ -72,7 +74,7 @@ class Endpoint:
                 await send_response(caller.send, CLIENT_CLOSED_REQUEST, None, b"")
 
     async def _respond(self, _: Scope, exchange: Exchange, caller: AsgiCaller, send: Send, /) -> None:
-        response = await self.handle(exchange, caller)
+        response = await (exchange.head.endpoint or self).handle(exchange, caller)
         caller.roll_back_unless_sent()
         await send_response(send, *response)
 

@@ -82,6 +82,8 @@ class Exchange:
     task: Any = None
     refusal: SimpulError | None = None
     """Why its key was not accepted. Then its body is not kept."""
+    warning: str | None = None
+    """What the response says about an ignored query."""
     on_disconnect: Callable[[Exception], None] | None = None
     """Set while the request waits."""
 

@@ -32,6 +32,13 @@ class FieldMisspelt(FieldUnknown):
 
     detail_template = "{field} is not a field of this request. Did you mean {nearest}?"
 
+    @property
+    def detail(self) -> str:
+        field = self.fields["nearest"]
+        if field == "timeout":
+            return f"{super().detail} It is in seconds."
+        return f"{super().detail} It is in milliseconds." if field.endswith("_ms") else super().detail
+
 
 class FieldHints:
     def __init__(self, *requests: type[msgspec.Struct]) -> None:
@@ -40,6 +47,13 @@ class FieldHints:
         """For the body ("") and each list of objects in it: the names of the fields, with the words that each takes."""
         for request in requests:
             self._add("", types.type_info(request))
+        self.names = sorted({name for fields in self._fields.values() for name in fields})
+        """The fields of the body and of the objects in it."""
+        self._by_meaning = _by_meaning(self.names)
+
+    def field_meant_by(self, name: str) -> str | None:
+        """The field with this name, or of which it is a synonym."""
+        return name if name in self.names else self._by_meaning.get(stem_of(name))
 
     def _add(self, place: str, kind: types.Type) -> None:
         for member in alternatives(kind):
@@ -69,7 +83,15 @@ def _choices(kind: types.Type) -> Iterator[str]:
             yield from map(str, member.values)
 
 
+def _by_meaning(known: list[str]) -> dict[str, str]:
+    """The fields by their stems and by the synonyms of those."""
+    by_stem = {stem_of(field): field for field in known}
+    by_synonym: dict[str, str] = {}
+    for words in _SYNONYMS:
+        if field := next((by_stem[word] for word in words if word in by_stem), None):
+            by_synonym |= dict.fromkeys(words, field)
+    return by_synonym | by_stem
+
+
 def _suggestion(name: str, known: list[str]) -> str | None:
-    stem, by_stem = stem_of(name), {stem_of(field): field for field in known}
-    alike = (stem, *(word for words in _SYNONYMS if stem in words for word in words))
-    return next((by_stem[word] for word in alike if word in by_stem), None) or nearest(name, known, likeness=0.65)
+    return _by_meaning(known).get(stem_of(name)) or nearest(name, known, likeness=0.65)

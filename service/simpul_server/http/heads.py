@@ -52,7 +52,8 @@ class Heads:
         if endpoint is None:
             url, refusal_of_target = self._target(url)
             path, _, query = url.partition(b"?")
-            endpoint = self._routes.find_direct(method, path)
+            direct = self._routes.find_direct(method, path)
+            endpoint = direct.with_query if query and direct else direct
             if endpoint is None:
                 scope = {"method": method.decode("ascii"), "http_version": parser.get_http_version()}
                 scope |= {"path": path.decode("ascii"), "raw_path": path, "query_string": query, "headers": headers}

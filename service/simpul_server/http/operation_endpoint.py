@@ -30,6 +30,7 @@ from simpul_server.http.endpoint import Endpoint
 from simpul_server.http.exchange import Exchange
 from simpul_server.http.field_hints import FieldHints
 from simpul_server.http.loose_bodies import LooseFields, decoders_of_whole_numbers, in_utf8
+from simpul_server.http.post_query import PostQuery, QueryRules, with_warning
 from simpul_server.http.problem import Headers, HttpResponse, headers_of, problem
 from simpul_server.http.text_count import TextCount
 from simpul_server.limits import INTEGER_MAX
@@ -103,6 +104,7 @@ class OperationEndpoint(Endpoint):
         self._checks = TypeChecks(declared.requests, declared.replies)
         takes_ttl = self.operation.takes_request_id and declared.package not in _KEEP_THE_USUAL_TIME
         self._request_id_ttl_ms_max: int = services[Config].outcome_keep_ms if takes_ttl else 0
+        self.with_query = _QueryHandler(self, self._checks, self._body_bytes_max)
 
     async def handle(self, exchange: Exchange, caller: RemoteCaller) -> HttpResponse:
         takes_gzip = exchange.head.takes_gzip  # a request that waits forgets its head
@@ -196,6 +198,43 @@ class OperationEndpoint(Endpoint):
                 refuse_encoded(headers)
             raise refusal from None
         await asyncio.sleep(0)
+
+
+class _QueryHandler:
+    """Handles the requests of an operation that have a query, so that the others do not pay for its check."""
+
+    def __init__(self, endpoint: OperationEndpoint, checks: TypeChecks, body_bytes_max: int) -> None:
+        self.operation = endpoint.operation
+        self._endpoint = endpoint
+        self._checks = checks
+        self._body_bytes_max = body_bytes_max
+
+    @cached_property
+    def _rules(self) -> QueryRules:
+        return QueryRules(self.operation.path, self._checks.hints)
+
+    async def handle(self, exchange: Exchange, caller: RemoteCaller) -> HttpResponse:
+        takes_gzip = exchange.head.takes_gzip
+        exchange.head = msgspec.structs.replace(exchange.head, takes_gzip=False)  # the warning is added first
+        status, headers, reply = await self._endpoint.handle(exchange, caller)
+        if exchange.warning:
+            reply = with_warning(reply, exchange.warning)
+        if headers is not None:
+            resized = dict(headers) | {b"content-length": b"%d" % len(reply)}
+            return status, list(resized.items()), reply
+        return await _long(reply, asks_gzip=takes_gzip and len(reply) >= GZIP_BYTES_MIN and self._checks.may_be_long)
+
+    async def decode(self, exchange: Exchange) -> Any:
+        if len(exchange.body) > self._body_bytes_max:
+            raise BodyTooLarge(limit_bytes=self._body_bytes_max)
+        query = PostQuery(self._rules, exchange.head.target, in_utf8(exchange.body))
+        await _pause_after(exchange.body)
+        try:
+            request = await self._endpoint.decode(exchange)
+            query.compare(request)
+        finally:
+            exchange.warning = query.warning
+        return request
 
 
 def _identify(headers: Headers, request: Any) -> None:

@@ -1,0 +1,98 @@
+"""Compares the query of a POST with its body. An operation takes its fields only from the body.
+
+Messages never have a value from the query, because gateways put credentials there.
+"""
+
+from typing import Any
+from urllib.parse import parse_qs
+
+import msgspec
+
+from simpul_server.error_registry import FieldInvalid
+from simpul_server.http.body import UNREADABLE, finder
+from simpul_server.http.field_hints import FieldHints
+
+REMOVAL_TARGETS = {
+    "/queue/purge": ("topic", "subscription", "state", "ids", "group"),
+    "/queue/cancel": ("topic", "subscription", "id"),
+    "/queue/delete": ("topic",),
+    "/queue/unschedule": ("topic", "name"),
+    "/queue/unsubscribe": ("topic", "subscription"),
+    "/cache/invalidate": ("key", "keys", "tag", "prefix"),
+    "/lock/force-release": ("resource", "owner"),
+    "/access/remove-tenant": ("tenant",),
+    "/access/revoke-key": ("key_id",),
+    "/cluster/remove-node": ("url",),
+}
+"""The fields that select what an operation removes. An ack or a release ends only what its caller holds."""
+_OTHER_NUMBER = {"key": "keys", "keys": "key"}
+
+
+class QueryRules:
+    """The rules of one operation."""
+
+    def __init__(self, path: str, hints: FieldHints) -> None:
+        self.targets = REMOVAL_TARGETS.get(path, ())
+        self.hints = hints
+        self.fields_in = finder(*hints.names)
+
+
+class PostQuery:
+    """The parameters of one request that name fields of its operation."""
+
+    def __init__(self, rules: QueryRules, target: bytes, body: bytes) -> None:
+        self._targets = rules.targets
+        self._parameters = parse_qs(target.partition(b"?")[2].decode(errors="replace"), keep_blank_values=True)
+        fields = {name: field for name in self._parameters if (field := rules.hints.field_meant_by(name))}
+        in_body = rules.fields_in(body) if fields else []
+        # Beside the field itself, a synonym such as `channel` probably means something else.
+        self._fields = {name: field for name, field in fields.items() if name == field or field not in in_body}
+        self._ignored = set(self._fields.values()).difference(in_body)
+
+    def compare(self, request: msgspec.Struct) -> None:
+        """Raises FieldInvalid if the request would remove something other than what the query names."""
+        for name, field in self._fields.items():
+            value, texts = _value_of(request, field), self._parameters[name]
+            if _agrees(texts, value):
+                continue
+            self._ignored.add(field)
+            # A synonym is refused only where a default, such as the topic `default`, would take its place.
+            if field in self._targets and any(texts) and (name == field or value is not None):
+                reason = "the query names another target than the body. A POST ignores its query: put it in the body"
+                raise FieldInvalid(field=field, reason=reason)
+
+    @property
+    def warning(self) -> str | None:
+        if not self._ignored:
+            return None
+        return f"The query of a POST is ignored. Put {', '.join(sorted(self._ignored))} in the JSON body."
+
+
+def _value_of(request: msgspec.Struct, field: str) -> Any:
+    values = (getattr(request, name, None) for name in (field, _OTHER_NUMBER.get(field, field)))
+    return next((value for value in values if value not in (None, msgspec.UNSET)), None)
+
+
+def _agrees(texts: list[str], value: Any) -> bool:
+    if isinstance(value, list):
+        named = {*texts, *",".join(texts).split(",")}
+        if all(isinstance(item, str | int) and str(item) in named for item in value):
+            return True
+    return all(_spells(text, value) for text in texts)
+
+
+def _spells(text: str, value: Any) -> bool:
+    if isinstance(value, str):
+        return text in (value, value.replace("+", " "))  # a plus sign that was not escaped
+    if isinstance(value, msgspec.Raw):
+        return bytes(value) in (text.encode(), msgspec.json.encode(text))
+    try:
+        return bool(msgspec.json.decode(text.lower() if isinstance(value, bool) else text) == value)
+    except UNREADABLE:
+        return False
+
+
+def with_warning(reply: bytes, warning: str) -> bytes:
+    """A JSON object with one more field. It is not decoded, so its payloads stay byte for byte."""
+    separator = b"" if reply == b"{}" else b","
+    return b'%b%b"warning":%b}' % (reply[:-1], separator, msgspec.json.encode(warning))

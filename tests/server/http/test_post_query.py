@@ -1,0 +1,73 @@
+"""A POST ignores its query, and says so. It removes nothing but what its query names."""
+
+import gzip
+import json
+from typing import Any
+
+import pytest
+
+from simpul_server.catalog import OPERATIONS
+from simpul_server.http.post_query import REMOVAL_TARGETS
+from tests.harness.support import NodeProcess, call
+
+
+@pytest.mark.parametrize("query", ["topic=mails", "queue=mails", "Topic=mails", "topic=default&topic=mails"])
+def test_purge_with_topic_in_query_leaves_default_topic(node: NodeProcess, key: str, query: str) -> None:
+    node.ok("/queue/publish", id=key, data=1)
+    refusal = node.post(f"/queue/purge?{query}", {"state": "ready"}).json
+    assert (refusal.get("code"), refusal.get("field")) == ("field_invalid", "topic")
+    assert node.ok("/queue/purge", ids=[key])["purged"] == 1
+
+
+def test_each_removal_refuses_another_target_in_its_query(node: NodeProcess) -> None:
+    examples = {operation.path: operation.examples[0].request for operation in OPERATIONS}
+    for path, fields in REMOVAL_TARGETS.items():
+        for field in fields:
+            response = node.post(f"{path}?{field}=s3cret", examples[path])
+            assert (response.status, response.json.get("field")) == (422, field), path
+            assert b"s3cret" not in response.body
+
+
+@pytest.mark.parametrize(
+    ("target", "body", "ignored"),
+    [
+        ("/cache/put?ttl_ms=987654", {"key": "query", "value": 1}, "ttl_ms"),
+        ("/cache/put/?ttl=987654&tags=a", {"key": "query", "value": 1}, "tags, ttl_ms"),
+        ("/cache/put?ttl_ms=987654", {"key": "query", "value": 1, "ttl_ms": None}, "ttl_ms"),
+        ("/cache/put?ttl_ms=987654", {"key": "query", "value": 1, "ttl_ms": 5000}, "ttl_ms"),
+        ("/cache/put?ttl_ms=5000&value=a", {"key": "query", "value": "a", "ttl_ms": 5000}, None),
+        ("/cache/put?_=1&trace=%ff&&=", {"key": "query", "value": 1}, None),
+        ("/cache/mput?ttl_ms=987654", {"items": [{"key": "query", "value": 1}]}, "ttl_ms"),
+        ("/cache/invalidate?key=query", {"keys": ["query"]}, "key"),
+        ("/cache/invalidate?name=app", {"tag": "query"}, "key"),
+        ("/queue/consume?max=987654", {"topic": "query", "wait_ms": 1}, "max"),
+        ("/queue/purge?topic=default&subscription=", {"ids": ["query"]}, "subscription, topic"),
+        ("/queue/purge?topic=%C3%B6+b&ids=a,b&channel=web", {"topic": "ö+b", "ids": ["b", "a"]}, None),
+    ],
+)
+def test_warning_names_only_ignored_fields(node: NodeProcess, target: str, body: Any, ignored: str | None) -> None:
+    expected = ignored and f"The query of a POST is ignored. Put {ignored} in the JSON body."
+    assert node.ok(target, **body).get("warning") == expected
+
+
+def test_worker_with_topic_only_in_query_keeps_working(node: NodeProcess) -> None:
+    node.ok("/queue/publish?topic=mails", data=1)
+    delivery = node.ok("/queue/consume?topic=mails")
+    assert node.ok("/queue/ack?topic=mails", id=delivery["id"])["ack"]
+
+
+def test_refusal_of_empty_body_warns_of_query_for_every_operation(node: NodeProcess) -> None:
+    for operation in OPERATIONS:
+        field = operation.request.__struct_fields__[0]
+        refusal = node.post(f"{operation.path}?{field}=1", b"").json
+        assert refusal["code"] == "body_not_json"
+        assert field in refusal["warning"]
+
+
+def test_compressed_response_has_warning_and_exact_payload(node: NodeProcess, key: str) -> None:
+    value = b'[1.50, "%b"]' % (b"a" * 20_000)
+    node.post("/cache/put", b'{"key":"%b","value":%b}' % (key.encode(), value))
+    url = f"{node.url}/cache/get?consistency=strong"
+    body = gzip.decompress(call(url, "POST", json.dumps({"key": key}).encode(), headers={"Accept-Encoding": "gzip"}).body)
+    assert value in body
+    assert "consistency" in json.loads(body)["warning"]
