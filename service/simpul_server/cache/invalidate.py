@@ -6,6 +6,7 @@ import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
 from simpul_server.api.memory_classes import ENDING
+from simpul_server.api.missing_choice import ChoiceMissing
 from simpul_server.api.names import Name, RequestId, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import STORED
@@ -92,7 +93,7 @@ async def invalidate(caches: CacheContext, request: InvalidateRequest) -> Invali
     """
     named = [name for name in ("key", "keys", "tag", "prefix") if getattr(request, name) not in (None, UNSET)]
     if not named:
-        raise FieldMissing(field="key" if request.all is UNSET else "prefix")
+        raise ChoiceMissing("key", "keys", "tag", "prefix") if request.all is UNSET else FieldMissing(field="prefix")
     if len(named) > 1:
         raise FieldInvalid(field=named[1], reason=f"cannot be combined with {named[0]}")
     for condition in ("if_version", "fill_token"):

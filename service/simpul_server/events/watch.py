@@ -9,6 +9,7 @@ import msgspec
 from msgspec import Meta
 
 from simpul_server.api.event_stream_limits import EventStreams
+from simpul_server.api.missing_choice import ChoiceMissing
 from simpul_server.api.read import EventStream, read
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import FieldInvalid, FieldMissing, NodeStopping, WatchersFull
@@ -45,7 +46,7 @@ async def watch(streams: EventStreams, locks: Watching, topics: WatchedTopics, r
     """Stream the events of locks or topics as they happen."""
     watched = (*request.lock, *request.lock_prefix, *request.topic)
     if not watched:
-        raise FieldMissing(field="lock")
+        raise ChoiceMissing("lock", "lock_prefix", "topic")
     for field in ("lock", "lock_prefix", "topic"):
         if "" in getattr(request, field):
             raise FieldInvalid(field=field, reason="is empty")

@@ -25,7 +25,7 @@ from simpul_server.http.event_stream import StreamEndpoint
 from simpul_server.http.http_caller import AsgiCaller
 from simpul_server.http.middleware import load_middleware
 from simpul_server.http.operation_endpoint import OperationEndpoint
-from simpul_server.http.paths import not_found
+from simpul_server.http.path_hints import not_found
 from simpul_server.http.problem import closing, problem
 from simpul_server.http.read_endpoint import ReadEndpoint
 from simpul_server.http.routes import Routes

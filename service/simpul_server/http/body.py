@@ -64,6 +64,20 @@ _JSON_WORDS = {
 GOT_A_FRACTION = f"got {_JSON_WORDS['float']}"
 """The end of the reason for which `decode` refuses a number with a point or an exponent."""
 _NAMED = re.compile(r"`([^`]*)`")
+_SHELL_QUOTING = re.compile(rb"""\s*(?:'\s*\{|\{\s*(?:\\|\w+\s*:))""")
+"""The start of an object that has kept its apostrophes or backslashes, or has lost its double quotes."""
+
+
+class BodyMisquoted(BodyNotJson):
+    """Like `body_not_json`, but for a body whose quotes a shell has probably changed."""
+
+    detail_template = (
+        f"{BodyNotJson.detail_template} Your shell may have changed its quotes, as cmd and PowerShell do with -d '...'."
+    )
+    action = (
+        "Save the JSON as body.json, with its names and strings in double quotes. "
+        "In cmd and PowerShell, send it with: curl.exe -X POST -T body.json URL"
+    )
 
 
 def decode(decoder: "msgspec.json.Decoder[Request]", body: bytes, payload_field: str) -> Request:
@@ -80,7 +94,8 @@ def refusal_of(error: Exception, body: bytes, payload_field: str) -> SimpulError
         return _field_error(str(error))
     if isinstance(error, RecursionError):
         return FieldInvalid(field=payload_field, reason="is nested too deeply")
-    return BodyNotJson(reason=_why_not_json(body, error))
+    refusal = BodyMisquoted if _SHELL_QUOTING.match(body, 0, _PATH_CHARS_MAX) else BodyNotJson
+    return refusal(reason=_why_not_json(body, error))
 
 
 def _field_error(text: str) -> SimpulError:

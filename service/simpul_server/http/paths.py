@@ -7,16 +7,12 @@ a URL needs.
 """
 
 import re
-from collections.abc import Iterable
-from difflib import get_close_matches
 from urllib.parse import unquote_to_bytes
 
-from simpul_server.error_registry import NotFound, PathEscaped, PathNotUnicode
+from simpul_server.error_registry import PathEscaped, PathNotUnicode
 
 _ESCAPE = re.compile(r"%(?:([0-9A-Fa-f]{2})|.{0,2})")
 _PLAIN = re.compile(r"[A-Za-z0-9._-]")
-_TYPO_CHARS_MAX = 80
-"""Longer paths are not compared with the known ones, because that takes too long."""
 
 
 def decode_name(raw: str) -> str:
@@ -35,14 +31,3 @@ def decode_name(raw: str) -> str:
         return unquote_to_bytes(raw).decode()
     except UnicodeDecodeError:
         raise PathNotUnicode from None
-
-
-class Misspelt(NotFound):
-    """Like `not_found`, but for a path that is similar to an existing one."""
-
-    detail_template = "There is no endpoint at {path}. The nearest endpoint is {nearest}."
-
-
-def not_found(path: str, endpoints: Iterable[str]) -> NotFound:
-    near = get_close_matches(path, endpoints, n=1) if len(path) <= _TYPO_CHARS_MAX else []
-    return Misspelt(path=path, nearest=near[0]) if near else NotFound(path=path)

@@ -6,11 +6,12 @@ import msgspec
 from msgspec import UNSET, UnsetType
 
 from simpul_server.api.memory_classes import ADMINISTRATION
+from simpul_server.api.missing_choice import ChoiceMissing
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
-from simpul_server.error_registry import FieldMissing, SubscriptionUnknown
+from simpul_server.error_registry import SubscriptionUnknown
 from simpul_server.queue.admin.settings import DEFAULT, Configured, TopicSettings, change
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT
@@ -43,5 +44,6 @@ async def pause(queues: QueueContext, request: PauseRequest) -> Configured:
         if isinstance(paused, bool):
             changes[name] = True if paused else DEFAULT
     if not changes:
-        raise FieldMissing(field="publish")
+        hint = "Set consume to true to stop deliveries, or publish to true to refuse new messages. false resumes them."
+        raise ChoiceMissing("publish", "consume", hint=hint)
     return await change(queues, request, changes)

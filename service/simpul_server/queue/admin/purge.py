@@ -6,11 +6,12 @@ import msgspec
 from msgspec import UNSET, UnsetType
 
 from simpul_server.api.memory_classes import ENDING
+from simpul_server.api.missing_choice import ChoiceMissing
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
-from simpul_server.error_registry import FieldInvalid, FieldMissing, SubscriptionUnknown
+from simpul_server.error_registry import FieldInvalid, SubscriptionUnknown
 from simpul_server.limits import QUEUE_MOVE_MAX
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.dead_letters.dead_groups import GroupName, ids_in_group
@@ -61,7 +62,7 @@ async def purge(queues: QueueContext, request: PurgeRequest) -> Purged:
         return await _purge_group(queues, request, request.group)
     if (request.state is None) == (request.ids is None):
         if request.state is None:
-            raise FieldMissing(field="state")
+            raise ChoiceMissing("state", "ids", "group")
         raise FieldInvalid(field="ids", reason="cannot be combined with state")
     if request.state == "finished":
         queues.require_job_support("finished")

@@ -9,6 +9,7 @@ from msgspec import UNSET, Meta, UnsetType
 from simpul.queue.cron import normalised
 
 from simpul_server.api.memory_classes import NEW_WORK
+from simpul_server.api.missing_choice import ChoiceMissing
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
@@ -16,7 +17,6 @@ from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import (
     FieldInvalid,
-    FieldMissing,
     PayloadTooLarge,
     SchedulesFull,
     StoreNearlyFull,
@@ -151,7 +151,7 @@ async def schedule(queues: QueueContext, request: ScheduleRequest) -> Scheduled:
 
 def _times(request: ScheduleRequest) -> Times:
     if request.cron is None and request.every_ms is None:
-        raise FieldMissing(field="cron")
+        raise ChoiceMissing("cron", "every_ms")
     if request.cron is not None and request.every_ms is not None:
         raise FieldInvalid(field="every_ms", reason="cannot be combined with cron")
     if request.ends_at_ms and request.ends_at_ms < request.starts_at_ms:
