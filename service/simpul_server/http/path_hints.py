@@ -33,7 +33,9 @@ SYNONYMS = {
     "/cache/increment": "counter incr incrby decrement decr",
     "/cache/wait": "watch",
     "/cache/rate-limit": "throttle",
+    "/cluster/settings": "configure config configuration options",
     "/cluster/remove-node": "decommission",
+    "/scripts/rollback": "downgrade revert",
     "/atomic": "transaction txn multi",
     "/queues": "topics",
 }
