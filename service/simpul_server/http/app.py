@@ -19,6 +19,7 @@ from simpul_server.api.remote_caller import CallerGone
 from simpul_server.api.traffic import Traffic
 from simpul_server.error_registry import MethodNotAllowed, QuotaExceeded
 from simpul_server.errors import SimpulError
+from simpul_server.http.api_document.server_url import DOCUMENT_PATH, DocumentEndpoint
 from simpul_server.http.connection_limits import Clients
 from simpul_server.http.endpoint import CLIENT_CLOSED_REQUEST, send_response
 from simpul_server.http.event_stream import StreamEndpoint
@@ -56,10 +57,7 @@ class Application(Starlette):
         turns = StepScheduler(LONG_REQUESTS_PER_ITERATION)
         self.endpoints = Routes(
             (endpoint(operation, services) for operation in operations),
-            (
-                (StreamEndpoint if issubclass(read.reply, EventStream) else ReadEndpoint)(read, services, turns)
-                for read in reads
-            ),
+            (_endpoint_of(read)(read, services, turns) for read in reads),
         )
         self.operation_paths = tuple(operation.path for operation in operations)
         self.read_paths = tuple(read.path for read in reads)
@@ -131,6 +129,12 @@ class OtherRequestLimiter:
                 return
             await self._turns.next()
         await self.app(scope, receive, send)
+
+
+def _endpoint_of(read: Read) -> type[ReadEndpoint]:
+    if read.path == DOCUMENT_PATH:
+        return DocumentEndpoint
+    return StreamEndpoint if issubclass(read.reply, EventStream) else ReadEndpoint
 
 
 async def _not_found(request: Request, _: Exception) -> Response:

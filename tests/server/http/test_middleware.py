@@ -81,6 +81,7 @@ def test_pipelined_requests_of_every_kind_pass_through_middleware(wire: Wire) ->
         (get("/health"), 200, "/health"),
         (get("/"), 200, "/"),
         (post("/cache/put", b"{"), 400, "/cache/put"),
+        (post("/queue/purge?topic=mails", {"state": "dead"}), 422, "/queue/purge"),
         (post("/cache%2Fput", value), 404, "none"),
         (post("/cluster/settings/", {}), 404, "none"),
         (get("/lock"), 404, "none"),
@@ -283,3 +284,7 @@ def test_invalid_middleware_setting_is_explained(
     with pytest.raises(ConfigError, match=f"SIMPUL_MIDDLEWARE.*{message}"):
         load_middleware(reference)
     caplog.clear()
+
+
+def test_ignored_query_gets_a_warning_behind_middleware(loop_node: LoopNode, topic: str) -> None:
+    assert "max" in loop_node.ok("/queue/consume?max=2", topic=topic, wait_ms=1)["warning"]

@@ -17,7 +17,7 @@ from schemathesis.specs.openapi.checks import (
 
 from simpul_server.catalog import OPERATIONS, READS, SECTIONS
 from simpul_server.http.api_document.openapi import document
-from tests.harness.support import ROOT, NodeProcess
+from tests.harness.support import ROOT, NodeProcess, call
 
 CHECKS = [not_a_server_error, status_code_conformance, content_type_conformance, response_schema_conformance]
 
@@ -39,7 +39,14 @@ def test_the_committed_document_is_the_one_made_from_routes_and_types(committed:
 
 
 def test_the_node_serves_the_committed_document(node: NodeProcess, committed: Any) -> None:
-    assert node.get("/openapi.json").json == committed
+    served = node.get("/openapi.json").json
+    assert [server["url"] for server in served["servers"]] == [node.url]
+    assert served | {"servers": committed["servers"]} == committed
+
+
+@pytest.mark.parametrize("headers", [{"Host": "localhost"}, {"X-Forwarded-Proto": "https"}])
+def test_server_url_is_relative_behind_a_proxy(node: NodeProcess, headers: dict[str, str]) -> None:
+    assert call(f"{node.url}/openapi.json", headers=headers).json["servers"][0]["url"] == "."
 
 
 def test_every_example_in_the_document_is_accepted_as_well_formed(node: NodeProcess) -> None:

@@ -24,10 +24,12 @@ from simpul_server.error_registry import (
 from simpul_server.errors import SimpulError
 from simpul_server.http.api_document import descriptions
 from simpul_server.http.api_document.openapi_schemas import REF, Schema, any_of, any_response_of, components
+from simpul_server.http.api_document.server_url import DOCUMENT_PATH, server_url
 from simpul_server.http.event_stream import CONTENT_TYPE as EVENT_STREAM
 from simpul_server.http.problem import problem
 from simpul_server.http.query import parameters_of
 from simpul_server.limits import BODY_BYTES_MAX
+from simpul_server.settings.config import Config
 
 
 def _errors(codes: str) -> tuple[type[SimpulError], ...]:
@@ -155,19 +157,24 @@ class ApiDocument:
     def __init__(self, sections: Sequence[Section]) -> None:
         self._sections = sections
         self._making = asyncio.Lock()
-        self._made: msgspec.Raw | None = None
+        self._made: dict[str, msgspec.Raw] | None = None
 
-    async def get(self) -> msgspec.Raw:
+    async def get(self) -> dict[str, msgspec.Raw]:
+        """The top-level fields, already encoded."""
         async with self._making:
             if self._made is None:
-                self._made = await asyncio.to_thread(lambda: msgspec.Raw(msgspec.json.encode(document(self._sections))))
+                self._made = await asyncio.to_thread(self._encode)
         return self._made
 
+    def _encode(self) -> dict[str, msgspec.Raw]:
+        return {name: msgspec.Raw(msgspec.json.encode(part)) for name, part in document(self._sections).items()}
 
-@read("/openapi.json", name="getApiDocument", needs=FOR_EVERYBODY, example={"openapi": "3.1.0"}, asks_redis=False)
-async def openapi(made: ApiDocument) -> msgspec.Raw:
+
+@read(DOCUMENT_PATH, name="getApiDocument", needs=FOR_EVERYBODY, example={"openapi": "3.1.0"}, asks_redis=False)
+async def openapi(made: ApiDocument, config: Config) -> msgspec.Raw:
     """This document."""
-    return await made.get()
+    server = {"url": server_url(config), "description": "The node that served this document."}
+    return msgspec.Raw(msgspec.json.encode({**await made.get(), "servers": [server]}))
 
 
 def document(sections: Sequence[Section]) -> dict[str, Any]:
