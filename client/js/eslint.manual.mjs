@@ -3,7 +3,7 @@
 import js from "@eslint/js";
 
 const browser =
-  "addEventListener clearTimeout console document fetch history innerWidth location scrollTo scrollY setTimeout URL URLSearchParams";
+  "AbortController addEventListener clearTimeout confirm console document fetch history innerWidth location scrollTo scrollY setTimeout URL URLSearchParams";
 const globals = Object.fromEntries(browser.split(" ").map((name) => [name, "readonly"]));
 
 export default [js.configs.recommended, { languageOptions: { globals } }];

@@ -297,7 +297,7 @@ def test_links_of_earlier_releases_lead_to_the_new_page_and_heading(page: Page) 
         expect(page).to_have_url(f"/docs/{new}")
         expect(page.locator(f"#{new.partition('#')[2]}")).to_be_in_viewport()
     response = page.request.get("/docs/how-to/workers.md", max_redirects=0)
-    assert (response.status, response.headers["location"]) == (301, "/docs/guide/queues.md#run-a-worker")
+    assert (response.status, response.headers["location"]) == (301, "../../docs/guide/queues.md#run-a-worker")
 
 
 def test_compressed_static_files_fit_the_size_limit() -> None:

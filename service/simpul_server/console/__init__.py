@@ -1,7 +1,7 @@
 """The console: a web page that can show and do everything that the API can. Every node serves its files.
 
-The files in `static` are served as they are, without a build. Everybody can load the page, but its requests need the
-user's key like all others.
+The files in `static` are served without a build. Everybody can load the page, but its requests need the user's key like
+all others. All URLs are relative, because a proxy may serve the node under a path: `{root}` in HTML is filled in.
 
 The documentation is served too, as text or as a web page, because an operator may have no other access to it in an
 emergency. Alerts and errors of earlier releases link to pages that have moved; `static/moved.json` says where to.
@@ -97,19 +97,26 @@ def _document_response(request: Request) -> Response:
     """
     name = request.path_params.get("name")
     if not name:
-        return RedirectResponse("/docs/index.md", 302, _HEADERS)
+        return RedirectResponse(f"{_relative_root(request)}docs/index.md", 302, _HEADERS)
     is_page = name.endswith(".md") or name not in documents()
     if is_page and "text/html" in request.headers.get("accept", ""):
         return _response(request, "docs.html", load_files()["docs.html"])
     if name in moved():
-        return RedirectResponse(f"/docs/{moved()[name]}", 301, _HEADERS)
+        return RedirectResponse(f"{_relative_root(request)}docs/{moved()[name]}", 301, _HEADERS)
     return _response(request, name, _document(name) if name in documents() else None)
+
+
+def _relative_root(request: Request) -> str:
+    depth: int = request.scope["path"].count("/") - 1
+    return "../" * depth or "./"
 
 
 def _response(request: Request, name: str, found: tuple[bytes, bytes] | None) -> Response:
     if found is None:
         return Response(status_code=404)
     headers = {**_HEADERS, "content-type": f"{_TYPES[name.rpartition('.')[2]]}; charset=utf-8"}
+    if name.endswith(".html"):
+        return Response(found[0].replace(b"{root}", _relative_root(request).encode()), headers=headers)
     if "gzip" in request.headers.get("accept-encoding", ""):
         return Response(found[1], headers={**headers, "content-encoding": "gzip"})
     return Response(found[0], headers=headers)

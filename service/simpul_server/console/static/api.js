@@ -1,5 +1,7 @@
 // Requests to this node with the key of its user.
 
+import { BASE } from "./base-url.js";
+
 const KEY = "simpul-key";
 const NUMBER_OR_TEXT = /"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g;
 // No user value starts with this prefix.
@@ -52,10 +54,10 @@ const UNREACHABLE = {
   action: "Open the console of another node, or check the log of this one.",
 };
 
-async function send(path, options, signal) {
+export async function send(path, options, signal) {
   const authorization = key.get() ? { authorization: `Bearer ${key.get()}` } : {};
   try {
-    return await fetch(path, { ...options, signal, cache: "no-store", headers: authorization });
+    return await fetch(BASE + path.slice(1), { ...options, signal, cache: "no-store", headers: authorization });
   } catch (error) {
     if (error.name === "AbortError") throw error;
     throw new Refusal(UNREACHABLE, 0);

@@ -1,6 +1,7 @@
 // The console: a client of the API, served by every node at its root.
 
 import { html, render, useEffect, useState } from "./vendor/htm-preact.js";
+import { BASE } from "./base-url.js";
 import { key } from "./api.js";
 import { Whole, live } from "./parts.js";
 import { Now } from "./now.js";
@@ -63,7 +64,7 @@ function Console() {
       <a class="brand" href="#/now">Simpul</a>
       <nav aria-label="Pages">
         ${PAGES.map(([id, label]) => html`<a href=${`#/${id}`} aria-current=${id === page ? "page" : undefined}>${label}</a>`)}
-        <a href="/docs/index.md">Manual</a>
+        <a href=${`${BASE}docs/index.md`}>Manual</a>
       </nav>
       <button aria-pressed=${isPaused} onClick=${pause}>${isPaused ? "Resume updates" : "Pause updates"}</button>
       <${KeyForm} />

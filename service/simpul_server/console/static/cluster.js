@@ -1,6 +1,7 @@
 // Nodes, generations, scripts, and who did what.
 
 import { html } from "./vendor/htm-preact.js";
+import { BASE } from "./base-url.js";
 import { get, post } from "./api.js";
 import { Action, Json, Name, Problem, Table, duration, moment, useLive } from "./parts.js";
 
@@ -13,7 +14,7 @@ export function UnfinishedUpgrade({ cluster }) {
   return html`<div class="notice" role="note">
     <strong>An upgrade is not finished.</strong> ${detail}
     <p>${withCommands}</p>
-    <p><a href=${`/${page}`}>How to finish it</a></p>
+    <p><a href=${BASE + page}>How to finish it</a></p>
   </div>`;
 }
 

@@ -1,6 +1,7 @@
 // What is wrong now, what is stuck, and how the last day went.
 
 import { html } from "./vendor/htm-preact.js";
+import { BASE } from "./base-url.js";
 import { get } from "./api.js";
 import { UnfinishedUpgrade } from "./cluster.js";
 import { Chart, Problem, moment, needsKey, plural, useLive } from "./parts.js";
@@ -18,7 +19,7 @@ const CHARTS = [
 /** `backlogs`: the topics that the list of stuck things has already. */
 function Faults({ cluster, backlogs }) {
   if (!cluster) return null;
-  const describe = ({ detail, action, page }) => html`${detail} <p>${action}</p><p><a href=${`/${page}`}>Troubleshooting</a></p>`;
+  const describe = ({ detail, action, page }) => html`${detail} <p>${action}</p><p><a href=${BASE + page}>Troubleshooting</a></p>`;
   const faults = [
     ...cluster.wrong.map((item) => html`<li><strong>${item.concerns.join(", ")}:</strong> ${describe(item)}</li>`),
     ...(cluster.data_losses ?? []).map((item) => html`<li><strong>${item.is_certain === false ? "Redis restarted" : "Data lost"}, ${moment(item.at_ms)}:</strong> ${describe(item)}</li>`),

@@ -1,6 +1,8 @@
 // Components and helpers that several pages share.
 
 import { html, useCallback, useEffect, useRef, useState } from "./vendor/htm-preact.js";
+import uPlot from "./vendor/uplot.js";
+import { BASE } from "./base-url.js";
 import { Exact, Refusal, stringify } from "./api.js";
 
 const EVERY_MS = 2000;
@@ -115,7 +117,7 @@ export function Problem({ error }) {
   return html`<div class="problem" role="alert">
     <strong>${error.title ?? "That cannot be read."}</strong> ${error.detail ?? error.message}
     ${error.action && html`<p>${error.action}</p>`}
-    ${error.code && html`<p><a href=${`/docs/reference/errors.md#${error.code}`}>What ${error.code} means</a></p>`}
+    ${error.code && html`<p><a href=${`${BASE}docs/reference/errors.md#${error.code}`}>What ${error.code} means</a></p>`}
   </div>`;
 }
 

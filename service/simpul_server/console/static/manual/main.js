@@ -10,6 +10,7 @@ import { startRouter } from "./router.js";
 import { startSearch } from "./search-dialog.js";
 import { markPage, pager, showSidebar } from "./sidebar.js";
 import { fitTables, labelCells } from "./tables.js";
+import { API_PAGE, addRequestPanels } from "./try-request.js";
 
 const main = document.querySelector("main");
 let pages = [];
@@ -34,6 +35,7 @@ async function prepare(name) {
 
 function show(name, content) {
   content.querySelectorAll("pre > code").forEach(decorateCode);
+  if (name === API_PAGE) addRequestPanels(content);
   for (const heading of content.querySelectorAll(HEADINGS)) {
     heading.append(element("a", { href: `#${heading.id}`, class: "permalink", "aria-hidden": true, tabindex: -1 }));
   }
@@ -45,6 +47,8 @@ function show(name, content) {
   fitTables();
 }
 
+// These links are relative to the first address, which the router changes.
+for (const link of document.querySelectorAll('header a, [rel="icon"]')) link.setAttribute("href", link.href);
 document.querySelector(".skip").addEventListener("click", () => main.focus());
 startSearch(listPages);
 startRouter({ prepare, show });

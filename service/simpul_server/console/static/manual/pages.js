@@ -1,9 +1,10 @@
 // Fetches a page's Markdown and turns it into elements with anchors and working links.
 
+import { BASE } from "../base-url.js";
 import { marked } from "../vendor/marked.js";
 import { element } from "./dom.js";
 
-export const ROOT = "/docs/";
+export const ROOT = `${BASE}docs/`;
 export const INDEX = "index.md";
 export const CHANGELOG = "CHANGELOG.md";
 export const HEADINGS = "h1, h2, h3, h4, h5, h6";
@@ -73,16 +74,16 @@ function addAnchors(content) {
 
 /** Links are written for the repository. Of its files, a node serves only docs/ and the changelog. */
 function resolveLink(link, page) {
-  const base = location.origin + (page === CHANGELOG ? "/" : ROOT) + page;
+  const base = location.origin + (page === CHANGELOG ? BASE : ROOT) + page;
   const written = link.getAttribute("href");
   if (/^\w+:/.test(written)) return;
   const url = new URL(written, base);
-  if (url.pathname === `/${CHANGELOG}`) url.pathname = ROOT + CHANGELOG;
+  if (url.pathname === BASE + CHANGELOG) url.pathname = ROOT + CHANGELOG;
   if (url.pathname.startsWith(ROOT)) {
     link.href = url.href;
     return;
   }
-  const path = url.pathname.slice(1);
+  const path = url.pathname.slice(BASE.length);
   const code = element("code", {}, path);
   if (path.endsWith(link.textContent)) link.replaceWith(code);
   else link.replaceWith(...link.childNodes, " (", code, " in the repository)");

@@ -1,10 +1,11 @@
 // Follows links between pages without a reload, which would discard the search index.
 
+import { BASE } from "../base-url.js";
 import { ROOT, cached, isPage, pageName } from "./pages.js";
 
 const SAVE_POSITION_AFTER_MS = 200;
 const loadMoved = cached(async () => {
-  const response = await fetch("/console/moved.json");
+  const response = await fetch(`${BASE}console/moved.json`);
   if (!response.ok) throw new Error(`status ${response.status}`);
   return Object.entries(await response.json());
 });

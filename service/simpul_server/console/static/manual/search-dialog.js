@@ -75,7 +75,9 @@ export function startSearch(listPages) {
   document.querySelector(".open-search").addEventListener("click", open);
   addEventListener("keydown", (event) => {
     const isShortcut =
-      event.ctrlKey || event.metaKey ? event.key === "k" : event.key === "/" && !event.target.matches("input");
+      event.ctrlKey || event.metaKey
+        ? event.key === "k"
+        : event.key === "/" && !event.target.matches("input, textarea");
     if (!isShortcut) return;
     event.preventDefault();
     open();
