@@ -39,7 +39,7 @@ class Primary(BlockingRedis):
         self.incarnation: Incarnation | None = Incarnation(
             f"run of {name}", f"data of {name}", "", "master", "9", False
         )
-        self.connects = 1
+        self.connects = self.connection_number = 1
         self.offers = None
         self.is_admitted, self.may_evict, self.barrier = True, False, None
         self.refusal = StoreUnavailable(address=name, reason="connection refused")

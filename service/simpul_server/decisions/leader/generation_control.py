@@ -240,7 +240,7 @@ class GenerationControl:
                 )
 
     def _mark(self, link: Link, incarnation: Incarnation) -> str:
-        return f"{incarnation} {link.connects} {self._fence()} {len(self._primaries.partitions_of(link))}"
+        return f"{incarnation} {link.connection_number} {self._fence()} {len(self._primaries.partitions_of(link))}"
 
     def _fence(self) -> str:
         return f"{self._machine.state.generation}.{self._machine.state.script_set}"

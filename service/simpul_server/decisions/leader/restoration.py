@@ -29,7 +29,7 @@ from simpul_server.decisions.recovery.known_holds import KnownHolds, Page
 from simpul_server.decisions.recovery.leases import DRIFT_FACTOR, KnownHold
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.decisions.replicated.rules import forced_releases
-from simpul_server.error_registry import FenceMissing, NotCommitted
+from simpul_server.error_registry import FenceMissing, NotCommitted, StoreUnavailable
 from simpul_server.keys import COUNTER_BITS, Keys, Partition
 from simpul_server.raft.messages import NodeId
 from simpul_server.runtime.clock import steady_s
@@ -271,10 +271,12 @@ class Restoration:
         await self._run(INSTALL, partition, fence, lost_ms=-1, **same)
 
     async def _run(self, script: str, partition: Partition, fence: str, /, **arguments: Any) -> Reply:
-        """Raises FenceMissing if Redis is no longer as it was checked. The next pass checks it again."""
-        if self._control.is_fenced(partition):
-            link = self._primaries.table[partition.number]
-            reply = await self._scripts.run(link, script, partition, fence, **arguments)
-            if reply.is_ok:
-                return reply
-        raise FenceMissing(partition=partition.number)
+        """Raises StoreUnavailable if the connection has changed since its check, and FenceMissing if the data has. The
+        next pass checks it again."""
+        link = self._primaries.table[partition.number]
+        if not self._control.is_fenced(partition):
+            raise StoreUnavailable(address=link.address, reason="the connection changed while holds were restored")
+        reply = await self._scripts.run(link, script, partition, fence, **arguments)
+        if not reply.is_ok:
+            raise FenceMissing(partition=partition.number)
+        return reply

@@ -104,6 +104,9 @@ class Link(background.Daemon, work="redis link"):
         self.may_evict = False
         self._last_admitted: Incarnation | None = None
         self.connects = 0
+        """How many connections were admitted."""
+        self.connection_number = 0
+        """Identifies the connection of `execute`. It does not change when that connection is admitted."""
         self.barrier: Barrier | None = None
         """What responses wait for; None while they need not wait."""
         self._barrier: Barrier | None = None
@@ -280,6 +283,7 @@ class Link(background.Daemon, work="redis link"):
                 timeout_s=settings.timeout_s,
             )
             self._attached, self.incarnation = multiplexer, found
+            self.connection_number += 1
             await self._wait_for_admission(lost)
             self._mark_up(multiplexer, found)
             cause = await self._until_lost(lost, found, server)

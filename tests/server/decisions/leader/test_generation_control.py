@@ -130,7 +130,7 @@ async def test_a_new_redis_gets_the_first_generation_and_is_then_left_alone(lead
     calls.clear()
     assert await leader.settle() == "done"
     assert calls == []
-    leader.redis.links[0].connects += 1
+    leader.redis.links[0].connection_number += 1
     assert await leader.settle() == "done"
     assert (calls, leader.generation) == ([CHECK] * PARTITIONS, 1)
     calls.clear()
