@@ -153,11 +153,14 @@ class TimedNode(HttpNode):
     def reaches_redis_again(self) -> None:
         self._cluster.network.mend(self.node.name, self._cluster.redis.machine.name)
 
-    def route_redis_to(self, server: RedisServer | None) -> None:
-        """Route this node's connections to Redis to `server`. With None, they are reset at once."""
+    def route_redis_to(self, server: RedisServer | None, *, beside: "TimedNode | None" = None) -> None:
+        """Route this node's connections to Redis to `server`. With None, they are reset at once.
+
+        New connections of the node `beside` go there too, and those of all others to the cluster's Redis.
+        """
         cluster = self._cluster
         listener = server or _ResettingListener(cluster.redis)
-        cluster.route_redis(SharedAddress(cluster.redis, listener, [self.name]))
+        cluster.route_redis(SharedAddress(cluster.redis, listener, [self.name, (beside or self).name]))
         cluster.network.break_connections(self.name, cluster.redis.machine.name)
 
     def cut_from_other_nodes(self) -> None:

@@ -9,7 +9,8 @@ from simpul_server.api.scope import Need
 from simpul_server.cluster.data_losses import DataLoss, recent_losses
 from simpul_server.cluster.early_warnings import EarlyWarning, EarlyWarnings
 from simpul_server.cluster.faults import ClusterFault, faults_of
-from simpul_server.cluster.nodes import ClusterNode, installations_of, nodes_of
+from simpul_server.cluster.nodes import ClusterNode, installations_of, nodes_of, reports_of
+from simpul_server.cluster.unaccepted_redis import unaccepted_redis_faults
 from simpul_server.cluster.upgrade import UnfinishedUpgrade, unfinished_upgrade
 from simpul_server.decisions.authority import Authority
 from simpul_server.decisions.replicated.commands import CLUSTER_SETTINGS
@@ -135,11 +136,13 @@ async def inspect(
     found = await node_health.check(primaries, authority)
     servers = await inspection.redis(primaries, machine, member.config.durability)
     predicted = await early_warnings.current(is_store_usable=found.store is None)
-    nodes = await nodes_of(authority)
+    reports = await reports_of(authority)
+    nodes = nodes_of(authority, reports)
+    elsewhere = unaccepted_redis_faults(member, reports) if found.store is None else []
     installations = installations_of(nodes, machine.setting("owner_silent_ms"))
     state = machine.state
     return ClusterState(
-        wrong=faults_of(authority, found, nodes),
+        wrong=[*faults_of(authority, found, nodes), *elsewhere],
         data_losses=recent_losses(state),
         cluster_id=state.cluster_id,
         leader=member.members.url_of(runner.soft_state.leader) if runner.soft_state.leader else None,

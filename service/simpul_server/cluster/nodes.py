@@ -4,6 +4,7 @@ import msgspec
 
 from simpul_server.cluster.upgrade import Installation
 from simpul_server.decisions.authority import Authority
+from simpul_server.decisions.leader.leader_requests import NodeView
 from simpul_server.error_registry import NotCommitted
 from simpul_server.raft.members import url_in
 
@@ -33,12 +34,15 @@ class ClusterNode(msgspec.Struct):
     """By script set: empty if all Redis primaries of the node have the scripts, else why not."""
 
 
-async def nodes_of(authority: Authority) -> dict[str, ClusterNode]:
-    state = authority.member.machine.state
+async def reports_of(authority: Authority) -> dict[str, NodeView]:
     try:
-        reports = await authority.leader.nodes()
+        return await authority.leader.nodes()
     except NotCommitted:
-        reports = {}  # no leader: shown as never contacted
+        return {}  # no leader: shown as never contacted
+
+
+def nodes_of(authority: Authority, reports: dict[str, NodeView]) -> dict[str, ClusterNode]:
+    state = authority.member.machine.state
     nodes = {}
     for url, member in authority.member.by_url().items():
         node = state.nodes.get(member)

@@ -12,6 +12,7 @@ from collections.abc import Collection
 from contextlib import suppress
 
 from simpul_server.decisions.decide import Decisions
+from simpul_server.decisions.leader.disagreement import Disagreement
 from simpul_server.decisions.leader.generation_control import Disputed, Foreign, GenerationControl
 from simpul_server.decisions.leader.in_sync import InSyncControl
 from simpul_server.decisions.leader.membership import Membership
@@ -43,6 +44,7 @@ CONFIRM_S = 1.0
 """Seconds that a response waits for a majority to confirm this node's leadership."""
 PATIENCE_S = CONFIRM_S / 2
 """If heartbeats are further apart than this, a response does not wait for the next regular one."""
+_AWAITING_REPORTS = "the leader waits for the other nodes to report which Redis they reach"
 _RETRY_S = 0.05
 """The pause after a failed pass, in seconds. It grows up to PASS_EVERY_S while Redis refuses the generation."""
 _RETRY_GROWTH = 1.2
@@ -85,6 +87,8 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         self._in_sync = in_sync
         self._suspensions = suspensions
         self._without_redis_since: float | None = None
+        self._disagreement = Disagreement(runner.core.id, node_statuses, steady_s)
+        self._warned_of: set[NodeId] = set()
         self._due = asyncio.Event()
         self._is_passing = False
         self._passed = asyncio.Event()
@@ -103,6 +107,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
     async def _handle_report(self, report: Report) -> Answer:
         self._must_lead()
         has_changed = self.node_statuses.record(report, self._machine.state)
+        self._disagreement.record(report)
         self._generation_control.tokens.learn(report.tokens)
         if report.is_troubled:
             self._generation_control.check_all_again()
@@ -166,6 +171,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
             self._term = self._runner.soft_state.term
             self.refusal, self._partial_refusals = None, ()
             self.node_statuses.take_over()
+            self._disagreement.reset()
             self._generation_control.take_over()
             self._restoration.take_over(self._is_in_term)
             with suppress(NotCommitted):
@@ -209,6 +215,9 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         if not self._machine.state.cluster_id:
             return True
         foreign, trouble, refusal, partial_refusals = "", "", None, self._partial_refusals
+        await self._follow_other_nodes()
+        if not self._is_in_term():
+            return True
         try:
             await self.rollout.settle()
             refusal = await self._fence()
@@ -222,7 +231,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         except Foreign as error:
             foreign, trouble = error.cluster_id, str(error)
         except Disputed as error:
-            trouble = str(error)
+            trouble = str(error) if self._disagreement.is_dispute_confirmed else _AWAITING_REPORTS
             await self._step_down_without_redis(is_outvoted=True)
         except SimpulError as error:
             trouble = error.detail
@@ -243,6 +252,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
             return self.refusal  # no new information
         try:
             await control.settle(self._restoration.hold_ms, self._outvotes)
+            self._disagreement.end_dispute()
             await self._restoration.settle()
             if not control.has_working_primary():
                 control.failures.raise_first()
@@ -269,13 +279,36 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         if has_ended:
             log.info("Redis accepts the generation again")
             self._logged_trouble = ""
-        if trouble and trouble != self._logged_trouble:
+        if trouble not in ("", _AWAITING_REPORTS, self._logged_trouble):
             log.warning("Redis does not match the cluster state: %s", trouble)
             self._logged_trouble = trouble
 
     def _outvotes(self, run_id: str, seen: Collection[str]) -> tuple[str, ...]:
         state = self._machine.state
-        return tuple(state.nodes[node].name for node in self.node_statuses.outvotes(run_id, seen, state))
+        objectors = self.node_statuses.outvotes(run_id, seen, state)
+        if objectors:
+            self._disagreement.note_objections(objectors)
+        return tuple(state.nodes[node].name for node in objectors)
+
+    async def _follow_other_nodes(self) -> None:
+        """Transfers leadership if most nodes have followed a failover and this one has not, because only a leader can
+        accept the new primary. Any other Redis may be a mistake in their settings, and causes only a warning."""
+        state = self._machine.state
+        voters = [node for node in self._disagreement.at_new_primary(state) if node in self._runner.members.voters]
+        if voters:
+            self._disagreement.reset()  # so that a failed transfer is not repeated at once
+            handed = await self._runner.hand_over(HAND_OVER_S, voters[0])
+            outcome = "handed over" if handed else "kept"
+            log.warning("Most nodes reach a new Redis primary, and this node does not; leadership %s", outcome)
+            return
+        elsewhere = self._disagreement.at_unaccepted_redis(state)
+        if elsewhere - self._warned_of:
+            log.warning(
+                "Nodes at a Redis that the cluster has not accepted: %s. Unless they are cut off with an old primary, "
+                "check REDIS_URL there",
+                ", ".join(sorted(state.nodes[node].name for node in elsewhere)),
+            )
+        self._warned_of = elsewhere
 
     async def _step_down_without_redis(self, *, is_outvoted: bool) -> None:
         """Transfers leadership to a node that reaches Redis if this leader cannot, or reaches a different Redis than
@@ -285,6 +318,8 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
             return
         now = steady_s()
         self._without_redis_since = self._without_redis_since or now
+        if is_outvoted and not self._disagreement.is_dispute_confirmed:
+            return
         better = self.node_statuses.reaches_redis(self._machine.state, blessed=is_outvoted)
         if better is not None and now - self._without_redis_since > WITHOUT_REDIS_S:
             self._without_redis_since = None

@@ -11,7 +11,7 @@ from simpul_server.decisions.decide import Decisions
 from simpul_server.decisions.node.delegation import Delegation
 from simpul_server.decisions.node.fence import Fence
 from simpul_server.decisions.node.leader_connection import LeaderConnection
-from simpul_server.decisions.node.reports import DEADLINE_S, PATH, Answer, Report, encoder, response_decoder
+from simpul_server.decisions.node.reports import DEADLINE_S, PATH, Answer, Lineage, Report, encoder, response_decoder
 from simpul_server.decisions.recovery.earlier_leases import EarlierLeases
 from simpul_server.decisions.recovery.leases import Leases
 from simpul_server.decisions.replicated import commands
@@ -170,4 +170,13 @@ class Reporter(background.Daemon, work="reports to the leader"):
             run_ids=tuple(link.incarnation.run_id for link in self._primaries.links if link.incarnation is not None),
             log_version=commands.VERSION,
             in_sync_index=self._machine.state.in_sync_index,
+            lineages=self._lineages(),
         )
+
+    def _lineages(self) -> dict[str, Lineage]:
+        lineages = {}
+        for link in self._primaries.links:
+            if link.incarnation is not None and link.offers is not None:
+                current_id = link.offers.info.get("master_replid", "")
+                lineages[link.incarnation.run_id] = Lineage(current_id, link.incarnation.earlier_replication_id)
+        return lineages

@@ -17,6 +17,14 @@ DEADLINE_S = 3.0
 RESPONSE_BYTES_MAX = 64 << 10
 
 
+class Lineage(msgspec.Struct, array_like=True, frozen=True):
+    """The replication ids of a Redis process."""
+
+    current_id: str = ""
+    earlier_id: str = ""
+    """The id of the primary that it followed before it was promoted."""
+
+
 class Report(msgspec.Struct, array_like=True, frozen=True):
     """The state of one node."""
 
@@ -42,6 +50,8 @@ class Report(msgspec.Struct, array_like=True, frozen=True):
     """The highest version of commands that it can apply: see simpul_server/decisions/replicated/commands.py."""
     in_sync_index: int = 0
     """The decision on the in-sync replicas that its responses wait for."""
+    lineages: dict[str, Lineage] = {}
+    """By run id. Nodes up to 0.8.0 send none."""
 
 
 class Refusal(msgspec.Struct, array_like=True, frozen=True):

@@ -43,6 +43,11 @@ class Incarnation(NamedTuple):
         return f"{self.version} {self.role} {self.run_id[:8]}/{self.replication_id[:8]}"
 
 
+def describes(description: str, run_id: str) -> bool:
+    """Whether the text of an Incarnation, as nodes report it, is about this process."""
+    return f" {run_id[:8]}/" in description
+
+
 def is_still(known: Incarnation, info: bytes) -> bool:
     """Whether a later reply of INFO shows the same identity."""
     now = parse(info)

@@ -238,7 +238,7 @@ class TestTrouble:
         [
             (Refused(READ_ONLY), (READ_ONLY.detail, "", READ_ONLY.code)),
             (Foreign("other"), ("Redis holds the data of the cluster other", "other", "")),
-            (Disputed("another Redis"), ("another Redis", "", "")),
+            (Disputed("another Redis"), (reconciler._AWAITING_REPORTS, "", "")),
             (AWAY, (AWAY.detail, "", "")),
         ],
         ids=["refused", "foreign", "disputed", "away"],
@@ -437,7 +437,11 @@ class TestLeaderWithoutRedis:
         await asyncio.sleep(3)
         assert lead.member.runner.leads(), "nor do the others reach the one that was accepted"
         self.sees(lead, better, "run")
+        await asyncio.sleep(2)
+        assert lead.member.runner.leads(), "that report may be older than a restart of Redis"
+        self.sees(lead, better, "run")
         await until(lambda: not lead.member.runner.leads(), 1.5)
+        await until(lambda: lead.reconciler.trouble == "another Redis")
         assert lead.redis.objections == (better.removeprefix("http://"),)
 
 
