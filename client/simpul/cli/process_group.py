@@ -16,6 +16,8 @@ from collections.abc import Callable, Mapping, Sequence
 from types import FrameType
 
 from simpul.cli import command_processes, terminal
+from simpul.cli.background_processes import BackgroundDetector
+from simpul.cli.command_processes import Process
 from simpul.cli.lock_exits import report
 from simpul.cli.lock_holding import OWNER_VARIABLE
 
@@ -29,6 +31,8 @@ _BROADCAST_WAIT_S = 0.2
 """How long a SIGTERM is held back, to learn whether its sender has sent it to the command, too."""
 _BROADCAST_VALID_S = 5.0
 _REPORT_AFTER_S = 0.2
+_DETACH_WAIT_S = 2.0
+"""How long a process that was just forked may take to run `nohup`."""
 _PR_SET_CHILD_SUBREAPER = 36
 
 
@@ -50,6 +54,7 @@ class ProcessGroup:
         self._received_signals: set[int] = set()
         self._broadcast_at = -math.inf
         self._signalled_groups: set[int] = set()
+        self._background = BackgroundDetector()
         if OWNER_VARIABLE in os.environ:
             _adopt_orphans()
         # Blocks signals until they can be forwarded to the command.
@@ -112,6 +117,8 @@ class ProcessGroup:
         self._process.returncode = code = self._wait_for_command()
         if self._terminal:
             self._terminal.stop_watching()
+        if not self._was_stopped(code) and code - 128 in (*FORWARDED, signal.SIGKILL):
+            self._wait_for_foreground_processes(code)
         # A wrapper script that a signal has ended leaves its service running.
         if self._was_stopped(code):
             self._wait_for_remaining_processes()
@@ -127,6 +134,30 @@ class ProcessGroup:
         # A terminal signals only the process group that it was lent to.
         return self._was_lent_terminal and code - 128 in _TERMINAL_SIGNALS
 
+    def _wait_for_foreground_processes(self, code: int) -> None:
+        """The exit code may be that of an inner wrapper, whose service still runs. Returns early at a stop signal."""
+        decide_at = time.monotonic() + _DETACH_WAIT_S
+        awaited_ids: set[int] = set()
+        for processes in self.processes.poll():
+            _reap_children()
+            foreground = self._foreground(processes, awaited_ids)
+            # A process that forks and exits during a scan hides its child from that scan.
+            foreground = foreground or self._foreground(self.processes.running(), awaited_ids)
+            if not foreground or self.stop_signal:
+                return
+            if not awaited_ids and time.monotonic() >= decide_at:
+                # A service may ignore signals later, while it shuts down.
+                awaited_ids = {process.id for process in foreground}
+                report(
+                    f"the command exited with {code}, so {signal.Signals(code - 128).name} may have ended a script "
+                    f"whose work still runs. The lock is held until these processes have ended: {_names(foreground)}. "
+                    "Start a process with setsid if it should outlive the lock"
+                )
+
+    def _foreground(self, processes: list[Process], awaited_ids: set[int]) -> list[Process]:
+        ids = awaited_ids | self._background.foreground_ids(process.id for process in processes)
+        return [process for process in processes if process.id in ids]
+
     def _wait_for_remaining_processes(self) -> None:
         report_at = time.monotonic() + _REPORT_AFTER_S
         for processes in self.processes.poll():
@@ -140,7 +171,7 @@ class ProcessGroup:
                 command_processes.signal_groups(orphaned, signal.SIGCONT)
             if time.monotonic() >= report_at:
                 report_at = math.inf
-                names = ", ".join(f"{process.id} ({process.name})" for process in processes)
+                names = _names(processes)
                 report(f"the command was stopped. The lock is held until these processes have ended: {names}")
 
     def _wait_for_command(self) -> int:
@@ -164,6 +195,10 @@ class ProcessGroup:
                 # `top` reacts to the terminal's signals with SIGSTOP, which would block the terminal for good.
                 elif os.WSTOPSIG(status) != signal.SIGSTOP or (tty and tty.belongs_to(self.id)):
                     command_processes.signal_groups([self.id], signal.SIGCONT)
+
+
+def _names(processes: list[Process]) -> str:
+    return ", ".join(f"{process.id} ({process.name})" for process in processes)
 
 
 def _reap_children() -> None:

@@ -171,11 +171,47 @@ def test_background_process_outlives_the_lock(sp, name, script, number, code):
         os.kill(service, signal.SIGUSR2)
 
 
-@pytest.mark.parametrize("code", [129, 137, 143])
-def test_own_exit_code_above_128_releases_the_lock_beside_a_background_service(sp, name, code):
-    lock = name()
-    with running("lock", lock, "--", "sh", "-c", f"nohup ./service & exit {code}") as process:
+def caller(setup):
+    """Starts the program after a shell command, whichever signals the test run ignores."""
+    return "env", "--default-signal", "sh", "-c", f'{setup}; exec "$0" "$@" < /dev/null', PROGRAM
+
+
+@pytest.mark.parametrize(
+    ("setup", "inner", "number"),
+    [
+        ("true", "./service", signal.SIGTERM),
+        ("true", "./service < /dev/null", signal.SIGKILL),
+        ("true", "bash/service", signal.SIGTERM),
+        ("trap '' HUP INT QUIT", "./service", signal.SIGTERM),
+    ],
+)
+def test_lock_is_held_until_the_service_of_a_killed_inner_wrapper_has_ended(sp, name, setup, inner, number):
+    lock, in_bash = name(), Path("bash/service")
+    in_bash.parent.mkdir()
+    in_bash.write_text("#!/bin/bash\nmkfifo idle; echo $$; echo $PPID; read -t 600 <> idle\n")
+    in_bash.chmod(0o755)
+    with running("lock", lock, "--", "sh", "-c", f"sh -c '{inner}; true'; exit $?", program=caller(setup)) as process:
+        service, wrapper = pids(process, 2)
+        os.kill(wrapper, number)
+        assert_held_until_service_ends(sp.lock(lock), process, service)
+        assert process.returncode == 128 + number
+
+
+@pytest.mark.parametrize(
+    ("setup", "start", "code"),
+    [
+        ("true", "nohup ./service < service", 143),
+        ("true", "./service", 143),
+        ("true", "cd . && ./service", 129),
+        ("true", "nohup timeout 600 ./service", 137),
+        ("trap '' INT QUIT", "./service", 143),
+    ],
+)
+def test_own_exit_code_above_128_releases_the_lock_beside_a_background_service(sp, name, setup, start, code):
+    lock, script = name(), f"{start} & until [ -e started ]; do sleep 0.01; done; exit {code}"
+    with running("lock", lock, "--", "bash", "-c", script, program=caller(setup)) as process:
         service, _ = pids(process, 2)
+        Path("started").touch()
         try:
             wait_until(lambda: process.poll() or "is held until" in read_now(process.stderr), "the end of the script")
             assert (process.poll(), runs(service), sp.lock(lock).locked()) == (code, True, False)
