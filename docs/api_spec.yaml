@@ -3715,6 +3715,7 @@ paths:
                       key_rate: null
                       per_ms: 1000
                       keep_finished_ms: 0
+                      saga_wait: null
                       paused_in: false
                       paused_out: true
         '400':
@@ -3947,7 +3948,7 @@ paths:
         topic can be in both topics during the move, or after an interrupted move. This holds while Redis keeps its data.
 
 
-        Needs the scope `queue:publish` for `topic`.'
+        Needs the scope `queue:publish` for `topic`, `queue:consume` for `publisher_topic` with `publisher_id`.'
       requestBody:
         required: true
         content:
@@ -4764,6 +4765,7 @@ paths:
                       key_rate: null
                       per_ms: 1000
                       keep_finished_ms: 0
+                      saga_wait: null
                       paused_in: false
                       paused_out: false
         '400':
@@ -5916,6 +5918,7 @@ paths:
                       key_rate: null
                       per_ms: 1000
                       keep_finished_ms: 0
+                      saga_wait: null
                       paused_in: false
                       paused_out: false
                     subscription: null
@@ -14146,6 +14149,19 @@ components:
           maxLength: 512
           minLength: 1
           description: Makes it safe to repeat the request. A repeat with the same id gets the result of the first request.
+        publisher_topic:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Topic of the job `publisher_id`.
+        publisher_id:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'Id of the cleanup or child job that publishes. Give it after `topic_full`: an ancestor in `topic`
+            that waits for the cleanup then lends its place.'
       additionalProperties: false
     PurgeRequest:
       type: object
@@ -14585,6 +14601,13 @@ components:
           format: int64
           description: Milliseconds for which a message is kept after its end, with its result, unless it names a time of
             its own. A change applies to messages that end afterwards.
+        saga_wait:
+          anyOf:
+          - $ref: '#/components/schemas/SagaWait'
+          - type: 'null'
+          description: 'Whether a parent in this topic waits for the cleanups of a failed child, and its own cleanups wait
+            for its cancelled children. `always`: unless a deadlock is proven. `never`: they do not wait. Without it, they
+            wait unless a deadlock is suspected. A change also applies to jobs that are waiting.'
         request_id:
           pattern: ^[^\x00-\x1f\x7f-\x9f]+$
           type: string
@@ -16040,6 +16063,12 @@ components:
       - drop_oldest
       - reject
       description: What happens to a publish when the topic has reached `max_length`.
+    SagaWait:
+      type: string
+      enum:
+      - always
+      - never
+      description: Whether the jobs of a topic wait for the cleanups and cancelled jobs below them.
     SuspensionKind:
       type: string
       enum:
@@ -17530,6 +17559,13 @@ components:
           type: integer
           format: int64
           description: The message's own `keep_finished_ms`, if it was published with one.
+        saga_wait:
+          anyOf:
+          - $ref: '#/components/schemas/SagaWait'
+          - type: 'null'
+          description: 'Whether a parent in this topic waits for the cleanups of a failed child, and its own cleanups wait
+            for its cancelled children. `always`: unless a deadlock is proven. `never`: they do not wait. Without it, they
+            wait unless a deadlock is suspected. A change also applies to jobs that are waiting.'
         paused_in:
           type: boolean
           description: Whether publishing is paused.
@@ -17555,6 +17591,7 @@ components:
       - key_rate
       - per_ms
       - keep_finished_ms
+      - saga_wait
       - paused_in
       - paused_out
     PeekedPage:

@@ -57,6 +57,7 @@ TOPIC_DEFAULTS = {
     "key_rate": None,
     "per_ms": 1000,
     "keep_finished_ms": 0,
+    "saga_wait": None,
     "paused_in": False,
     "paused_out": False,
 }
@@ -884,6 +885,7 @@ class TopicSettings(Struct, kw_only=True):
     key_rate: int | None = None
     per_ms: int | None = None
     keep_finished_ms: int | None = None
+    saga_wait: str | None = None
     paused_in: bool | None = None
     paused_out: bool | None = None
 
@@ -947,6 +949,8 @@ class PublishRequest(Request):
     max_delay_ms: int | None = None
     messages: list[OutgoingMessage] | None = None
     request_id: str | None = None
+    publisher_topic: str | None = None
+    publisher_id: str | None = None
 
 
 class Published(Struct, kw_only=True):
@@ -1107,6 +1111,7 @@ class SettingsRequest(Request):
     per_ms: int | None = None
     per: float | None = None
     keep_finished_ms: int | None = None
+    saga_wait: str | None = None
     request_id: str | None = None
 
 

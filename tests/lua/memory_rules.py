@@ -41,6 +41,8 @@ ESSENTIAL = {
     *("queue.check_parent", "queue.collect_children", "queue.release_children", "queue.schedule_check"),
     "queue.advance_wind_down",
     "queue.check_cleanup_wait",
+    "queue.check_child_wait",
+    "queue.stop_awaiting_child",
     "queue.stop_awaiting_cleanup",
     "queue.stop_children",
 }

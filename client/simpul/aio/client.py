@@ -261,9 +261,7 @@ class AsyncSimpul(AsyncCacheClient):
         target, call = self._topic_of(topic), call_by_name(task, args, kwargs)
         if run_hooks:
             return await enqueue(target, call, checked(options), None)
-        message = outgoing(target.name, call, **options)
-        await self._send_settings(target)
-        published = await self._publisher(target.name).publish(message)
+        published = await target._publish(outgoing(target.name, call, **options))
         return AsyncJob(target, published.id, None, is_duplicate=published.duplicate)
 
     def headers_for(self, topic: str, headers: Mapping[str, str] | None = None) -> dict[str, str]:

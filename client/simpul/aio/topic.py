@@ -9,14 +9,14 @@ from typing import IO, Any, Generic, Unpack, overload
 
 from simpul.aio.atomic import AsyncAtomic
 from simpul.aio.base_client import AsyncBaseClient
-from simpul.api_types import CONSUME_WAIT_S_MAX, Delivery
+from simpul.api_types import CONSUME_WAIT_S_MAX, Delivery, OutgoingMessage
 from simpul.common.argument_names import explains_arguments
 from simpul.common.function_checks import require_async, require_handler
 from simpul.common.owner import task_owner
 from simpul.common.payload import Data, encode
 from simpul.common.require_list import require_list, require_values
 from simpul.common.seconds import Seconds, seconds_to_wait, to_seconds
-from simpul.errors import AlreadyAcked
+from simpul.errors import AlreadyAcked, TopicFull
 from simpul.queue import schedules, settling, topic_admin, topic_status, transfer
 from simpul.queue.failure import Failure
 from simpul.queue.message import Delivered, cancelled, fetching
@@ -31,6 +31,7 @@ from simpul.queue.topic_settings import TopicSettings, read_topic
 from simpul.queue.topic_status import TopicStatus
 from simpul.queue.transfer import Exported, Imported
 from simpul.tasks import jobs
+from simpul.worker.family_job import current_family_job
 from simpul.worker.registration import RegisteredWorker, options_of, register
 
 
@@ -146,9 +147,19 @@ class AsyncTopic(Generic[Data]):
         `keep` overrides the topic's setting of that name: for so many seconds after its end, `find` has the message and
         its result, and its `id` stays in use.
         """
-        message = outgoing(self.name, data, self._client._hooks, id=id, **options)
+        return await self._publish(outgoing(self.name, data, self._client._hooks, id=id, **options))
+
+    async def _publish(self, message: OutgoingMessage) -> Published:
         await self._client._send_settings(self)
-        return await self._client._publisher(self.name).publish(message)
+        try:
+            return await self._client._publisher(self.name).publish(message)
+        except TopicFull as error:
+            job = current_family_job()
+            if job is None or error.is_repeat:
+                raise
+        # Only a request that is not shared with other callers can borrow an ancestor's place.
+        (published,) = await self._client._run(publish_all(self.name, [message], job))
+        return published
 
     @takes_publish_options
     async def publish_many(
@@ -170,7 +181,7 @@ class AsyncTopic(Generic[Data]):
             for value, name in zip(values, names, strict=True)
         ]
         await self._client._send_settings(self)
-        return await self._client._run(publish_all(self.name, messages))
+        return await self._client._run(publish_all(self.name, messages, current_family_job()))
 
     @overload
     def worker(self, function: Handler[Data], /) -> Handler[Data]: ...

@@ -256,9 +256,7 @@ class Simpul(CacheClient):
         target, call = self._topic_of(topic), call_by_name(task, args, kwargs)
         if run_hooks:
             return enqueue(target, call, checked(options), None)
-        message = outgoing(target.name, call, **options)
-        self._send_settings(target)
-        published = self._publisher(target.name).publish(message)
+        published = target._publish(outgoing(target.name, call, **options))
         return Job(target, published.id, None, is_duplicate=published.duplicate)
 
     def headers_for(self, topic: str, headers: Mapping[str, str] | None = None) -> dict[str, str]:

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import datetime, tzinfo
 from typing import IO, Any, Generic, Unpack, overload
 
-from simpul.api_types import CONSUME_WAIT_S_MAX, Delivery
+from simpul.api_types import CONSUME_WAIT_S_MAX, Delivery, OutgoingMessage
 from simpul.blocking.atomic import Atomic
 from simpul.blocking.base_client import BaseClient
 from simpul.common.argument_names import explains_arguments
@@ -17,7 +17,7 @@ from simpul.common.owner import thread_owner
 from simpul.common.payload import Data, encode
 from simpul.common.require_list import require_list, require_values
 from simpul.common.seconds import Seconds, seconds_to_wait, to_seconds
-from simpul.errors import AlreadyAcked
+from simpul.errors import AlreadyAcked, TopicFull
 from simpul.queue import schedules, settling, topic_admin, topic_status, transfer
 from simpul.queue.failure import Failure
 from simpul.queue.message import Delivered, cancelled, fetching
@@ -32,6 +32,7 @@ from simpul.queue.topic_settings import TopicSettings, read_topic
 from simpul.queue.topic_status import TopicStatus
 from simpul.queue.transfer import Exported, Imported
 from simpul.tasks import jobs
+from simpul.worker.family_job import current_family_job
 from simpul.worker.registration import RegisteredWorker, options_of, register
 
 
@@ -147,9 +148,19 @@ class Topic(Generic[Data]):
         `keep` overrides the topic's setting of that name: for so many seconds after its end, `find` has the message and
         its result, and its `id` stays in use.
         """
-        message = outgoing(self.name, data, self._client._hooks, id=id, **options)
+        return self._publish(outgoing(self.name, data, self._client._hooks, id=id, **options))
+
+    def _publish(self, message: OutgoingMessage) -> Published:
         self._client._send_settings(self)
-        return self._client._publisher(self.name).publish(message)
+        try:
+            return self._client._publisher(self.name).publish(message)
+        except TopicFull as error:
+            job = current_family_job()
+            if job is None or error.is_repeat:
+                raise
+        # Only a request that is not shared with other callers can borrow an ancestor's place.
+        (published,) = self._client._run(publish_all(self.name, [message], job))
+        return published
 
     @takes_publish_options
     def publish_many(
@@ -171,7 +182,7 @@ class Topic(Generic[Data]):
             for value, name in zip(values, names, strict=True)
         ]
         self._client._send_settings(self)
-        return self._client._run(publish_all(self.name, messages))
+        return self._client._run(publish_all(self.name, messages, current_family_job()))
 
     @overload
     def worker(self, function: Handler[Data], /) -> Handler[Data]: ...

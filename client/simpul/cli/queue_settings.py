@@ -32,6 +32,8 @@ def settings(topic: str, changes: tuple[str, ...], subscription: str | None, url
     if requested:
         source.configure(**requested)
     found = source.status()
+    if requested.get("saga_wait") and "saga_wait" not in found.settings:
+        raise click.ClickException("saga_wait is not set: upgrade all nodes to 0.9.0 or later, and repeat this command")
     warn_if_wrong_topic(topic, found)
     if as_json:
         echo(compact(found.settings))
@@ -52,7 +54,7 @@ def _change(text: str) -> tuple[str, Any]:
         raise click.UsageError(f"{given} is not a setting{meant_by(given, FIELDS)}. These are: {', '.join(FIELDS)}")
     if not has_value:
         raise click.UsageError(f"write {given}=VALUE, or {given}= for its default")
-    if not value or name in ("overflow", "dead_letter_topic"):
+    if not value or name in ("overflow", "dead_letter_topic", "saga_wait"):
         return name, value or None
     try:
         if FIELDS[name].endswith("_ms"):

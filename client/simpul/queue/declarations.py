@@ -136,7 +136,7 @@ class Declarations:
         """
         fields = topic_settings.as_sent(settings)
         yield from self.send(source)
-        yield topic_settings.change(source.name, source.subscription, fields)
+        yield from topic_settings.apply(source.name, source.subscription, fields)
         yield from self._keep_settings((source.name, source.subscription), fields)
 
     def _keep_settings(self, queue: _Queue, fields: Mapping[str, Any]) -> Flow[None]:

@@ -6,6 +6,7 @@ import logging
 import re
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
 from typing import Any, Generic, NamedTuple, Protocol, TypeVar
 
 import msgspec
@@ -13,8 +14,8 @@ import msgspec
 from simpul import api_types
 from simpul.api_types import BODY_BYTES_MAX, PUBLISH_BATCH_MAX, OutgoingMessage, PublishedBatch, PublishRequest
 from simpul.error import SimpulError
-from simpul.errors import BatchTooLarge, BodyTooLarge
-from simpul.transport.call import Call, Flow, call
+from simpul.errors import BatchTooLarge, BodyTooLarge, FieldUnknown, ScopeMissing, TopicFull
+from simpul.transport.call import Call, Flow, Reply, call
 from simpul.transport.request_id import new_request_id
 
 _BATCH_BYTES_MAX = BODY_BYTES_MAX // 4
@@ -35,6 +36,13 @@ class Published(NamedTuple):
     """Whether there was already a message with this `id`. Then this one was not stored."""
     dead: bool = False
     """Whether the existing message is a dead letter. It is not delivered unless you `redrive` it."""
+
+
+class FamilyJob(NamedTuple):
+    """A running cleanup or child job, for which an ancestor may be waiting."""
+
+    topic: str
+    id: str
 
 
 class Publishing(Protocol):
@@ -94,13 +102,15 @@ class Batcher(Generic[Waiting]):
         self._waiting.extendleft(reversed(later))
         return batch
 
-    def call(self, batch: list[Waiting], *, is_in_step: bool | None = None) -> Call:
+    def call(self, batch: list[Waiting], *, is_in_step: bool | None = None, job: FamilyJob | None = None) -> Call:
         """The request for a batch. A sender that does not run in the context of the callers passes `is_in_step`."""
         fields: dict[str, Any]
         if len(batch) == 1:  # nodes have a faster path for this form
             fields = msgspec.structs.asdict(batch[0].message)
         else:
             fields = {"messages": [item.message for item in batch]}
+        if job is not None:
+            fields |= {"publisher_topic": job.topic, "publisher_id": job.id}
         request = call(PublishRequest(topic=self._topic, request_id=new_request_id(), **fields))
         return request if is_in_step is None else msgspec.structs.replace(request, is_in_step=is_in_step)
 
@@ -201,7 +211,19 @@ def in_requests(messages: Iterable[OutgoingMessage]) -> Iterator[list[OutgoingMe
         yield [item.message for item in batch]
 
 
-def publish_all(topic: str, messages: Iterable[OutgoingMessage]) -> Flow[list[Published]]:
+def _send(batcher: Batcher[_Collected], batch: list[_Collected], job: FamilyJob | None) -> Flow[Reply]:
+    """If the topic is full, an ancestor that waits for `job` may lend its place."""
+    try:
+        return (yield batcher.call(batch))
+    except TopicFull as error:
+        if job is None or error.is_repeat:
+            raise
+        with suppress(FieldUnknown, ScopeMissing):  # an older node, or the API key of another client
+            return (yield batcher.call(batch, job=job))
+        raise
+
+
+def publish_all(topic: str, messages: Iterable[OutgoingMessage], job: FamilyJob | None = None) -> Flow[list[Published]]:
     """Publishes messages with as few requests as possible. Raises the first refusal; later messages are then not
     published.
     """
@@ -211,7 +233,7 @@ def publish_all(topic: str, messages: Iterable[OutgoingMessage]) -> Flow[list[Pu
         batcher.add(item)
     while batch := batcher.next():
         try:
-            reply = yield batcher.call(batch)
+            reply = yield from _send(batcher, batch, job)
         except SimpulError as error:
             if not isinstance(error, BatchTooLarge) and not _is_body_too_large(error):
                 _name_field_as_in_batch(error)

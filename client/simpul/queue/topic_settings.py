@@ -13,7 +13,7 @@ from simpul.api_types import TOPIC_DEFAULTS, SettingsRequest
 from simpul.common.argument_names import ARGUMENTS_OF, meant_by
 from simpul.common.payload import to_json
 from simpul.common.seconds import to_ms
-from simpul.errors import TopicInUse
+from simpul.errors import FieldUnknown, TopicInUse
 from simpul.transport.call import Call, Flow, read
 from simpul.transport.error_messages import in_client_name
 from simpul.transport.request_id import new_request_id
@@ -66,6 +66,9 @@ class TopicSettings(TypedDict, total=False):
     """The time to which `rate` and `key_rate` apply. The default is 1."""
     keep: _Time | None
     """For how long after its end a message is kept, with its result. By default it is not kept."""
+    saga_wait: Literal["always", "never"] | None
+    """Whether a parent in this topic waits for the cleanups of a failed child, and its own cleanups wait for its
+    cancelled children. By default they wait unless the cluster suspects a deadlock."""
 
 
 FIELDS = {
@@ -110,6 +113,26 @@ def change(name: str, subscription: str | None, fields: Mapping[str, Any]) -> Ca
     return Call("/queue/settings", to_json(body))
 
 
+def apply(name: str, subscription: str | None, fields: Mapping[str, Any]) -> Flow[Mapping[str, Any] | None]:
+    """Change settings that a program declares. Returns all settings, or None if the node knows none of these."""
+    try:
+        reply = yield change(name, subscription, fields)
+    except FieldUnknown as error:
+        if error.fields.get("field") != "saga_wait":
+            raise
+        _log.warning(
+            "saga_wait of %s was not set, because it needs nodes of release 0.9.0 or later. Set it again, or restart "
+            "this program, after their upgrade.",
+            name,
+        )
+        others = {field: value for field, value in fields.items() if field != "saga_wait"}
+        if not others:
+            return None
+        reply = yield change(name, subscription, others)
+    settings: Mapping[str, Any] = msgspec.json.decode(reply.body)["settings"]
+    return settings
+
+
 def _log_change(topic: str, before: Mapping[str, Any], after: Mapping[str, Any]) -> None:
     """Logs that this program has changed settings that somebody had chosen before, perhaps another program."""
     old, new, defaults = from_response(before), from_response(after), from_response(TOPIC_DEFAULTS)
@@ -138,9 +161,9 @@ def reconcile(name: str, subscription: str | None, fields: Mapping[str, Any]) ->
     differing = {field: value for field, value in fields.items() if before.get(field) != value}
     if differing:
         try:
-            reply = yield change(name, subscription, differing)
-            if topic.get("exists", True):
-                _log_change(name, before, msgspec.json.decode(reply.body)["settings"])
+            after = yield from apply(name, subscription, differing)
+            if after is not None and topic.get("exists", True):
+                _log_change(name, before, after)
         except TopicInUse as error:
             # For example, a max_length may be lower than the number of existing messages. Publishing and consuming
             # must continue anyway.
@@ -156,9 +179,9 @@ def restore(name: str, subscription: str | None, fields: Mapping[str, Any]) -> F
         for field, value in fields.items()
         if value != present.get(field) and present.get(field) in (None, TOPIC_DEFAULTS.get(field), inherited.get(field))
     }
-    if absent:
-        yield change(name, subscription, absent)
-    return bool(absent)
+    if not absent:
+        return False
+    return (yield from apply(name, subscription, absent)) is not None
 
 
 def _settings_of(name: str, subscription: str | None) -> Flow[Mapping[str, Any]]:

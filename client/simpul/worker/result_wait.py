@@ -7,12 +7,13 @@ from simpul.api_types import FindRequest
 from simpul.common.clock import steady_s
 from simpul.common.seconds import seconds_to_wait
 from simpul.error import JobPending, SimpulError
-from simpul.queue.message import Attempt, Source
+from simpul.queue.message import Source
 from simpul.queue.topic_admin import found
 from simpul.steps.running_job import current_run
 from simpul.tasks import jobs
 from simpul.tasks.worker_check import WorkerCheck
 from simpul.transport.call import Flow, call
+from simpul.worker.family_job import current_family_job
 
 NO_SLOT = (
     "waits for the result of a job that cannot start here, because all slots of the worker wait for such results. Call "
@@ -29,7 +30,7 @@ def wait_for_result(source: Source, job_id: str, wait: float | None, kind: Any) 
         return (yield from jobs.result(source, job_id, wait, kind, check))
     attempt, ends_at = run.attempt, steady_s() + seconds_to_wait(wait)
     key = attempt.message.key if attempt.message.topic == source.name else None
-    yield from _report_waiter(attempt, source, job_id)
+    yield from _report_waiter(source, job_id)
     try:
         while (left_s := ends_at - steady_s()) > _UNSTARTED_S:
             try:
@@ -39,7 +40,7 @@ def wait_for_result(source: Source, job_id: str, wait: float | None, kind: Any) 
             attempt.report_wait(source.name if state == "ready" else None)
             yield from check.after_poll(state)
             if state == "waiting":
-                yield from _report_waiter(attempt, source, job_id)
+                yield from _report_waiter(source, job_id)
             if key is not None and state == "waiting":
                 if found((yield from jobs.finding(source, job_id, 0)), None).message.key == key:
                     attempt.warn_once(_SAME_KEY, job_id, key)
@@ -49,10 +50,10 @@ def wait_for_result(source: Source, job_id: str, wait: float | None, kind: Any) 
         attempt.report_wait(None)
 
 
-def _report_waiter(attempt: Attempt, source: Source, job_id: str) -> Flow[None]:
+def _report_waiter(source: Source, job_id: str) -> Flow[None]:
     """Lets the node end a deadlock: a parent may hold the awaited job's ordering key while it waits for a cleanup."""
-    waiter = attempt.message
-    if "cleanup-of" not in waiter.headers and "parent-id" not in waiter.headers:
+    waiter = current_family_job()
+    if waiter is None:
         return
     request = FindRequest(
         id=job_id, topic=source.name, subscription=source.subscription, waiter_topic=waiter.topic, waiter_id=waiter.id

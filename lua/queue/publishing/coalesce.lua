@@ -6,13 +6,14 @@
 --   batch: id, delay_ms and data of each message, packed, as in queue.publish
 --   options: as in queue.publish; a message that coalesces also has its group and max_delay_ms, 0 = it postpones nothing
 --   reserves?: as in queue.publish
+--   lender?: as in queue.publish
 -- Replies:
 --   OK messages[id:text stored]: for each message the id under which it is stored; stored = 2 when it has replaced the content
 --     of that message, else as in queue.publish
 -- Complexity: O(n log m) with n messages, at most 1000, and m messages of the topic
 --- @use lib/idempotency, queue/lib/delivery/waiting_consumers, queue/lib/publishing/coalescing, queue/lib/publishing/fan_out
---- @use queue/lib/publishing/options, queue/lib/storage/due, queue/lib/storage/message, queue/lib/storage/queue
---- @use queue/lib/storage/read_budget, queue/lib/storage/record
+--- @use queue/lib/publishing/lent_places, queue/lib/publishing/options, queue/lib/storage/due, queue/lib/storage/message
+--- @use queue/lib/storage/queue, queue/lib/storage/read_budget, queue/lib/storage/record
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
@@ -22,6 +23,9 @@ if queue.config.subscriptions then
   return refuse_subscribed(queue.config)
 end
 queue.reserves = ARGV.reserves == "1"
+if ARGV.lender ~= "" then
+  allow_borrowing(queue, ARGV.lender)
+end
 local messages, lists = cmsgpack.unpack(ARGV.batch), cmsgpack.unpack(ARGV.options)
 local refusal, results = publish_coalescing(queue, messages, lists)
 if refusal then

@@ -12,10 +12,12 @@
 --   is_fresh?: 1 = the subscriptions were read after the publish began, so later ones need not get it and removed ones are left
 --     out; empty = they must be the current ones
 --   reserves?: as in queue.publish
+--   lender?: as in queue.publish
 -- Replies:
 --   OK stored[]: for each message 1; 0 when it was stored for no subscription; -1 when it is a dead letter of a subscription
 -- Complexity: O(n s log m) with n messages, s subscriptions, and m messages of one; n s is at most 16000, and 2000 if s > 16
---- @use lib/clock, lib/idempotency, queue/lib/publishing/fan_out, queue/lib/publishing/options, queue/lib/storage/message
+--- @use lib/clock, lib/idempotency, queue/lib/publishing/fan_out, queue/lib/publishing/lent_places, queue/lib/publishing/options
+--- @use queue/lib/storage/message
 local early_reply = find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
   return early_reply
@@ -32,6 +34,11 @@ if not is_current then
 end
 local messages = ARGV.batch ~= "" and cmsgpack.unpack(ARGV.batch) or { ARGV.id, ARGV.delay_ms, ARGV.data }
 local count, present = #messages / 3, {}
+if ARGV.lender ~= "" then
+  for _, queue in ipairs(queues) do
+    allow_borrowing(queue, ARGV.lender)
+  end
+end
 local refusal, excess = admit_to_all(queues, config, count, function(number)
   return messages[3 * number - 2]
 end, present, true)

@@ -8,7 +8,8 @@
 --   claimed_until: the time of its check, from claim_checks
 --   progress: packed, as in the wind-down
 -- Replies:
---   OK waiter?:text: if the wind-down has ended, the parent whose own should be checked now
+--   OK waiter?:text is_overdue?: if the wind-down has ended, the parent whose own should be checked now; 1 the first time that it
+--     awaits a job after a minute
 -- Complexity: O(s log m) with s steps that have children, at most 1000, and m messages of the topic
 -- Retry: always safe
 --- @use lib/memory, queue/lib/delivery/waiting_consumers, queue/lib/jobs/batches, queue/lib/jobs/chain, queue/lib/jobs/wind_down
@@ -58,8 +59,10 @@ local function end_wind_down()
 end
 
 if progress.settled < total then
+  local is_overdue = progress.awaited and not wind_down.is_reported and now_ms - wind_down.since_ms >= saga_wait_warning_ms
+  wind_down.is_reported = wind_down.is_reported or is_overdue or nil
   check_again()
-  return { OK }
+  return { OK, "", is_overdue and 1 or 0 }
 end
 end_wind_down()
 return { OK, wind_down.waiter }

@@ -11,8 +11,8 @@
 --   value: of its entry (see queue/lib/steps/journal_entry)
 --   nested?: 1 = the step runs inside another step
 -- Replies:
---   OK entry:bytes key:text is_cancelled in_saga?: the step as it is stored, which may be of another kind; the job's
---     ordering key; 1 if its cancellation was requested; 1 if it is in a saga
+--   OK entry:bytes key:text is_cancelled in_saga? never_waits?: the step as it is stored, which may be of another kind; the job's
+--     ordering key; 1 if its cancellation was requested; 1 if it is in a saga; 1 if the saga_wait of its queue is never
 -- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
 -- Retry: always safe
 --- @use lib/memory, queue/lib/delivery/receipt, queue/lib/steps/child_checks, queue/lib/steps/children
@@ -57,4 +57,4 @@ if key ~= "" and next(job.children) then
 elseif key ~= "" then
   forget_key_holder(queue, id, key)
 end
-return { OK, entry, key, job.is_cancelled and 1 or 0, is_in_saga(job) and 1 or 0 }
+return { OK, entry, key, job.is_cancelled and 1 or 0, is_in_saga(job) and 1 or 0, queue.config.saga_wait == "never" and 1 or 0 }

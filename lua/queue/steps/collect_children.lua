@@ -9,13 +9,14 @@
 --   published: how many children the parent knows to be published
 --   count: of all children
 --   offset: the number of children before this page
+--   never_waits?: 1 = the parent's saga_wait is never, so a child need not settle
 -- Replies:
 --   OK published outcomes[state:text result:bytes reason:bytes error:bytes]: how many children have been published; state:
 --     unfinished, vanished, or how the child has ended
 -- Complexity: O(n) with n children, at most 200, within the read budget
 -- Retry: always safe
---- @use lib/memory, limits, queue/lib/jobs/batches, queue/lib/jobs/chain, queue/lib/steps/children, queue/lib/storage/job_record
---- @use queue/lib/storage/queue, queue/lib/storage/read_budget, queue/lib/storage/record
+--- @use lib/memory, limits, queue/lib/jobs/batches, queue/lib/jobs/chain, queue/lib/jobs/wind_down, queue/lib/steps/children
+--- @use queue/lib/storage/job_record, queue/lib/storage/queue, queue/lib/storage/read_budget, queue/lib/storage/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -31,7 +32,7 @@ local function adopt_if_uncounted(id, state, job)
 end
 
 local function keep_pending(id)
-  if defer_count(queue, id, { batch = stem, [opened_at] = batch[opened_at] }, 0) then
+  if defer_count(queue, id, { batch = stem, [opened_at] = batch[opened_at] }, 0, saga_wait_check_ms) then
     batch.pending = batch.pending + 1
   end
 end
@@ -67,8 +68,12 @@ local function collect_page()
     adopt_if_uncounted(id, state, job)
     local may_be_unsettled = state ~= "unfinished" and (state ~= "done" or is_in_saga(job))
     if may_be_unsettled and is_unsettled(messages, id) then
-      keep_pending(id)
-      state = "unfinished"
+      if ARGV.never_waits == "1" then
+        keep_unawaited_child(queue, id, job)
+      else
+        keep_pending(id)
+        state = "unfinished"
+      end
     end
     for _, value in ipairs(outcome_of(id, state)) do
       reply[#reply + 1] = value

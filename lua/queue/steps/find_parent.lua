@@ -4,7 +4,8 @@
 -- ARGV:
 --   id: of the child or cleanup
 -- Replies:
---   OK is_cleanup queue?:text id?:text: 1 if the message is a cleanup; the queue and id of the parent, if there is one
+--   OK is_cleanup queue?:text id?:text is_awaited?: 1 if the message is a cleanup; the queue and id of the parent, if there is one;
+--     1 if the message is a cleanup that the parent awaits
 -- Complexity: O(1)
 -- Retry: read-only
 --- @use queue/lib/steps/child_checks, queue/lib/steps/children, queue/lib/storage/job_record, queue/lib/storage/record
@@ -16,4 +17,4 @@ if not parent then
   return { OK, is_cleanup }
 end
 local parent_queue, parent_id = parse_parent(parent)
-return { OK, is_cleanup, parent_queue, parent_id }
+return { OK, is_cleanup, parent_queue, parent_id, job.is_awaited and 1 or 0 }

@@ -14,13 +14,14 @@
 --   options?: as in queue.publish
 --   reserves?: as in queue.publish
 --   in_saga?: 1 = the parent is in a saga
+--   lender?: as in queue.publish
 -- Replies:
 --   OK published pending stored: how many children have been published, are unfinished, and were stored by this call
 --   FIELD_INVALID field:text: children_topic: it has subscriptions
 -- Complexity: O(n log m) with n messages, at most 1000, and m messages of the topic
 -- Retry: always safe
---- @use limits, queue/lib/delivery/waiting_consumers, queue/lib/publishing/options, queue/lib/publishing/store
---- @use queue/lib/steps/children, queue/lib/storage/job_record, queue/lib/storage/queue
+--- @use limits, queue/lib/delivery/waiting_consumers, queue/lib/publishing/lent_places, queue/lib/publishing/options
+--- @use queue/lib/publishing/store, queue/lib/steps/children, queue/lib/storage/job_record, queue/lib/storage/queue
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if early_reply then
   return early_reply
@@ -42,19 +43,12 @@ local function id_of(number)
   return child_id(stem, batch.positions + number - 1)
 end
 
--- Returns whether the next child gets the place of its parent.
-local function borrow_place()
-  local parent_queue, parent_id = parse_parent(ARGV.parent)
-  local parent = parent_queue == ARGV.topic_name and read_job(queue.messages, parent_id) or {}
-  if not parent.children or parent.lent_to and state_of_child(queue, parent.lent_to) == "unfinished" then
-    return false
-  end
-  mark_place_lent(queue.messages, parent_id, parent, id_of(1))
-  return true
+if ARGV.lender ~= "" then
+  allow_borrowing(queue, ARGV.lender)
 end
-
+local parent_queue, parent_id = parse_parent(ARGV.parent)
 local refusal, excess = admit(queue, count, id_of, {})
-if refusal and refusal[1] == TOPIC_FULL and borrow_place() then
+if refusal and refusal[1] == TOPIC_FULL and parent_queue == ARGV.topic_name and borrow_place(queue, parent_id, id_of(1)) then
   refusal, excess = nil, 0
 end
 if refusal then

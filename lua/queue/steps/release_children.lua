@@ -24,9 +24,11 @@ for index = tonumber(ARGV.first), math.min(ARGV.last, ARGV.first + jobs_at_once_
   if redis.call("HEXISTS", queue.messages, id) == 1 then
     local job = read_job(queue.messages, id)
     local keep_ms = job.own_keep_ms or config.keep_finished_ms or 0
-    if not job.state and ARGV.is_orphaned == "1" and not redis.call("ZSCORE", queue.dead, id) then
+    local is_orphan = not job.state and ARGV.is_orphaned == "1" and not redis.call("ZSCORE", queue.dead, id)
+    if is_orphan then
       reply[#reply + 1] = id
-    elseif not job.state or job.state == "dead" or job.has_dead_descendants and not job.is_superseded then
+    end
+    if not (job.state or is_orphan) or job.state == "dead" or job.has_dead_descendants and not job.is_superseded then
       keep_ms = math.max(keep_ms, config.dead_retention_ms or dead_retention_ms_default)
     end
     set_keep_ms(queue.messages, id, job, keep_ms)

@@ -5,7 +5,7 @@
 --   id: of the cleanup
 --   not_before_ms=0: a call before this time changes nothing
 -- Replies:
---   OK: done
+--   OK has_stopped?: 1 if this call has ended the wait
 -- Complexity: O(log m) with m messages of the topic
 -- Retry: always safe
 --- @use lib/memory, queue/lib/jobs/batches, queue/lib/storage/job_record, queue/lib/storage/queue
@@ -18,5 +18,6 @@ if job.is_awaited and job.cleanup_of and queue.now_ms >= tonumber(ARGV.not_befor
   ignore_maxmemory(queue.messages)
   mark_not_awaited(queue.messages, ARGV.id, job)
   count_if_settled(queue, job.cleanup_of)
+  return { OK, 1 }
 end
 return { OK }

@@ -12,6 +12,7 @@
 --   undoes?: 1 = mark them as undone (see queue/lib/storage/job_record)
 --   supersedes?: 1 = also mark their cleanups as superseded
 --   awaits_missing?: 1 = a missing child has not settled, because it may still be imported
+--   never_waits?: 1 = the parent's saga_wait is never, so a child need not settle
 -- Replies:
 --   OK stopped settled has_dead awaited_id:text awaited_topic:text: how many children the call has reached, and how many of these
 --     before the first unsettled one; 1 if a dead letter is among the latter or below them; the job that the unsettled one waits for, or
@@ -74,10 +75,12 @@ while stopped < math.min(count - ARGV.offset, jobs_at_once_max) and has_read_bud
   stop(id)
   if not unsettled_id then
     local state, job = state_of_child(queue, id)
-    if state == "unfinished" or state == "vanished" and ARGV.awaits_missing == "1" or is_unsettled(queue.messages, id) then
+    local is_pending = state == "unfinished" or is_unsettled(queue.messages, id)
+    if is_pending and ARGV.never_waits ~= "1" or state == "vanished" and ARGV.awaits_missing == "1" then
       unsettled_id = id
     else
-      settled, has_dead = settled + 1, has_dead or state == "dead" or job.has_dead_descendants
+      local may_have_dead = is_pending and keep_unawaited_child(queue, id, job)
+      settled, has_dead = settled + 1, has_dead or may_have_dead or state == "dead" or job.has_dead_descendants
     end
   end
 end

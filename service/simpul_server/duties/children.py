@@ -10,14 +10,15 @@ from collections.abc import Sequence
 
 import msgspec
 
+from simpul_server.duties.child_waits import UNCOUNTED_FIELD, check_child_wait
 from simpul_server.duties.wind_downs import check_wind_down
 from simpul_server.errors import SimpulError
 from simpul_server.limits import JOBS_AT_ONCE_MAX
 from simpul_server.queue.jobs.cancel import CANCEL
 from simpul_server.queue.jobs.wind_down import WIND_DOWN_FIELD
 from simpul_server.queue.steps.child_batch import CHECK_PARENT, SCHEDULE_CHECK
-from simpul_server.queue.steps.cleanup_deadlocks import UNCOUNTED_FIELD, check_cleanup_wait
 from simpul_server.queue.steps.outcomes import STEM_LENGTH
+from simpul_server.queue.steps.saga_waits import SagaWaits
 from simpul_server.queue.topics import Topic, Topics
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.scripts import Scripts
@@ -42,6 +43,7 @@ class ChildSupervisor:
     def __init__(self, scripts: Scripts, topics: Topics) -> None:
         self._scripts = scripts
         self._topics = topics
+        self._sagas = SagaWaits(scripts, topics)
 
     async def check(self, topic: Topic, claims: Sequence[tuple[bytes, int, bytes]]) -> None:
         """Do the checks that queue.process_due has claimed in this topic."""
@@ -51,9 +53,9 @@ class ChildSupervisor:
         try:
             if check.startswith(WIND_DOWN_FIELD):
                 job_id = check[1:].decode()
-                await check_wind_down(self._scripts, self._topics, topic, job_id, packed, claimed_until=claimed_until)
+                await check_wind_down(self._sagas, topic, job_id, packed, claimed_until=claimed_until)
             elif check.startswith(UNCOUNTED_FIELD):
-                await check_cleanup_wait(self._scripts, self._topics, topic, check[1:].decode())
+                await check_child_wait(self._sagas, topic, check[1:].decode())
             else:
                 await self._check_batch(topic, check.decode(), claimed_until, packed)
         except SimpulError as error:

@@ -8,9 +8,9 @@ import msgspec
 
 from simpul_server.queue.jobs.wind_down import WIND_DOWN_FIELD, AwaitedJob, Group, wind_down_of
 from simpul_server.queue.steps.child_batch import SCHEDULE_CHECK, parent_name
-from simpul_server.queue.topics import Topic, Topics
+from simpul_server.queue.steps.saga_waits import JobAddress, SagaWaits, address_in
+from simpul_server.queue.topics import Topic
 from simpul_server.store.scripts.script_call import Script
-from simpul_server.store.scripts.scripts import Scripts
 
 STOP_CHILDREN = Script("queue.stop_children")
 ADVANCE_WIND_DOWN = Script("queue.advance_wind_down")
@@ -18,10 +18,10 @@ _PAGES_PER_CHECK_MAX = 10
 """The other topics of the partition wait meanwhile."""
 
 
-async def check_wind_down(
-    scripts: Scripts, topics: Topics, topic: Topic, job_id: str, packed: bytes, *, claimed_until: int
-) -> None:
+async def check_wind_down(sagas: SagaWaits, topic: Topic, job_id: str, packed: bytes, *, claimed_until: int) -> None:
     """Raises what the store raises."""
+    scripts, topics, job = sagas.scripts, sagas.topics, address_in(topic, job_id)
+    never_waits = await sagas.never_waits(job)
     wind_down = wind_down_of(packed)
     progress, total = wind_down.progress, sum(group.count for group in wind_down.groups)
     progress.awaited = None
@@ -42,6 +42,7 @@ async def check_wind_down(
             undoes=1 if wind_down.undoes else b"",
             supersedes=1 if wind_down.supersedes else b"",
             awaits_missing=1 if group.step and claimed_until < wind_down.grace_until_ms else b"",
+            never_waits=1 if never_waits else b"",
         )
         progress.stopped = max(progress.stopped, position + page.stopped)
         if position == progress.settled:
@@ -57,6 +58,8 @@ async def check_wind_down(
         claimed_until=claimed_until,
         progress=msgspec.msgpack.encode(progress),
     )
+    if reply.is_ok and reply.is_overdue and progress.awaited and not never_waits:
+        await sagas.warn_of_long_wait(job, JobAddress(progress.awaited.topic, progress.awaited.id))
     if reply.is_ok and reply.waiter:
         queue, parent_id, _ = reply.waiter.rsplit("\0", 2)
         await scripts.call(SCHEDULE_CHECK, topics.stored_as(queue), check=WIND_DOWN_FIELD + parent_id.encode())

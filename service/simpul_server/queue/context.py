@@ -18,6 +18,7 @@ from simpul_server.queue.publishing.fan_out import FanOut
 from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.refusals import refusal
 from simpul_server.queue.request_batcher import RequestBatcher
+from simpul_server.queue.steps.saga_waits import SagaWaits
 from simpul_server.queue.task_stats.counters import TaskCounters
 from simpul_server.queue.task_stats.dead_tasks import DeadTasks
 from simpul_server.queue.topics import Topics
@@ -47,6 +48,7 @@ class QueueContext:
         self.scripts = scripts
         self.partitions = keys.partitions
         self.topics = Topics(scripts, keys)
+        self.sagas = SagaWaits(scripts, self.topics)
         self.memory = QueueMemory(scripts)
         self.import_reserves = ImportReserves(scripts, self.memory, self.topics, self.partitions)
         self.fan_out = FanOut(scripts, self.topics)

@@ -8,6 +8,7 @@ import { checkOptions } from "../common/options";
 import { jobStorage } from "../tasks/message";
 import { CHECK_EVERY_MS, ResultWait } from "../tasks/result-waits";
 import type { Context } from "./context";
+import { currentFamilyJob } from "./family-job";
 
 const LONG_POLL_MS = 60_000;
 const SHORT_POLL_MS = 1_000;
@@ -92,8 +93,8 @@ export class Job<Result = unknown> {
 
   /** Lets the node end a deadlock: a parent may hold this job's ordering key while it waits for a cleanup. */
   private async reportWaiter(signal?: AbortSignal): Promise<void> {
-    const waiter = jobStorage.getStore();
-    if (!waiter || !("cleanup-of" in waiter.headers || "parent-id" in waiter.headers)) return;
+    const waiter = currentFamilyJob();
+    if (!waiter) return;
     const request = { topic: this.topic, id: this.id, waiter_topic: waiter.topic, waiter_id: waiter.id };
     // An older node or another API key may refuse these fields. The poll that follows throws any other lasting error.
     await this.#context.transport.post("/queue/find", request, { signal }).catch(() => {});

@@ -10,6 +10,7 @@ import { configure, readTopic, type Settings } from "../queue/settings";
 import type { Source } from "../queue/source";
 import type { Message } from "../tasks/message";
 import type { Context } from "./context";
+import { currentFamilyJob } from "./family-job";
 import { Worker, type WorkerOptions } from "./worker";
 
 /** How many messages a topic has in each state. `waiting` ones wait for an earlier message with the same key. */
@@ -58,7 +59,8 @@ export class Topic<Data = unknown> {
 
   /** Concurrent calls share requests, and are stored in the order of the calls. */
   async publish(data: Data, options: PublishOptions = {}): Promise<Published> {
-    return await this.context.publishers.publish(this.name, encodeMessage(this.context, this.name, data, options));
+    const message = encodeMessage(this.context, this.name, data, options);
+    return await this.context.publishers.publish(this.name, message, currentFamilyJob());
   }
 
   /**
@@ -73,7 +75,7 @@ export class Topic<Data = unknown> {
       const { data, ...options } = message;
       return encodeMessage(this.context, this.name, data, options);
     });
-    return await this.context.publishers.publishMany(this.name, encoded);
+    return await this.context.publishers.publishMany(this.name, encoded, currentFamilyJob());
   }
 
   /**

@@ -16,10 +16,17 @@ const BATCH_MAX = 1_000;
 const BATCH_LENGTH_MAX = 256 * 1024;
 const EXPIRY_PRECISION_MS = 250;
 
+/** A running cleanup or child job, for which an ancestor may be waiting. */
+export interface FamilyJob {
+  topic: string;
+  id: string;
+}
+
 /** A message, and the caller that waits for it. */
 interface Entry extends Outgoing {
   deadline: number;
   inStep: boolean;
+  job: FamilyJob | undefined;
   resolve: (published: Published) => void;
   reject: (error: unknown) => void;
 }
@@ -30,19 +37,19 @@ export class Publishers {
 
   constructor(private readonly transport: Transport) {}
 
-  publish(topic: string, { id, json }: Outgoing): Promise<Published> {
+  publish(topic: string, { id, json }: Outgoing, job?: FamilyJob): Promise<Published> {
     const deadline = now() + this.transport.timeoutMs;
     return new Promise((resolve, reject) =>
-      this.of(topic).add({ id, json, deadline, inStep: isInStep(), resolve, reject }),
+      this.of(topic).add({ id, json, deadline, inStep: isInStep(), job, resolve, reject }),
     );
   }
 
   /** Each batch has its own timeout. After a failed message, later batches are not sent. */
-  async publishMany(topic: string, messages: Outgoing[]): Promise<Published[]> {
+  async publishMany(topic: string, messages: Outgoing[], job?: FamilyJob): Promise<Published[]> {
     const results: Published[] = [];
     while (results.length < messages.length) {
       const batch = nextBatch(messages, results.length);
-      const outcomes = await Promise.allSettled(batch.map((message) => this.publish(topic, message)));
+      const outcomes = await Promise.allSettled(batch.map((message) => this.publish(topic, message, job)));
       for (const outcome of outcomes) {
         if (outcome.status === "fulfilled") results.push(outcome.value);
         else throw withProgress(outcome.reason, results.length, messages.length);
@@ -120,8 +127,9 @@ class TopicPublisher {
       return undefined;
     } catch (error) {
       if (batch.length > 1 && maySucceedInParts(error)) return this.sendInHalves(batch);
+      if (error instanceof SimpulError && error.code === "topic_full") return this.borrowOrReject(batch, error);
       for (const entry of batch) entry.reject(error);
-      return error instanceof SimpulError && error.code === "topic_full" ? error : undefined;
+      return undefined;
     }
   }
 
@@ -129,12 +137,31 @@ class TopicPublisher {
   private async sendInHalves(batch: Entry[]): Promise<SimpulError | undefined> {
     const rest = batch.slice(batch.length >> 1);
     const topicFull = await this.send(batch.slice(0, batch.length >> 1));
-    if (!topicFull) return this.send(rest);
-    for (const entry of rest) entry.reject(topicFull);
+    return topicFull ? this.borrowOrReject(rest, topicFull) : this.send(rest);
+  }
+
+  /** The topic is full, but an ancestor that waits for an entry's job may lend its place. Returns `topicFull`. */
+  private async borrowOrReject(entries: Entry[], topicFull: SimpulError): Promise<SimpulError> {
+    const refusedJobs = new Set<FamilyJob>();
+    for (const entry of entries) {
+      const { job, deadline } = entry;
+      if (!job || refusedJobs.has(job) || topicFull.isRepeat || deadline <= now()) {
+        entry.reject(topicFull);
+        continue;
+      }
+      try {
+        await this.post([entry], deadline - now(), job);
+      } catch (error) {
+        refusedJobs.add(job);
+        // An older node, or the API key of another client.
+        const cannotBorrow = error instanceof SimpulError && ["field_unknown", "scope_missing"].includes(error.code);
+        entry.reject(cannotBorrow ? topicFull : error);
+      }
+    }
     return topicFull;
   }
 
-  private async post(batch: Entry[], timeoutMs: number): Promise<void> {
+  private async post(batch: Entry[], timeoutMs: number, job?: FamilyJob): Promise<void> {
     // A node refuses a batch with the same id twice. The later one is a duplicate in any case.
     const ids = new Set<string>();
     const [distinct, repeated]: [Entry[], Entry[]] = [[], []];
@@ -144,7 +171,10 @@ class TopicPublisher {
     }
     const fields =
       distinct.length === 1 ? distinct[0]!.json : `{"messages":[${distinct.map(({ json }) => json).join()}]}`;
-    const body = withMembers(fields, `${this.topicMember},"request_id":"${newRequestId()}"`);
+    const publisher = job
+      ? `,"publisher_topic":${JSON.stringify(job.topic)},"publisher_id":${JSON.stringify(job.id)}`
+      : "";
+    const body = withMembers(fields, `${this.topicMember}${publisher},"request_id":"${newRequestId()}"`);
     const options = { timeoutMs, inStep: batch.some(({ inStep }) => inStep) };
     const results = resultsOf(await this.transport.postJson("/queue/publish", body, options));
     distinct.forEach((entry, index) => entry.resolve(results[index]!));

@@ -1,6 +1,7 @@
 /** The settings of topics: changing them, and restoring them after Redis was emptied. */
 
 import type { Request, Schemas } from "../common/api";
+import { asSimpulError } from "../common/errors";
 import { newRequestId } from "../common/names";
 import type { Transport } from "../transport/transport";
 import type { Declaration, Declarations } from "./declarations";
@@ -31,14 +32,37 @@ export async function configure(
   source: Source,
   settings: Settings,
 ): Promise<Schemas["TopicSettings"]> {
-  const given = Object.entries(settings ?? {}).filter(([name, value]) => name !== "request_id" && value !== undefined);
-  const request = { request_id: newRequestId(), ...settings, ...source };
+  const given = givenIn(settings);
   // At the same time, so that this call is sent at once and in order with the program's other calls.
-  const [response] = await Promise.all([transport.post("/queue/settings", request), declarations.prepare()]);
+  const [applied] = await Promise.all([apply(transport, source, settings), declarations.prepare()]);
   const key = JSON.stringify(["settings", source.topic, source.subscription]);
   const earlier = declarations.get(key) as DeclaredSettings | undefined;
   declarations.set(key, new DeclaredSettings(transport, source, { ...earlier?.values, ...Object.fromEntries(given) }));
-  return response.settings;
+  return applied ?? (await readTopic(transport, source)).settings;
+}
+
+/** Returns all settings, or undefined if the node knows none of the given ones. */
+async function apply(transport: Transport, source: Source, settings: Settings, signal?: AbortSignal) {
+  const change = async (values: Settings) => {
+    const request = { request_id: newRequestId(), ...values, ...source };
+    return (await transport.post("/queue/settings", request, { signal })).settings;
+  };
+  try {
+    return await change(settings);
+  } catch (error) {
+    const { code, fields } = asSimpulError(error);
+    if (code !== "field_unknown" || fields.field !== "saga_wait") throw error;
+    transport.log.warn(
+      `saga_wait of ${source.topic} was not set, because it needs nodes of release 0.9.0 or later. ` +
+        "Set it again, or restart this program, after their upgrade.",
+    );
+    const others = givenIn(settings).filter(([name]) => name !== "saga_wait");
+    return others.length === 0 ? undefined : await change(Object.fromEntries(others));
+  }
+}
+
+function givenIn(settings: Settings): [string, unknown][] {
+  return Object.entries(settings ?? {}).filter(([name, value]) => name !== "request_id" && value !== undefined);
 }
 
 /** @internal */
@@ -71,8 +95,6 @@ class DeclaredSettings implements Declaration {
       );
     });
     if (absent.length === 0) return false;
-    const request = { ...Object.fromEntries(absent), ...source, request_id: newRequestId() };
-    await transport.post("/queue/settings", request, { signal });
-    return true;
+    return (await apply(transport, source, Object.fromEntries(absent), signal)) !== undefined;
   }
 }

@@ -39,22 +39,30 @@ local function count_member(queue, member, failed)
   save_batch(queue, member.batch, batch)
 end
 
--- Leaves the count of a child that has ended to count_if_settled. Returns false if one is left to it already.
-local function defer_count(queue, id, member, failed)
-  local deferred = read_packed(queue.messages, uncounted_field .. id)
-  redis.call("HSET", queue.messages, uncounted_field .. id, cmsgpack.pack({ batch = member.batch, stem = member.stem, failed = failed }))
-  if not deferred.batch then
-    schedule_check(queue, uncounted_field .. id, queue.now_ms + saga_wait_check_ms) -- see queue.check_cleanup_wait
+-- Leaves the count of a child that has ended to count_if_settled. Returns false if one is left to it already. `check_in_ms`: when a
+-- node first checks whether the parent is to wait (simpul_server/duties/child_waits.py).
+local function defer_count(queue, id, member, failed, check_in_ms)
+  local earlier = read_packed(queue.messages, uncounted_field .. id)
+  local deferred = { batch = member.batch, stem = member.stem, failed = failed, since_ms = earlier.since_ms or queue.now_ms }
+  redis.call("HSET", queue.messages, uncounted_field .. id, cmsgpack.pack(deferred))
+  if not earlier.batch then
+    schedule_check(queue, uncounted_field .. id, queue.now_ms + check_in_ms)
   end
-  return deferred.stem ~= member.stem
+  return earlier.stem ~= member.stem
+end
+
+local function count_deferred(queue, id)
+  local deferred = read_packed(queue.messages, uncounted_field .. id)
+  if deferred.batch then
+    redis.call("HDEL", queue.messages, uncounted_field .. id)
+    redis.call("ZREM", queue.expiring, uncounted_field .. id)
+    count_member(queue, deferred, deferred.failed)
+  end
 end
 
 -- Call this when the chain of a job has advanced.
 local function count_if_settled(queue, id)
-  local deferred = read_packed(queue.messages, uncounted_field .. id)
-  if deferred.batch and not is_unsettled(queue.messages, id) then
-    redis.call("HDEL", queue.messages, uncounted_field .. id)
-    redis.call("ZREM", queue.expiring, uncounted_field .. id)
-    count_member(queue, deferred, deferred.failed)
+  if not is_unsettled(queue.messages, id) then
+    count_deferred(queue, id)
   end
 end

@@ -39,7 +39,7 @@ local function start_followers(queue, id, how, key, job)
   local may_be_awaited = job.children and (job.in_saga or job.is_superseded or job.has_cleanups and job.batch)
   if has_ended and (may_release or may_be_awaited) then -- rare
     keeps_slot = end_saga_run(queue, id, job, may_release and (how == "buried" and "dead" or how), key)
-    is_deferred = must_count and is_child_id(id) and is_unsettled(queue.messages, id) and defer_count(queue, id, job, failed)
+    is_deferred = must_count and is_child_id(id) and is_unsettled(queue.messages, id) and defer_count(queue, id, job, failed, 0)
   elseif has_ended then
     check_children_of(queue, job)
   end

@@ -1,5 +1,5 @@
 -- The wind-down of a job in a saga: after its end, its children are cancelled and awaited. Only then do its cleanups begin, and
--- only after those has the job settled, so that its parent may go on.
+-- only after those has the job settled, so that its parent may go on. With saga_wait = never, children are not awaited.
 --
 -- A wind-down needs nothing else of its job, whose record may be gone. The partition owner checks it until it is over
 -- (simpul_server/duties/wind_downs.py). Its field is packed, by name:
@@ -10,6 +10,8 @@
 --   revision        changes when it begins again, so that a check which read it before stores nothing
 --   waiter          the parent whose wind-down awaits this one, as in `parents` (see queue/lib/steps/children)
 --   since_ms        when it began
+--   is_reported     a check has found that it has lasted a minute
+--   lent_to         see queue/lib/publishing/lent_places
 --   grace_until_ms  after an import: until when missing children may still be imported
 --   progress        stopped and settled: how many children, from the last, were cancelled and have settled; has_dead: a dead letter
 --                   is among them or below them; awaited: topic and id of a job that has not ended
@@ -20,6 +22,8 @@
 local import_pause_ms = 1000
 -- How long an imported wind-down waits for children that are missing.
 local import_grace_ms = 60000
+-- How long a saga waits before a node logs a warning, if saga_wait is not set.
+local saga_wait_warning_ms = 60000
 
 local function groups_in(queue, journal)
   local groups = {}
@@ -74,6 +78,15 @@ local function keep_for_dead_descendants(queue, id)
   if job.in_saga then
     mark_dead_descendants(queue.messages, id, job)
   end
+end
+
+-- Call this for a child that has not settled and is not awaited. Returns whether a dead letter may yet appear below it.
+local function keep_unawaited_child(queue, id, job)
+  local has_work_below = next(job.children or {}) or job.state ~= "done" and job.has_cleanups
+  if has_work_below then
+    keep_for_dead_descendants(queue, id)
+  end
+  return has_work_below
 end
 
 -- Gives the wind-down of an imported job, if it has one, time for the rest of the import, and a slot of `key` if one is free.

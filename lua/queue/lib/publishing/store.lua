@@ -84,6 +84,8 @@ local function admit(queue, count, id_of, present, leaving)
   if excess > 0 and (config.overflow ~= "drop_oldest" or ready_count(queue) < excess) then
     if new > config.max_length then
       return { BATCH_TOO_LARGE, config.max_length }
+    elseif queue.borrow and queue.borrow(count, id_of(1), excess) then -- see queue/lib/publishing/lent_places
+      return nil, 0
     end
     return { TOPIC_FULL, length }
   end

@@ -4,6 +4,7 @@
 --   positions  how many children have been published
 --   opened_at  when the batch was opened, which distinguishes it from an earlier one of the same children
 --   has_ended  set when the last pending child ends, until the parent has been woken
+--   is_reported  see queue.check_child_wait
 --   released   how many children are no longer kept for the parent
 -- A child is kept for the longest time possible until its release. Its job_field has its `own_keep_ms` meanwhile.
 --- @use limits, queue/lib/steps/child_checks, queue/lib/storage/job_record, queue/lib/storage/queue, queue/lib/storage/record

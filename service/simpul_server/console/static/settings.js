@@ -23,9 +23,10 @@ const HINTS = {
   keep_finished_ms: "How long finished jobs are kept",
   dead_retention_ms: "How long dead letters are kept",
   dead_letter_topic: "Topic to which dead letters move",
+  saga_wait: "Whether parents wait for the cleanups below them",
 };
-const OVERFLOWS = ["reject", "drop_oldest"];
-const TEXTS = ["overflow", "dead_letter_topic"];
+const CHOICES = { overflow: ["reject", "drop_oldest"], saga_wait: ["", "always", "never"] };
+const TEXTS = [...Object.keys(CHOICES), "dead_letter_topic"];
 const UNIT_MS = [[/^(ms|millis.*)?$/, 1], [/^s(ecs?|econds?)?$/, 1000], [/^m(ins?|inutes?)?$/, 60_000], [/^h(rs?|ours?)?$/, 3_600_000], [/^d(ays?)?$/, 86_400_000]];
 
 function textOf(name, value) {
@@ -59,8 +60,8 @@ export function Settings({ about, settings, onDone }) {
     const now = await post("/queue/settings", { ...about, ...Object.fromEntries(changed.map((name) => [name, valueOf(name, values[name].trim())])) });
     return `${changed.map((name) => `${name} is ${textOf(name, now.settings[name]) || "not set"}`).join(", ")}. A program that names other settings for the topic sets them again when it starts.`;
   };
-  const input = (name) => (name === "overflow"
-    ? html`<select name=${name}>${OVERFLOWS.map((item) => html`<option defaultSelected=${item === settings[name]}>${item}</option>`)}</select>`
+  const input = (name) => (name in CHOICES
+    ? html`<select name=${name}>${CHOICES[name].map((item) => html`<option defaultSelected=${item === settings[name]}>${item}</option>`)}</select>`
     : html`<input name=${name} defaultValue=${textOf(name, settings[name])} autocomplete="off" />`);
   return html`<${Action} label="Change settings" question=${`Settings of ${titleOf(about)}. An empty field means the default. Write times as 30 s, 5 min or 7 d.`} run=${save} onDone=${onDone}>
     <div class="settings">${names.map((name) => html`<label key=${name}><code>${name}</code>${input(name)}<small>${HINTS[name]}</small></label>`)}</div>

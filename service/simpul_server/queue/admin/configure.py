@@ -24,7 +24,7 @@ from simpul_server.limits import (
     RETENTION_MS_MAX,
     TOPIC_LENGTH_MAX,
 )
-from simpul_server.queue.admin.settings import DEFAULT, Configured, OverflowPolicy, TopicSettings, change
+from simpul_server.queue.admin.settings import DEFAULT, Configured, OverflowPolicy, SagaWait, TopicSettings, change
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, VisibilityMs
 
@@ -81,6 +81,10 @@ class SettingsRequest(msgspec.Struct, forbid_unknown_fields=True):
     keep_finished_ms: Annotated[int, Meta(ge=0, le=KEEP_FINISHED_MS_MAX)] | UnsetType | None = UNSET
     """Milliseconds for which a message is kept after its end, with its result, unless it names a time of its own. A
     change applies to messages that end afterwards."""
+    saga_wait: SagaWait | UnsetType | None = UNSET
+    """Whether a parent in this topic waits for the cleanups of a failed child, and its own cleanups wait for its
+    cancelled children. `always`: unless a deadlock is proven. `never`: they do not wait. Without it, they wait unless a
+    deadlock is suspected. A change also applies to jobs that are waiting."""
     request_id: RequestId | None = None
 
 

@@ -22,6 +22,8 @@ _NEED_JOB_SUPPORT = ("rate", "key_rate", "per_ms", "keep_finished_ms")
 
 OverflowPolicy = Literal["reject", "drop_oldest"]
 """What happens to a publish when the topic has reached `max_length`."""
+SagaWait = Literal["always", "never"]
+"""Whether the jobs of a topic wait for the cleanups and cancelled jobs below them."""
 
 
 class TopicSettings(msgspec.Struct):
@@ -46,6 +48,7 @@ class TopicSettings(msgspec.Struct):
     key_rate: int | None = None
     per_ms: int = PER_MS_DEFAULT
     keep_finished_ms: int = 0
+    saga_wait: SagaWait | None = None
     paused_in: bool = False
     """Whether publishing is paused."""
     paused_out: bool = False

@@ -14,7 +14,6 @@ from simpul_server.api.response_guarantees import SHOWN
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import (
     ConsumersFull,
-    FieldMissing,
     MessageNotKept,
     MessageUnknown,
     SubscriptionUnknown,
@@ -28,8 +27,9 @@ from simpul_server.queue.jobs.job_notices import ended
 from simpul_server.queue.jobs.wind_down import AwaitedJob
 from simpul_server.queue.publishing.message import Message
 from simpul_server.queue.records import RESULT_DROPPED, job_of
-from simpul_server.queue.steps.cleanup_deadlocks import JobAddress, check_result_wait
+from simpul_server.queue.steps.cleanup_deadlocks import check_result_wait
 from simpul_server.queue.steps.journal import Journal, decode_journal
+from simpul_server.queue.steps.saga_waits import address_from_fields, address_in
 from simpul_server.queue.topics import Topic
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
@@ -104,7 +104,8 @@ async def find(queues: QueueContext, request: FindRequest, caller: Caller = PRES
     topic = queues.topics.get(request.topic, request.subscription)
     if request.waiter_topic or request.waiter_id:
         encode_name("id", request.id)
-        await check_result_wait(queues, _waiter_of(request), JobAddress(topic.name_in_keys.decode(), request.id))
+        waiter = address_from_fields("waiter", request.waiter_topic, request.waiter_id)
+        await check_result_wait(queues.sagas, waiter, address_in(topic, request.id))
     read = partial(_read, queues, topic, request)
     if request.wait_ms:
         queues.require_job_support("wait_ms")
@@ -126,16 +127,6 @@ async def find(queues: QueueContext, request: FindRequest, caller: Caller = PRES
         journal_dropped=job_of(reply.job).is_journal_dropped,
         awaits=AwaitedJob(reply.awaited_topic or request.topic, reply.awaited_id) if reply.awaited_id else UNSET,
     )
-
-
-def _waiter_of(request: FindRequest) -> JobAddress:
-    """Raises FieldMissing and FieldInvalid."""
-    for field, name in (("waiter_topic", request.waiter_topic), ("waiter_id", request.waiter_id)):
-        if name is not UNSET:
-            encode_name(field, name)
-    if request.waiter_topic is UNSET or request.waiter_id is UNSET:
-        raise FieldMissing(field="waiter_id" if request.waiter_topic else "waiter_topic")
-    return JobAddress(request.waiter_topic, request.waiter_id)
 
 
 async def _read(queues: QueueContext, topic: Topic, request: FindRequest) -> Reply:

@@ -38,6 +38,7 @@ from simpul_server.queue.fields import (
 from simpul_server.queue.publishing import coalesce, outgoing
 from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.refusals import refusal
+from simpul_server.queue.steps.saga_waits import address_from_fields
 from simpul_server.queue.topics import Topic
 
 _STORED, _DEAD, _FINISHED = 1, -1, -2
@@ -68,6 +69,11 @@ class PublishRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Several messages, instead of the fields of one message. They are stored together in this order, or none is
     stored."""
     request_id: RequestId | None = None
+    publisher_topic: Name | UnsetType = UNSET
+    """Topic of the job `publisher_id`."""
+    publisher_id: Name | UnsetType = UNSET
+    """Id of the cleanup or child job that publishes. Give it after `topic_full`: an ancestor in `topic` that waits for
+    the cleanup then lends its place."""
 
 
 class Published(msgspec.Struct, kw_only=True, omit_defaults=True):
@@ -107,7 +113,7 @@ class PublishedBatch(msgspec.Struct, kw_only=True):
     PUBLISHED,
     name="publishMessages",
     memory=NEW_WORK,
-    needs=(Need("queue:publish", "topic"),),
+    needs=(Need("queue:publish", "topic"), Need("queue:consume", "publisher_topic", when="publisher_id")),
     errors=(BatchTooLarge, PayloadTooLarge, StoreNearlyFull, TopicFull, TopicPaused, TopicSubscribed),
     payload_field="data",
     examples=(
@@ -177,7 +183,11 @@ async def _store(
     if is_delayed or arguments["options"]:
         queues.require_fields_of(messages)
     common = {"reserves": queues.memory.reserves(topic.partition, len(ids) * (len(topic.subscriptions) or 1))}
-    if may_share and (result := await queues.publishes.serve(topic, identity, arguments.values(), common)) is not None:
+    if request.publisher_topic is not UNSET or request.publisher_id is not UNSET:
+        arguments["lender"] = await _lender(queues, request)
+    elif (
+        may_share and (result := await queues.publishes.serve(topic, identity, arguments.values(), common)) is not None
+    ):
         return ids, [result]
     if not is_delayed and queues.scripts.takes_calls(topic.partition):
         queues.waiting_consumers.wake_early(topic)
@@ -197,6 +207,8 @@ async def _coalesce(
     """The same if at least one message coalesces. It may get the id of the message that it replaces."""
     arguments = await coalesce.arguments(messages, queues.ids_of(messages, request.request_id), _field_prefix(request))
     queues.scripts.require(coalesce.COALESCE, "coalesce")
+    if request.publisher_topic is not UNSET or request.publisher_id is not UNSET:
+        arguments["lender"] = await _lender(queues, request)
     reserves = queues.memory.reserves(topic.partition, len(messages))
     reply = await queues.topics.call(coalesce.COALESCE, topic, identity, reserves=reserves, **arguments)
     if reply.code == "topic_subscribed":
@@ -204,6 +216,12 @@ async def _coalesce(
     if not reply.is_ok:
         raise refusal(reply, request.topic, "", request.request_id)
     return [message.id for message in reply.messages], [message.stored for message in reply.messages]
+
+
+async def _lender(queues: QueueContext, request: PublishRequest) -> bytes:
+    """The id of the job whose place the publisher may borrow, if any. Raises FieldMissing and FieldInvalid."""
+    publisher = address_from_fields("publisher", request.publisher_topic, request.publisher_id)
+    return queues.sagas.lender_in(request.topic, await queues.sagas.nearest_cleanup(publisher)).encode()
 
 
 def _field_prefix(request: PublishRequest) -> str:

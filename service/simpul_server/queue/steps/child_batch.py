@@ -12,6 +12,7 @@ from simpul_server.limits import CHILD_ERRORS_MAX, CHILDREN_MAX, JOURNAL_BYTES_M
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.records import RESULT_DROPPED
 from simpul_server.queue.steps.outcomes import ChildFailure, Children
+from simpul_server.queue.steps.saga_waits import address_in
 from simpul_server.queue.topics import Topic
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
@@ -83,7 +84,9 @@ class ChildBatch:
             return StoreNearlyFull.code if is_nearly_full else TopicFull.code
         return UNSET
 
-    async def collect(self, earlier: msgspec.Raw | UnsetType) -> tuple[bytes, list[ChildFailure]] | None:
+    async def collect(
+        self, earlier: msgspec.Raw | UnsetType, *, never_waits: bool
+    ) -> tuple[bytes, list[ChildFailure]] | None:
         """The results as JSON and the failures, if all children have ended. Raises JournalFull.
 
         A redriven step has `earlier` results. They stay, because those children have been released.
@@ -96,9 +99,10 @@ class ChildBatch:
         results: list[bytes] = []
         failures: list[ChildFailure] = []
         while len(results) < self._stored.count:
-            if not (page := (await self._call(COLLECT_CHILDREN, offset=len(results))).outcomes):
+            page = await self._call(COLLECT_CHILDREN, offset=len(results), never_waits=1 if never_waits else b"")
+            if not page.outcomes:
                 return None
-            for index, child in enumerate(page, len(results)):
+            for index, child in enumerate(page.outcomes, len(results)):
                 results.append(b"null")
                 if index in known:
                     results[-1] = bytes(known[index])
@@ -128,8 +132,9 @@ class ChildBatch:
 
     async def link(self) -> None:
         """Add an imported parent, and wake it if its children have ended. Missing ones may be imported later."""
+        never_waits = await self._queues.sagas.never_waits(address_in(self._parent_topic, self._parent_id))
         with suppress(JournalFull):  # the parent gets this error when it runs
-            outcomes = await self.collect(UNSET)
+            outcomes = await self.collect(UNSET, never_waits=never_waits)
             if outcomes is None or any(failure.state == "vanished" for failure in outcomes[1]):
                 return
         check = f"\0{self._stored.stem}{self._stored.topic}"

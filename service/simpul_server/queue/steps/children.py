@@ -24,10 +24,11 @@ from simpul_server.queue.publishing import outgoing
 from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.refusals import DELIVERY_ERRORS
 from simpul_server.queue.steps.child_batch import BlockedChild, ChildBatch
-from simpul_server.queue.steps.cleanup_deadlocks import JobAddress, check_full_topic, check_ordering_keys
+from simpul_server.queue.steps.cleanup_deadlocks import check_full_topic, check_ordering_keys
 from simpul_server.queue.steps.journal import Step, decode_journal, encode_children
 from simpul_server.queue.steps.nesting import nested_argument
 from simpul_server.queue.steps.outcomes import ChildCount, Children, Digest, StepsBeside, hashes_of, new_stem
+from simpul_server.queue.steps.saga_waits import address_in
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
@@ -126,9 +127,13 @@ async def children(queues: QueueContext, request: ChildrenRequest) -> ChildrenPr
     batch = ChildBatch(queues, topic, job_id, step.name, stored)
     messages["in_saga"] = 1 if job.in_saga else b""
     refused = await batch.publish(request.offset, len(request.messages), messages) if request.messages else UNSET
+    caller = address_in(topic, job_id)
+    has_no_room = refused == TopicFull.code and batch.published == stored.published
+    if has_no_room and (lender := await check_full_topic(queues.sagas, caller, stored.topic, step.at_ms)):
+        refused = await batch.publish(request.offset, len(request.messages), messages | {"lender": lender})
     if batch.published >= request.count:  # a run with fewer children cannot send the others, which count as vanished
         batch.published = stored.count
-    if not refused and (outcomes := await batch.collect(step.result)):
+    if not refused and (outcomes := await batch.collect(step.result, never_waits=bool(job.never_waits))):
         results, failures = outcomes
         tolerates = request.return_failures or UNSET
         ended = replace(stored, published=stored.count, failures=failures or UNSET, return_failures=tolerates)
@@ -141,13 +146,10 @@ async def children(queues: QueueContext, request: ChildrenRequest) -> ChildrenPr
         step, _ = await _store(queues, request, replace(stored, published=batch.published))
     if not refused and batch.published < stored.count:
         return ChildrenProgress(step, next_offset=batch.published)
-    caller = JobAddress(topic.name_in_keys.decode(), job_id)
     has_new_keys = batch.published != stored.published and any(child.key for child in request.messages)
     blocked: BlockedChild | UnsetType = UNSET
     if has_new_keys or stored.stem != proposed.stem:
-        blocked = await check_ordering_keys(queues, caller, stored.topic, batch, at_once=has_new_keys)
-    if refused == TopicFull.code:
-        await check_full_topic(queues, caller, stored.topic, step.at_ms)
+        blocked = await check_ordering_keys(queues.sagas, caller, stored.topic, batch, at_once=has_new_keys)
     check_in_ms = REFUSED_CHECK_MS if refused else CHILDREN_CHECK_MS_MAX  # queue.suspend chooses an earlier time
     return ChildrenProgress(step, check_in_ms=check_in_ms, refused=refused, blocked=blocked)
 

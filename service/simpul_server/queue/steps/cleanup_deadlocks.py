@@ -2,118 +2,122 @@
 
 A waiting parent keeps its ordering key and its place in the topic, and a job below the cleanup may need either.
 A job that calls a child or `result()` says what it waits for. Any other wait is inferred by `check_cleanup_wait`.
+A deadlock that is only suspected ends no wait if any ancestor's `saga_wait` is `always`.
 """
 
 import logging
-from typing import NamedTuple
 
 from msgspec import UNSET, UnsetType
 
 from simpul_server.limits import DEADLOCK_SUSPECTED_MS
-from simpul_server.queue.context import QueueContext
 from simpul_server.queue.steps.child_batch import BlockedChild, ChildBatch
-from simpul_server.queue.topics import Topic, Topics
-from simpul_server.store.connection.congestion import Rank
+from simpul_server.queue.steps.saga_waits import Cleanup, JobAddress, SagaWaits, address_in
+from simpul_server.queue.topics import Topic
 from simpul_server.store.scripts.script_call import Script
-from simpul_server.store.scripts.scripts import Scripts
 
 log = logging.getLogger("simpul.duties")
 
-UNCOUNTED_FIELD = b"\x10"
 CHECK_CLEANUP_WAIT = Script("queue.check_cleanup_wait")
 FIND_BLOCKED_JOB = Script("queue.find_blocked_job")
 FIND_KEY_HOLDER = Script("queue.find_key_holder")
-FIND_PARENT = Script("queue.find_parent", rank=Rank.ENDING)
 STOP_AWAITING_CLEANUP = Script("queue.stop_awaiting_cleanup")
-_LEVELS_MAX = 100
-
-
-class JobAddress(NamedTuple):
-    queue: str
-    """The name of its topic or subscription in keys."""
-    id: str
 
 
 async def check_ordering_keys(
-    queues: QueueContext, caller: JobAddress, children_topic: str, batch: ChildBatch, *, at_once: bool
+    sagas: SagaWaits, caller: JobAddress, children_topic: str, batch: ChildBatch, *, at_once: bool
 ) -> BlockedChild | UnsetType:
-    """End the wait at once if a deadlock is certain, and otherwise after a minute. Returns the child to warn of."""
+    """End the wait at once if a deadlock is proven, and otherwise after a minute. Returns the child to warn of."""
     blocked = await batch.find_blocked(at_once=at_once)
     if blocked is None:
         return UNSET
-    cleanup, ancestors = await _nearest_cleanup(queues.scripts, queues.topics, caller)
-    is_certain = blocked.slots == 1 and JobAddress(children_topic, blocked.holder) in ancestors
-    if cleanup and (is_certain or blocked.is_overdue):
-        await _stop_awaiting(queues, cleanup)
+    if cleanup := await sagas.nearest_cleanup(caller):
+        cause = _needs_key(blocked.id, blocked.holder)
+        if blocked.slots == 1 and JobAddress(children_topic, blocked.holder) in cleanup.ancestors:
+            await _end_proven_deadlock(sagas, cleanup, cause)
+        elif blocked.is_overdue:
+            await _end_suspected_deadlock(sagas, cleanup, cause)
     return BlockedChild(blocked.id, blocked.key, blocked.holder) if blocked.is_overdue else UNSET
 
 
-async def check_result_wait(queues: QueueContext, caller: JobAddress, awaited: JobAddress) -> None:
+async def check_result_wait(sagas: SagaWaits, caller: JobAddress, awaited: JobAddress) -> None:
     """Apply the rule of `check_ordering_keys` to a job whose result the caller awaits."""
-    if not queues.scripts.has(FIND_KEY_HOLDER):
+    if not sagas.scripts.has(FIND_KEY_HOLDER):
         return
-    blocked = await queues.scripts.call(FIND_KEY_HOLDER, queues.topics.stored_as(awaited.queue), id=awaited.id)
-    if not blocked.holder:
+    blocked = await sagas.scripts.call(FIND_KEY_HOLDER, sagas.topics.stored_as(awaited.queue), id=awaited.id)
+    cleanup = await sagas.nearest_cleanup(caller) if blocked.holder else None
+    if cleanup is None:
         return
-    cleanup, ancestors = await _nearest_cleanup(queues.scripts, queues.topics, caller)
-    is_certain = blocked.slots == 1 and JobAddress(awaited.queue, blocked.holder) in ancestors
-    if cleanup:
-        await _stop_awaiting(queues, cleanup, 0 if is_certain else blocked.published_ms + DEADLOCK_SUSPECTED_MS)
+    cause = _needs_key(awaited.id, blocked.holder)
+    if blocked.slots == 1 and JobAddress(awaited.queue, blocked.holder) in cleanup.ancestors:
+        await _end_proven_deadlock(sagas, cleanup, cause)
+    else:
+        await _end_suspected_deadlock(sagas, cleanup, cause, blocked.published_ms + DEADLOCK_SUSPECTED_MS)
 
 
-async def check_full_topic(queues: QueueContext, caller: JobAddress, children_topic: str, since_ms: int) -> None:
-    """End the wait if the topic of a job above the cleanup has admitted no child for a minute."""
+async def check_full_topic(sagas: SagaWaits, caller: JobAddress, children_topic: str, since_ms: int) -> str:
+    """End the wait if the topic of a job above the cleanup has admitted no child for a minute.
+
+    With `always`, return the id of that job instead, so that the child can borrow its place.
+    """
     if children_topic == caller.queue:  # there the caller lends its own place
-        return
-    cleanup, ancestors = await _nearest_cleanup(queues.scripts, queues.topics, caller)
-    if cleanup and any(ancestor.queue == children_topic for ancestor in ancestors):
-        await _stop_awaiting(queues, cleanup, since_ms + DEADLOCK_SUSPECTED_MS)
+        return ""
+    cleanup = await sagas.nearest_cleanup(caller)
+    if cleanup is None or all(ancestor.queue != children_topic for ancestor in cleanup.ancestors):
+        return ""
+    if await sagas.any_always_waits(cleanup.ancestors):
+        return sagas.lender_in(children_topic, cleanup)
+    cause = f"the topic {children_topic!r} has no room for a child"
+    await _end_suspected_deadlock(sagas, cleanup, cause, since_ms + DEADLOCK_SUSPECTED_MS)
+    return ""
 
 
-async def check_cleanup_wait(scripts: Scripts, topics: Topics, topic: Topic, child_id: str) -> None:
+async def check_cleanup_wait(sagas: SagaWaits, topic: Topic, child_id: str) -> None:
     """End the wait for a cleanup that waits, if an ancestor's key blocks a job that the cleanup may have caused."""
-    waiting = await scripts.call(CHECK_CLEANUP_WAIT, topic, id=child_id)
+    waiting = await sagas.scripts.call(CHECK_CLEANUP_WAIT, topic, id=child_id)
     if not waiting.is_ok or not waiting.cleanup:
         return
-    _, ancestors = await _nearest_cleanup(scripts, topics, JobAddress(topic.name_in_keys.decode(), waiting.cleanup))
-    for ancestor in ancestors:
-        ancestor_topic = topics.stored_as(ancestor.queue)
-        blocked = await scripts.call(
+    cleanup = await sagas.nearest_cleanup(address_in(topic, waiting.cleanup))
+    if cleanup is None:
+        return
+    for ancestor in cleanup.ancestors:
+        ancestor_topic = sagas.topics.stored_as(ancestor.queue)
+        blocked = await sagas.scripts.call(
             FIND_BLOCKED_JOB, ancestor_topic, id=ancestor.id, from_ms=waiting.from_ms, to_ms=waiting.to_ms
         )
         if blocked.id:
-            await scripts.call(STOP_AWAITING_CLEANUP, topic, id=waiting.cleanup)
-            log.warning(
-                "the job %r of %r no longer waits for the cleanup %r of %r, because that cleanup may be waiting for "
-                "the job %r, which needs the same ordering key. Do not let a cleanup wait for such a job",
-                ancestor.id,
-                ancestor_topic.name,
-                waiting.cleanup,
-                topic.name,
-                blocked.id,
-            )
+            await _end_suspected_deadlock(sagas, cleanup, _needs_key(blocked.id, ancestor.id))
             return
 
 
-async def _nearest_cleanup(
-    scripts: Scripts, topics: Topics, job: JobAddress
-) -> tuple[JobAddress | None, list[JobAddress]]:
-    """The first cleanup among a job and its ancestors, and the jobs above that cleanup."""
-    if not scripts.has(FIND_PARENT):
-        return None, []
-    cleanup, ancestors = None, []
-    for _ in range(_LEVELS_MAX):
-        reply = await scripts.call(FIND_PARENT, topics.stored_as(job.queue), id=job.id)
-        if reply.is_cleanup and cleanup is None:
-            cleanup = job
-        if not reply.id:
-            break
-        job = JobAddress(reply.queue, reply.id)
-        if cleanup:
-            ancestors.append(job)
-    return cleanup, ancestors
+def _needs_key(job_id: str, holder_id: str) -> str:
+    return f"the job {job_id!r} needs the ordering key that {holder_id!r} holds"
 
 
-async def _stop_awaiting(queues: QueueContext, cleanup: JobAddress, not_before_ms: int = 0) -> None:
-    topic = queues.topics.stored_as(cleanup.queue)
-    await queues.scripts.call(STOP_AWAITING_CLEANUP, topic, id=cleanup.id, not_before_ms=not_before_ms)
+async def _end_proven_deadlock(sagas: SagaWaits, cleanup: Cleanup, cause: str) -> None:
+    explanation = (
+        f"{cause}, and the cleanup waits for that job. This deadlock ends the wait even if saga_wait is 'always'. "
+        "To keep the order, enqueue that job without waiting for it"
+    )
+    await _stop_awaiting(sagas, cleanup, explanation)
+
+
+async def _end_suspected_deadlock(sagas: SagaWaits, cleanup: Cleanup, cause: str, not_before_ms: int = 0) -> None:
+    if await sagas.any_always_waits(cleanup.ancestors):
+        return
+    explanation = (
+        f"{cause}, and the cluster cannot tell whether that is a deadlock. Set saga_wait of "
+        f"{sagas.describe_queue(cleanup.ancestors[0])} to 'always' if the cleanup must end first, or to 'never' if not"
+    )
+    await _stop_awaiting(sagas, cleanup, explanation, not_before_ms)
+
+
+async def _stop_awaiting(sagas: SagaWaits, cleanup: Cleanup, explanation: str, not_before_ms: int = 0) -> None:
+    topic, parent = sagas.topics.stored_as(cleanup.address.queue), cleanup.ancestors[0]
+    reply = await sagas.scripts.call(STOP_AWAITING_CLEANUP, topic, id=cleanup.address.id, not_before_ms=not_before_ms)
+    if reply.is_ok and reply.has_stopped and not await sagas.never_waits(parent):
+        log.warning(
+            "the job %s no longer waits for the cleanup %s: %s",
+            sagas.describe(parent),
+            sagas.describe(cleanup.address),
+            explanation,
+        )

@@ -29,7 +29,7 @@ def fan(
     is_fresh: str = "",
 ) -> Reply:
     given = {"id": "", "data": b"", "delay_ms": 0, "batch": b"", "options": b"", **as_sent(messages)}
-    given |= {"is_fresh": is_fresh, "reserves": ""}
+    given |= {"is_fresh": is_fresh, "reserves": "", "lender": ""}
     known = run.keys_of(topic, request_id)
     keys = [known[kind] for kind in ("fence", "settings", "shared", "due", "sessions", "outcome")]
     keys += [run.keys_of(f"{topic}\1{name}", "")[kind] for name in to for kind in QUEUE_KEYS]

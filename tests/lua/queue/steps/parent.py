@@ -17,6 +17,10 @@ class Parent:
         self._duty = ProcessDueQueues(node.scripts, node.queues.topics, node.queues.moves)
         self.delivery: dict[str, Any] = {}
 
+    @property
+    def id(self) -> str:
+        return str(self.delivery["receipt"].rpartition(".")[2])
+
     async def advance(self, ms: int = 1) -> None:
         """Move the clock, and do all work that is then due."""
         self._server.advance_us(ms * 1000)

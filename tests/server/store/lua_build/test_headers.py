@@ -59,6 +59,8 @@ OF_CHILDREN = {
     "queue.stop_children",
     "queue.advance_wind_down",
     "queue.check_cleanup_wait",
+    "queue.check_child_wait",
+    "queue.stop_awaiting_child",
     "queue.stop_awaiting_cleanup",
 }
 """Children are known by the ids that their parent's step has fixed."""

@@ -1,0 +1,10 @@
+/** Identifies the calling job to a node, so that the node can keep it from deadlocking with a waiting ancestor. */
+
+import type { FamilyJob } from "../queue/publisher";
+import { jobStorage } from "../tasks/message";
+
+/** @internal The calling job, if it is a cleanup or a child. */
+export function currentFamilyJob(): FamilyJob | undefined {
+  const job = jobStorage.getStore();
+  return job && ("cleanup-of" in job.headers || "parent-id" in job.headers) ? job : undefined;
+}

@@ -1,0 +1,34 @@
+--- queue.check_child_wait: find the parents that wait for a child which has ended but not settled.
+-- Promises: reports a wait of a minute once for all children of a step.
+-- KEYS: fence queue
+-- ARGV:
+--   id: of the child
+-- Replies:
+--   OK overdue_id:text overdue_topic:text parents[queue:text id:text]: if the wait is to be reported, the values of awaited_job in
+--     queue/lib/jobs/wind_down; the parent and its imported copies
+-- Complexity: O(p) with p copies of the parent
+-- Retry: always safe
+--- @use lib/memory, queue/lib/jobs/batches, queue/lib/jobs/wind_down, queue/lib/steps/children, queue/lib/storage/queue
+--- @use queue/lib/storage/record
+local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+if refusal then
+  return refusal
+end
+local reply, deferred = { OK, "", "" }, read_packed(queue.messages, uncounted_field .. ARGV.id)
+local batch = deferred.batch and read_packed(queue.messages, batch_field .. deferred.batch) or {}
+if not batch.parents then
+  return reply
+end
+for parent in pairs(batch.parents) do
+  local parent_queue, parent_id = parse_parent(parent)
+  table.insert(reply, parent_queue)
+  table.insert(reply, parent_id)
+end
+if not batch.is_reported and queue.now_ms - (deferred.since_ms or 0) >= saga_wait_warning_ms then
+  local awaited_id, awaited_topic = awaited_job(queue, ARGV.id)
+  reply[2], reply[3] = awaited_id or ARGV.id, awaited_topic or ""
+  batch.is_reported = true
+  ignore_maxmemory(queue.messages)
+  save_batch(queue, deferred.batch, batch)
+end
+return reply

@@ -1,0 +1,17 @@
+--- queue.stop_awaiting_child: count a child that has ended although it has not settled, because its parent never waits for that.
+-- Promises: counts the child once. Its wind-down and its cleanups go on.
+-- KEYS: fence queue
+-- ARGV:
+--   id: of the child
+-- Replies:
+--   OK: done
+-- Complexity: O(log m) with m messages of the topic
+-- Retry: always safe
+--- @use lib/memory, queue/lib/jobs/batches, queue/lib/storage/queue
+local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+if refusal then
+  return refusal
+end
+ignore_maxmemory(queue.messages)
+count_deferred(queue, ARGV.id)
+return { OK }

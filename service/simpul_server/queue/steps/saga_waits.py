@@ -1,0 +1,121 @@
+"""The ancestors of a job, and what the setting `saga_wait` of their topics says about a wait."""
+
+import logging
+from typing import NamedTuple
+
+from msgspec import UNSET, UnsetType
+
+from simpul_server.api.names import encode_name
+from simpul_server.error_registry import FieldMissing
+from simpul_server.queue.topics import Topic, Topics
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.scripts import Scripts
+
+log = logging.getLogger("simpul.duties")
+
+FIND_PARENT = Script("queue.find_parent", rank=Rank.ENDING)
+SAGA_WAIT = Script("queue.saga_wait", rank=Rank.ENDING)
+_LEVELS_MAX = 100
+
+
+class JobAddress(NamedTuple):
+    queue: str
+    """The name of its topic or subscription in keys."""
+    id: str
+
+
+class Cleanup(NamedTuple):
+    """A cleanup of a child."""
+
+    address: JobAddress
+    is_awaited: bool
+    ancestors: list[JobAddress]
+    """The child's parent, and the jobs above it."""
+
+
+class Parent(NamedTuple):
+    saga_wait: str = ""
+    is_unfinished: bool = False
+
+
+def address_in(topic: Topic, job_id: str) -> JobAddress:
+    return JobAddress(topic.name_in_keys.decode(), job_id)
+
+
+def address_from_fields(prefix: str, topic: str | UnsetType, job_id: str | UnsetType) -> JobAddress:
+    """The job in the request fields PREFIX_topic and PREFIX_id. Raises FieldMissing and FieldInvalid."""
+    for field, name in ((f"{prefix}_topic", topic), (f"{prefix}_id", job_id)):
+        if name is not UNSET:
+            encode_name(field, name)
+    if topic is UNSET or job_id is UNSET:
+        raise FieldMissing(field=f"{prefix}_id" if topic else f"{prefix}_topic")
+    return JobAddress(topic, job_id)
+
+
+class SagaWaits:
+    """Caches nothing, so that a changed setting applies at the next check. The methods raise store errors."""
+
+    def __init__(self, scripts: Scripts, topics: Topics) -> None:
+        self.scripts = scripts
+        self.topics = topics
+
+    async def read_parent(self, job: JobAddress) -> Parent:
+        """The setting counts as unset while the scripts of a release before 0.9.0 are active."""
+        if not self.scripts.has(SAGA_WAIT):
+            return Parent()
+        reply = await self.scripts.call(SAGA_WAIT, self.topics.stored_as(job.queue), id=job.id)
+        return Parent(reply.saga_wait, bool(reply.is_unfinished)) if reply.is_ok else Parent()
+
+    async def never_waits(self, job: JobAddress) -> bool:
+        return (await self.read_parent(job)).saga_wait == "never"
+
+    async def any_always_waits(self, jobs: list[JobAddress]) -> bool:
+        job_by_queue = {job.queue: job for job in jobs}
+        return "always" in [(await self.read_parent(job)).saga_wait for job in job_by_queue.values()]
+
+    async def nearest_cleanup(self, job: JobAddress) -> Cleanup | None:
+        """The first cleanup among a job and its ancestors, if the job that it undoes has a parent."""
+        lineage, cleanups = await self._lineage(job)
+        for level, member in enumerate(lineage[:-1]):
+            if member in cleanups:
+                return Cleanup(member, cleanups[member], lineage[level + 1 :])
+        return None
+
+    def lender_in(self, topic: str, cleanup: Cleanup | None) -> str:
+        """The id of the nearest job of a topic that waits for the cleanup; empty if there is none."""
+        if cleanup is None or not cleanup.is_awaited:
+            return ""
+        return next((job.id for job in cleanup.ancestors if self.topics.stored_as(job.queue).name == topic), "")
+
+    async def warn_of_long_wait(self, waiter: JobAddress, awaited: JobAddress) -> None:
+        """Log a warning, unless the user has chosen this wait."""
+        lineage, _ = await self._lineage(waiter)
+        if not await self.any_always_waits(lineage):
+            log.warning(
+                "the saga of the job %s has waited a minute for the job %s. Set saga_wait of %s to 'always' if that "
+                "job must end first, or to 'never' to continue without it",
+                self.describe(waiter),
+                self.describe(awaited),
+                self.describe_queue(waiter),
+            )
+
+    def describe(self, job: JobAddress) -> str:
+        return f"{job.id!r} of {self.describe_queue(job)}"
+
+    def describe_queue(self, job: JobAddress) -> str:
+        topic = self.topics.stored_as(job.queue)
+        return f"{topic.name!r} (subscription {topic.subscription!r})" if topic.subscription else repr(topic.name)
+
+    async def _lineage(self, job: JobAddress) -> tuple[list[JobAddress], dict[JobAddress, bool]]:
+        """A job and its ancestors; and for each cleanup among them, whether it is awaited."""
+        lineage, cleanups = [job], {}
+        while self.scripts.has(FIND_PARENT) and len(lineage) <= _LEVELS_MAX:
+            reply = await self.scripts.call(FIND_PARENT, self.topics.stored_as(job.queue), id=job.id)
+            if not reply.id:
+                break
+            if reply.is_cleanup:
+                cleanups[job] = bool(reply.is_awaited)
+            job = JobAddress(reply.queue, reply.id)
+            lineage.append(job)
+        return lineage, cleanups

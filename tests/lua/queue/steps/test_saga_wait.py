@@ -1,0 +1,126 @@
+"""The setting `saga_wait` of a parent's topic decides whether the waits after a job's end take place."""
+
+import pytest
+
+from tests.lua.queue.steps.parent import HOUR_MS, MINUTE_MS, Parent
+from tests.lua.queue.steps.test_check_cleanup_wait import enqueue_note, fail_child, wait
+from tests.lua.queue.steps.test_stop_awaiting_cleanup import is_waiting, start_cleanup
+
+
+async def set_saga_wait(job: Parent, value: str | None, topic: str = "t") -> None:
+    assert (await job.ask("/queue/settings", topic=topic, saga_wait=value))["settings"]["saga_wait"] == value
+
+
+@pytest.mark.parametrize("is_set_late", [False, True])
+async def test_never_starts_a_cleanup_while_its_cancelled_child_runs(job: Parent, is_set_late: bool) -> None:
+    await set_saga_wait(job, None if is_set_late else "never")
+    await job.start(key="k")
+    await job.hold("shut down")
+    running, ready = await job.await_children(2)
+    child = await job.take("c")
+    await enqueue_note(job)
+    await job.cancel("j")
+    if is_set_late:
+        await job.advance(10 * MINUTE_MS)
+        assert await job.drain() == []
+        await set_saga_wait(job, "never")
+        await job.advance(10_000)
+    assert await job.drain() == ["shut down", "note"]
+    assert await job.state(running) == "inflight"
+    assert await job.state(ready) in ("cancelled", None)
+    assert (await child.send("extend", visibility_ms=1_000))["cancelling"]
+
+
+async def test_never_still_marks_dead_descendants_as_undone(job: Parent) -> None:
+    await set_saga_wait(job, "never")
+    await job.start()
+    await job.hold("refund")
+    await job.await_children(1)
+    await (await job.take("c")).await_children(2, topic="other")
+    await job.run_children(1, "other", fails=True)
+    await job.cancel("j")
+    assert await job.drain() == ["refund"]
+    assert await job.skipped("other") == ["parent_undone"]
+
+
+@pytest.mark.parametrize("is_collected", [False, True])
+async def test_restart_supersedes_a_cleanup_that_died_after_its_parent_went_on(job: Parent, is_collected: bool) -> None:
+    await set_saga_wait(job, "never")
+    await job.start()
+    await job.hold("refund")
+    stem = (await job.children(1))["step"]["children"]["stem"]
+    child = await job.take("c")
+    await child.hold("release")
+    if is_collected:
+        await child.send("nack")
+        await job.cancel(f"{stem}-0", "c")
+        await job.advance()
+        assert not await is_waiting(job)
+        await job.advance()
+    await job.send("bury")
+    assert await job.drain() == ["refund"]
+    if not is_collected:
+        await child.send("nack")
+    await job.advance(HOUR_MS)
+    assert await job.run_children(fails=True) == ["release"]
+    assert await job.skipped("t", restart=True) == []
+    await job.advance()
+    assert await job.skipped("c") == ["job_restarted"]
+
+
+@pytest.mark.parametrize(("topic", "keeps_waiting"), [("t", True), ("other", True), ("c", False)])
+async def test_always_on_any_ancestor_keeps_the_wait_when_a_new_job_needs_the_key(
+    job: Parent, topic: str, keeps_waiting: bool, caplog: pytest.LogCaptureFixture
+) -> None:
+    await set_saga_wait(job, "always", topic)
+    await job.start(key="k")
+    await job.children(1, topic="other")
+    parent = await job.take("other")
+    await fail_child(parent)
+    await job.take("c")
+    await enqueue_note(job)
+    await job.advance(2 * MINUTE_MS)
+    assert await is_waiting(parent) == keeps_waiting
+    assert ("Set saga_wait of 'other' to 'always' if the cleanup" in caplog.text) != keeps_waiting
+    assert bool(caplog.messages) != keeps_waiting
+
+
+@pytest.mark.parametrize("call", ["child", "result"])
+@pytest.mark.parametrize(("key", "is_proven"), [("k", True), ("b", False)])
+async def test_always_ends_only_a_proven_deadlock(
+    job: Parent, call: str, key: str, is_proven: bool, caplog: pytest.LogCaptureFixture
+) -> None:
+    await set_saga_wait(job, "always")
+    cleanup = await start_cleanup(job)
+    await job.ask("/queue/publish", topic="t", id="holder", data=0, key="b")
+    await (await job.take("t")).children(1)
+    await job.ask("/queue/publish", topic="t", id="note", data=0, key=key)
+    for _ in range(2):
+        if call == "child":
+            await cleanup.children(1, topic="t", each={"key": key})
+        else:
+            await job.ask("/queue/find", topic="t", id="note", waiter_topic="c", waiter_id=cleanup.id)
+        assert await is_waiting(job) != is_proven
+        await job.advance(MINUTE_MS)
+    assert caplog.text.count(f"the job 'j' of 't' no longer waits for the cleanup '{cleanup.id}' of 'c'") == is_proven
+
+
+async def test_always_lets_the_children_of_a_cleanup_into_the_full_topic_of_its_ancestor(job: Parent) -> None:
+    await job.ask("/queue/settings", topic="t", max_length=1, saga_wait="always")
+    cleanup = await start_cleanup(job)
+    for index in range(2):
+        await cleanup.children(2, topic="t")
+        await job.advance(MINUTE_MS)
+        assert await job.drain() == [index]
+    assert (await cleanup.children(2, topic="t"))["step"]["state"] == "done"
+    assert await is_waiting(job)
+
+
+@pytest.mark.parametrize("topics", [("t", "c"), ("c", "t")])
+async def test_parent_that_is_imported_into_a_topic_with_never_goes_on(job: Parent, topics: tuple[str, str]) -> None:
+    await wait(await start_cleanup(job), "sleep")
+    await job.await_children(1)
+    await job.export_and_import(*topics)
+    await set_saga_wait(job, "never")
+    assert await job.resumes(MINUTE_MS)
+    assert not await is_waiting(job)
