@@ -6,7 +6,13 @@ from simpul_server.cluster.guidance import page_about
 from simpul_server.cluster.nodes import ClusterNode
 from simpul_server.decisions.authority import Authority
 from simpul_server.decisions.status.node_health import NodeHealth
-from simpul_server.error_registry import NodeDiskChanged, NoDelegation, OutcomeUnknown, StoreUnavailable
+from simpul_server.error_registry import (
+    NodeDiskChanged,
+    NoDelegation,
+    OutcomeUnknown,
+    StoreTooFewReplicas,
+    StoreUnavailable,
+)
 from simpul_server.errors import SimpulError
 from simpul_server.keys import PARTITIONS
 from simpul_server.raft.members import url_in
@@ -36,7 +42,7 @@ def faults_of(authority: Authority, found: NodeHealth, nodes: dict[str, ClusterN
     elsewhere = [] if leaderless else _peer_faults(authority, found, nodes)
     refusal_of_keys = authority.refusal_of_keys()
     keys = [] if refusal_of_keys is None else [_refused(_ALL, refusal_of_keys)]
-    return [*keys, *leaderless, *_local_faults(found), *elsewhere]
+    return [*keys, *leaderless, *_blocked_writes(authority), *_local_faults(found), *elsewhere]
 
 
 def exclusion_of(authority: Authority) -> SimpulError | None:
@@ -46,6 +52,17 @@ def exclusion_of(authority: Authority) -> SimpulError | None:
     if known and known not in member.machine.state.lost_disks and member.runner.soft_state.leader is None:
         return NodeDiskChanged(url=member.url, known=known)
     return authority.removal.refusal
+
+
+def _blocked_writes(authority: Authority) -> list[ClusterFault]:
+    """A fault for each primary whose writes wait for a replica that may be taking over."""
+    action = (
+        "Writes resume when the failover ends, the replica is back, or a majority of the sentinels (in a Redis "
+        "Cluster, of the primaries) confirms the primary. Reconnect them, and let REDIS_URL list all sentinels. "
+        "If you know that they are down, set min-replicas-to-write to 0, or SIMPUL_IN_SYNC_MIN if you use it."
+    )
+    reasons = (in_sync.blocked_reason for in_sync in authority.member.machine.state.in_sync)
+    return [ClusterFault(_ALL, reason, action, page_about(StoreTooFewReplicas.code)) for reason in reasons if reason]
 
 
 def _local_faults(found: NodeHealth) -> list[ClusterFault]:

@@ -40,9 +40,11 @@ from simpul_server.keys import Keys, Partition
 from simpul_server.raft.messages import NodeId
 from simpul_server.raft.peers.listener import JOIN_PATH, PeerHandler
 from simpul_server.runtime.clock import steady_s
+from simpul_server.settings import redis_url
 from simpul_server.settings.config import Config
 from simpul_server.store.lua_build.bundle import ScriptSet
 from simpul_server.store.scripts.scripts import Scripts
+from simpul_server.store.topology.electors import Electors
 from simpul_server.store.topology.primaries import Primaries
 
 log = logging.getLogger("simpul.decisions")
@@ -94,11 +96,13 @@ class Authority:
         machine, decisions, runner = member.machine, member.decisions, member.runner
         node_statuses = NodeStatuses(steady_s)
         self.fence_scripts = FenceScripts(self.shipped, primaries, self._keys)
+        client_name = f"simpul-{config.node_id}-replicas"
         in_sync = InSyncControl(
             machine,
             decisions,
             primaries,
-            Policy(config.durability != "primary", config.in_sync_minimum, f"simpul-{config.node_id}-replicas"),
+            Policy(config.durability != "primary", config.in_sync_minimum, client_name),
+            electors=Electors(redis_url.parse(config.redis_url), self._keys.trial_channel, client_name=client_name),
             node_statuses=node_statuses,
             members=lambda: member.members.names,
         )

@@ -2,9 +2,9 @@
 
 import pytest
 
-from simpul_server.decisions.leader.in_sync import PROMOTED_S
 from simpul_server.decisions.node import reporter
 from simpul_server.decisions.replicated import commands
+from simpul_server.store.durability.removal_rule import PROMOTED_S
 from tests.cluster.data_loss.test_quarantine import acquire, renew
 from tests.simulator.redis.replicas import Replica
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time

@@ -5,6 +5,8 @@ all that the primary had by then, it has every acknowledged write. Then it is *c
 nothing. A replica that is in the set from the beginning of a generation is complete at once, because no node works
 under the new fence without knowing the set.
 
+A replica that lags or disconnects leaves only if nobody may be promoting it: see `removal_rule`.
+
 A *backup* is a replica that reports `replica-priority 0`. Sentinel never promotes it, so it stays out of the set unless
 the minimum needs it. It leaves by the same decision as a replica that lags, and promoting it counts as a possible loss.
 """
@@ -14,13 +16,14 @@ import logging
 from collections import deque
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, field
-from math import inf
+from functools import partial
 from typing import NamedTuple
 
 import msgspec
 
 from simpul_server.decisions.decide import Decisions
 from simpul_server.decisions.leader.node_status import NodeStatuses
+from simpul_server.decisions.leader.replica_removal import RemovalCheck
 from simpul_server.decisions.node.fence import is_accepted_primary
 from simpul_server.decisions.replicated.commands import SINCE, InSync, KeepInSync, Replica
 from simpul_server.decisions.replicated.machine import DecisionMachine
@@ -30,15 +33,16 @@ from simpul_server.store.connection.incarnation import Incarnation, fields_of
 from simpul_server.store.connection.link import Link
 from simpul_server.store.durability.replica_probe import Problem, ReplicaProber
 from simpul_server.store.durability.replication import Replication, replication_of
+from simpul_server.store.topology.electors import Electors
 from simpul_server.store.topology.primaries import Primaries
 
 log = logging.getLogger("simpul.decisions")
 
 LAG_S = 1.5
 """A replica lags if it lacks what the primary had so many seconds ago. An idle replica confirms once a second."""
-PROMOTED_S = 15.0
-"""How long a replica stays in the set after it has become a primary. A failover to it is probably in progress, and the
-old primary must acknowledge nothing meanwhile."""
+CONFIRMS_EVERY_S = 1.0
+SUSPECT_S = 0.5
+"""With this much lag, a replica may be due to leave at the next pass."""
 _MINIMUM_SHOWS = "min_slaves_good_slaves"
 """INFO has this field only if `min-replicas-to-write` is set."""
 
@@ -52,14 +56,22 @@ class Policy(NamedTuple):
     client_name: str
 
 
+class _Silence(NamedTuple):
+    since_s: float
+    """The latest time at which the replica can have lost contact with the primary."""
+    copied: int | None
+    """The offset at which it has stopped; None if it is disconnected."""
+
+
 @dataclass(slots=True)
 class _Watched:
     """What this leader has seen of one primary."""
 
     prober: ReplicaProber
+    removal: RemovalCheck
     offsets: deque[tuple[float, int]] = field(default_factory=deque)
     """Its offset at the latest passes, with their times."""
-    promoted_at: dict[str, float] = field(default_factory=dict)
+    silences: dict[Replica, _Silence] = field(default_factory=dict)
     known_to_all: tuple[int, int] = (-1, 0)
     """A decision that all nodes have applied, and the primary's offset after that."""
 
@@ -69,6 +81,22 @@ class _Watched:
         while len(self.offsets) > 1 and self.offsets[1][0] <= now - LAG_S:
             self.offsets.popleft()
         return self.offsets[0][1] if self.offsets[0][0] <= now - LAG_S else 0
+
+    def silent_since(self, now: float, found: Replication, members: Iterable[Replica]) -> dict[Replica, float]:
+        """Record and return the members that are disconnected or behind. Call `due_offset` first."""
+        before, self.silences = self.silences, {}
+        for member in members:
+            copied = found.copied.get(member.address)
+            if member in before and copied in (None, before[member].copied):
+                self.silences[member] = before[member]
+            elif copied is None:
+                self.silences[member] = _Silence(now, None)
+            else:
+                behind_since_s = next((at_s for at_s, offset in self.offsets if offset > copied), now)
+                if behind_since_s <= now - SUSPECT_S:
+                    # An idle replica may have been in contact until its next confirmation was due.
+                    self.silences[member] = _Silence(behind_since_s + CONFIRMS_EVERY_S, copied)
+        return {member: silence.since_s for member, silence in self.silences.items()}
 
 
 class InSyncControl:
@@ -81,6 +109,7 @@ class InSyncControl:
         primaries: Primaries,
         policy: Policy,
         *,
+        electors: Electors,
         node_statuses: NodeStatuses,
         members: Callable[[], Collection[NodeId]],
     ) -> None:
@@ -88,6 +117,7 @@ class InSyncControl:
         self._decisions = decisions
         self._primaries = primaries
         self._policy = policy
+        self._electors = electors
         self._node_statuses = node_statuses
         self._members = members
         self._watched: dict[Incarnation, _Watched] = {}
@@ -141,7 +171,7 @@ class InSyncControl:
         self, connected: Mapping[Link, Incarnation], kept: Collection[str], queried: Iterable[Link]
     ) -> tuple[InSync, ...]:
         self._watched = {
-            primary: self._watched.get(primary) or self._watch(link) for link, primary in connected.items()
+            primary: self._watched.get(primary) or self._watch(link, primary) for link, primary in connected.items()
         }
         sets: dict[str, InSync | None] = {
             old.primary: old for old in self._machine.state.in_sync if old.primary in kept
@@ -151,8 +181,9 @@ class InSyncControl:
             sets[primary.run_id] = await self._set_of(link, primary, sets.get(primary.run_id))
         return tuple(new for _, new in sorted(sets.items()) if new is not None and (new.replicas or new.minimum))
 
-    def _watch(self, link: Link) -> _Watched:
-        return _Watched(ReplicaProber(self._primaries.server, link.execute, client_name=self._policy.client_name))
+    def _watch(self, link: Link, primary: Incarnation) -> _Watched:
+        prober = ReplicaProber(self._primaries.server, link.execute, client_name=self._policy.client_name)
+        return _Watched(prober, RemovalCheck(prober, partial(self._electors.queries, link, primary.run_id)))
 
     async def _set_of(self, link: Link, primary: Incarnation, before: InSync | None) -> InSync | None:
         offers, watched = link.offers, self._watched[primary]
@@ -168,20 +199,20 @@ class InSyncControl:
         members = before.replicas if before else ()
         if before is not None and before.replication_id != replication_id:
             members = tuple(Replica(replica.address, "") for replica in members)
-        replicas = await self._replicas(watched, found, members, replication_id, minimum)
+        replicas, blocked_reason = await self._replicas(watched, found, members, replication_id, minimum)
         if len(replicas) < minimum:
             # Those that lag still have every acknowledged write, because nothing is acknowledged without them.
             staying = {replica.address for replica in replicas}
             replicas += [replica for replica in members if replica.address not in staying]
-        in_sync = InSync(
-            primary.run_id, replication_id, tuple(sorted(replicas, key=lambda replica: replica.address)), minimum
-        )
+        replicas.sort(key=lambda replica: replica.address)
+        in_sync = InSync(primary.run_id, replication_id, tuple(replicas), minimum, blocked_reason)
         return _completed(in_sync, self._caught_up(watched, found, members))
 
     async def _replicas(
         self, watched: _Watched, found: Replication, members: Collection[Replica], replication_id: str, minimum: int
-    ) -> list[Replica]:
-        """The members that were just promoted, and the replicas that keep up. Backups count only up to `minimum`."""
+    ) -> tuple[list[Replica], str]:
+        """The replicas that keep up and the members that must not leave, with the reason for the latter. Backups count
+        only up to `minimum`."""
         now = steady_s()
         due, known = watched.due_offset(now, found.offset), {member.address: member for member in members}
         keeping_up = [
@@ -189,18 +220,23 @@ class InSyncControl:
             for address, copied in found.copied.items()
             if copied >= due and (address in known or found.silent_s[address] <= 1)
         ]
-        gone = [member for member in members if member.address not in found.copied]
-        probes, promoted = await asyncio.gather(
-            watched.prober.probe(keeping_up, found, replication_id), _promoted(watched, gone, now)
+        leaving = [member for member in members if member.address not in keeping_up]
+        probes, obstacles = await asyncio.gather(
+            watched.prober.probe(keeping_up, found, replication_id),
+            watched.removal.obstacles(watched.silent_since(now, found, members), leaving, replication_id, minimum),
         )
-        replicas, backups = promoted, list[Replica]()
+        replicas, backups = list(obstacles), list[Replica]()
         for address, probe in probes.items():
             member = known.get(address)
             is_same = member is not None and (member.run_id == probe.run_id or probe.problem is Problem.UNREACHABLE)
             replica = known[address] if is_same else Replica(address, probe.run_id)
             (backups if probe.is_backup else replicas).append(replica)
         backups.sort(key=lambda backup: (backup.address not in known, backup.address))
-        return replicas + backups[: max(0, minimum - len(replicas))]
+        reasons = (
+            f"The replica {member.address} confirms no writes, but stays in the in-sync set: {obstacle.reason}."
+            for member, obstacle in obstacles.items()
+        )
+        return replicas + backups[: max(0, minimum - len(replicas))], " ".join(reasons)
 
     def _caught_up(self, watched: _Watched, found: Replication, members: Iterable[Replica]) -> list[Replica]:
         """The members that have everything that the primary had when the last node began to wait for them."""
@@ -234,18 +270,11 @@ def _minimum(configured: object, fields: Mapping[str, str]) -> int:
     return int(configured[1]) if isinstance(configured, list) and len(configured) == 2 else 1
 
 
-async def _promoted(watched: _Watched, gone: Collection[Replica], now: float) -> list[Replica]:
-    """The disconnected members that became a primary within the last PROMOTED_S."""
-    results = await asyncio.gather(*(watched.prober.is_promoted(member.address, member.run_id) for member in gone))
-    watched.promoted_at = {
-        member.address: watched.promoted_at.get(member.address, now)
-        for member, is_promoted in zip(gone, results, strict=True)
-        if is_promoted or member.address in watched.promoted_at
-    }
-    return [member for member in gone if watched.promoted_at.get(member.address, -inf) > now - PROMOTED_S]
-
-
-def _log_changes(before: Iterable[InSync], after: Iterable[InSync]) -> None:
+def _log_changes(before: Collection[InSync], after: Collection[InSync]) -> None:
+    logged = {"", *(in_sync.blocked_reason for in_sync in before)}
+    for in_sync in after:
+        if in_sync.blocked_reason not in logged:
+            log.warning("%s", in_sync.blocked_reason)
     old, new = ({replica.address for in_sync in sets for replica in in_sync.replicas} for sets in (before, after))
     for address in sorted(old - new):
         log.warning("the replica at %s left the in-sync set: responses no longer wait for it", address)

@@ -101,6 +101,8 @@ class InSync(msgspec.Struct, array_like=True, frozen=True):
     replication_id: Short
     replicas: tuple[Replica, ...]
     minimum: int
+    blocked_reason: str = ""
+    """Why a replica that confirms no writes must stay in the set. It is only shown; releases before 0.9.0 ignore it."""
 
 
 class KeepInSync(msgspec.Struct, array_like=True, frozen=True, tag="keep_in_sync"):

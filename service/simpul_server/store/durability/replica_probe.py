@@ -37,6 +37,14 @@ class Problem(Enum):
     CLOCK_AHEAD = auto()
 
 
+class ReplicaState(Enum):
+    """What has become of a replica that no longer confirms writes."""
+
+    PROMOTED = auto()
+    NOT_PROMOTED = auto()
+    REFUSES_CONNECTIONS = auto()
+
+
 class Probe(NamedTuple):
     """The result of probing one replica."""
 
@@ -59,6 +67,7 @@ class ReplicaProber:
         self._results: dict[str, tuple[float, Probe]] = {}
         """By address: when the latest finished probe began, and its result."""
         self._running: dict[str, asyncio.Task[None]] = {}
+        self._identified: dict[str, Probe] = {}
 
     async def probe(
         self,
@@ -93,14 +102,22 @@ class ReplicaProber:
         pending = now, Probe(problem=Problem.UNREACHABLE, error="no response yet")
         return {address: self._results.get(address, pending)[1] for address in addresses}
 
-    async def is_promoted(self, address: str, run_id: str) -> bool:
-        """Whether the process `run_id` is now a primary at this address. False if it does not respond in time."""
+    def last_identified(self, address: str) -> Probe | None:
+        """The latest probe that found a replica of this primary at the address, however long ago."""
+        return self._identified.get(address)
+
+    async def state_of(self, address: str, run_id: str, replication_id: str) -> ReplicaState:
+        """Ask a replica for its role. Without a `run_id`, it is recognized by the data that it continues.
+
+        Raises DialError, SimpulError or TimeoutError if its state is unknown."""
         try:
-            async with asyncio.timeout(RESPONSE_S):
-                info = await self._info(address)
-        except (DialError, SimpulError, TimeoutError):
-            return False
-        return (info.get("role"), info.get("run_id")) == ("master", run_id)
+            info = await self._info(address)
+        except DialError as error:
+            if _is_refusal(error):
+                return ReplicaState.REFUSES_CONNECTIONS
+            raise
+        is_same = info.get("run_id") == run_id if run_id else info.get("master_replid2") == replication_id
+        return ReplicaState.PROMOTED if is_same and info.get("role") == "master" else ReplicaState.NOT_PROMOTED
 
     async def _refresh(self, address: str, replication: Replication, replication_id: str) -> None:
         began_s = steady_s()
@@ -112,6 +129,8 @@ class ReplicaProber:
             reason = error.title if isinstance(error, SimpulError) else str(error).rstrip(".")
             result = Probe(problem=Problem.UNREACHABLE, error=reason or "timed out")
         self._results[address] = began_s, result
+        if result.problem in (None, Problem.CLOCK_AHEAD):
+            self._identified[address] = result
 
     async def _verify(self, address: str, replication: Replication, replication_id: str) -> Probe:
         info = await self._info(address)
@@ -138,3 +157,10 @@ class ReplicaProber:
             return True
         ahead_us = int(replica_info.get("server_time_usec") or 0) - int(clock[0]) * 1_000_000 - int(clock[1])
         return ahead_us > CLOCK_AHEAD_MS_MAX * 1000
+
+
+def _is_refusal(error: BaseException | None) -> bool:
+    """Whether a connection failed because nothing listens on the port. redis-py wraps that error."""
+    while error is not None and not isinstance(error, ConnectionRefusedError):
+        error = error.__cause__ or error.__context__
+    return error is not None

@@ -1,0 +1,111 @@
+"""Collects the reports that `removal_rule` needs about the missing replicas of one primary.
+
+Requests wait while a replica is missing, and fail after `barrier.PATIENCE_S`. So queries begin before the replica is
+due to leave, and run in the background: a server that hangs has had its time when the decision is made.
+"""
+
+import asyncio
+import logging
+from collections.abc import Awaitable, Callable, Collection, Mapping
+from functools import partial
+from math import inf
+from typing import NamedTuple
+
+from simpul_server.decisions.replicated.commands import Replica
+from simpul_server.errors import SimpulError
+from simpul_server.runtime import background
+from simpul_server.runtime.clock import steady_s
+from simpul_server.store.connection.dial import DialError
+from simpul_server.store.durability.removal_rule import ElectorReport, MissingReplica, Obstacle, removal_obstacle
+from simpul_server.store.durability.replica_probe import RESPONSE_S, ReplicaProber, ReplicaState
+from simpul_server.store.topology.electors import Query
+
+log = logging.getLogger("simpul.decisions")
+
+NEXT_PING_S = 1.5
+"""For this long after a replica went silent, the leader polls for the sentinels' next ping of the primary."""
+POLL_S = 0.1
+
+
+class _Running(NamedTuple):
+    task: "asyncio.Task[None]"
+    began_s: float
+
+
+class RemovalCheck:
+    """Only one call at a time is allowed."""
+
+    def __init__(self, prober: ReplicaProber, elector_queries: Callable[[], Awaitable[dict[str, Query]]]) -> None:
+        self._prober = prober
+        self._elector_queries = elector_queries
+        self._running: dict[Replica | str, _Running] = {}
+        """The latest query to each replica, and to each elector's address."""
+        self._reports: dict[str, ElectorReport | None] = {}
+        self._refusing: set[Replica] = set()
+        self._promoted_at: dict[Replica, float] = {}
+
+    async def obstacles(
+        self, silent_since: Mapping[Replica, float], leaving: Collection[Replica], replication_id: str, minimum: int
+    ) -> dict[Replica, Obstacle]:
+        """The members of `leaving` that must stay. `silent_since` also has those that may have to leave soon.
+
+        Raises the store's errors."""
+        self._refusing.clear()
+        self._promoted_at = {member: at_s for member, at_s in self._promoted_at.items() if member in silent_since}
+        if not silent_since:
+            return {}
+        electors = await self._elector_queries()
+        self._reports = {address: self._reports.get(address) for address in electors}
+        self._start_queries(silent_since, electors, replication_id)
+        if not leaving:
+            return {}
+        for task, began_s in self._running.values():
+            await asyncio.wait([task], timeout=max(0, began_s + RESPONSE_S - steady_s()))
+        while True:
+            now_s = steady_s()
+            results = {member: self._obstacle(member, silent_since[member], minimum, now_s) for member in leaving}
+            obstacles = {member: obstacle for member, obstacle in results.items() if obstacle}
+            unconfirmed = (member for member, obstacle in obstacles.items() if not obstacle.is_objection)
+            if all(now_s > silent_since[member] + NEXT_PING_S for member in unconfirmed):
+                return obstacles
+            self._start_queries(leaving, electors, replication_id)
+            await asyncio.sleep(POLL_S)
+
+    def _obstacle(self, member: Replica, silent_since_s: float, minimum: int, now_s: float) -> Obstacle | None:
+        probe = self._prober.last_identified(member.address)
+        replica = MissingReplica(
+            silent_since_s,
+            promoted_at_s=self._promoted_at.get(member, -inf),
+            refuses_connections=member in self._refusing,
+            was_reachable=bool(member.run_id) or probe is not None,
+            is_backup=probe is not None and probe.is_backup,
+        )
+        return removal_obstacle(replica, self._reports, minimum, now_s)
+
+    def _start_queries(self, members: Collection[Replica], electors: Mapping[str, Query], replication_id: str) -> None:
+        """Queries each server that has no query in flight."""
+        self._running = {server: running for server, running in self._running.items() if not running.task.done()}
+        for member in members:
+            self._start(member, partial(self._ask_replica, member, replication_id))
+        for address, query in electors.items():
+            self._start(address, partial(self._ask_elector, address, query))
+
+    def _start(self, server: Replica | str, ask: Callable[[], Awaitable[None]]) -> None:
+        async def run() -> None:
+            try:
+                await ask()
+            except (DialError, SimpulError, TimeoutError) as error:
+                log.debug("no report about a failover from %s: %s", server, error)
+
+        if server not in self._running:
+            self._running[server] = _Running(background.finite(run(), "checking for a failover"), steady_s())
+
+    async def _ask_replica(self, member: Replica, replication_id: str) -> None:
+        state = await self._prober.state_of(member.address, member.run_id, replication_id)
+        if state is ReplicaState.PROMOTED:
+            self._promoted_at.setdefault(member, steady_s())
+        elif state is ReplicaState.REFUSES_CONNECTIONS:
+            self._refusing.add(member)
+
+    async def _ask_elector(self, address: str, query: Query) -> None:
+        self._reports[address] = await query()

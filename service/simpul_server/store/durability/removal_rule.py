@@ -1,0 +1,89 @@
+"""Decides whether a replica that has stopped confirming writes may leave the in-sync set. It does no I/O.
+
+The replica may be silent because it is being promoted. Writes that the old primary acknowledged without it would then
+be lost. So the rule needs reports from the replica and from the *electors*, which are the servers that could promote
+it: the sentinels, or the primaries of a Redis Cluster. All times are on the leader's steady clock.
+"""
+
+from collections.abc import Mapping
+from math import inf
+from typing import NamedTuple
+
+PROMOTED_S = 15.0
+"""How long a replica's own promotion keeps it in the set, because an operator may only have detached it. The objection
+of an elector that has stopped responding counts for the same time."""
+CONTACT_AGE_S_MAX = 3.0
+"""An elector's contact with the primary counts for this long. A sentinel pings once a second."""
+
+
+class MissingReplica(NamedTuple):
+    """A member of the set that is disconnected or lags."""
+
+    silent_since_s: float
+    promoted_at_s: float = -inf
+    """When it first reported that it is a primary."""
+    refuses_connections: bool = False
+    was_reachable: bool = False
+    is_backup: bool = False
+
+
+class ElectorReport(NamedTuple):
+    """What one elector knows about the primary."""
+
+    at_s: float
+    last_contact_s: float = -inf
+    """When it last received something from its primary; -inf if it suspects that primary to be down."""
+    names_other_primary: bool = False
+    is_failing_over: bool = False
+    epoch: int = 0
+    """The number of the latest failover that a sentinel knows."""
+    known_electors: int = 0
+    """How many sentinels it knows, including itself. REDIS_URL may list fewer."""
+
+
+class Obstacle(NamedTuple):
+    """Why a replica must stay in the set."""
+
+    reason: str
+    is_objection: bool = True
+    """False if nobody objects, but too few electors have confirmed the primary."""
+
+
+def removal_obstacle(
+    replica: MissingReplica, electors: Mapping[str, ElectorReport | None], minimum: int, now_s: float
+) -> Obstacle | None:
+    """None if the replica may leave. `electors` has the latest report of each elector by address, or None."""
+    reports = {address: report for address, report in electors.items() if report and report.at_s > now_s - PROMOTED_S}
+    if objection := _objection(reports):
+        return Obstacle(objection)
+    if replica.promoted_at_s > now_s - PROMOTED_S:
+        return Obstacle("it has become a primary")
+    has_exited = replica.was_reachable and replica.refuses_connections
+    if has_exited or replica.is_backup or not minimum:
+        return None
+
+    since_s = max(replica.silent_since_s, now_s - CONTACT_AGE_S_MAX)
+    confirming = {
+        address
+        for address, report in reports.items()
+        if report.last_contact_s >= since_s and not report.names_other_primary
+    }
+    known = max([len(electors), *(report.known_electors for report in reports.values())])
+    # Of an even number, half is enough: the other half cannot elect anybody.
+    if len(confirming) >= min(len(electors) // 2 + 1, (known + 1) // 2):
+        return None
+    others = ", ".join(address for address in electors if address not in confirming)
+    return Obstacle(f"{others} could promote it, and did not confirm contact with the primary", is_objection=False)
+
+
+def _objection(reports: Mapping[str, ElectorReport]) -> str:
+    epoch = max((report.epoch for report in reports.values() if not report.names_other_primary), default=0)
+    for address, report in reports.items():
+        # A sentinel names an earlier primary if it has missed the last failover, or is still completing it.
+        if report.is_failing_over:
+            is_completing = report.names_other_primary and report.epoch == epoch
+            if not is_completing:
+                return f"{address} reports a failover"
+        elif report.names_other_primary and report.epoch >= epoch:
+            return f"{address} reports another primary"
+    return ""

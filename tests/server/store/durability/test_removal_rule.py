@@ -1,0 +1,67 @@
+"""When a replica that confirms no writes may leave the in-sync set."""
+
+import pytest
+
+from simpul_server.store.durability.removal_rule import PROMOTED_S, ElectorReport, MissingReplica, removal_obstacle
+
+NOW_S = 100.0
+HUNG = MissingReplica(silent_since_s=98.0, was_reachable=True)
+DEAD = HUNG._replace(refuses_connections=True)
+BACKUP = HUNG._replace(is_backup=True)
+DETACHED = HUNG._replace(promoted_at_s=NOW_S - PROMOTED_S)
+
+CONFIRMS = ElectorReport(NOW_S, last_contact_s=99.0, epoch=5)
+CUT_OFF = CONFIRMS._replace(last_contact_s=97.9)
+FAILING_OVER = CONFIRMS._replace(is_failing_over=True)
+SWITCHED = CONFIRMS._replace(names_other_primary=True, epoch=6)
+OUTDATED = SWITCHED._replace(epoch=4)
+COMPLETING = FAILING_OVER._replace(names_other_primary=True)
+ONE_OF_THREE = CONFIRMS._replace(known_electors=3)
+MAJORITY = [CONFIRMS, CONFIRMS]
+
+LEAVES, UNCONFIRMED = None, "did not confirm"
+CASES = {
+    "healthy sentinels": (HUNG, [*MAJORITY, CONFIRMS], 1, LEAVES),
+    "lost host": (HUNG, [*MAJORITY, None], 1, LEAVES),
+    "silent majority": (HUNG, [CONFIRMS, None, None], 1, "s2, s3 could promote it"),
+    "majority without contact": (HUNG, [CONFIRMS, CUT_OFF, CUT_OFF], 1, UNCONFIRMED),
+    "old contact": (HUNG._replace(silent_since_s=10), [CONFIRMS._replace(last_contact_s=96)], 1, UNCONFIRMED),
+    "one sentinel": (HUNG, [CONFIRMS], 1, LEAVES),
+    "half of two": (HUNG, [CONFIRMS, None], 1, LEAVES),
+    "half of four": (HUNG, [*MAJORITY, None, None], 1, LEAVES),
+    "two of five": (HUNG, [*MAJORITY, None, None, None], 1, UNCONFIRMED),
+    "one of three is listed": (HUNG, [ONE_OF_THREE], 1, LEAVES),
+    "two of three are listed": (HUNG, [ONE_OF_THREE, None], 1, UNCONFIRMED),
+    "plain URL": (HUNG, [], 1, LEAVES),
+    "minimum 0": (HUNG, [None] * 3, 0, LEAVES),
+    "priority 0": (BACKUP, [None] * 3, 1, LEAVES),
+    "dead replica": (DEAD, [None] * 3, 1, LEAVES),
+    "port that was always closed": (DEAD._replace(was_reachable=False), [None] * 3, 1, UNCONFIRMED),
+    "forced failover": (HUNG, [*MAJORITY, FAILING_OVER], 1, "s3 reports a failover"),
+    "failover with minimum 0": (HUNG, [None, None, FAILING_OVER], 0, "a failover"),
+    "failover with a dead replica": (DEAD, [*MAJORITY, FAILING_OVER], 1, "a failover"),
+    "objector went silent": (HUNG, [*MAJORITY, FAILING_OVER._replace(at_s=90)], 1, "a failover"),
+    "objector is gone": (HUNG, [*MAJORITY, FAILING_OVER._replace(at_s=NOW_S - PROMOTED_S)], 1, LEAVES),
+    "newer primary": (HUNG, [*MAJORITY, SWITCHED], 1, "s3 reports another primary"),
+    "replaced in a cluster": (HUNG, [ElectorReport(NOW_S, names_other_primary=True)], 0, "another primary"),
+    "outdated sentinel does not object": (HUNG, [*MAJORITY, OUTDATED], 1, LEAVES),
+    "outdated sentinel does not confirm": (HUNG, [CONFIRMS, None, OUTDATED], 1, UNCONFIRMED),
+    "outdated sentinel fails over": (HUNG, [*MAJORITY, OUTDATED._replace(is_failing_over=True)], 1, "a failover"),
+    "failover to this primary": (HUNG, [*MAJORITY, COMPLETING], 1, LEAVES),
+    "promoted": (HUNG._replace(promoted_at_s=90), [], 0, "has become a primary"),
+    "detached by hand": (DETACHED, MAJORITY, 1, LEAVES),
+    "promoted long ago by a silent majority": (DETACHED, [CONFIRMS, None, None], 1, UNCONFIRMED),
+}
+
+
+@pytest.mark.parametrize(("replica", "reports", "minimum", "reason"), CASES.values(), ids=CASES)
+def test_a_replica_leaves_the_in_sync_set_only_if_nobody_may_be_promoting_it(
+    replica: MissingReplica, reports: list[ElectorReport | None], minimum: int, reason: str | None
+) -> None:
+    electors = {f"s{number}": report for number, report in enumerate(reports, 1)}
+    obstacle = removal_obstacle(replica, electors, minimum, NOW_S)
+    if reason is LEAVES:
+        assert obstacle is None
+    else:
+        assert reason in obstacle.reason
+        assert obstacle.is_objection == (UNCONFIRMED not in obstacle.reason)
