@@ -13,9 +13,12 @@ from typing import Any, Self
 from simpul.api_types import ReleaseRequest, RenewRequest
 from simpul.blocking import Held, Simpul
 from simpul.common.clock import steady_s
+from simpul.common.name_template import fitted
 from simpul.common.seconds import Seconds, to_ms, to_seconds
-from simpul.errors import LockHeld, LockLost, LockNotHeld, LockQuarantine, OperationRefused, TokenStale
+from simpul.common.warn_once import warn_once
+from simpul.errors import LockHeld, LockLost, LockNotHeld, LockQuarantine, OperationRefused, ScopeMissing, TokenStale
 from simpul.lock.hold import Hold, LockOptions
+from simpul.lock.lock_admin import Holder, find_holder
 from simpul.transport.call import call
 
 try:
@@ -49,7 +52,7 @@ class Lock:
     def __init__(  # noqa: PLR0917 - the signature of redis-py
         self,
         client: Simpul,
-        name: str,
+        name: str | bytes,
         timeout: Seconds | None = None,
         sleep: Seconds = 0.1,
         blocking: bool = True,
@@ -57,14 +60,15 @@ class Lock:
         thread_local: bool = True,
         raise_on_release_error: bool = True,
     ) -> None:
-        self.name = name
+        self.name: Any = name
         self.timeout = to_seconds(timeout)
         self.sleep = to_seconds(sleep)
         self.blocking = blocking
         self.blocking_timeout = to_seconds(blocking_timeout)
+        self.thread_local = bool(thread_local)
         self.raise_on_release_error = raise_on_release_error
         self.local: Any = threading.local() if thread_local else SimpleNamespace()
-        """Its `token` is the lock's owner. Set it to release a lock that another process has acquired."""
+        """Its `token` is the lock's owner. Set it to extend or release a lock that another process has acquired."""
         self.local.token = None
         self._client = client
         self._holds: dict[str, Hold] = {}
@@ -85,37 +89,47 @@ class Lock:
         wait = self.blocking_timeout if blocking_timeout is None else to_seconds(blocking_timeout)
         may_wait = self.blocking if blocking is None else blocking
         ends_at = steady_s() + (math.inf if wait is None else wait)
-        owner = uuid.uuid4().hex if token is None else _owner(token)
+        pause_s = self.sleep if sleep is None else to_seconds(sleep)
+        token = uuid.uuid4().hex if token is None else token
+        owner = _as_name(token)
         hold = self._request(owner, 0)
         while hold is None and may_wait and (left_s := ends_at - steady_s()) > 0:
             wait_s = min(left_s, self._client._timeout_s)
-            next_at = steady_s() + min(wait_s, self.sleep)
+            next_at = steady_s() + min(wait_s, pause_s)
             if (hold := self._request(owner, wait_s)) is None:
                 time.sleep(max(next_at - steady_s(), 0))  # a request does not wait for its own owner
         if hold is None:
             return False
         self._holds = {owner: hold}
-        self.local.token = owner.encode()
+        self.local.token = token if isinstance(token, bytes) else str(token).encode()
         return True
+
+    def do_acquire(self, token: str | bytes) -> bool:
+        """Tries once, and leaves `local.token` as it is."""
+        if hold := self._request(_as_name(token), 0):
+            self._holds = {hold.owner: hold}
+        return hold is not None
 
     def _request(self, owner: str, wait: float) -> Hold | None:
         try:
             if not self.timeout or self.timeout > _LEASE_S_MAX:
-                return self._client.lock(self.name, wait=wait, owner=owner).acquire()
-            options = LockOptions((self.name,), ttl=_lease_s(self.timeout), wait=wait, owner=owner)
+                return self._client.lock(_as_name(self.name), wait=wait, owner=owner).acquire()
+            options = LockOptions((_as_name(self.name),), ttl=_lease_s(self.timeout), wait=wait, owner=owner)
             return Hold(options, owner, self._client._run(options.acquire(owner, "", "thread", ())))
         except (LockHeld, LockQuarantine):
             return None
 
     def locked(self) -> bool:
         """Whether anybody holds the lock."""
-        return self._client.lock(self.name).locked()
+        return self._client.lock(_as_name(self.name)).locked()
 
     def owned(self) -> bool:
         """Whether this object holds the lock."""
-        hold = self._holds.get(_owner(getattr(self.local, "token", None) or ""))
-        if hold is None:
+        if (token := getattr(self.local, "token", None)) is None:
             return False
+        hold = self._holds.get(_as_name(token))
+        if hold is None:
+            return self._holder(token) is not None
         try:
             with self._client.atomic() as group:
                 group.check(hold)
@@ -131,44 +145,65 @@ class Lock:
         except LockNotOwnedError:
             self._forget(token)
             raise
-        hold = self._holds.get(_owner(token))
+        hold = self._holds.get(_as_name(token))
         if hold is None or not hold._may_repeat_release:
             self._forget(token)
 
     def do_release(self, expected_token: str | bytes) -> None:
         """Releases the lock of the owner with this token, whichever process has acquired it."""
-        owner = _owner(expected_token)
-        hold = self._holds.get(owner)
+        owner, holds = _as_name(expected_token), self._holds  # the next acquire replaces that dictionary
+        hold = holds.get(owner)
         try:
             if isinstance(hold, Held):
                 hold.release()
             else:
                 token = None if hold is None else hold.token
-                self._client._call(call(ReleaseRequest(resource=self.name, owner=owner, token=token)))
+                self._client._call(call(ReleaseRequest(resource=_as_name(self.name), owner=owner, token=token)))
         except (LockLost, LockNotHeld, TokenStale) as error:
             if not error.is_repeat:  # otherwise the first attempt has released it
                 raise self._not_owned("release") from error
+        if hold is not None and not hold._may_repeat_release:
+            holds.pop(owner, None)
 
     def extend(self, additional_time: Seconds, replace_ttl: bool = False) -> bool:
         """Adds seconds to the remaining time. `replace_ttl` replaces that time instead, but never shortens it."""
-        hold = self._holds.get(_owner(self._token("extend")))
         if self.timeout is None:
             raise LockError(f"Cannot extend {self.name}: it has no timeout", self.name)
+        return self.do_extend(additional_time, replace_ttl)
+
+    def do_extend(self, additional_time: Seconds, replace_ttl: bool) -> bool:
+        token = self._token("extend")
+        hold = self._holds.get(_as_name(token))
         if isinstance(hold, Held) and self.owned():
             return True  # it is renewed anyway
-        if hold is None or isinstance(hold, Held):
+        holder = hold or self._holder(token)
+        if holder is None or isinstance(holder, Held):
             raise self._not_owned("extend")
-        ttl_ms = to_ms(_lease_s(to_seconds(additional_time) + (0 if replace_ttl else hold.left)))
-        request = RenewRequest(resource=self.name, owner=hold.owner, token=hold.token, ttl_ms=ttl_ms)
+        left_s = holder.left if isinstance(holder, Hold) else holder.expires_in_ms / 1000
+        ttl_ms = to_ms(_lease_s(to_seconds(additional_time) + (0 if replace_ttl else left_s)))
+        request = RenewRequest(resource=_as_name(self.name), owner=holder.owner, token=holder.token, ttl_ms=ttl_ms)
         try:
-            hold._apply_renewal(self._client._call(call(request)))
+            reply = self._client._call(call(request))
         except LockLost as error:
             raise self._not_owned("extend") from error
+        if hold is not None:
+            hold._apply_renewal(reply)
         return True
 
     def reacquire(self) -> bool:
         """Starts the timeout again."""
+        return self.do_reacquire()
+
+    def do_reacquire(self) -> bool:
         return self.extend(self.timeout or 0, replace_ttl=True)
+
+    def _holder(self, token: str | bytes) -> Holder | None:
+        """The hold that another object has acquired with this token."""
+        try:
+            return self._client._run(find_holder(_as_name(self.name), _as_name(token)))
+        except ScopeMissing as error:
+            warn_once(None, "%s counts as not owned, because its holder cannot be read: %s", self.name, error)
+            return None
 
     def __enter__(self) -> Self:
         if not self.acquire():
@@ -198,8 +233,9 @@ class Lock:
         return LockNotOwnedError(f"Cannot {action} {self.name}: it has expired, or has another owner", self.name)
 
 
-def _owner(token: str | bytes) -> str:
-    return token.decode(errors="backslashreplace") if isinstance(token, bytes) else str(token)
+def _as_name(text: str | bytes) -> str:
+    """A key or token of Redis, which may be any bytes, as a name that nodes accept."""
+    return fitted(text.decode(errors="backslashreplace") if isinstance(text, bytes) else str(text))
 
 
 def _lease_s(seconds: float) -> float:

@@ -45,6 +45,25 @@ def locks_page(body: bytes) -> LocksPage:
     return msgspec.json.decode(body, type=LocksPage)
 
 
+class Holder(msgspec.Struct):
+    owner: str
+    token: int
+    expires_in_ms: int
+
+
+class _Holders(msgspec.Struct):
+    holders: list[Holder]
+
+
+def find_holder(name: str, owner: str) -> Flow[Holder | None]:
+    holders = msgspec.json.decode((yield _inspect(name)).body, type=_Holders).holders
+    return next((holder for holder in holders if holder.owner == owner), None)
+
+
+def _inspect(name: str) -> Call:
+    return read(f"/lock/{quote(name, safe='')}")
+
+
 class _Inspected(msgspec.Struct):
     holder_count: int
 
@@ -52,7 +71,7 @@ class _Inspected(msgspec.Struct):
 def is_held(names: Iterable[str]) -> Flow[bool]:
     """Whether any of these locks is held."""
     for name in names:
-        if msgspec.json.decode((yield read(f"/lock/{quote(name, safe='')}")).body, type=_Inspected).holder_count:
+        if msgspec.json.decode((yield _inspect(name)).body, type=_Inspected).holder_count:
             return True
     return False
 
