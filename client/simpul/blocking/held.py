@@ -23,7 +23,8 @@ class Held(Hold):
     def __init__(self, client: BaseClient, options: LockOptions, owner: str, reply: Reply) -> None:
         super().__init__(options, owner, reply)
         self.lost = threading.Event()
-        """Set as soon as the lock is lost, before others can get it. A release does not set it."""
+        """Set as soon as the lock is lost, before others can get it. A release sets it only if it comes
+        through the lock object, from another thread whose own hold has ended."""
         self._client = client
         self._on_lost = options.on_lost
         self._end_timer: Timer | None = None
@@ -100,6 +101,9 @@ class Held(Hold):
             self._notify_if_lost()
         else:
             self._end_timer = self._client._timers.at(self._stop_at, self._stop_if_due)
+
+    def _on_foreign_release(self) -> None:
+        self.lost.set()  # without `on_lost`, which may end a program that has only handed its hold over
 
     def _notify_if_lost(self) -> None:
         # A renewal that was in flight during the release is rejected. That does not mean that the lock was lost.

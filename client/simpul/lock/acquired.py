@@ -7,6 +7,7 @@ hold of other work.
 
 from __future__ import annotations
 
+import logging
 from contextvars import ContextVar
 from typing import Generic
 from weakref import WeakSet
@@ -15,6 +16,7 @@ from simpul.lock.blocks import AnyHold
 
 _LOST_MAX = 100
 """How many lost holds wait for their `release()`. A program may let all its holds expire."""
+_log = logging.getLogger("simpul")
 
 
 class Caller:
@@ -41,6 +43,8 @@ class Acquired(Generic[AnyHold]):
         """The latest last, with the names of their callers."""
         self._without_hold: WeakSet[Caller] = WeakSet()
         """Callers whose last `acquire()` has given them no hold."""
+        self._former_holders: WeakSet[Caller] = WeakSet()
+        self._has_warned = False
 
     def ask(self, caller: Caller) -> None:
         self._without_hold.add(caller)
@@ -55,6 +59,7 @@ class Acquired(Generic[AnyHold]):
             if earlier._is_released:  # kept until now, because its release may need a repeat
                 self._holds.pop(earlier, None)
         self._holds[held] = {caller.name, runner}
+        self._former_holders.add(caller)
         self._without_hold.discard(caller)
 
     def to_release(self, caller: Caller, runner: str, *, has_blocks: bool) -> AnyHold | None:
@@ -71,7 +76,23 @@ class Acquired(Generic[AnyHold]):
             return next((held for held in reversed([*self._holds]) if held._may_repeat_release), None)
         # This may be the release of a lost hold. If it is not, that one is still to come, and ends the current hold.
         lost = next((held for held in holds if not held.left), None)
-        return lost or (holds[0] if len(holds) == 1 and not has_blocks else None)
+        if lost or len(holds) > 1 or has_blocks:
+            return lost
+        if caller in self._former_holders:
+            self._report_second_release(holds[0])
+        return holds[0]
+
+    def _report_second_release(self, held: AnyHold) -> None:
+        """A hand-over between pool threads looks the same, so the hold still ends."""
+        held._on_foreign_release()
+        if not self._has_warned:
+            self._has_warned = True
+            _log.warning(
+                "%s: release() ends the hold of %s, because its caller's own hold has already ended. If that was a "
+                "second release, the other's work is now unprotected. Use `held = lock.acquire()` and "
+                "`held.release()`, which ends only that hold. This is logged once.",
+                *(" and ".join(held.names), held.owner),
+            )
 
     def _unreleased(self) -> list[AnyHold]:
         return [held for held in [*self._holds] if not held._is_released]

@@ -45,6 +45,10 @@ from simpul.transport.error_messages import about_own_hold
 from simpul.transport.request_id import new_request_id
 
 OnLost = Callable[[LockLost], None]
+PERMIT_ADVICE = (
+    "An owner holds a semaphore only once. Give each hold its own, as in semaphore(..., owner=uuid4().hex), or "
+    "acquire it in the thread or task that does the work."
+)
 _RENEWED_AFTER = 1 / 3
 _STOPPED_BEFORE = 1 / 5
 """Shares of a lease: when it is renewed, and how long before its end the work is stopped."""
@@ -126,7 +130,8 @@ class LockOptions(msgspec.Struct, frozen=True):
                     continue
                 message = about_own_hold(error.fields, owner, "" if self.owner else kind, caller)
                 if message is not None:  # the owner waits for itself
-                    SimpulError.__init__(error, *message, error.fields)
+                    detail, advice = message
+                    SimpulError.__init__(error, detail, PERMIT_ADVICE if self.limit else advice, error.fields)
                 raise
             except (SimpulError, GeneratorExit):
                 raise
@@ -370,6 +375,9 @@ class Hold:
 
     def _notify_if_lost(self) -> None:
         """Notifies the program that the lock is lost. This may be called from any thread."""
+
+    def _on_foreign_release(self) -> None:
+        """Notifies the holder that another caller is about to end its hold, perhaps by mistake."""
 
     def _lose_by_refusal(self, error: SimpulError) -> None:
         """Handles a node's response that the hold has ended. If an operator ended it, the response has the reason."""

@@ -16,7 +16,8 @@ from weakref import WeakValueDictionary, ref
 
 from simpul.common.clock import steady_s
 from simpul.common.owner import context_owner, task_owner
-from simpul.lock.hold import Hold
+from simpul.common.warn_once import warn_once
+from simpul.lock.hold import PERMIT_ADVICE, Hold
 from simpul.lock.place import Block, Place, block_of
 
 _GENERATOR = inspect.CO_GENERATOR | inspect.CO_ASYNC_GENERATOR
@@ -72,6 +73,9 @@ def owner_at(place: Place, names: Sequence[str], *, reentrant: bool) -> str:
         return place.owner
     for held in own:
         if _encloses(held._place, place) and (reentrant or not _is_suspended(held._place.generator)):
+            if held.mode == "semaphore":
+                text = "This thread or task already holds the semaphore %s, so it gets one permit at a time. %s"
+                warn_once(held.names, text, held.names[0], PERMIT_ADVICE)
             return held.owner
     return place.owner if all(held.owner != place.owner for held in own) else f"{place.owner}+{next(_numbers)}"
 

@@ -1,0 +1,55 @@
+"""Warnings for lock objects whose callers may not mean what they do."""
+
+import asyncio
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+from simpul import LockHeld, LockLost, Simpul
+
+from tests.client.either_client import done
+
+
+async def in_other_caller(client, function):
+    async def call():
+        return await function()
+
+    if not isinstance(client, Simpul):
+        return await asyncio.create_task(call())
+    with ThreadPoolExecutor(1) as thread:
+        return thread.submit(function).result()
+
+
+async def test_second_release_that_ends_the_hold_of_another_caller_sets_lost_and_warns_once(client, name, caplog):
+    lock = client.lock(name())
+    for _ in range(2):
+        await done(lock.acquire())
+        await done(lock.release())
+        held = await in_other_caller(client, lock.acquire)
+        await done(lock.release())
+        assert not await done(lock.locked())
+        assert not isinstance(client, Simpul) or held.lost.is_set()
+        with pytest.raises(LockLost):
+            held.check()
+    assert ["held.release()" in message for message in caplog.messages] == [True]
+
+
+async def test_hand_over_to_a_caller_that_never_acquires_is_no_loss(client, name, caplog):
+    lock = client.lock(name())
+    for _ in range(2):
+        held = await in_other_caller(client, lock.acquire)
+        await done(lock.release())
+        assert not isinstance(client, Simpul) or not held.lost.is_set()
+    assert not caplog.messages
+
+
+async def test_second_permit_of_one_caller_names_the_option_owner(client, name, caplog):
+    semaphore = client.semaphore(resource := name(), limit=3, wait=0)
+    await done((await done(semaphore.acquire())).release())
+    holds = [await done(semaphore.acquire()), await done(client.semaphore(resource, limit=3, owner="job").acquire())]
+    assert not caplog.messages
+    for _ in range(2):
+        with pytest.raises(LockHeld, match="owner="):
+            await done(semaphore.acquire())
+    assert ["owner=" in message for message in caplog.messages] == [True]
+    for held in holds:
+        await done(held.release())
