@@ -34,13 +34,15 @@ _CONCURRENT_SWEEPS = 2
 """While one sweep works through a backlog, the other serves the rows that have become due since."""
 _REFUSED_SWEEP_INTERVAL_S = 5 * 60
 """How often a sweep continues after its topic's refusal, for the rows of ended jobs behind the refused ones."""
+_QUERY_TIMEOUT_S = 15.0
+"""It doubles with each timeout, so a query that is only slow ends, and few connections are left waiting."""
 _STOP_TIMEOUT_S = 5.0
 _UNREADABLE = "its table cannot be read"
 _UNDELETED = "the rows of ended jobs cannot be deleted"
 _log = logging.getLogger("simpul")
 
 Send = Callable[[Flow[Any]], Awaitable[Any]]
-Query = Callable[[Callable[[], Any]], Awaitable[Any]]
+Query = Callable[["partial[Any]"], Awaitable[Any]]
 
 
 class Sweeper:
@@ -189,6 +191,8 @@ class _Run:
         self._topics = topics
         self._sweeper = Sweeper(store, publisher, send, self._query, _CONCURRENT_LOOKUPS)
         self._querying = asyncio.Lock()
+        self._timeouts_s: dict[object, float] = {}
+        """By method of the store, until it is fast again."""
         self._unswept: dict[str, list[str]] | None = None
         """The rows that existed at the start, by topic, until they have been checked."""
         self._claimed: set[tuple[str, str]] = set()
@@ -222,9 +226,22 @@ class _Run:
             self._sweeping.cancel()
             self._deleting.cancel()
 
-    async def _query(self, function: Callable[[], Any]) -> Any:
+    async def _query(self, query: partial[Any]) -> Any:
+        """It does not wait for a query that it has cancelled: a driver may send that cancel to the silent server."""
         async with self._querying:
-            return await self._store.run(function)
+            timeout_s, began_at = self._timeouts_s.get(query.func, _QUERY_TIMEOUT_S), time.monotonic()
+            running = asyncio.create_task(self._store.run(query))
+            running.add_done_callback(lambda task: task.cancelled() or task.exception())
+            try:
+                ended, _ = await asyncio.wait([running], timeout=timeout_s)
+            finally:
+                running.cancel()
+            if not ended:
+                self._timeouts_s[query.func] = 2 * timeout_s
+                raise TimeoutError(f"the database has not responded for {timeout_s:g} s, so a new connection is used")
+            if time.monotonic() - began_at < _QUERY_TIMEOUT_S:
+                self._timeouts_s.pop(query.func, None)
+            return running.result()
 
     async def _sweep_repeatedly(self) -> None:
         slots = asyncio.Semaphore(_CONCURRENT_SWEEPS)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import threading
 import time
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, closing, contextmanager
@@ -11,6 +10,8 @@ from weakref import WeakKeyDictionary, WeakSet
 from sqlalchemy import Connection, Engine, event
 from sqlalchemy.pool import AssertionPool, SingletonThreadPool, StaticPool
 
+from simpul.common.owner import process_owner
+from simpul.common.process_lock import ProcessLock
 from simpul.outbox.store import Postponed
 from simpul.sqlalchemy.first_connect import open_only_one_connection, separate_pool
 from simpul.sqlalchemy.waiting import pause
@@ -33,7 +34,31 @@ def connect_for_relay(engine: Engine, *, has_own_loop: bool) -> Connect:
         return _shared[engine].borrow
     if isinstance(engine.pool, _SINGLE_CONNECTION_POOLS) or (has_own_loop and engine.dialect.is_async):
         return connect_unpooled
-    return Engine.connect
+    return _PooledUnlessStuck().connect
+
+
+class _PooledUnlessStuck:
+    """Avoids the pool after a query that has not ended by itself. That query may occupy the pool's last connection,
+    and the idle ones may be silent too.
+    """
+
+    def __init__(self) -> None:
+        self._is_unfinished = False
+
+    @contextmanager
+    def connect(self, engine: Engine) -> Iterator[Connection]:
+        if self._is_unfinished:
+            with connect_unpooled(engine) as connection:
+                yield connection
+            return
+        self._is_unfinished = True
+        try:
+            with engine.connect() as connection:
+                yield connection
+        except Exception:  # not a cancel
+            self._is_unfinished = False
+            raise
+        self._is_unfinished = False
 
 
 @contextmanager
@@ -69,9 +94,10 @@ class _SharedConnection:
     """
 
     def __init__(self, engine: Engine) -> None:
-        self._lock = threading.Lock()
+        self._lock = ProcessLock()
         self._users: WeakSet[Connection] = WeakSet()
-        self._is_borrowed = False
+        self._borrower: str | None = None
+        """The process whose relay has the connection. A forked child does not wait for that of its parent."""
         self._is_async = engine.dialect.is_async
         for name in ("engine_connect", "begin"):  # a connection may be older than the outbox
             event.listen(engine, name, self._on_use, insert=True)
@@ -89,20 +115,20 @@ class _SharedConnection:
             with _Borrowed(engine) as connection:
                 yield connection
         finally:
-            self._is_borrowed = False
+            self._borrower = None
 
     def _try_borrow(self) -> bool:
-        with self._lock:
-            if self._is_borrowed or not all(user.closed for user in self._users):
+        with self._lock.get():
+            if self._borrower == process_owner() or not all(user.closed for user in self._users):
                 return False
-            self._is_borrowed = True
+            self._borrower = process_owner()
             return True
 
     def _on_use(self, connection: Connection) -> None:
         if not isinstance(connection, _Borrowed):
-            with self._lock:
+            with self._lock.get():
                 self._users.add(connection)
-            while self._is_borrowed:
+            while self._borrower == process_owner():
                 pause(is_async=self._is_async)
 
 

@@ -6,14 +6,18 @@ pools of its own. Without a common lock, either side could query before the dial
 
 from __future__ import annotations
 
-import threading
+import time
 from contextlib import nullcontext
 from typing import Any
 from weakref import WeakKeyDictionary
 
-from sqlalchemy import Dialect, Engine, Pool, PoolProxiedConnection, event
+from sqlalchemy import Connection, Dialect, Engine, Pool, PoolProxiedConnection, event
 
+from simpul.common.owner import process_owner, thread_owner
 from simpul.sqlalchemy.waiting import pause
+
+_WAIT_S = 10.0
+"""After this time, the connection that holds the lock counts as silent, and another one takes over."""
 
 
 def share_first_connect_lock(engine: Engine) -> None:
@@ -28,6 +32,13 @@ def separate_pool(engine: Engine) -> Pool:
     pool = engine.pool.recreate()
     _locks[engine.dialect].install(pool)
     return pool
+
+
+def ensure_initialized(connection: Connection) -> None:
+    """SQLAlchemy does not repeat an initialization that has neither ended nor failed."""
+    if not hasattr(connection.dialect, "default_isolation_level"):
+        connection.dialect.initialize(connection)
+        connection.commit()
 
 
 def open_only_one_connection(engine: Engine) -> None:
@@ -47,7 +58,8 @@ class _FirstConnectLock:
     """A lock that works across threads and event loops. It is needed only until a connect has succeeded."""
 
     def __init__(self, *, is_async: bool) -> None:
-        self._lock = threading.Lock()
+        self._holders: dict[str, tuple[str, float]] = {}
+        """The thread or greenlet and the end of its time. By process, so that a forked child finds the lock free."""
         self._is_async = is_async
         self.has_connected = False
 
@@ -58,12 +70,22 @@ class _FirstConnectLock:
             listeners._exec_once_mutex = self
 
     def __enter__(self) -> None:
-        while not self._lock.acquire(blocking=False):
+        process, caller = process_owner(), thread_owner()
+        while True:
+            holder, ends_at = self._holders.setdefault(process, (caller, time.monotonic() + _WAIT_S))
+            if holder == caller:
+                return
+            if time.monotonic() >= ends_at:
+                self._release(holder)
             pause(is_async=self._is_async)
 
     def __exit__(self, error_type: type[BaseException] | None, *_: object) -> None:
         self.has_connected |= error_type is None
-        self._lock.release()
+        self._release(thread_owner())
+
+    def _release(self, holder: str) -> None:
+        if holder in self._holders.get(process_owner(), ()):
+            self._holders.pop(process_owner(), None)
 
 
 _locks: WeakKeyDictionary[Dialect, _FirstConnectLock] = WeakKeyDictionary()

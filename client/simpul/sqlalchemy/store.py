@@ -22,6 +22,7 @@ from simpul.outbox.store import (
     is_refused_by_statement_log,
 )
 from simpul.sqlalchemy.connections import Connect
+from simpul.sqlalchemy.first_connect import ensure_initialized
 
 
 def insert(connection: Connection, table: Table, rows: Sequence[Row], first_check_s: float) -> None:
@@ -131,6 +132,7 @@ class SqlStore:
                 yield self.bind
             return
         with self.connect(self.bind.engine) as connection:
+            ensure_initialized(connection)
             _choose_isolation(connection, is_write=is_write)
             yield connection
             connection.commit()
