@@ -10350,6 +10350,7 @@ paths:
                       lock.acquire:
                         sha: 2a1f5d0c6b7e8f9a0b1c2d3e4f5a6b7c8d9e0f1a
                         summary: Acquires a lock.
+                    auto_activates: false
         '400':
           description: 'Refused: `request_malformed`.'
           content:
@@ -20418,6 +20419,10 @@ components:
           additionalProperties:
             $ref: '#/components/schemas/ScriptSummary'
           description: The scripts of the active set by name.
+        auto_activates:
+          type: boolean
+          description: Whether this node has `SIMPUL_SCRIPTS_AUTO=1`. As the leader, it then activates the set that all nodes
+            have installed, also after a rollback.
       required:
       - version
       - fence
@@ -20425,6 +20430,7 @@ components:
       - layout
       - sets
       - scripts
+      - auto_activates
     ScriptSetState:
       type: object
       description: The state of a script set.

@@ -2013,7 +2013,7 @@ class ScriptSetNotInstalled(SimpulError):
         'No reachable node has script set {version} installed. Nothing was changed.'
     )
     action = (
-        'Install the release that contains it on one of the nodes, then stage it again.'
+        'Nodes read their scripts only when they start. If you have edited lua/, restart them or `make run`. Otherwise install the release that contains the set on one of the nodes, then stage it again.'
     )
     retry = "no"
 

@@ -23,6 +23,8 @@ from tests.harness.support import ROOT, NodeProcess, RedisServer, cluster, free_
 from tests.node import package
 
 PAGES = [one for one in all_pages() if one.blocks]
+OWN_CLUSTER_PAGE = "docs/operate/change-script.md"
+"""It restarts its cluster, so test_change_script.py runs it."""
 KEPT = (":fence", ":tokens", ":versions", ":cluster", ":duty")
 
 
@@ -117,7 +119,11 @@ def _environment(folder: Path) -> dict[str, str]:
 
 @pytest.mark.parametrize(
     "page",
-    [pytest.param(page, id=page.name, marks=() if page.name == "README.md" else pytest.mark.slow) for page in PAGES],
+    [
+        pytest.param(page, id=page.name, marks=() if page.name == "README.md" else pytest.mark.slow)
+        for page in PAGES
+        if page.name != OWN_CLUSTER_PAGE
+    ],
 )
 def test_the_examples_of_a_page_do_what_it_shows(page: Page, stage: Stage) -> None:
     if _lacks_redis_cli(page):

@@ -15,6 +15,7 @@ from simpul.common.spelling import misspelt_variables
 from simpul_server.settings.config import ConfigError
 from simpul_server.settings.definitions import SETTINGS
 from simpul_server.settings.redis_url import without_password
+from simpul_server.store.lua_build.lua_header import BundleError
 
 EXIT_MISUSED = 2
 DATA_DEFAULT = ".simpul"
@@ -53,6 +54,8 @@ class OperatorCommand(click.Command):
             return super().invoke(ctx)
         except ConfigError as error:
             raise Misuse(str(error)) from error
+        except BundleError as error:
+            raise Failure(f"the Lua scripts cannot be built: {error}") from error
 
 
 class OperatorGroup(OperatorCommand, SectionedGroup):

@@ -10,7 +10,7 @@ import click
 
 from simpul_server.cli.common import Failure, Misuse, OperatorCommand, checked_redis_url, data_option, note
 from simpul_server.cli.node_requests import Node, in_container, node_at
-from simpul_server.cli.scripts import write_sources
+from simpul_server.cli.scripts import RESTART_AFTER_EDIT, write_sources
 from simpul_server.keys import Keys, Partition
 from simpul_server.settings import config
 from simpul_server.settings.config import Config
@@ -110,7 +110,7 @@ def _active(version: str, own: "ScriptSet", node: Node) -> "ScriptSet":
     except Failure as failure:
         note(f"{differ}: Redis may not know this script (NOSCRIPT). Cannot fetch the active set: {failure.message}")
         return own
-    note(f"{differ}: this line is for the former")
+    note(f"{differ}: this line is for the former. {RESTART_AFTER_EDIT}")
     template = next(iter(own.scripts.values()))
     scripts = {
         name: replace(

@@ -15,11 +15,13 @@ from simpul.cli.options import Seconds
 from simpul_server.cli.common import WIDTH, Failure, ListingGroup, Misuse, json_option, note
 from simpul_server.cli.node_requests import Node, NodeAway, Refusal, from_each, in_container, node_option
 from simpul_server.cli.table import table, when
-from simpul_server.cluster.upgrade import Installation, activation_obstacle
+from simpul_server.cluster.upgrade import FIX_SCRIPT, Installation, activation_obstacle
+from simpul_server.store.lua_build.lua_header import SYNTAX_ERROR, BundleError
 
 if TYPE_CHECKING:
     from simpul_server.store.lua_build.bundle import LuaScript, ScriptSet
 
+RESTART_AFTER_EDIT = "Nodes read lua/ only when they start: after an edit, restart them or `make run`"
 _QUERY_TIMEOUT_S = 2.0
 """How many seconds `list` waits for each node. An incomplete list is better than none."""
 _RETRY_DELAY_S = 0.1
@@ -62,6 +64,8 @@ def list_sets(node: Node, as_json: bool) -> None:
         note(f"only the scripts of this installation are shown, because {away}")
     else:
         click.echo("\n" + "\n".join(_cluster_lines(seen)))
+        if script_set.version not in seen["sets"]:
+            note(f"this installation's script set {script_set.version} is not staged. {RESTART_AFTER_EDIT}")
 
 
 def _cluster_sets(node: Node) -> dict[str, Any]:
@@ -112,14 +116,35 @@ def _cluster_lines(seen: Mapping[str, Any]) -> Iterable[str]:
 @click.argument("names", nargs=-1, metavar="[NAME]...")
 def show(names: tuple[str, ...]) -> None:
     """Describe scripts of this installation: what each promises, its keys, arguments and replies. Without NAME,
-    describe all. An optional name ends with ?, one with a default with =DEFAULT, and a place that repeats with +."""
+    describe all. An optional name ends with ?, one with a default with =DEFAULT, and a place that repeats with +.
+
+    For NAME:LINE of a built script, or an error that redis-cli has printed, show the source file and line."""
     from simpul_server.store.lua_build.bundle import shipped  # noqa: PLC0415
 
     own = shipped().scripts
+    if names and all(":" in name for name in names):
+        click.echo("\n".join(_source_location(name, own) for name in names))
+        return
     for name in names:
         if name not in own:
             raise Misuse(f"there is no script '{name}'; `simpul scripts` lists them")
     click.echo("\n\n".join("\n".join(_description(own[name])) for name in names or own))
+
+
+def _source_location(text: str, own: Mapping[str, "LuaScript"]) -> str:
+    from simpul_server.store.lua_build.source_map import LINE_IN_ERROR, source_line  # noqa: PLC0415
+
+    if in_error := LINE_IN_ERROR.search(text):
+        name = next((script.name for script in own.values() if script.sha in text), "")
+        line = in_error[1]
+        if not name:
+            raise Failure(f"the error has no SHA of a script of this installation. {RESTART_AFTER_EDIT}")
+    else:
+        name, _, line = text.partition(":")
+    is_line = name in own and line.isdecimal() and int(line) <= own[name].source.count("\n") + 1
+    if is_line and (location := source_line(own[name].source, int(line))):
+        return f"{location}, in the script {name}"
+    raise Misuse(f"'{text}' is neither an error of a script nor a line of one, such as lock.acquire:12")
 
 
 def _description(script: "LuaScript") -> Iterable[str]:
@@ -164,10 +189,20 @@ def stage(node: Node, as_json: bool) -> None:
     from simpul_server.store.lua_build.bundle import shipped  # noqa: PLC0415
 
     response = node.post("/scripts/stage", version=shipped().version)
-    version, warning = response["version"], activation_warning(_scripts_page(node), shipped().layout)
-    _print_result(
-        response, as_json, f"script set {version} is staged{warning}; next: simpul scripts activate {version}"
-    )
+    version, page = response["version"], _scripts_page(node)
+    if error := _syntax_error(page, version):
+        outcome = f", but has a {error}. {FIX_SCRIPT}"
+    elif page and page["version"] == version:
+        outcome = " and active already"
+    else:
+        outcome = f"{activation_warning(page, shipped().layout)}; next: simpul scripts activate {version}"
+    _print_result(response, as_json, f"script set {version} is staged{outcome}")
+
+
+def _syntax_error(page: Any, version: str) -> str:
+    """The syntax error that GET /scripts shows for a set, if any."""
+    reason: str = page["sets"][version]["loaded"] if page and version in page["sets"] else ""
+    return reason if reason.startswith(SYNTAX_ERROR) else ""
 
 
 def _scripts_page(node: Node) -> Any:
@@ -209,7 +244,45 @@ def activate(*, version: str | None, node: Node, wait_s: float, as_json: bool) -
         node.post("/scripts/stage", version=version)
     before = _scripts_page(node)
     response = _retry_until_loaded(lambda: node.post("/scripts/activate", version=version), wait_s)
-    _print_result(response, as_json, f"script set {version} is active{_way_back(node, before, version)}")
+    if before and before["version"] == version:
+        _print_result(response, as_json, f"script set {version} is active already, so nothing was changed")
+        _warn_if_installation_differs(version)
+    else:
+        _print_activation(node, response, as_json, f"is active{_way_back(node, before, version)}")
+
+
+def _warn_if_installation_differs(active: str) -> None:
+    from simpul_server.store.lua_build.bundle import shipped  # noqa: PLC0415
+
+    try:
+        if shipped().version != active:
+            note(f"this installation has another script set, {shipped().version}. {RESTART_AFTER_EDIT}")
+    except BundleError as error:
+        note(f"the scripts of this installation cannot be built: {error}")
+
+
+def _print_activation(node: Node, response: Any, as_json: bool, outcome: str) -> None:
+    version, automatic = response["version"], _automatic_set(node)
+    if automatic in (None, version):
+        _print_result(response, as_json, f"script set {version} {outcome}")
+        return
+    _print_result(response, as_json, f"script set {version} is active only for a moment")
+    note(
+        f"the leader returns to the installed set {automatic}, because of SIMPUL_SCRIPTS_AUTO=1, which `make run` and "
+        "`simpul up` set. To go back, restore the earlier lua/ or release, and restart the nodes"
+    )
+
+
+def _automatic_set(node: Node) -> str | None:
+    """The set that the leader activates by itself. None if there is none, or if that is unknown."""
+    page = _scripts_page(node)
+    if not page or not page.get("auto_activates") or _syntax_error(page, page["shipped"]):
+        return None
+    try:
+        installed = {report["shipped"] for report in node.get("/cluster")["nodes"].values()}
+    except Failure:
+        return None
+    return str(page["shipped"]) if installed == {page["shipped"]} else None
 
 
 def _way_back(node: Node, before: Any, version: str) -> str:
@@ -219,7 +292,7 @@ def _way_back(node: Node, before: Any, version: str) -> str:
         return ""
     if activation_warning(before, layout := after["sets"][version]["layout"]):
         return f"; there is no way back, because the former release cannot read layout {layout}"
-    return "; to undo: simpul scripts rollback"
+    return "" if _automatic_set(node) else "; to undo: simpul scripts rollback"
 
 
 def _shipped_by_all(node: Node) -> str:
@@ -245,7 +318,7 @@ def _shipped_by_all(node: Node) -> str:
 def rollback(*, node: Node, wait_s: float, as_json: bool) -> None:
     """Return to the script set that was active before, unless the activation has raised the layout of the data."""
     response = _retry_until_loaded(lambda: node.post("/scripts/rollback"), wait_s)
-    _print_result(response, as_json, f"script set {response['version']} is active again")
+    _print_activation(node, response, as_json, "is active again")
 
 
 def _retry_until_loaded(act: Callable[[], Any], wait_s: float) -> Any:
@@ -255,6 +328,8 @@ def _retry_until_loaded(act: Callable[[], Any], wait_s: float) -> Any:
         try:
             return act()
         except Refusal as refusal:
+            if SYNTAX_ERROR in refusal.message:
+                raise Failure(f"{refusal.message.partition(' Nothing was changed.')[0]} {FIX_SCRIPT}") from None
             if refusal.code != "script_set_not_loaded" or time.monotonic() > ends_at:
                 raise
         time.sleep(_RETRY_DELAY_S)

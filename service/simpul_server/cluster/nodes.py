@@ -70,5 +70,7 @@ def installations_of(nodes: dict[str, ClusterNode], silent_ms: int) -> list[Inst
     for url, node in nodes.items():
         is_reachable = node.heard_ms is not None and node.heard_ms <= silent_ms
         if url_in(url) == url:
-            installations.append(Installation(node.name, url, node.votes, node.shipped if is_reachable else None))
+            script_set = node.shipped if is_reachable else None
+            load_error = node.loaded.get(script_set, "") if node.loaded and script_set else ""
+            installations.append(Installation(node.name, url, node.votes, script_set, load_error))
     return installations

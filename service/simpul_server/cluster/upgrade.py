@@ -5,6 +5,10 @@ from typing import NamedTuple
 
 import msgspec
 
+from simpul_server.store.lua_build.lua_header import SYNTAX_ERROR
+
+FIX_SCRIPT = "Fix the script, and restart the nodes."
+_SCRIPT_PAGE = "docs/operate/change-script.md#read-an-error"
 _PAGE = "docs/operate/upgrade.md#an-unfinished-upgrade"
 _ACTIVATE = "`simpul scripts activate`"
 
@@ -15,6 +19,8 @@ class Installation(NamedTuple):
     votes: bool
     script_set: str | None
     """None if the node is unreachable."""
+    load_error: str = ""
+    """Why Redis has not loaded that set, if the node has reported a reason."""
 
 
 class UnfinishedUpgrade(msgspec.Struct):
@@ -33,6 +39,10 @@ def unfinished_upgrade(nodes: Sequence[Installation], activations: Sequence[str]
     installed = {node.script_set for node in nodes if node.script_set}
     if not activations or installed <= {activations[-1]}:
         return None
+    for node in nodes:
+        if node.script_set and node.load_error.startswith(SYNTAX_ERROR):
+            detail = f"The script set {node.script_set} on {node.name} has a {node.load_error}."
+            return UnfinishedUpgrade(f"{detail} {activations[-1]} stays active.", FIX_SCRIPT, _SCRIPT_PAGE)
     if obstacle := activation_obstacle(nodes):
         return UnfinishedUpgrade(f"The script set {activations[-1]} is active. {obstacle.detail}", obstacle.action)
     (version,) = installed

@@ -22,7 +22,7 @@ from typing import Any
 
 from simpul_server.development import local_redis
 from simpul_server.development.local_redis import LocalRedis, LocalRedisError
-from simpul_server.development.readiness import NotReady, wait_until_ready
+from simpul_server.development.readiness import NotReady, wait_for_scripts, wait_until_ready
 from simpul_server.runtime import child_process, logs
 from simpul_server.runtime.child_process import Child
 from simpul_server.runtime.folder_format import FolderRefused, open_folder
@@ -144,7 +144,10 @@ class Cluster:
         for node in self._nodes:
             node.send_input(scripts)
         await wait_until_ready(urls, owns_redis=self._redis is not None)
+        warning = await wait_for_scripts(urls[0])
         self._print(_next_steps(self._options, urls, redis_url, perf_counter() - self._started))
+        if warning:
+            log.error("%s", warning)
 
     async def _start_redis(self) -> str:
         redis = await local_redis.start(

@@ -13,7 +13,8 @@ from typing import Any
 from weakref import WeakSet
 
 from simpul_server.decisions.leader.layout_2 import MIGRATION_NOTICE
-from simpul_server.error_registry import ClusterForeign, NoDelegation, StoreLoading
+from simpul_server.error_registry import ClusterForeign, NoDelegation, StoreLoading, StoreRefused
+from simpul_server.store.lua_build.lua_header import SYNTAX_ERROR
 
 log = logging.getLogger("simpul.up")
 
@@ -21,6 +22,8 @@ PATIENCE_S = 30.0
 """How long running nodes may stay unready on an idle machine."""
 REPORT_EVERY_S = 5.0
 _PROBE_EVERY_S = 0.05
+_ACTIVATION_WAIT_S = 10.0
+_FIX = "Fix the script, and start again."
 _OK = 200
 _NOT_OURS = (
     "waiting %g s for an operator: this Redis holds the data of the cluster %s. If that one is permanently lost, "
@@ -55,6 +58,31 @@ async def wait_until_ready(urls: list[str], *, owns_redis: bool) -> None:
         reporting.cancel()
 
 
+async def wait_for_scripts(url: str) -> str | None:
+    """Waits until the installed scripts are active. Returns a warning if others stay active."""
+    for _ in range(round(_ACTIVATION_WAIT_S / _PROBE_EVERY_S)):
+        status, page = await _request(url, "/scripts")
+        if status != _OK or page["version"] == page["shipped"]:  # a cluster may require an API key for this
+            return None
+        if error := _syntax_error(page):
+            return f"The EARLIER script set {page['version']} stays active: {error}. {_FIX}"
+        await asyncio.sleep(_PROBE_EVERY_S)
+    return "The installed scripts are not active yet: see `simpul status`."
+
+
+def _syntax_error(page: dict[str, Any]) -> str:
+    """The syntax error that GET /scripts shows for the installed set, if any."""
+    reason: str = page["sets"].get(page["shipped"], {}).get("loaded", "")
+    return reason if reason.startswith(SYNTAX_ERROR) else ""
+
+
+async def _check_syntax(url: str) -> None:
+    """Raises NotReady if the installed scripts have a syntax error."""
+    status, page = await _request(url, "/scripts")
+    if status == _OK and (error := _syntax_error(page)):
+        raise NotReady(f"Redis cannot load the scripts: {error}. {_FIX}")
+
+
 class _Start:
     def __init__(self, urls: list[str], *, owns_redis: bool) -> None:
         self.reasons = dict.fromkeys(urls, "it does not respond")
@@ -81,6 +109,8 @@ class _Start:
         reason = self.reasons[url] = str(body.get("detail") or f"it responds with status {status}")
         if body.get("code") == ClusterForeign.code:
             await self._on_foreign_data(url, str(body.get("cluster_id")))
+        elif body.get("code") == StoreRefused.code:
+            await _check_syntax(url)
         return status == 0 or body.get("code") == StoreLoading.code or MIGRATION_NOTICE in reason
 
     async def _on_foreign_data(self, url: str, cluster_id: str) -> None:

@@ -8,6 +8,7 @@ from simpul_server.api.read import read
 from simpul_server.api.scope import Need
 from simpul_server.decisions.authority import Authority
 from simpul_server.decisions.replicated.state import State
+from simpul_server.settings.config import Config
 
 ScriptSetStage = Literal["active", "staged", "former"]
 """`active`: every node uses the set. `staged`: no node uses it yet. `former`: it was active before."""
@@ -52,6 +53,9 @@ class ScriptsPage(msgspec.Struct):
     """The script sets by version."""
     scripts: dict[str, ScriptSummary]
     """The scripts of the active set by name."""
+    auto_activates: bool = False
+    """Whether this node has `SIMPUL_SCRIPTS_AUTO=1`. As the leader, it then activates the set that all nodes have
+    installed, also after a rollback."""
 
 
 _VERSION = "3f0c9a1b2d4e"
@@ -71,7 +75,7 @@ _VERSION = "3f0c9a1b2d4e"
     ),
     asks_redis=False,
 )
-async def list_sets(authority: Authority) -> ScriptsPage:
+async def list_sets(authority: Authority, config: Config) -> ScriptsPage:
     """The script sets of the cluster, and the fence it works with."""
     fence, state = authority.fence, authority.member.machine.state
     active = fence.known_sets().get(fence.script_set)
@@ -91,6 +95,7 @@ async def list_sets(authority: Authority) -> ScriptsPage:
             name: ScriptSummary(script.sha, script.summary)
             for name, script in (active.scripts if active else {}).items()
         },
+        auto_activates=config.scripts_auto,
     )
 
 

@@ -171,8 +171,12 @@ def test_a_set_that_redis_cannot_compile_never_activates(tmp_path: Path, server:
     with cluster(tmp_path, server.url, nodes=1) as (node,):
         upgrade(node, sources)
         assert stage(node, broken).status == 200
-        reason = wait_until(lambda: not_loaded(node, broken, "cache.get"), "a refusal that names the script")
-        assert reason == f"n1: cache.get at 127.0.0.1:{server.port}: it returned an error; see this node's log"
+        reason = wait_until(lambda: not_loaded(node, broken, "cache/get.lua"), "a refusal that names the script")
+        line = (sources / "lua/cache/get.lua").read_text().partition("this is no Lua")[0].count("\n") + 1
+        assert reason == f"n1: syntax error at lua/cache/get.lua:{line}: '=' expected near 'is'"
+        status = simpul(ROOT, "status", "--url", node.url).stdout
+        assert f"lua/cache/get.lua:{line}" in status
+        assert "activate" not in status
         assert "compiling" in node.log.read_text()
         activation = simpul(ROOT, "scripts", "activate", broken.version, "--url", node.url, "--wait", "0")
         assert activation.returncode == 1

@@ -29,7 +29,9 @@ from simpul_server.store.connection.incarnation import Incarnation
 from simpul_server.store.connection.link import Link
 from simpul_server.store.connection.redis_error_texts import explain_error
 from simpul_server.store.lua_build.bundle import LuaScript, ScriptSet
+from simpul_server.store.lua_build.lua_header import SYNTAX_ERROR
 from simpul_server.store.scripts.migrating_slots import for_redis_cluster
+from simpul_server.store.scripts.script_errors import located_error, syntax_error
 from simpul_server.store.scripts.scripts import Scripts
 from simpul_server.store.topology.primaries import Primaries
 
@@ -320,6 +322,8 @@ async def _load_all(scripts: list[LuaScript], link: Link) -> tuple[SimpulError |
         return error, f"{link.address}: {error.detail}"
     for script, reply in zip(scripts, replies, strict=True):
         if isinstance(reply, hiredis.ReplyError):
+            if mistake := syntax_error(script, str(reply)):
+                return refusal(located_error(script, str(reply)), link.address), SYNTAX_ERROR + mistake
             text = f"{reply} (while loading the script {script.name})"
             return refusal(text, link.address), f"{script.name} at {link.address}: {explain_error(text)}"
     return None, _LOADED

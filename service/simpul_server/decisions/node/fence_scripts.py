@@ -20,6 +20,7 @@ from simpul_server.store.connection.link import Link
 from simpul_server.store.lua_build.bundle import ScriptSet
 from simpul_server.store.scripts.migrating_slots import for_redis_cluster
 from simpul_server.store.scripts.script_call import ClusterValues, Place, commands_of
+from simpul_server.store.scripts.script_errors import located_error
 from simpul_server.store.scripts.script_reply import Reply
 from simpul_server.store.topology.primaries import Primaries
 
@@ -77,7 +78,7 @@ class FenceScripts:
             self._primaries.handle_error_reply(str(reply))
             if is_lack_of_rights(str(reply)):
                 link.doubt_rights()
-            error = refusal(str(reply), link.address)
+            error = refusal(located_error(self._scripts[name], str(reply)), link.address)
             raise Refused(error) if isinstance(error, _LASTING) else error
         return commands.readers[reply[0]](reply)
 

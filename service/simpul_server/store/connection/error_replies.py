@@ -99,6 +99,12 @@ def refused_write(text: str) -> SimpulError | None:
     return _AT_THE_FIRST_WRITE[word](bare, "") if word in ("NOREPLICAS", "OOM", "MISCONF") else None
 
 
+def is_script_failure(text: str) -> bool:
+    """Whether the error comes from the code of a script, and not from the state or the permissions of Redis."""
+    word = _WRAPPING.sub("", text).partition(" ")[0]
+    return _PLACE in text and word not in _AT_THE_FIRST_WRITE and not is_lack_of_rights(text)
+
+
 def is_lack_of_rights(text: str) -> bool:
     """Whether the error means that the Redis user lacks a permission for a command, a key or a channel, within a script
     or outside.

@@ -3,6 +3,7 @@ logged.
 """
 
 import logging
+import re
 
 from simpul_server.runtime.clock import steady_s
 
@@ -37,7 +38,13 @@ _PHRASES = {
     "max number of clients": "it has reached maxclients",
 }
 """Explanations of errors that begin with ERR, by a part of their text."""
+_LOCATION = re.compile(r" \(in the script \S+,( at lua/\S+)\)$")
 _logged: dict[str, float] = {}
+
+
+def with_location(text: str, script: str, location: str) -> str:
+    """An error with the place in the sources, which its explanation then names too."""
+    return f"{text.rstrip()} (in the script {script}, at {location})"
 
 
 def explain_error(text: str) -> str:
@@ -53,4 +60,5 @@ def explain_error(text: str) -> str:
     known = next((meaning for word, meaning in _MEANINGS.items() if word in text.split()), "")
     plain = text.lower().replace("`", "'")
     known = known or next((meaning for phrase, meaning in _PHRASES.items() if phrase in plain), "")
-    return known or "it returned an error; see this node's log"
+    location = _LOCATION.search(text)
+    return known or f"it returned an error{location[1] if location else ''}; see this node's log"

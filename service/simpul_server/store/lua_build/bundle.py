@@ -113,7 +113,10 @@ def build(root: Path) -> ScriptSet:
     """Build all scripts lua/<noun>/[<group>/]<operation>.lua below root. Raises BundleError."""
     scripts, library = {}, Library(root)
     for path in script_files(root):
-        script = _script(library, root, path)
+        try:
+            script = build_script(library, root, path)
+        except BundleError as error:
+            raise BundleError(f"{error} ({_location_of(error, root, path)})") from None
         if script.name in scripts:
             raise BundleError(f"{script.name}: two files have this name")
         scripts[script.name] = script
@@ -121,6 +124,20 @@ def build(root: Path) -> ScriptSet:
     if not scripts:
         raise BundleError(f"{root}: no scripts found")
     return _set_of(scripts, *_layouts(root / "layout.toml"))
+
+
+def _location_of(error: BundleError, root: Path, script: Path) -> str:
+    """The file that an error in the build of a script is about, with the line if it is known."""
+    modules = {path.relative_to(root).as_posix(): path for path in sorted(root.glob("**/lib/**/*.lua"))}
+    named = modules.get(f"{str(error).partition(':')[0]}.lua", script)
+    near = re.compile(rf"(?<!\w){re.escape(error.near)}(?!\w)")
+    for path in (named, *modules.values()) if error.near else ():
+        lines = path.read_text(encoding="utf-8").split("\n")
+        # Code comes first, because a comment may mention the same name.
+        for number, line in chain(enumerate(map(without_texts, lines), 1), enumerate(lines, 1)):
+            if near.search(line):
+                return f"lua/{path.relative_to(root).as_posix()}:{number}"
+    return f"lua/{named.relative_to(root).as_posix()}"
 
 
 def script_files(root: Path) -> list[Path]:
@@ -185,7 +202,8 @@ def _name_of(root: Path, path: Path) -> str:
     return f"{path.relative_to(root).parts[0]}.{path.stem}"
 
 
-def _script(library: Library, root: Path, path: Path) -> LuaScript:
+def build_script(library: Library, root: Path, path: Path) -> LuaScript:
+    """Build one script. Raises BundleError."""
     name = _name_of(root, path)
     lines, body = split_header(path)
     if " KEYS: fence" in "\n".join(lines) and not ("KEYS.fence" in body and "ARGV.fence" in body):
@@ -217,7 +235,7 @@ def _all_replies(name: str, declared: tuple[Reply, ...], linked: Linked) -> tupl
         if word in _TABLES or code in replies:
             continue
         if code not in linked.replies:
-            raise BundleError(f"{name}: replies {word}, which the header does not declare")
+            raise BundleError(f"{name}: replies {word}, which the header does not declare", word)
         replies[code] = linked.replies[code]
     return tuple(replies.values())
 
@@ -253,7 +271,9 @@ class _NameResolver:
         if code is not None:
             return code if code in _TABLES else f'"{code.lower()}"'
         if by_number:
-            raise BundleError(f"{self._header.name}: {found[0]} has a name in the header: use {by_number}.name")
+            raise BundleError(
+                f"{self._header.name}: {found[0]} has a name in the header: use {by_number}.name", found[0]
+            )
         if table == "FIRST":
             return str(self._first(name))
         if table == "KEYS" and name in self._groups:
@@ -267,11 +287,15 @@ class _NameResolver:
                 self._used.add((table, name))
                 is_sent = table == "KEYS" or number <= len(self._header.args) - may_be_missing(self._header.args)
                 return f"{table}[{number}]" if is_sent else f'({table}[{number}] or "{argument.default}")'
-        raise BundleError(f"{self._header.name}: uses {table}.{name}, which the header does not declare as one")
+        raise BundleError(
+            f"{self._header.name}: uses {table}.{name}, which the header does not declare as one", f"{table}.{name}"
+        )
 
     def _first(self, name: str) -> int:
         for declared in self._tables.values():
             for number, argument in enumerate(declared, 1):
                 if argument.name == name and argument.repeats:
                     return number
-        raise BundleError(f"{self._header.name}: uses FIRST.{name}, which the header does not declare as repeated")
+        raise BundleError(
+            f"{self._header.name}: uses FIRST.{name}, which the header does not declare as repeated", f"FIRST.{name}"
+        )

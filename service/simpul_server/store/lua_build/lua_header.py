@@ -11,10 +11,17 @@ from pathlib import Path
 from typing import NamedTuple
 
 OK = "ok"
+SYNTAX_ERROR = "syntax error at "
+"""Begins the reason that a node reports for a script set that Redis cannot compile."""
 
 
 class BundleError(ValueError):
-    """A Lua source breaks a rule of the bundle. The message names the file and the rule."""
+    """A Lua source breaks a rule of the bundle. The message begins with the name of the script or module."""
+
+    def __init__(self, message: str, near: str = "") -> None:
+        super().__init__(message)
+        self.near = near
+        """A part of the line that breaks the rule, if one line does."""
 
 
 class Argument(NamedTuple):
@@ -169,7 +176,7 @@ def _arguments(name: str, text: str) -> tuple[Argument, ...]:
     for line in filter(None, text.splitlines()):
         word, colon, about = line.partition(": ")
         if not colon or not _NAMED.fullmatch(word):
-            raise BundleError(f"{name}: '{line}' should read 'name: meaning, unit'")
+            raise BundleError(f"{name}: '{line}' should read 'name: meaning, unit'", line)
         found.append(_named(word, about))
     return tuple(found)
 
@@ -188,7 +195,7 @@ def _keys(name: str, words: Sequence[str], about: Mapping[str, str]) -> tuple[Ar
     """Keys from their names and marks. Raises BundleError."""
     for word in words:
         if word.rstrip("?+") not in about:
-            raise BundleError(f"{name}: the key {word} is not in lua/keys.toml")
+            raise BundleError(f"{name}: the key {word} is not in lua/keys.toml", word)
     return tuple(_named(word, about[word.rstrip("?+")]) for word in words)
 
 
@@ -222,7 +229,7 @@ def replies_of(name: str, text: str) -> tuple[Reply, ...]:
         head, _, about = line.partition(": ")
         code, _, values = head.partition(" ")
         if not re.fullmatch(r"[A-Z_]+", code):
-            raise BundleError(f"{name}: reply '{line}' should read 'CODE value value: meaning'")
+            raise BundleError(f"{name}: reply '{line}' should read 'CODE value value: meaning'", line)
         values_of(values)
         found.append(Reply(code.lower(), values, about))
     return tuple(found)

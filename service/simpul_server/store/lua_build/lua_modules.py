@@ -74,7 +74,7 @@ class Library:
         if name not in self._modules:
             path = self._root / f"{name}.lua"
             if not path.is_file():
-                raise BundleError(f"{user}: uses {name}.lua, which does not exist")
+                raise BundleError(f"{user}: uses {name}.lua, which does not exist", name)
             module = self._modules[name] = _read_module(name, path.read_text(encoding="utf-8"))
             self._replies[name] = self._replies_of(module.uses, name) | module.replies
             check_replies(name, without_texts(module.code), self._replies[name])
@@ -91,7 +91,7 @@ class Library:
         for name in uses:
             self.module(name, user)
             if name not in self._replies:
-                raise BundleError(f"{user}: uses {name}, and these modules use each other in a cycle")
+                raise BundleError(f"{user}: uses {name}, and these modules use each other in a cycle", name)
             found |= self._replies[name]
         return found
 
@@ -118,11 +118,11 @@ class Library:
         for module in uses:
             definitions = self.module(module, user).definitions
             if not needed & set(definitions):
-                raise BundleError(f"{user}: never uses {module}")
+                raise BundleError(f"{user}: never uses {module}", module)
             for name in needed & set(definitions):
                 if name in own or name in found:
                     other = found[name].module if name in found else "this file"
-                    raise BundleError(f"{user}: {name} is defined in {module} and in {other}")
+                    raise BundleError(f"{user}: {name} is defined in {module} and in {other}", name)
             found |= definitions
         return found
 
@@ -141,7 +141,11 @@ class Library:
                 )
             inner_words, text = self._linked[definition]
             yield from self._needed(inner_words, inner, emitted)
-            yield self._with_rare(text, inner, emitted)
+            yield self.inserted(definition.module, word, self._with_rare(text, inner, emitted))
+
+    def inserted(self, module: str, name: str, text: str) -> str:
+        """The text that a script gets for a function of a module. The source map overrides this."""
+        return text
 
     def _with_rare(self, function: str, names: Mapping[str, Definition], emitted: set[Definition]) -> str:
         """A function with the definitions that only its rare branches need, at the start of each."""
@@ -242,16 +246,19 @@ def _read_module(name: str, text: str) -> Module:
     definitions = {}
     for statement in statements(code):
         defined = _defined_by(statement)
-        if not defined and without_texts(statement).strip():
-            raise BundleError(f"{name}: a module has functions and constants only, not '{statement.strip()[:60]}'")
-        if re.search(r"\b(?:KEYS|ARGV)\b", without_texts(statement)):
-            raise BundleError(f"{name}: {defined[0]} uses KEYS or ARGV instead of a parameter")
+        first_line = without_texts(statement).strip().partition("\n")[0]
+        if not defined and first_line:
+            raise BundleError(
+                f"{name}: a module has functions and constants only, not '{statement.strip()[:60]}'", first_line
+            )
+        if table := re.search(r"\b(?:KEYS|ARGV)\b", without_texts(statement)):
+            raise BundleError(f"{name}: {defined[0]} uses KEYS or ARGV instead of a parameter", table[0])
         if function := re.match(r"local function (\w+)", without_texts(statement).lstrip()):
             definitions[function[1]] = Definition(name, _own_comment(statement))
             continue
         values = _VALUE.findall(_own_comment(statement).partition(" = ")[2])
         if len(values) != len(defined):
-            raise BundleError(f"{name}: {defined[0]} is neither a function nor a number or a text")
+            raise BundleError(f"{name}: {defined[0]} is neither a function nor a number or a text", first_line)
         definitions.update({word: Definition(name, "", value) for word, value in zip(defined, values, strict=True)})
     return Module(uses, {reply.code: reply for reply in replies_of(name, _replies_in(code))}, definitions, code)
 

@@ -21,7 +21,8 @@ def check_replies(name: str, code: str, declared: Mapping[str, Reply]) -> None:
         if is_listed and not is_right:  # a list may have any length, and is often added later
             is_right = is_open or (count >= most and (count - most) % (len(values[-1].items) or 1) == 0)
         if not is_right:
-            raise BundleError(f"{name}: replies {found[1]} with {count} values, declared is '{reply.values}'")
+            near = code[found.start() :].partition("\n")[0]
+            raise BundleError(f"{name}: replies {found[1]} with {count} values, declared is '{reply.values}'", near)
 
 
 def _count(text: str) -> tuple[int, bool]:

@@ -30,6 +30,7 @@ from simpul_server.store.connection.memory_limit import LOCK_BYTES, MemoryLimit
 from simpul_server.store.connection.redis_error_texts import explain_error
 from simpul_server.store.lua_build.bundle import LuaScript, ScriptSet, shipped
 from simpul_server.store.scripts.script_call import ClusterValues, Commands, Place, Request, Script, commands_of
+from simpul_server.store.scripts.script_errors import located_error
 from simpul_server.store.scripts.script_reply import Reply, Unfit
 from simpul_server.store.topology.primaries import Primaries
 
@@ -270,6 +271,8 @@ class Scripts:
                 trip = trip or self._primaries.trip(call.place.partition)
                 hop = await trip.next_hop(link, error) if trip else None
                 if hop is None:
+                    if self._commands.get(call.script.name) is call.commands:  # else another set is active by now
+                        reply = hiredis.ReplyError(located_error(self._script_of(call), error))
                     raise self._typed(reply, link, may_have_written=not call.script.spans_partitions)
                 link, asks = hop
             packed = self._packed(call)
