@@ -253,7 +253,9 @@ def _places(script: LuaScript, keys: Keys, given: Mapping[str, list[str]]) -> li
         encoded = name.encode("utf-8", "surrogateescape")
         if not 0 < len(encoded) <= NAME_BYTES_MAX:
             raise _misuse(script, f"{field} has {len(encoded)} bytes, a name has 1 to {NAME_BYTES_MAX}")
-        places.append(Place(keys.partition_of(encoded), encoded, request_id))
+        # A subscription is in the partition of its topic.
+        hashed = encoded.partition(SUBSCRIPTION_MARK)[0] if field == "topic" else encoded
+        places.append(Place(keys.partition_of(hashed), encoded, request_id))
     spans_partitions = any(key.name == "entry_fence" for key in script.keys)
     for name, place in zip(names, places, strict=True):
         if place.partition is not places[0].partition and not spans_partitions:
