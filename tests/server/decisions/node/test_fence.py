@@ -174,7 +174,7 @@ class TestAdmission:
         node.connect()
         node.link.errors["SCRIPT"] = "ERR Error compiling script (new function): user_script:86: '<eof>' expected"
         assert "see this node's log" in await node.admit()
-        assert "'<eof>' expected (while loading the script cache.get)" in caplog.text
+        assert "'<eof>' expected (in the script cache.get, at lua/cache/get.lua:" in caplog.text
 
     async def test_a_removed_node_uses_no_redis_until_it_is_a_member_again(self, node: Node) -> None:
         node.log.decide(raised(1, ACCEPTED))
