@@ -1,45 +1,90 @@
-"""Looks up host names, with only one query at a time for each name.
+"""Looks up host names, so that a slow name server uses up neither threads nor the deadlines of requests.
 
 If a name server does not respond, a query blocks a thread for 10 s or more, and an event loop has few threads for all
-queries. Repeated attempts to connect to a host that is gone would use all of them. Then no other host could be reached
-by name.
+queries. So each name has only one query at a time, in a thread of its own. The query continues after its caller has
+given up, and its result is used while the next query is slow.
 """
 
 import asyncio
 import socket
+import ssl
 import threading
+from collections.abc import Awaitable, Callable, Sequence
 from concurrent.futures import Future
 from ipaddress import ip_address
+from math import inf
+from typing import Any, NamedTuple, TypeVar
 
-_in_flight: dict[str, "Future[OSError | None]"] = {}
-"""Queries in flight, by name. The result is the reason why a name has no address."""
+from simpul_server.runtime.clock import steady_s
+
+SLOW_S = 0.05
+"""After this many seconds, a query counts as slow."""
+_NAMES_MAX = 1_000
+
+Connected = TypeVar("Connected")
 
 
-async def look_up(host: str) -> None:
-    """Return once the name has an address. The connection then looks it up again, and gets the result at once.
+class _Result(NamedTuple):
+    outcome: list[str] | OSError
+    at: float
 
-    Raises OSError if it has none.
+
+_in_flight: dict[str, Future[_Result]] = {}
+_previous: dict[str, _Result] = {}
+
+
+async def look_up(host: str, *, age_s_max: float = inf) -> list[str]:
+    """The IP addresses of a name. If the query is slow, the previous result counts, unless it is older than
+    `age_s_max`. Raises OSError if the name has no address.
     """
     if not host or _is_address(host):
-        return
+        return [host]
     query = _in_flight.get(host)
     if query is None:
         query = _in_flight[host] = Future()
         # This is a daemon thread, so a node that stops does not wait for it.
         threading.Thread(target=_resolve, args=(host, query), name=f"lookup of {host}", daemon=True).start()
-    await asyncio.wait([asyncio.wrap_future(query)])
-    if (error := query.result()) is not None:
-        raise error
+    previous = _previous.get(host)
+    fallback = previous if previous and steady_s() - previous.at <= age_s_max else None
+    await asyncio.wait([asyncio.wrap_future(query)], timeout=SLOW_S if fallback else None)
+    result = fallback if fallback and not query.done() else query.result()
+    if isinstance(result.outcome, OSError):
+        raise result.outcome.with_traceback(None)
+    return result.outcome
 
 
-def _resolve(host: str, query: "Future[OSError | None]") -> None:
-    failure = None
+async def connect_to_any(addresses: Sequence[str], connect: Callable[[str], Awaitable[Connected]]) -> Connected:
+    """Tries the addresses in order. Raises OSError, which is ConnectionRefusedError only if all have refused."""
+    errors: list[OSError] = []
+    for address in addresses:
+        try:
+            return await connect(address)
+        except ssl.SSLError:
+            raise  # the server was reached
+        except OSError as error:
+            errors.append(error)
+    raise next((error for error in errors if not isinstance(error, ConnectionRefusedError)), errors[0])
+
+
+def _resolve(host: str, query: Future[_Result]) -> None:
+    outcome: list[str] | OSError
     try:
-        socket.getaddrinfo(host, None)
+        outcome = [_address_text(info[4]) for info in socket.getaddrinfo(host, None, type=socket.SOCK_STREAM)]
     except OSError as error:
-        failure = error
+        outcome = error
+    except UnicodeError as error:
+        outcome = OSError(f"{host!r} is not a valid host name: {error}")
+    if len(_previous) >= _NAMES_MAX:
+        _previous.clear()
+    result = _previous[host] = _Result(outcome, steady_s())
     del _in_flight[host]
-    query.set_result(failure)
+    query.set_result(result)
+
+
+def _address_text(socket_address: tuple[Any, ...]) -> str:
+    """A link-local IPv6 address needs the number of its interface."""
+    interface = socket_address[3] if len(socket_address) == 4 else 0
+    return f"{socket_address[0]}%{interface}" if interface else str(socket_address[0])
 
 
 def _is_address(host: str) -> bool:

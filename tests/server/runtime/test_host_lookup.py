@@ -4,6 +4,7 @@ import asyncio
 import socket
 import threading
 from collections.abc import Awaitable, Callable
+from queue import SimpleQueue
 from typing import Any
 
 import pytest
@@ -50,3 +51,31 @@ def test_a_host_whose_lookup_hangs_does_not_keep_others_from_being_reached(
     monkeypatch.setattr(socket, "getaddrinfo", of_name_server)
     monkeypatch.setattr(network, "ASK_S", 0.001)
     asyncio.run(scenario())
+
+
+def test_previous_address_is_used_only_while_dns_is_slow_and_it_is_recent(monkeypatch: pytest.MonkeyPatch) -> None:
+    responses: SimpleQueue[str] = SimpleQueue()
+
+    async def scenario() -> None:
+        monkeypatch.setattr(host_lookup, "SLOW_S", DEADLINE_S)
+        for address in ("127.0.0.1", "127.0.0.2"):
+            responses.put(address)
+            assert await host_lookup.look_up("moving") == [address]
+        monkeypatch.setattr(host_lookup, "SLOW_S", 0)
+        only_current = asyncio.create_task(host_lookup.look_up("moving", age_s_max=-1))
+        for _ in range(2):
+            assert await host_lookup.look_up("moving") == ["127.0.0.2"]
+        responses.put("127.0.0.3")
+        assert await only_current == ["127.0.0.3"]
+
+    monkeypatch.setattr(socket, "getaddrinfo", lambda *_, **__: [(0, 0, 0, "", (responses.get(), 0))])
+    asyncio.run(scenario())
+
+
+def test_next_address_of_a_name_is_tried_after_a_refusal() -> None:
+    async def connect(address: str) -> str:
+        if address == "::1":
+            raise ConnectionRefusedError
+        return address
+
+    assert asyncio.run(host_lookup.connect_to_any(["::1", "127.0.0.1"], connect)) == "127.0.0.1"

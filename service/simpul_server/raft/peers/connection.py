@@ -3,12 +3,13 @@ new connection.
 """
 
 import asyncio
+from functools import partial
 
 from simpul_server.raft.messages import NodeId
 from simpul_server.raft.peers import channel as protocol
 from simpul_server.raft.peers.channel import OVERHEAD_BYTES, Answer, Channel, ChannelError, Request
 from simpul_server.raft.peers.network import Network
-from simpul_server.runtime.host_lookup import look_up
+from simpul_server.runtime.host_lookup import connect_to_any, look_up
 
 _CONNECTION_ERRORS = (OSError, EOFError, ValueError)
 """Errors from a broken connection, or from another program that listens at the address."""
@@ -21,7 +22,9 @@ class Unreachable(Exception):
 class Connection:
     """A connection to `node`. Only one caller at a time may use it."""
 
-    def __init__(self, network: Network, node: NodeId, response_bytes_max: int) -> None:
+    def __init__(self, network: Network, node: NodeId, response_bytes_max: int, *, connect_s: float = 0.0) -> None:
+        """With `connect_s`, connecting has that many seconds of its own, and the request's deadline begins anew."""
+        self._connect_s = connect_s
         self._network = network
         self._node = node
         self._payload_bytes_max = response_bytes_max + OVERHEAD_BYTES
@@ -32,8 +35,8 @@ class Connection:
         Raises Unreachable.
         """
         try:
-            async with asyncio.timeout(deadline_s):
-                return await self._post_or_retry(protocol.encode(Request(path, body)))
+            async with asyncio.timeout(deadline_s) as timer:
+                return await self._post_or_retry(protocol.encode(Request(path, body)), timer, deadline_s)
         except TimeoutError:
             self.close()
             raise Unreachable(f"no response within {deadline_s:g} s") from None
@@ -42,7 +45,7 @@ class Connection:
             self.close()
             raise
 
-    async def _post_or_retry(self, request: bytes) -> Answer:
+    async def _post_or_retry(self, request: bytes, timer: asyncio.Timeout, deadline_s: float) -> Answer:
         if self._channel is not None and self._channel.is_open:
             try:
                 return await _request(self._channel, request)
@@ -50,22 +53,37 @@ class Connection:
                 pass  # The other side may have just closed the connection. So every request may arrive twice.
         self.close()
         try:
-            channel, refusal = await self._connect()
+            channel, refusal = await (self._connect_outside(timer, deadline_s) if self._connect_s else self._connect())
             return refusal if refusal.refusal else await _request(channel, request)
         except ConnectionRefusedError:
             raise Unreachable("nothing listens there") from None
         except _CONNECTION_ERRORS as error:
             raise Unreachable(str(error) or type(error).__name__) from None
 
+    async def _connect_outside(self, timer: asyncio.Timeout, deadline_s: float) -> tuple[Channel, Answer]:
+        """Connects while the request's timeout is stopped."""
+        timer.reschedule(None)
+        try:
+            async with asyncio.timeout(self._connect_s):
+                connected = await self._connect()
+        except TimeoutError:
+            raise Unreachable(f"no connection within {self._connect_s:g} s") from None
+        timer.reschedule(asyncio.get_running_loop().time() + deadline_s)
+        return connected
+
     async def _connect(self) -> tuple[Channel, Answer]:
         """Opens a connection. Also returns the listener's response to the identity of this node."""
         network, node = self._network, self._node
         address = await network.address_of(node)
+        connect = partial(
+            asyncio.get_running_loop().create_connection,
+            Channel,
+            port=address.port,
+            ssl=network.tls.to_peers if network.tls else None,
+            server_hostname=address.host if network.tls else None,
+        )
         try:
-            await look_up(address.host)
-            _, channel = await asyncio.get_running_loop().create_connection(
-                Channel, address.host, address.port, ssl=network.tls.to_peers if network.tls else None
-            )
+            _, channel = await connect_to_any(await look_up(address.host), connect)
             self._channel = channel
             response = await protocol.introduce(channel, network.secrets[0], network.hello(node))
         except BaseException:

@@ -9,7 +9,7 @@ import asyncio
 import logging
 import ssl
 from collections.abc import Callable, Iterable, Sequence
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import NamedTuple
 from urllib.parse import urlsplit
 
@@ -18,7 +18,7 @@ import msgspec
 from simpul_server.raft.members import Members, url_in
 from simpul_server.raft.messages import NodeId
 from simpul_server.raft.peers.channel import Hello
-from simpul_server.runtime.host_lookup import look_up
+from simpul_server.runtime.host_lookup import connect_to_any, look_up
 from simpul_server.settings.config import Address, peer_port_of
 from simpul_server.tls.certificates import Certificates
 
@@ -163,8 +163,9 @@ async def _ask(url: str, own: Certificates | None) -> _PeerInfo | None:
     try:
         async with asyncio.timeout(ASK_S):
             port = parts.port or (443 if tls else 80)
-            await look_up(parts.hostname or "")
-            reader, writer = await asyncio.open_connection(parts.hostname, port, ssl=tls)
+            host = parts.hostname or ""
+            connect = partial(asyncio.open_connection, port=port, ssl=tls, server_hostname=host if tls else None)
+            reader, writer = await connect_to_any(await look_up(host), connect)
             try:
                 writer.write(head.encode())
                 response = b""

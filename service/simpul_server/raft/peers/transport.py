@@ -39,6 +39,9 @@ from simpul_server.runtime import background
 
 log = logging.getLogger("simpul.raft")
 
+CONNECT_DEADLINES = 2
+"""Connecting takes a name lookup and several round trips, so it may last as long as this many requests. With more,
+a lane would wait for the retransmissions of TCP after a partition has healed."""
 QUEUE_MESSAGES_MAX = 512
 """Maximum number of messages that wait for one lane. Beyond it, the oldest is dropped, which Raft treats like a lost
 packet."""
@@ -176,7 +179,8 @@ class Peer:
         self._trouble = ""
 
     def connect(self) -> Connection:
-        return Connection(self._transport.network, self.url, wire.PARCEL_BYTES_MAX)
+        connect_s = CONNECT_DEADLINES * self._transport.deadline_s
+        return Connection(self._transport.network, self.url, wire.PARCEL_BYTES_MAX, connect_s=connect_s)
 
     def send(self, messages: list[Message]) -> None:
         """Send each message in the cheapest way: in the response to a waiting request of that member, or through its

@@ -7,6 +7,7 @@ retries are off, because they would repeat a change after a lost reply.
 import asyncio
 from collections.abc import Coroutine, Iterator
 from contextlib import contextmanager, suppress
+from functools import partial
 from typing import Any, cast
 from urllib.parse import urlsplit
 
@@ -16,13 +17,17 @@ from redis.backoff import NoBackoff
 from redis.exceptions import AuthenticationError, BusyLoadingError, NoPermissionError, RedisError, ResponseError
 
 from simpul_server.error_registry import StoreLoading
-from simpul_server.runtime.host_lookup import look_up
+from simpul_server.runtime.host_lookup import connect_to_any, look_up
 from simpul_server.runtime.shielding import shielded
 from simpul_server.settings.redis_url import Server
 from simpul_server.store.connection import tls
 from simpul_server.store.connection.redis_error_texts import explain_error
 from simpul_server.store.connection.redis_permissions import refused_command
 
+LOOKUP_S = 2.0
+"""How many seconds the lookup of a name may take. The result of a slower one serves the next attempt."""
+ADDRESS_AGE_S_MAX = 30.0
+"""An older address may belong to another server by now, which must not get the password."""
 HANDSHAKE_S_MAX = 10.0
 """How many seconds a connection attempt may take after its caller has given up."""
 
@@ -81,13 +86,16 @@ async def prepare(server: Server) -> None:
 
 
 async def dial(server: Server, *, client_name: str, timeout_s: float) -> Line:
-    """Connect and authenticate. Raises DialError, StoreLoading or StoreRightsMissing."""
+    """Connect and authenticate. `timeout_s` begins after the name lookup.
+
+    Raises DialError, StoreLoading or StoreRightsMissing.
+    """
     connection = _connection(server, socket_connect_timeout=HANDSHAKE_S_MAX, socket_timeout=timeout_s)
     line = Line(connection, server)
     with _translated_errors(server):
         await tls.prepare(connection)
+        await _resolve(connection)
         async with asyncio.timeout(timeout_s):
-            await look_up(getattr(connection, "host", ""))  # a Unix socket has no host
             await _finish_despite_cancel(line, _handshake(connection, client_name))
     return line
 
@@ -95,6 +103,27 @@ async def dial(server: Server, *, client_name: str, timeout_s: float) -> Line:
 def _connection(server: Server, **options: Any) -> Any:
     pool: Any = ConnectionPool.from_url(server.url, protocol=2, retry=Retry(NoBackoff(), 0), **options)
     return pool.make_connection()
+
+
+async def _resolve(connection: Any) -> None:
+    """Looks up the host, and makes redis-py connect to its addresses without another lookup."""
+    host = getattr(connection, "host", "")  # a Unix socket has no host
+    try:
+        async with asyncio.timeout(LOOKUP_S):
+            addresses = await look_up(host, age_s_max=ADDRESS_AGE_S_MAX)
+    except TimeoutError as error:
+        raise DialError(f"the DNS lookup of {host} took more than {LOOKUP_S:g} s") from error
+    if addresses == [host]:
+        return
+    open_socket, arguments = connection._connect, dict(connection._connection_arguments())
+    if "ssl" in arguments:
+        arguments["server_hostname"] = host
+
+    async def connect_to(address: str) -> None:
+        connection._connection_arguments = lambda: {**arguments, "host": address}
+        await open_socket()
+
+    connection._connect = partial(connect_to_any, addresses, connect_to)
 
 
 async def _handshake(connection: Any, client_name: str) -> None:

@@ -7,7 +7,7 @@ from typing import Any, TypeVar
 
 from simpul_server.errors import SimpulError
 from simpul_server.settings.redis_url import Server
-from simpul_server.store.connection.dial import DialError, prepare
+from simpul_server.store.connection.dial import LOOKUP_S, DialError, prepare
 
 Response = TypeVar("Response")
 Ask = Callable[[Server], Coroutine[Any, Any, Response]]
@@ -15,30 +15,33 @@ Ask = Callable[[Server], Coroutine[Any, Any, Response]]
 
 async def survey(servers: Sequence[Server], ask: Ask[Response], timeout_s: float) -> tuple[list[Response], list[str]]:
     """Returns the responses, and the errors of the other servers. It ends when a majority has responded, when all
-    queries have ended, or at the timeout.
+    queries have ended, or at the timeout. `ask` may take `timeout_s` to connect after the name lookup, and again for
+    the response.
 
     A majority is enough, because every election needs a majority. Any two majorities overlap, so the newest
     decision is among the responses. If that member is only just learning of it, the caller asks again.
     """
     with suppress(DialError):  # `ask` will find the same error
         await prepare(servers[0])
-    running = {asyncio.ensure_future(ask(server)) for server in servers}
+    asked = {asyncio.ensure_future(ask(server)): server for server in servers}
+    running = set(asked)
     total = len(running)
     responses: list[Response] = []
     failures: list[str] = []
-    deadline = asyncio.get_running_loop().time() + timeout_s
+    total_s = LOOKUP_S + 2 * timeout_s
+    deadline = asyncio.get_running_loop().time() + total_s
     try:
         while running and len(responses) * 2 <= total:
             left_s = deadline - asyncio.get_running_loop().time()
             done, running = await asyncio.wait(running, timeout=left_s, return_when=asyncio.FIRST_COMPLETED)
             if not done:
-                failures.append(f"{len(running)} did not respond within {timeout_s:g} s")
+                failures.append(f"{len(running)} did not respond within {total_s:g} s")
                 break
             for task in done:
                 try:
                     responses.append(task.result())
                 except (DialError, SimpulError, TimeoutError, OSError) as error:
-                    failures.append(str(error))
+                    failures.append(str(error) or f"{asked[task].address} did not respond within {timeout_s:g} s")
     finally:
         for task in running:
             task.cancel()

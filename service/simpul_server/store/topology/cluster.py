@@ -29,7 +29,7 @@ NODES_QUERIED_MAX = 16
 """How many nodes are queried for the map at once. A majority of them must respond."""
 
 QUERY_TIMEOUT_S = 0.5
-"""The timeout for one round of queries. It is capped at the store's own timeout."""
+"""The timeout for connecting, and again for a query. It is capped at the store's own timeout."""
 
 REFRESH_EVERY_S = 0.2
 """The pause in seconds between two refreshes of the map while a primary is missing: a replica will soon take over."""

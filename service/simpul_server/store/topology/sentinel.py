@@ -19,7 +19,7 @@ from simpul_server.store.topology.ask_majority import survey
 log = logging.getLogger("simpul.store")
 
 SENTINEL_TIMEOUT_S = 0.5
-"""The timeout for one round of queries. It is capped at the store's own timeout."""
+"""The timeout for connecting, and again for a query. It is capped at the store's own timeout."""
 
 _SWITCHED = b"+switch-master"
 
