@@ -21007,6 +21007,7 @@ components:
       enum:
       - backup
       - certificate
+      - clock_jump
       - lease_file
       - memory
       - no_failover

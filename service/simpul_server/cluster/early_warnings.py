@@ -29,10 +29,13 @@ TOPICS_CACHED_S = 10.0
 """The console polls, and listing the topics takes a call for each partition."""
 TOPICS_TIMEOUT_S = 1.0
 TOPICS_SHOWN = 5
+CLOCK_JUMP_SHOWN_S = 3_600
 
-WarningKind = Literal["memory", "no_failover", "slow_replica", "no_worker", "certificate", "lease_file", "backup"]
+WarningKind = Literal[
+    "memory", "no_failover", "slow_replica", "no_worker", "certificate", "lease_file", "backup", "clock_jump"
+]
 """What an early warning is about."""
-_STORE_KINDS: tuple[WarningKind, ...] = ("memory", "no_failover", "slow_replica")
+_STORE_KINDS: tuple[WarningKind, ...] = ("memory", "no_failover", "slow_replica", "clock_jump")
 _GUIDANCE: dict[WarningKind, tuple[str, str]] = {
     "memory": (
         "See what fills it with `simpul queue list --sort depth`, `--sort dead` and `--sort finished`. Consume "
@@ -42,6 +45,7 @@ _GUIDANCE: dict[WarningKind, tuple[str, str]] = {
     ),
     "no_failover": ("Start or add the missing sentinels and replicas.", "simpulnofailover"),
     "slow_replica": ("A failover to it may lose writes. Check its CPU, disk and network.", "simpulreplicaslow"),
+    "clock_jump": ("Let the time service of that host slew its clock, and never step it.", "the-clock-of-redis-jumped"),
     "no_worker": (
         "Start a worker, or pause its deliveries if the messages are meant to wait.",
         "simpultopicwithoutworker",
@@ -114,6 +118,7 @@ class EarlyWarnings:
         risks = await failover_risks(self._primaries, self._member.machine.state, self._member.config.durability)
         self._of_store = [
             *_memory_warnings(self._primaries),
+            *_clock_warnings(self._primaries),
             *(_warning("no_failover", detail) for detail in risks.obstacles),
             *(_warning("slow_replica", detail) for detail in risks.slow_replicas),
         ]
@@ -144,6 +149,13 @@ def _memory_warnings(primaries: Primaries) -> Iterator[EarlyWarning]:
                 f"Redis at {link.address} uses {memory.percent_max + memory.points_above:.0f} % of maxmemory, nearly "
                 f"all for data that cannot be evicted. Publishes and puts are refused from {memory.percent_max} %.",
             )
+
+
+def _clock_warnings(primaries: Primaries) -> Iterator[EarlyWarning]:
+    for jump in filter(None, (link.clock.last_jump for link in primaries.links)):
+        age_s = steady_s() - jump.noticed_at
+        if age_s < CLOCK_JUMP_SHOWN_S:
+            yield _warning("clock_jump", f"{jump} That was {age_s:.0f} s ago.")
 
 
 def _topic_warnings(topics: list[TopicState]) -> Iterator[EarlyWarning]:

@@ -48,7 +48,7 @@ _OPTIONS = {
 _INFO_REPLY = re.compile(rb"\$(\d+)\r\n(?=# \w+\r\n)")
 _INFO_FIELDS = (
     b"valkey_version|redis_version|redis_mode|role|loading|maxmemory|maxmemory_policy|db[0-9]+"
-    b"|run_id|master_replid|master_replid2|used_memory"
+    b"|run_id|master_replid|master_replid2|used_memory|server_time_usec"
 )
 """The INFO fields that are kept: those that are the same in every run, and those that are overwritten here."""
 _INFO_LINE = re.compile(rb"\n((?:#|(%b):)[^\r]*|(?=\r))" % _INFO_FIELDS)

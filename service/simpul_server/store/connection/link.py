@@ -5,7 +5,7 @@ and starts over when the connection ends.
 import asyncio
 import contextlib
 import logging
-from collections.abc import Awaitable, Callable, Iterable, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from functools import partial
 from typing import Any, NamedTuple, Protocol
 
@@ -14,8 +14,10 @@ import hiredis
 from simpul_server.error_registry import OutcomeUnknown, StoreBusy, StoreLoading, StoreReadOnly, StoreUnavailable
 from simpul_server.errors import SimpulError
 from simpul_server.runtime import background, system_calls
+from simpul_server.runtime.clock import steady_s
 from simpul_server.settings.redis_url import Server
 from simpul_server.store.connection import incarnation as identity
+from simpul_server.store.connection.clock_watch import ClockWatch
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.connection.dial import DialError, Line, dial
 from simpul_server.store.connection.examination import examine, read_info, write_refusal
@@ -102,6 +104,7 @@ class Link(background.Daemon, work="redis link"):
         self.offers: Offers | None = None
         """What the server of the latest connection offers; None before the first connection."""
         self.may_evict = False
+        self.clock = ClockWatch()
         self._last_admitted: Incarnation | None = None
         self.connects = 0
         """How many connections were admitted."""
@@ -267,7 +270,9 @@ class Link(background.Daemon, work="redis link"):
             on_lost=end,
         )
         try:
+            sent_at = steady_s()
             info = await read_info(line, settings.timeout_s)
+            self._check_clock(identity.fields_of(info), sent_at)
             found = identity.parse(info)
             multiplexer.attach(line.detach())
             await self._examine(lambda *words: multiplexer.send(hiredis.pack_command(words)), server, info)
@@ -369,6 +374,7 @@ class Link(background.Daemon, work="redis link"):
 
     async def _verify(self, found: Incarnation, server: Server) -> Incarnation | None:
         """Refreshes what is known about the server. Returns its new identity if that has changed."""
+        sent_at = steady_s()
         try:
             calls = self.execute("INFO"), self.execute(*self._rights.publication)
             info, published = await asyncio.gather(*calls)
@@ -377,6 +383,7 @@ class Link(background.Daemon, work="redis link"):
         if isinstance(info, bytes) and self.offers is not None:
             self.update_memory(info)
             self._update_offers(self.offers.with_info(info))
+            self._check_clock(self.offers.info, sent_at)
             if not identity.is_still(found, info):
                 return identity.parse(info)
         if self._barrier is not None:
@@ -385,6 +392,13 @@ class Link(background.Daemon, work="redis link"):
             self._must_check_rights = True
         await self._verify_rights(server)
         return None
+
+    def _check_clock(self, info: Mapping[str, str], sent_at: float) -> None:
+        run_id, time_us = info.get("run_id"), info.get("server_time_usec", "")
+        if not run_id or not time_us.isdecimal():
+            return
+        if self.clock.observe(self.address, run_id, int(time_us) / 1e6, sent_at, steady_s()):
+            log.warning("%s", self.clock.last_jump)
 
     def _refresh_memory(self) -> None:
         with contextlib.suppress(SimpulError):
