@@ -5,6 +5,7 @@ import tls from "node:tls";
 
 import { HTTPParser } from "http-parser-js";
 
+import { trusting } from "./certificate-authority";
 import type { RequestHeaders } from "./headers";
 
 /** All sockets read into this buffer. What must outlast a read is copied. */
@@ -75,7 +76,7 @@ export class SocketConnection implements Connection {
     const onread = { buffer: readBuffer, callback: (bytes: number, data: Buffer) => this.#onRead(data, bytes) };
     const options = { host, port: Number(url.port || (isSecure ? 443 : 80)), onread, lookup };
     const servername = net.isIP(host) ? undefined : host;
-    this.#socket = isSecure ? tls.connect({ ...options, ca, servername }) : net.connect(options);
+    this.#socket = isSecure ? tls.connect({ ...options, ...trusting(ca), servername }) : net.connect(options);
     this.#socket.setNoDelay().setKeepAlive(true, 1_000);
     trackAddress(this.#socket, this);
     this.#socket.once(isSecure ? "secureConnect" : "connect", () => {

@@ -6,6 +6,7 @@
 import http from "node:http";
 import https from "node:https";
 
+import { trusting } from "./certificate-authority";
 import { type Connection, type Endpoint, type ResponseListener, trackAddress } from "./connection";
 import type { RequestHeaders } from "./headers";
 
@@ -26,7 +27,8 @@ export class NodeHttpConnection implements Connection {
   constructor(endpoint: Endpoint) {
     this.#endpoint = endpoint;
     this.#module = endpoint.url.protocol === "https:" ? https : http;
-    this.#agent = new this.#module.Agent({ keepAlive: true, maxSockets: 1, ca: endpoint.ca });
+    const trust = this.#module === https ? trusting(endpoint.ca) : {};
+    this.#agent = new this.#module.Agent({ keepAlive: true, maxSockets: 1, ...trust });
   }
 
   send(path: string, extraHeaders: RequestHeaders, body: string, listener: ResponseListener): void {

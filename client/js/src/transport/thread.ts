@@ -8,7 +8,8 @@ import type { Endpoint } from "./connection";
 const SOURCE = `
 const { url, headers, ca, bodies, timeoutMs } = require("node:worker_threads").workerData;
 const { Agent, request } = require(url.startsWith("https:") ? "node:https" : "node:http");
-const agent = new Agent({ keepAlive: true, maxSockets: 32, ca });
+const secureContext = ca && require("node:tls").createSecureContext({ ca });
+const agent = new Agent({ keepAlive: true, maxSockets: 32, ca, secureContext });
 for (const body of bodies) {
   request(url, { method: "POST", headers, agent }, (response) => response.resume()).on("error", () => {}).end(body);
 }
