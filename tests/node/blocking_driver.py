@@ -9,7 +9,7 @@ from queue import SimpleQueue
 
 from simpul import Simpul, SimpulError, current_job
 
-from tests.node.driver_setup import advance, describing_errors, end_job, report, set_up
+from tests.node.driver_setup import advance, describing_errors, end_job, raise_error, report, set_up, sized
 
 sp = Simpul(timeout=60)
 set_up(sp)
@@ -43,6 +43,13 @@ def work(topic, visibility_ms, concurrency=1):
         with describing_errors():
             if how == "step":
                 job.retrying(1).step("charge", end_job, "reject", None)
+            if how == "failing step":
+                job.retrying(2, backoff=0).step("charge", raise_error, value)
+            if how == "sized step":
+                job.step("load", sized, value)
+            if how == "named steps":
+                for name in value:
+                    job.step(name, report, "step ran", name)
             if how == "result":
                 sp.job(topic, value).result()
             if how == "children":
@@ -78,7 +85,7 @@ ORDERS = {
     "burst": burst,
     "schedule": schedule,
     "configure": configure,
-    "cached": lambda key, length: len(sp.cached(key, ttl=60)(lambda: "x" * length)()),
+    "cached": lambda key, length, tags=(): len(sp.cached(key, ttl=60, tags=tags)(lambda: "x" * length)()),
     "advance": advance,
     "open": lambda name: gates[name].set(),
     "timeout": lambda ms: setattr(sp, "_timeout_s", ms / 1000),

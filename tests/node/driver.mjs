@@ -5,7 +5,7 @@ import { EventEmitter, once } from "node:events";
 import { createInterface } from "node:readline";
 
 import { advanced } from "../../client/js/dist/common/clock.js";
-import { currentJob, Reject, Simpul, SimpulError } from "../../client/js/dist/index.js";
+import { currentJob, Reject, Retry, Simpul, SimpulError } from "../../client/js/dist/index.js";
 import timeouts from "../../client/js/dist/transport/attempt.js";
 
 timeouts.PROBE_EVERY_MS = 500;
@@ -26,13 +26,47 @@ function describeError(error) {
   report("raised", { class: error.constructor.name, code: error.code, retry: error.retry, ...attributes });
 }
 
+class CardDeclined extends Reject {
+  name = "CardDeclined";
+}
+class BankBusy extends Retry {
+  name = "BankBusy";
+}
+class BankError extends Error {}
+class Unprintable extends Error {
+  get message() {
+    throw new TypeError("no text");
+  }
+}
+
+function throwError(kind) {
+  const errors = {
+    "named rejection": new CardDeclined("no funds"),
+    "long rejection": new Reject("é\n".repeat(10_000)),
+    "named retry": new BankBusy("later", { delayMs: 0 }),
+    long: new BankError("é".repeat(10_000)),
+    empty: new BankError(),
+    surrogate: new BankError("\ud83d"),
+    unprintable: new Unprintable(),
+  };
+  throw errors[kind];
+}
+
+/** A value whose JSON has this many bytes, or for null one without a form in JSON. */
+const sized = (size) => (size === null ? 1n : "é" + "x".repeat(size - 4));
+
 async function act(how, value) {
-  const { id, attempt, signal, progress, topic, child, retrying } = currentJob();
+  const { id, attempt, signal, progress, topic, child, retrying, step } = currentJob();
   report("began", [id, attempt]);
   if (how === "wait") {
     progress("waiting");
     await once(gates, id, { signal });
   }
+  if (how === "raise") throwError(value);
+  if (how === "sized result") return sized(value);
+  if (how === "sized step") await step("load", () => sized(value));
+  if (how === "failing step") await retrying({ attempts: 2, backoffMs: 0 }).step("charge", () => throwError(value));
+  if (how === "named steps") for (const name of value) await step(name, () => report("step ran", name));
   try {
     if (how === "step") await retrying({ attempts: 1 }).step("charge", () => Promise.reject(new Reject("never")));
     if (how === "result") await sp.job(topic, value).result();
@@ -66,7 +100,8 @@ const orders = {
     void (await Promise.all(Array.from({ length: count }, (_, n) => sp.topic(topic).publish(n)))),
   schedule: async (topic) => void (await sp.topic(topic).schedule("yearly", 1, { cron: "@yearly" })),
   configure: async (topic, settings) => void (await sp.topic(topic).configure(settings)),
-  cached: async (key, length) => (await sp.cache.getOrPut(key, { ttlMs: 60_000 }, () => "x".repeat(length))).length,
+  cached: async (key, length, tags) =>
+    (await sp.cache.getOrPut(key, { ttlMs: 60_000, tags }, () => "x".repeat(length))).length,
   advance: (ms) => void (advanced.ms += ms),
   open: (name) => void gates.emit(name),
   timeout: (ms) => void (sp.context.transport.timeoutMs = ms),

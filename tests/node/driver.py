@@ -8,7 +8,7 @@ from collections import defaultdict
 
 from simpul import AsyncSimpul, SimpulError, current_job
 
-from tests.node.driver_setup import advance, describing_errors, end_job, report, set_up
+from tests.node.driver_setup import advance, describing_errors, end_job, raise_error, report, set_up, sized
 
 sp = AsyncSimpul(timeout=60)
 set_up(sp)
@@ -42,6 +42,13 @@ async def work(topic, visibility_ms, concurrency=1):
         with describing_errors():
             if how == "step":
                 await job.retrying(1).astep("charge", reject)
+            if how == "failing step":
+                await job.retrying(2, backoff=0).astep("charge", raise_error, value)
+            if how == "sized step":
+                await job.astep("load", sized, value)
+            if how == "named steps":
+                for name in value:
+                    await job.astep(name, report, "step ran", name)
             if how == "result":
                 await sp.job(topic, value).result()
             if how == "children":
@@ -68,8 +75,8 @@ async def configure(topic, settings):
     await sp.topic(topic).configure(**settings)
 
 
-async def cached(key, length):
-    @sp.cached(key, ttl=60)
+async def cached(key, length, tags=()):
+    @sp.cached(key, ttl=60, tags=tags)
     async def compute():
         return "x" * length
 

@@ -6,7 +6,7 @@ import threading
 from contextlib import contextmanager
 from contextvars import ContextVar
 
-from simpul import Reject, SimpulError, current_job
+from simpul import Reject, Retry, SimpulError, current_job
 from simpul.common import clock
 from simpul.transport import silent_nodes
 from simpul.worker import leases
@@ -57,7 +57,46 @@ def advance(ms):
     clock.moved_s += ms / 1000
 
 
+class CardDeclined(Reject):
+    pass
+
+
+class BankBusy(Retry):
+    pass
+
+
+class BankError(Exception):
+    pass
+
+
+class Unprintable(Exception):
+    def __str__(self):
+        raise ValueError("no text")
+
+
+def raise_error(kind):
+    errors = {
+        "named rejection": CardDeclined("no funds"),
+        "long rejection": Reject("é\n" * 10_000),
+        "named retry": BankBusy(0, "later"),
+        "long": BankError("é" * 10_000),
+        "empty": BankError(),
+        "surrogate": BankError("\ud83d"),
+        "unprintable": Unprintable(),
+    }
+    raise errors[kind]
+
+
+def sized(size):
+    """A value whose JSON has this many bytes, or for None one without a form in JSON."""
+    return object() if size is None else "é" + "x" * (size - 4)
+
+
 def end_job(how, value):
+    if how == "raise":
+        raise_error(value)
+    if how == "sized result":
+        return sized(value)
     if how == "fail" and current_job().attempt == 1:
         raise RuntimeError("not yet")
     if how == "reject":

@@ -1,5 +1,5 @@
 // The types that the package exports. test_package.py only compiles this.
-import { currentJob, type JobFailed, type Jsonified, type Simpul } from "simpul";
+import { currentJob, type JobFailed, type Jsonified, Reject, Retry, type Simpul } from "simpul";
 
 type Same<Left, Right> = (<T>() => T extends Left ? 1 : 2) extends <T>() => T extends Right ? 1 : 2 ? true : false;
 const same = <Left, Right>(isSame: Same<Left, Right> & true) => isSame;
@@ -61,3 +61,14 @@ export async function job(sp: Simpul) {
   const row: Row | undefined = await sp.cache.getOrPut("row", {}, async (): Promise<Row | undefined> => undefined);
   return [date, row];
 }
+
+export class CardDeclined extends Reject {
+  override name = "CardDeclined";
+}
+export class BankBusy extends Retry {
+  constructor() {
+    super();
+    this.name = "BankBusy";
+  }
+}
+export const reasonOf = (error: Error) => (error instanceof Reject ? "rejected" : error.message);

@@ -74,7 +74,7 @@ export class JobFailed extends SimpulError {
 
 /** Thrown by a worker's function to retry the message. Without `delayMs`, it waits as after any other error. */
 export class Retry extends Error {
-  override readonly name = "Retry";
+  override name = "Retry";
   readonly delayMs: number | undefined;
   /** False if this attempt does not count, so that the message is retried without a limit. */
   readonly countAttempt: boolean;
@@ -90,7 +90,8 @@ export class Retry extends Error {
 
 /** Thrown by a worker's function to stop retrying the message. It becomes a dead letter with this reason. */
 export class Reject extends Error {
-  override readonly name = "Reject";
+  /** A subclass may set its own, which becomes the `errorType` of a failed step. */
+  override name = "Reject";
 }
 
 // A program may load two copies of this package. `instanceof` recognizes the errors of either.

@@ -1,6 +1,6 @@
 /** The attempts and delays of a step that is retried by itself. */
 
-import { causesOf, errorSummary } from "../common/error-text";
+import { causesOf, errorSummary, fieldOf } from "../common/error-text";
 import { isStoreFull, Reject, Retry, storedFailureIn } from "../common/errors";
 import { checkOptions, checkPositiveInteger } from "../common/options";
 import type { RetryingOptions } from "../tasks/message";
@@ -39,7 +39,9 @@ export function countsAsAttempt(error: unknown): boolean {
 
 /** What the journal keeps of an error. A subclass that sets no `name` is known by the name of its class. */
 export function describeFailure(error: unknown): { type: string; error: string } {
-  const { name, message, constructor } = Object(error) as Partial<Error>;
+  const { constructor } = Object(error) as Partial<Error>;
+  const name = fieldOf(error, "name");
+  const message = fieldOf(error, "message");
   const type = typeof name === "string" && name !== "Error" ? name : constructor?.name;
   const text = typeof message === "string" ? message : errorSummary(error);
   return { type: (type || "Error").slice(0, TYPE_LENGTH_MAX), error: text.slice(0, ERROR_LENGTH_MAX) };

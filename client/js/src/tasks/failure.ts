@@ -1,6 +1,6 @@
 /** Reports that a worker's function has thrown: the message is retried later, or becomes a dead letter. */
 
-import { errorSummary, errorTrace } from "../common/error-text";
+import { errorSummary, errorTrace, fieldOf } from "../common/error-text";
 import { asSimpulError, Reject, Retry, SimpulError, storedFailureIn } from "../common/errors";
 import { newRequestId } from "../common/names";
 import { wholeMs } from "../common/options";
@@ -48,7 +48,7 @@ export async function reportFailure(
 
 /** Undefined if another attempt may succeed. */
 function deadLetterReason(error: unknown, attempt: number): string | undefined {
-  if (error instanceof Reject) return error.message;
+  if (error instanceof Reject) return String(fieldOf(error, "message"));
   if (error instanceof UnknownTask && attempt > UNKNOWN_TASK_DELAYS_MS.length) return error.message;
   const stored = storedFailureIn(error);
   return stored && errorSummary(stored);
