@@ -18,6 +18,7 @@ export const KEEP = { keepMs: 600_000 };
 
 /** The client's timeouts for slow nodes, which a busy machine would reach. `withRealTimeouts` restores them. */
 const TIMEOUTS = [
+  ["cache/shared-reads", "SHARED_MS"],
   ["transport/attempt", "CONNECT_MS"],
   ["transport/retry-policy", "INACTIVITY_MS"],
   ["transport/transport", "CLEANUP_TIMEOUT_MS"],

@@ -6,13 +6,14 @@ import { Simpul } from "simpul";
 
 import { advanceLeases, client, gate, mockNode, shorten, until } from "./helpers.mjs";
 
+const WRITTEN = { version: 2, invalidated: 1, value: 2, results: [] };
 const found = (fresh_ms = 60_000) => [200, { value: [1], found: true, version: 1, source: "redis", fresh_ms }];
 
 /** A client whose node responds to reads with `respond`, and accepts all writes. */
 async function clientOf(t, respond = () => found(), localCache = 2) {
   const reads = [];
   const { address } = await mockNode(t, ({ path, body }) =>
-    path === "/cache/get" ? reads.push(body) && respond(body) : [200, { version: 2, invalidated: 1, value: 2 }],
+    path === "/cache/get" ? reads.push(body) && respond(body) : [200, WRITTEN],
   );
   const { sp } = client(t, { urls: address, localCache });
   return { sp, cache: sp.cache, reads };
@@ -34,7 +35,7 @@ test("a real node allows a copy, and the client sees its own write", async (t) =
     await sp.cache.put("local/1", 1);
     assert.equal(await sp.cache.get("local/1"), 1);
     await other.cache.put("local/1", 2);
-    return sp.localCache.get("local/1");
+    return sp.cacheContext.reader.copyOf("local/1");
   });
   assert.deepEqual([await sp.cache.get("local/1"), await sp.cache.get("local/1", { strong: true })], [1, 2]);
   await sp.cache.increment("local/1");
@@ -58,6 +59,7 @@ test("a copy ends when the node's time is over", async (t) => {
 
 const WRITES = {
   put: (sp) => sp.cache.put("a", 2),
+  putMany: (sp) => sp.cache.putMany({ a: 2 }),
   increment: (sp) => sp.cache.increment("a"),
   invalidate: (sp) => sp.cache.invalidate("a"),
   tag: (sp) => sp.cache.invalidate({ tag: "t" }),

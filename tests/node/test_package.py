@@ -79,6 +79,7 @@ def test_the_suite_in_javascript_passes(suite: str, folder: Path, env: dict[str,
 @pytest.mark.parametrize(
     "suite",
     [
+        "cache.mjs",
         "queue.mjs",
         "sagas.mjs",
         "deploys.mjs",

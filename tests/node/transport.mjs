@@ -68,7 +68,7 @@ test("requests share a bounded pool, behind which waits, renewals and acks do no
   const reads = gate();
   const { address, requests } = await mockNode(t, ({ path }) => (path === "/cache/get" ? reads.opened : [200, GRANT]));
   const sp = new Simpul({ urls: address, maxConnections: 4, timeoutMs: 60_000, log });
-  const all = Promise.all(range(300).map(() => sp.cache.get("a")));
+  const all = Promise.all(range(300).map(() => sp.call("/cache/get", { key: "a" })));
   await until(() => requests.length >= 4);
   await sp.withLock("a", () => Promise.all([sp.call("/lock/renew", GRANT), sp.call("/queue/ack", { id: "a" })]));
   await sp.withLock("a", { waitMs: 0 }, () => sp.call("/atomic", { operations: [{ op: "queue.ack" }] }));

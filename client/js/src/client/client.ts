@@ -1,6 +1,7 @@
 /** The client of a cluster. */
 
 import { Cache } from "../cache/cache";
+import { CacheContext } from "../cache/context";
 import { LocalCache, writesValues } from "../cache/local-cache";
 import { rateLimit, type RateLimitOptions, type RateLimitVerdict } from "../cache/rate-limit";
 import type { Answer, Path, Request } from "../common/api";
@@ -46,7 +47,7 @@ type Work<Result> = (held: HeldLocks) => Result;
 export class Simpul {
   readonly cache: Cache;
   private readonly context: Context;
-  private readonly localCache: LocalCache;
+  private readonly cacheContext: CacheContext;
   /** Ends the pending calls of `runWorkers`. */
   private readonly onClose = new Set<() => void>();
 
@@ -65,9 +66,9 @@ export class Simpul {
     }
     checkPositiveInteger("maxConnections", maxConnections);
     this.context = new Context(new Transport({ addresses, credentials, timeoutMs, maxConnections, log }));
-    this.localCache = new LocalCache(options.localCache ?? 0);
-    this.cache = new Cache(this.context.transport, this.localCache);
-    hide(this, "context", "localCache", "onClose");
+    this.cacheContext = new CacheContext(this.context.transport, new LocalCache(options.localCache ?? 0));
+    this.cache = new Cache(this.cacheContext);
+    hide(this, "context", "cacheContext", "onClose");
   }
 
   /**
@@ -133,12 +134,9 @@ export class Simpul {
     const fields = this.context.hooks.applyToRequest(path, request as object) as { request_id?: string };
     const request_id = fields.request_id ?? (WITH_REQUEST_ID.has(path) ? newRequestId() : undefined);
     const sendOptions = { ...options, idReusedForMs: fields.request_id ? Infinity : 0 };
-    const sent = this.context.transport.post(
-      encodeURI(path) as P,
-      { ...fields, request_id } as Request<P>,
-      sendOptions,
-    );
-    return writesValues(path) ? this.localCache.writing("any", sent) : sent;
+    const send = () =>
+      this.context.transport.post(encodeURI(path) as P, { ...fields, request_id } as Request<P>, sendOptions);
+    return writesValues(path) ? this.cacheContext.writer.change("any", send) : send();
   }
 
   /** Waits for SIGTERM, Ctrl-C or `close()`, and then until the workers have stopped. A second signal exits at once. */
@@ -166,7 +164,7 @@ export class Simpul {
     const timeoutMs = stopTimeout(options, log);
     await Promise.all([...workers].map((worker) => worker.stop({ timeoutMs })));
     declarations.close();
-    await publishers.flush();
+    await Promise.all([publishers.flush(), this.cacheContext.drain()]);
     await transport.close();
     this.onClose.forEach((stop) => stop());
   }

@@ -1,0 +1,37 @@
+/** The components behind the cache of one client. */
+
+import type { Transport } from "../transport/transport";
+import { Filler } from "./filling";
+import type { LocalCache } from "./local-cache";
+import { CacheReader } from "./reader";
+import { SharedReads } from "./shared-reads";
+import { CacheWriter } from "./writer";
+
+export class CacheContext {
+  readonly reader: CacheReader;
+  readonly sharedReads: SharedReads;
+  readonly writer: CacheWriter;
+  readonly filler: Filler;
+  private readonly tracked = new Set<Promise<unknown>>();
+
+  constructor(
+    readonly transport: Transport,
+    local: LocalCache,
+  ) {
+    this.reader = new CacheReader(transport, local);
+    this.sharedReads = new SharedReads(transport, this.reader);
+    this.writer = new CacheWriter(transport, local, this.sharedReads);
+    this.filler = new Filler(transport, this.reader, this.writer);
+  }
+
+  /** Makes `drain` wait for a call that sends several requests. */
+  track<Result>(call: Promise<Result>): Promise<Result> {
+    this.tracked.add(call);
+    return call.finally(() => this.tracked.delete(call));
+  }
+
+  /** Resolves when the pending calls have passed their last request to the transport. */
+  async drain(): Promise<void> {
+    await Promise.allSettled([this.sharedReads.drain(), ...this.tracked]);
+  }
+}

@@ -1,0 +1,153 @@
+/** The rules of `getOrPut`: one caller in the cluster computes a missing value, and the others wait for it. */
+
+import { leaseNow, now } from "../common/clock";
+import { traceLines } from "../common/error-text";
+import { asSimpulError, type SimpulError } from "../common/errors";
+import { resultToJson } from "../common/jsonified";
+import { newRequestId } from "../common/names";
+import { wholeMs } from "../common/options";
+import { CLEANUP_TIMEOUT_MS, type Transport } from "../transport/transport";
+import type { CacheReader } from "./reader";
+import type { CacheWriter, WriteOptions } from "./writer";
+
+const COMPUTE_MS = 10_000;
+/** For how long the cache is bypassed after no node has responded, and a warning is not repeated. */
+const BYPASS_MS = 5_000;
+/** For how long callers compute a value in parallel after it was too large, unless its `ttlMs` is shorter. */
+const TOO_LARGE_MS = 60_000;
+/** The same if the next value may well be stored. */
+export const UNSTORED_MS = 1_000;
+
+interface FillOptions extends WriteOptions {
+  strong?: boolean;
+  computeMs?: number;
+}
+
+/** The right to store a value. Without it, an invalidation during the computation would go unnoticed. */
+interface Lease {
+  key: string;
+  token: string;
+  options: FillOptions;
+  grantedAt: number;
+  /** Whether this caller has waited for another one, which stored nothing. */
+  hasWaited: boolean;
+}
+
+/** A value that expires soon may come with a lease to refresh it. */
+interface Lookup {
+  value?: unknown;
+  lease?: Lease;
+}
+
+export class Filler {
+  private bypassUntil = 0;
+  private nextWarningAt = 0;
+
+  constructor(
+    private readonly transport: Transport,
+    private readonly reader: CacheReader,
+    private readonly writer: CacheWriter,
+  ) {}
+
+  async getOrPut(key: string, options: FillOptions, compute: () => unknown): Promise<unknown> {
+    const { value: cached, lease } = await this.lookUp(key, options);
+    if (cached !== undefined && !lease) return cached;
+    let value: unknown;
+    try {
+      value = await compute();
+    } catch (error) {
+      if (lease) await this.release(lease);
+      if (cached === undefined) throw error;
+      this.transport.log.warn(`${key} keeps its cached value, because its early refresh failed:`, traceLines(error));
+      return cached;
+    }
+    if (value === undefined) {
+      if (lease) await this.abandon(lease);
+      return undefined;
+    }
+    try {
+      const json = resultToJson(value, this.transport.log, "getOrPut", `The value of ${key}`);
+      if (lease) await this.store(lease, json);
+      return JSON.parse(json);
+    } catch (error) {
+      if (lease) await this.abandon(lease); // the value or an option has no form in JSON
+      throw error;
+    }
+  }
+
+  /** Finds neither a value nor a lease if the cache is unavailable. */
+  private async lookUp(key: string, options: FillOptions): Promise<Lookup> {
+    if (now() < this.bypassUntil) return {};
+    const fill_ms = wholeMs(options.computeMs ?? COMPUTE_MS);
+    const strong = Boolean(options.strong);
+    const send = (wait_ms?: number) => this.reader.read({ key, fill_ms, wait_ms }, strong, { failFast: true });
+    try {
+      // Only the second read waits, so that a slow response to the first one means that the node hangs.
+      const first = await send(0);
+      const hasWaited = "filling_ms" in first && options.ttlMs !== 0; // such a value is never stored
+      const { found, value, fill_token: token } = hasWaited ? await send(fill_ms) : first;
+      const lease = token ? { key, token, options, grantedAt: leaseNow(), hasWaited } : undefined;
+      return { value: found ? value : undefined, lease };
+    } catch (error) {
+      this.onCacheFailure(key, asSimpulError(error));
+      return {};
+    }
+  }
+
+  private async store(lease: Lease, json: string): Promise<void> {
+    const { key, token, options } = lease;
+    try {
+      await this.writer.put(key, json, options, { fill_token: token }, { failFast: true, lane: "fills" });
+    } catch (thrown) {
+      const error = asSimpulError(thrown);
+      if (error.code === "fill_superseded") return this.warnIfExpired(lease);
+      this.onCacheFailure(key, error);
+      // An absence has no tags, so an invalidation by tag would not end a long one.
+      if (error.status === 413) await this.storeAbsence(lease, options.tags?.length ? UNSTORED_MS : TOO_LARGE_MS);
+      else if (error.code !== "no_answer") await this.abandon(lease);
+    }
+  }
+
+  /** Ends a lease without a value. If that happens twice in a row, the remaining callers compute in parallel. */
+  private abandon(lease: Lease): Promise<void> {
+    return lease.hasWaited ? this.storeAbsence(lease, UNSTORED_MS) : this.release(lease);
+  }
+
+  /** Lets the next caller compute the value. If this fails, the lease expires. */
+  private async release({ key, token }: Lease): Promise<void> {
+    const options = { timeoutMs: CLEANUP_TIMEOUT_MS, failFast: true };
+    await this.transport.post("/cache/invalidate", { key, fill_token: token }, options).catch(asSimpulError);
+  }
+
+  /** Records that no value will come. Otherwise callers would wait for each other, and then each compute it. */
+  private async storeAbsence(lease: Lease, ms: number): Promise<void> {
+    const negative_ttl_ms = wholeMs(Math.min(lease.options.ttlMs || Infinity, ms));
+    const request = { key: lease.key, negative_ttl_ms, fill_token: lease.token, request_id: newRequestId() };
+    try {
+      await this.transport.post("/cache/put", request, { failFast: true });
+    } catch (error) {
+      if (!["no_answer", "fill_superseded"].includes(asSimpulError(error).code)) await this.release(lease);
+    }
+  }
+
+  private warnIfExpired({ key, grantedAt, options: { computeMs = COMPUTE_MS } }: Lease): void {
+    const tookMs = Math.ceil(leaseNow() - grantedAt);
+    if (tookMs < computeMs) return; // the key was written or invalidated
+    this.warn(
+      `${key} is not cached: its function took ${tookMs} ms, and had ${computeMs} ms. ` +
+        "Raise computeMs, up to 60 s, or compute the value elsewhere and put() it.",
+    );
+  }
+
+  private onCacheFailure(key: string, error: SimpulError): void {
+    // A refusal comes at once, and other values may still be readable.
+    if (error.code === "no_answer" || error.retry === "same-id") this.bypassUntil = now() + BYPASS_MS;
+    this.warn(`${key} is computed without the cache: ${error.message}`);
+  }
+
+  private warn(message: string): void {
+    if (now() < this.nextWarningAt) return;
+    this.nextWarningAt = now() + BYPASS_MS;
+    this.transport.log.warn(message);
+  }
+}

@@ -1,0 +1,86 @@
+/** Sends the reads of one client, and keeps local copies of the values if the node allows that. */
+
+import type { Answer, Schemas } from "../common/api";
+import { leaseNow } from "../common/clock";
+import { asSimpulError, SimpulError } from "../common/errors";
+import type { SendOptions, Transport } from "../transport/transport";
+import { AGE_MS_MAX, type LocalCache } from "./local-cache";
+import { NewerField } from "./newer-field";
+
+export const GET_MANY_MAX = 100;
+
+/** It has a version if the key has a value. */
+export type Read = Pick<Schemas["CacheEntry"], "value" | "version" | "fresh_ms">;
+type Freshness = Pick<Schemas["GetManyRequest"], "consistency" | "max_age_ms">;
+
+export class CacheReader {
+  private readonly maxAge = new NewerField("max_age_ms");
+
+  constructor(
+    private readonly transport: Transport,
+    private readonly local: LocalCache,
+  ) {}
+
+  copyOf(key: string, strong: boolean): Read | undefined {
+    return strong ? undefined : this.local.get(key);
+  }
+
+  read(request: Schemas["GetRequest"], strong: boolean, options?: SendOptions): Promise<Answer<"/cache/get">> {
+    const post = (freshness: Freshness) => this.transport.post("/cache/get", { ...request, ...freshness }, options);
+    return this.send([request.key], strong, post, (read) => [read]);
+  }
+
+  /** Reads the keys with one request, even those that have a local copy. */
+  readBatch(keys: string[], strong: boolean, options?: SendOptions): Promise<Read[]> {
+    const post = async (freshness: Freshness) => {
+      const { entries } = await this.transport.post("/cache/mget", { keys, ...freshness }, options);
+      if (entries?.length === keys.length) return entries;
+      const detail = "The response to /cache/mget does not have one entry for each key.";
+      throw new SimpulError("not_a_node", detail, "Check what is listening at the client's addresses.");
+    };
+    return this.send(keys, strong, post, (reads) => reads);
+  }
+
+  /** The values that exist, in the order of `keys`. */
+  async readMany(keys: Iterable<string>, strong: boolean): Promise<Map<string, unknown>> {
+    const reads = new Map(Array.from(keys, (key) => [key, this.copyOf(key, strong)]));
+    const unread = [...reads.keys()].filter((key) => !reads.get(key));
+    let batchSize = GET_MANY_MAX;
+    for (let at = 0; at < unread.length;) {
+      const batch = unread.slice(at, at + batchSize);
+      try {
+        const entries = await this.readBatch(batch, strong);
+        batch.forEach((key, index) => reads.set(key, entries[index]));
+        at += batch.length;
+      } catch (error) {
+        const { code, fields } = asSimpulError(error);
+        if (code !== "field_invalid" || fields.field !== "keys" || batch.length === 1) throw error;
+        batchSize = batch.length >> 1; // their values are too large for one response
+      }
+    }
+    const values = new Map<string, unknown>();
+    for (const [key, read] of reads) if (read?.version !== undefined) values.set(key, read.value);
+    return values;
+  }
+
+  private send<Response>(
+    keys: string[],
+    strong: boolean,
+    post: (freshness: Freshness) => Promise<Response>,
+    readsOf: (response: Response) => Read[],
+  ): Promise<Response> {
+    if (strong) return post({ consistency: "strong" });
+    if (this.local.entriesMax === 0) return post({});
+    const beganAt = leaseNow();
+    const max_age_ms = Math.min(...keys.map((key) => this.local.maxAgeMs(key)));
+    const readAndKeep = async () => {
+      const response = await post({ max_age_ms });
+      readsOf(response).forEach(({ value, version, fresh_ms }, index) => {
+        if (version !== undefined) this.local.keep(keys[index]!, { value, version, fresh_ms }, beganAt);
+      });
+      return response;
+    };
+    // On an older node, only a strong read is certain to see this client's writes.
+    return this.maxAge.send(readAndKeep, () => post(max_age_ms < AGE_MS_MAX ? { consistency: "strong" } : {}));
+  }
+}
