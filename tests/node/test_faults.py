@@ -19,7 +19,7 @@ from tests.harness.support import (
     shared_cluster,
     wait_until,
 )
-from tests.node import error_scenarios
+from tests.node import error_scenarios, rule_scenarios
 from tests.node.package import built
 from tests.node.programs import COMMANDS
 from tests.node.stage import LONG_MS, RENEWAL_DUE_MS, UNSAFE_MS, Stage
@@ -300,6 +300,7 @@ def a_parent_of_concurrent_failed_children_can_be_redriven_on_new_and_old_nodes(
 
 SCENARIOS = (
     *error_scenarios.SCENARIOS,
+    *rule_scenarios.SCENARIOS,
     the_next_address_of_a_host_name_is_used_if_the_first_hangs_or_is_unavailable,
     a_release_with_an_unknown_outcome_is_repeated_by_the_next_call,
     computed_values_are_stored_before_the_reads_of_a_burst_have_ended,
