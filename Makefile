@@ -130,8 +130,9 @@ fuzz: $(VENV)/.test redis  ## Bytes to a node in two ways, until their answers d
 	@$(BIN)/python -m tests.server.http.protocol.fuzz $(ARGS)
 
 chaos: SEEDS := 60
-chaos: $(VENV)/.test redis  ## Real clusters under faults, SEEDS=60 runs; ARGS="--nemesis flushall" chooses some
+chaos: $(VENV)/.test redis js  ## Real clusters under faults, SEEDS=60 runs; ARGS="--nemesis flushall" chooses some
 	@$(if $(ARGS),,$(BIN)/python -m pytest -q tests/chaos/self_tests/test_nemeses.py &&) $(BIN)/python -m tests.chaos --seeds $(SEEDS) --history build/chaos $(ARGS)
+	@$(if $(ARGS),,$(BIN)/python -m tests.chaos.second_faults --seeds $(SEEDS))
 
 install-test: $(VENV)/.test redis  ## Install with pip in each way, at the lowest versions allowed; needs a package index
 	@echo "install-test"; $(BIN)/python -m pytest -q -p no:cacheprovider tests/install/with_pip.py $(ARGS)

@@ -1,0 +1,242 @@
+"""Three nodes with default settings, and Redis with the settings and users of the manual.
+
+Processes are named by their role at the start: `primary`; `candidate`, the replica that Sentinel prefers; `replica`;
+`elector1` to `elector3`; `leader`, `follower1` and `follower2`. The electors are sentinels. In a Redis Cluster they are
+the other primaries, and there is no `elector1`.
+"""
+
+import signal
+from collections.abc import Iterable
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import redis
+from redis.backoff import NoBackoff
+from redis.retry import Retry
+
+from simpul_server.keys import Keys
+from simpul_server.store.connection.redis_permissions import OF_SENTINEL, Rights
+from tests.chaos.second_faults.network import Network
+from tests.cluster.raft_cluster import complete_replicas, leader_of, others
+from tests.harness.redis_servers import SERVICE, ask
+from tests.harness.support import DEADLINE_S, ROOT, NodeProcess, RedisServer, wait_until
+from tests.upgrade.releases import LATEST, Release
+
+NODES = ("leader", "follower1", "follower2")
+ELECTORS = ("elector1", "elector2", "elector3")
+DOWN_AFTER_MS = 5_000
+NODE_TIMEOUT_MS = 10_000
+FAILOVER_TIMEOUT_MS = 10_000
+"""Shorter than in the manual, because sentinels repeat a failed election only after twice this time."""
+_PORT = 6379
+
+
+@dataclass(frozen=True)
+class Setup:
+    is_cluster: bool = False
+    replicas: int = 2
+    sentinels: int = 3
+    minimum: int = 1
+    """The `min-replicas-to-write` of Redis."""
+    in_sync_min: str = ""
+    has_old_followers: bool = False
+
+
+class Server(RedisServer):
+    """A Redis server or sentinel with its own address."""
+
+    def __init__(self, network: Network, folder: Path, flavour: str, lines: Iterable[str], *options: str) -> None:
+        super().__init__(folder, flavour, *options)
+        self.host, self._env = network.add_machine()
+        self.port = _PORT
+        self.address = f"{self.host}:{_PORT}"
+        folder.mkdir()
+        common = [f"bind {self.host}", f"port {_PORT}", f"dir {folder}", "logfile server.log", "protected-mode no"]
+        (folder / "redis.conf").write_text("\n".join([*common, *lines]))
+
+    def command(self, *options: str) -> list[str]:
+        env = (f"{name}={value}" for name, value in self._env.items())
+        return ["env", *env, self.binary, str(self.folder / "redis.conf"), *self._options, *options]
+
+    def client(self, **options: Any) -> redis.Redis:
+        retry = Retry(NoBackoff(), 1)  # a server that changes its role closes all connections
+        return redis.Redis(self.host, self.port, protocol=2, socket_timeout=DEADLINE_S, retry=retry, **options)
+
+
+class Deployment:
+    """Its processes end with the process namespace."""
+
+    def __init__(self, folder: Path, setup: Setup, flavour: str, release: str | None) -> None:
+        self.network = Network(folder)
+        self.setup = setup
+        self.servers: dict[str, Server] = {}
+        self.nodes: dict[str, NodeProcess] = {}
+        self.data_servers = ("primary", "candidate", "replica")[: setup.replicas + 1]
+        self._folder, self._flavour = folder, flavour
+        self._stalled: set[str] = set()
+        url = self._start_cluster() if setup.is_cluster else self._start_sentinels()
+        self.nodes = dict(zip(NODES, self._start_nodes(url, release), strict=True))
+        self.hosts = {name: server.host for name, server in self.servers.items()}
+        self.hosts |= {name: node.env["SIMPUL_HOST"] for name, node in self.nodes.items()}
+        self.url = ",".join(node.url for node in self.nodes.values())
+
+    def _start_redis(self, name: str, *lines: str) -> Server:
+        rules = Rights(Keys("simpul"), of_redis_cluster=self.setup.is_cluster).rules
+        settings = [
+            "appendonly yes",
+            f"min-replicas-to-write {self.setup.minimum if name in self.data_servers else 0}",
+            "min-replicas-max-lag 5",
+            "repl-diskless-sync-delay 0",
+            f"replica-priority {10 if name == 'candidate' else 100}",
+            f"user simpul on >secret resetchannels {' '.join(rules)}",
+        ]
+        server = self.servers[name] = Server(self.network, self._folder / name, self._flavour, [*settings, *lines])
+        server.start()
+        return server
+
+    def _start_sentinels(self) -> str:
+        primary = self._start_redis("primary")
+        for name in self.data_servers[1:]:
+            self._start_redis(name, f"replicaof {primary.host} {_PORT}")
+        wait_until(self.sole_primary, "the replicas")
+        lines = [
+            f"sentinel monitor {SERVICE} {primary.host} {_PORT} {self.setup.sentinels // 2 + 1}",
+            f"sentinel down-after-milliseconds {SERVICE} {DOWN_AFTER_MS}",
+            f"sentinel failover-timeout {SERVICE} {FAILOVER_TIMEOUT_MS}",
+            f"user simpul on >secret resetchannels {' '.join(OF_SENTINEL)}",
+        ]
+        names = ELECTORS[: self.setup.sentinels]
+        for name in names:
+            self.servers[name] = Server(self.network, self._folder / name, self._flavour, lines, "--sentinel")
+            self.servers[name].start()
+        peers = {str(len(names) - 1)}
+        wait_until(lambda: {self._sentinel_view(name)["num-other-sentinels"] for name in names} == peers, "sentinels")
+        seeds = ",".join(self.servers[name].address for name in names)
+        return f"redis+sentinel://simpul:secret@{seeds}/{SERVICE}?sentinel_username=simpul&sentinel_password=secret"
+
+    def _start_cluster(self) -> str:
+        """The other two shards have one slot each, so that all traffic goes through the failover."""
+        lines = ("cluster-enabled yes", f"cluster-node-timeout {NODE_TIMEOUT_MS}", "cluster-allow-replica-migration no")
+        primary, *rest = (self._start_redis(name, *lines) for name in (*self.data_servers, *ELECTORS[1:]))
+        shards = {"primary": range(2, 16_384), "elector2": [0], "elector3": [1]}
+        for epoch, (name, slots) in enumerate(shards.items(), 1):
+            ask(self.servers[name], "CLUSTER", "ADDSLOTS", *slots)
+            ask(self.servers[name], "CLUSTER", "SET-CONFIG-EPOCH", epoch)
+        for server in rest:
+            ask(primary, "CLUSTER", "MEET", server.host, _PORT)
+
+        def all_report(command: str, text: bytes, count: int) -> bool:
+            return all(ask(server, "CLUSTER", command).count(text) == count for server in self.servers.values())
+
+        wait_until(lambda: all_report("INFO", b"cluster_state:ok", 1), "the cluster")
+        for name in self.data_servers[1:]:
+            ask(self.servers[name], "CLUSTER", "REPLICATE", ask(primary, "CLUSTER", "MYID"))
+        wait_until(lambda: all_report("NODES", b"slave", self.setup.replicas) and self.sole_primary(), "the replicas")
+        return f"redis+cluster://simpul:secret@{','.join(self.servers[name].address for name in shards)}"
+
+    def _start_nodes(self, redis_url: str, release: str | None) -> list[NodeProcess]:
+        machines = [self.network.add_machine() for _ in NODES]
+        peers = ",".join(f"http://{host}:8001" for host, _ in machines)
+        nodes = []
+        for number, (host, env) in enumerate(machines, 1):
+            own = {"SELF_URL": f"http://{host}:8001", "SIMPUL_HOST": host, "SIMPUL_PEER_LISTEN": f"{host}:18001"}
+            common = {
+                "HTTP_PORT": "8001",
+                "METRICS_PORT": "0",
+                "PEERS": peers,
+                "SIMPUL_IN_SYNC_MIN": self.setup.in_sync_min,
+            }
+            nodes.append(NodeProcess(self._folder, redis_url, NODE_ID=f"n{number}", **env, **own, **common))
+        if release or self.setup.has_old_followers:
+            earlier = Release(release or LATEST, self._folder)
+            for node in nodes:
+                earlier.install(node)
+        for node in nodes:
+            node.spawn()
+        for node in nodes:
+            node.wait_for("/readyz")
+        if self.setup.has_old_followers and not release:
+            _upgrade_only_the_leader(nodes)
+        wait_until(lambda: {*map(complete_replicas, nodes)} == {self.setup.replicas}, "the replicas to be in sync")
+        leader = leader_of(nodes)
+        return [leader, *others(nodes, leader)]
+
+    # Faults
+
+    def stall(self, *names: str) -> None:
+        self._stalled.update(names)
+        self._signal(names, signal.SIGSTOP)
+
+    def resume(self, *names: str) -> None:
+        self._stalled.difference_update(names)
+        self._signal(names, signal.SIGCONT)
+
+    def _signal(self, names: Iterable[str], number: int) -> None:
+        for name in names:
+            if process := (self.nodes.get(name) or self.servers[name]).process:
+                process.send_signal(number)
+
+    def cut(self, side: Iterable[str], other_side: Iterable[str] = ()) -> int:
+        """Without `other_side`, `side` is cut off from all other servers and nodes. Clients reach every node."""
+        hosts = {self.hosts[name] for name in side if name in self.hosts}
+        other_hosts = {self.hosts[name] for name in other_side or self.hosts if name in self.hosts}
+        return self.network.cut(hosts, other_hosts - hosts)
+
+    def repair(self) -> None:
+        """End all faults but those of clocks."""
+        self.network.heal(*self.network.cuts)
+        self.resume(*self._stalled)
+        for server in self.servers.values():
+            if server.process is None:
+                server.start()
+
+    # Observations
+
+    def responding(self, names: Iterable[str]) -> list[str]:
+        running = {name for name, server in self.servers.items() if server.process} | self.nodes.keys()
+        return [name for name in names if name in running - self._stalled]
+
+    def is_primary(self, name: str) -> bool:
+        return self._replication(name)["role"] == "master"
+
+    def _replication(self, name: str) -> dict[str, Any]:
+        return self.servers[name].kept_client().info("replication")
+
+    def _sentinel_view(self, name: str) -> dict[str, str]:
+        flat = [
+            word.decode() for word in self.servers[name].kept_client().execute_command("SENTINEL", "MASTER", SERVICE)
+        ]
+        return dict(zip(flat[::2], flat[1::2], strict=True))
+
+    def elected_hosts(self) -> set[str]:
+        """The hosts that the responding electors name as the primary."""
+        names = self.responding(ELECTORS)
+        if self.setup.is_cluster:
+            return {max(ask(self.servers[name], "CLUSTER", "SLOTS"))[2][0].decode() for name in names}
+        return {self._sentinel_view(name)["ip"] for name in names}
+
+    def sole_primary(self) -> Server | None:
+        """The primary, once all other data servers follow it and all electors name it."""
+        for name in self.data_servers:
+            server, info = self.servers[name], self._replication(name)
+            if info["role"] == "master" and str(info).count("online") == self.setup.replicas:
+                return server if self.elected_hosts() <= {server.host} else None
+        return None
+
+    def accepted(self, node: str) -> dict[str, Any]:
+        """The node's view of each accepted primary that it is connected to, by address."""
+        views = self.nodes[node].get("/cluster").json["redis"]
+        return {address: view for address, view in views.items() if view and view["is_blessed"]}
+
+
+def _upgrade_only_the_leader(nodes: list[NodeProcess]) -> None:
+    upgraded = nodes[0]
+    upgraded.stop()
+    upgraded.command = NodeProcess.command
+    upgraded.install(ROOT)
+    upgraded.start()
+    while (leader := leader_of(nodes)) is not upgraded:
+        leader.signal(signal.SIGSTOP)
+        leader_of(others(nodes, leader))
+        leader.signal(signal.SIGCONT)

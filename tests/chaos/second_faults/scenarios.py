@@ -1,0 +1,116 @@
+"""The named scenarios, and the generator of the others."""
+
+import random
+from typing import NamedTuple
+
+from tests.chaos.second_faults.deployment import ELECTORS, NODES, Setup
+from tests.chaos.second_faults.steps import STAGES, Continue, Cut, Kill, RequestFailover, Skew, Stall, Step, Until
+
+REMOVED_REPLICA_PROMOTED = "Sentinel promotes a replica that has rightly left the set"
+PROMOTER_CUT_OFF = "the promoting sentinel is cut off together with its replica"
+
+
+class Scenario(NamedTuple):
+    steps: list[Step]
+    setup: Setup = Setup()
+    known_loss: str = ""
+    """One of the two losses that docs/guarantees.md admits. The run must show it."""
+    fails_no_request: bool = False
+    """Whether even a client that never retries must see no error."""
+    serves_before_repair: bool = False
+
+
+CLUSTER = Setup(is_cluster=True)
+CANDIDATE = ("candidate",)
+MAJORITY = ("candidate", "elector2", "elector3")
+MINORITY = ("primary", "replica", "elector1")
+
+_STALLED = [RequestFailover(), Until("promoted"), Stall(CANDIDATE, for_s=3), Until("accepted")]
+_SPLIT = [Cut(MAJORITY), Until("announced"), Continue(2)]
+_SPLIT_OF_REDIS = [Cut(MAJORITY, MINORITY), Until("announced"), Continue(2)]
+_HUNG = [Stall(CANDIDATE), Until("removed")]
+_DEAD = [Kill(CANDIDATE), Until("removed")]
+_LOST_HOST = [Cut(("candidate", "elector2")), Until("removed")]
+_PROMOTE_REMOVED = [Cut(CANDIDATE, ("primary",)), Continue(6), Kill(("primary",)), Until("announced")]
+_CUT_OFF_PROMOTER = [Cut(("candidate", "elector2")), RequestFailover(), Until("promoted"), Continue(6)]
+
+NAMED = {
+    # A replica is silent because it is being promoted.
+    "stalled": Scenario(_STALLED, serves_before_repair=True),
+    "stalled-minimum-0": Scenario(_STALLED, Setup(minimum=0), serves_before_repair=True),
+    "clock-ahead": Scenario(
+        [Skew("candidate", 0.5), Until("unverified"), RequestFailover(), Until("accepted")], serves_before_repair=True
+    ),
+    "unreachable": Scenario([Cut(CANDIDATE, NODES), RequestFailover(), Until("announced"), Continue(2)]),
+    "split": Scenario(_SPLIT),
+    "split-of-redis": Scenario(_SPLIT_OF_REDIS),
+    "split-old-followers": Scenario(_SPLIT, Setup(has_old_followers=True)),
+    "cluster-split": Scenario(_SPLIT, CLUSTER),
+    "cluster-split-of-redis": Scenario(_SPLIT_OF_REDIS, CLUSTER),
+    # The healthy side serves, and errors say what may have happened.
+    "leader-at-old-primary": Scenario(
+        [
+            Cut(("primary", "elector1"), (*MAJORITY, "replica")),
+            Cut(("leader",), (*MAJORITY, "replica")),
+            Until("announced"),
+        ],
+        serves_before_repair=True,
+    ),
+    "node-cut-off": Scenario([Cut(("primary", "elector1", "leader")), Until("announced")], serves_before_repair=True),
+    "redis-hangs": Scenario([Stall(("primary",), for_s=4)], serves_before_repair=True),
+    # Nobody promotes the replica.
+    "hung-replica": Scenario(_HUNG, fails_no_request=True),
+    "dead-replica": Scenario(_DEAD, fails_no_request=True),
+    "lost-host": Scenario(_LOST_HOST, fails_no_request=True),
+    "lost-host-old-followers": Scenario(_LOST_HOST, Setup(has_old_followers=True), fails_no_request=True),
+    "lost-host-with-leader": Scenario(
+        [Cut(("candidate", "elector2", "leader")), Until("removed")], serves_before_repair=True
+    ),
+    "cluster-hung-replica": Scenario(_HUNG, CLUSTER, fails_no_request=True),
+    "two-machines": Scenario(_LOST_HOST, Setup(replicas=1, sentinels=2, minimum=0), fails_no_request=True),
+    "one-sentinel": Scenario(_HUNG, Setup(sentinels=1), fails_no_request=True),
+    "sentinels-down": Scenario([Kill(ELECTORS), *_DEAD], fails_no_request=True),
+    "sentinels-down-minimum-0": Scenario([Stall(ELECTORS), *_HUNG], Setup(minimum=0), fails_no_request=True),
+    # The two losses that remain, and the setting that prevents them.
+    "removed-replica": Scenario(_PROMOTE_REMOVED, known_loss=REMOVED_REPLICA_PROMOTED),
+    "removed-replica-minimum-2": Scenario(_PROMOTE_REMOVED, Setup(in_sync_min="2")),
+    "promoter-cut-off": Scenario(_CUT_OFF_PROMOTER, known_loss=PROMOTER_CUT_OFF),
+    "promoter-cut-off-minimum-2": Scenario(_CUT_OFF_PROMOTER, Setup(in_sync_min="2")),
+}
+
+_FAILOVERS: list[tuple[Step, int]] = [
+    (RequestFailover(), 4),
+    (Cut(MAJORITY), 3),
+    (Kill(("primary",)), 4),
+    (Cut(MAJORITY, MINORITY), 3),
+    (Cut(("primary", "elector1", "leader")), 4),
+]
+"""What starts each failover, and how many stages it reaches. A new primary without a replica is not accepted."""
+_MOMENTS = [(start, stage) for start, stages in _FAILOVERS for stage in list(STAGES)[:stages]]
+
+
+def generated(seed: int) -> Scenario:
+    """Consecutive seeds go through every stage of every failover."""
+    rng = random.Random(seed)
+    start, stage = _MOMENTS[seed % len(_MOMENTS)]
+    setup = rng.choice([Setup(), Setup(), CLUSTER])
+    return Scenario([start, Until(stage), _second_fault(rng, setup), Continue(rng.choice((3, 9)))], setup)
+
+
+def _second_fault(rng: random.Random, setup: Setup) -> Step:
+    servers = ["primary", "candidate", "replica", *(ELECTORS[1:] if setup.is_cluster else ELECTORS)]
+    victim = rng.choice([*servers, "candidate", "candidate", "leader", "follower1"])
+    peer = rng.choice([name for name in (*servers, "leader") if name != victim])
+    for_s = rng.choice((0.7, 2, 4, 7))
+    faults: list[Step] = [
+        Stall((victim,), for_s),
+        Cut((victim,), rng.choice([(peer,), NODES, ()]), for_s),
+        Cut(rng.choice([(victim,), MINORITY, ("primary", "leader")]), for_s=for_s, replaces_earlier_cuts=True),
+        Skew(rng.choice(servers), rng.choice((-3, -0.5, 0.5, 3))),
+    ]
+    return rng.choice(faults)
+
+
+def scenario_of(name: str) -> Scenario:
+    """A name in NAMED, or a seed."""
+    return generated(int(name)) if name.isdecimal() else NAMED[name]

@@ -1,0 +1,123 @@
+"""The steps of a scenario. A step that has `for_s` ends its fault after that time; other faults last to the end."""
+
+import time
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from tests.chaos.second_faults.deployment import NODES, Deployment
+from tests.harness.redis_servers import SERVICE, ask
+
+Step = Callable[[Deployment], None]
+STAGE_S_MAX = 120
+
+
+@dataclass
+class RequestFailover:
+    def __call__(self, site: Deployment) -> None:
+        if site.setup.is_cluster:
+            ask(site.servers["candidate"], "CLUSTER", "FAILOVER")
+        else:
+            ask(site.servers["elector2"], "SENTINEL", "FAILOVER", SERVICE)
+
+
+@dataclass
+class Kill:
+    names: tuple[str, ...]
+
+    def __call__(self, site: Deployment) -> None:
+        for name in self.names:
+            site.servers[name].kill()
+
+
+@dataclass
+class Stall:
+    names: tuple[str, ...]
+    for_s: float = 0
+
+    def __call__(self, site: Deployment) -> None:
+        site.stall(*self.names)
+        if self.for_s:
+            time.sleep(self.for_s)
+            site.resume(*self.names)
+
+
+@dataclass
+class Cut:
+    side: tuple[str, ...]
+    other_side: tuple[str, ...] = ()
+    """Empty: all others."""
+    for_s: float = 0
+    replaces_earlier_cuts: bool = False
+
+    def __call__(self, site: Deployment) -> None:
+        earlier = site.network.cuts
+        cut = site.cut(self.side, self.other_side)
+        if self.replaces_earlier_cuts:
+            site.network.heal(*earlier)
+        if self.for_s:
+            time.sleep(self.for_s)
+            site.network.heal(cut)
+
+
+@dataclass
+class Skew:
+    name: str
+    ahead_s: float
+
+    def __call__(self, site: Deployment) -> None:
+        site.network.set_clock(site.hosts[self.name], self.ahead_s)
+
+
+@dataclass
+class Continue:
+    """Let the faults last."""
+
+    for_s: float
+
+    def __call__(self, _: Deployment) -> None:
+        time.sleep(self.for_s)
+
+
+def _is_promoted(site: Deployment) -> bool:
+    return any(map(site.is_primary, site.responding(site.data_servers[1:])))
+
+
+def _is_announced(site: Deployment) -> bool:
+    return bool(site.elected_hosts() - {site.hosts["primary"]})
+
+
+def _is_accepted(site: Deployment) -> bool:
+    return any(site.accepted(node).keys() - {site.servers["primary"].address} for node in site.responding(NODES))
+
+
+def _is_unverified(site: Deployment) -> bool:
+    return any("replica_unknown" in view["risks"] for view in site.accepted("leader").values())
+
+
+def _is_removed(site: Deployment) -> bool:
+    return any(site.servers["candidate"].address not in view["in_sync"] for view in site.accepted("follower1").values())
+
+
+STAGES: dict[str, Callable[[Deployment], bool]] = {
+    "begun": lambda _: True,
+    "promoted": _is_promoted,
+    "announced": _is_announced,
+    "accepted": _is_accepted,
+}
+"""The stages of a failover, in order."""
+_CONDITIONS = STAGES | {"unverified": _is_unverified, "removed": _is_removed}
+
+
+@dataclass
+class Until:
+    """Wait for a stage, or until the candidate is `unverified` or `removed` from the in-sync set."""
+
+    condition: str
+
+    def __call__(self, site: Deployment) -> None:
+        # Sentinel can notice a promotion within milliseconds, and the next fault should come before that.
+        pause_s = 0.002 if self.condition == "promoted" else 0.2
+        deadline_s = time.monotonic() + STAGE_S_MAX
+        while not _CONDITIONS[self.condition](site):
+            assert time.monotonic() < deadline_s, f"the stage {self.condition!r} was not reached"
+            time.sleep(pause_s)

@@ -1,0 +1,108 @@
+"""Runs one scenario in namespaces of its own, and judges it."""
+
+import json
+import logging
+import subprocess
+import sys
+import time
+from pathlib import Path
+from typing import NamedTuple
+
+from tests.chaos.second_faults.deployment import NODES, Deployment
+from tests.chaos.second_faults.network import ISOLATED
+from tests.chaos.second_faults.scenarios import Scenario, scenario_of
+from tests.chaos.second_faults.steps import STAGE_S_MAX
+from tests.chaos.second_faults.verdict import Verdict, judge
+from tests.chaos.second_faults.workload import Workload
+from tests.cluster.traffic import consume_all
+from tests.harness.support import DEFAULT_FLAVOUR, ROOT, wait_until
+
+log = logging.getLogger("trial")
+
+
+class Result(NamedTuple):
+    violations: list[str]
+    granted_after_s: float = 0
+    """From the end of the last step to the first grant of a free lock."""
+    locks_lost: int = 0
+    acknowledged: int = 0
+    publishes_lost: int = 0
+    is_loss_reported: bool = False
+
+
+def run(name: str, folder: Path, flavour: str = DEFAULT_FLAVOUR, release: str = "") -> Result:
+    """`folder` gets the logs. With a `release`, the nodes are those of that commit."""
+    command = [*ISOLATED, sys.executable, "-m", __name__, name, str(folder), flavour, release]
+    trial_log = folder / "trial.log"
+    with trial_log.open("w") as errors:
+        ended = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, stderr=errors, check=False)
+    if ended.returncode:
+        return Result([f"the run did not finish: {trial_log.read_text()[-600:]}"])
+    return Result(*json.loads(ended.stdout))
+
+
+def _run_here(scenario: Scenario, site: Deployment, workload: Workload) -> Result:
+    try:
+        workload.wait_for_progress("traffic")
+        workload.http_errors.clear()
+        for step in scenario.steps:
+            log.info("%s", step)
+            step(site)
+        ended_s = time.monotonic()
+        if scenario.serves_before_repair or scenario.fails_no_request:
+            workload.wait_for_progress("service during the fault")
+        http_errors = set(workload.http_errors)
+        log.info("repair")
+        site.repair()
+        wait_until(lambda: _has_settled(site), "all nodes to use one primary", STAGE_S_MAX)
+        workload.wait_for_progress("service after the repair")
+    finally:
+        workload.stop()
+
+    node = site.nodes["follower1"]
+    publishes = judge(workload.publishes, consume_all(node, "numbers"))
+    violations = [
+        *_violations(scenario, "publishes", publishes),
+        *_violations(scenario, "increments", judge(workload.increments, workload.counted())),
+        *_violations(scenario, "jobs", judge(workload.jobs, workload.finished_jobs())),
+    ]
+    is_reported = bool(node.get("/readyz").json.get("data_losses"))
+    tokens = [token for _, token in workload.grants]
+    if tokens != sorted(set(tokens)):
+        violations.append("fencing tokens did not rise")
+    if scenario.fails_no_request and http_errors:
+        violations.append(f"requests failed with {', '.join(sorted(http_errors))}")
+    if scenario.known_loss and not publishes.lost:
+        violations.append("the known loss did not occur")
+    if publishes.lost and not is_reported:
+        violations.append("the status does not report the loss")
+    # A grant that was in flight at the last step does not count.
+    granted_s = [at_s for at_s, _ in workload.grants if at_s > ended_s][1]
+    return Result(
+        violations, granted_s - ended_s, workload.lost_locks(), publishes.acknowledged, len(publishes.lost), is_reported
+    )
+
+
+def _has_settled(site: Deployment) -> bool:
+    primary = site.sole_primary()
+    return primary is not None and all(primary.address in site.accepted(node) for node in NODES)
+
+
+def _violations(scenario: Scenario, calls: str, verdict: Verdict) -> list[str]:
+    found = {
+        "were acknowledged and lost": [] if scenario.known_loss else verdict.lost,
+        "took effect, although their error said that nothing was changed": verdict.executed_despite_refusal,
+        "took effect twice": verdict.repeated,
+    }
+    return [f"{len(names)} {calls} {what}, such as {', '.join(names[:4])}" for what, names in found.items() if names]
+
+
+def _main(name: str, folder: str, flavour: str, release: str) -> None:
+    logging.basicConfig(level=logging.INFO, format="%(asctime)s %(name)s %(message)s")
+    scenario = scenario_of(name)
+    site = Deployment(Path(folder), scenario.setup, flavour, release)
+    print(json.dumps(_run_here(scenario, site, Workload(site, Path(folder)))))
+
+
+if __name__ == "__main__":
+    _main(*sys.argv[1:])
