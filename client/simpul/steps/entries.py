@@ -43,6 +43,11 @@ def is_open(step: Step) -> bool:
     return step.state in ("sleeping", "waiting") and (step.failure is not None or step.children is not None)
 
 
+def is_open_pause(step: Step) -> bool:
+    """Whether it is a sleep or a wait that has not ended."""
+    return step.state in ("sleeping", "waiting") and not is_open(step)
+
+
 def failure_of_step(step: Step, failure: StepFailure) -> StepFailed:
     fields = {"step": step.name, "error_type": failure.type, "error": failure.error, "attempts": step.failed_attempts}
     detail = f"Step {step.name!r} has failed after {step.failed_attempts} attempt(s): {failure.type}: {failure.error}"

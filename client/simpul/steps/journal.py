@@ -7,12 +7,13 @@ import re
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
+from functools import partial
 from typing import Any, NamedTuple, cast
 
 import msgspec
 
 from simpul import api_types
-from simpul.api_types import DELAY_S_MAX, STEPS_MAX, Step, StepsRequest, SuspendRequest
+from simpul.api_types import DELAY_S_MAX, STEPS_MAX, OpenCall, Step, StepsRequest, SuspendRequest
 from simpul.common.clock import steady_s
 from simpul.common.frozen_errors import PassingFrozenErrors
 from simpul.common.payload import decode
@@ -23,7 +24,8 @@ from simpul.former_modules import pickled_by_former_name
 from simpul.queue import settling
 from simpul.queue.failure import Failure, Reject, stored_failure_in
 from simpul.steps.activities import Activity, enclosing_steps
-from simpul.steps.entries import WAIT_FOR_ANY, is_open, kind_of, result_of
+from simpul.steps.concurrent_waits import ConcurrentWaits
+from simpul.steps.entries import WAIT_FOR_ANY, is_open, is_open_pause, kind_of, result_of
 from simpul.steps.failure_writer import FailureWriter
 from simpul.steps.misfits import Misfits, invalid_result_marker
 from simpul.steps.pauses import Pauses
@@ -75,6 +77,7 @@ class Journal:
         self.misfits = Misfits(run)
         self.replay_check = ReplayCheck()
         self._pauses = Pauses(run, self._orders)
+        self._concurrent = ConcurrentWaits(run)
         self.writer = StepWriter(run, self._positions)
         self._failures = FailureWriter(self.writer, run.steps)
 
@@ -170,6 +173,7 @@ class Journal:
 
     def _first_outcome(self, step: Activity, read_outcome: Callable[[], Result]) -> Flow[Result]:
         yield from self._in_order(step)
+        self.run.pitfalls.warn_of_cancelled_children()  # at the step's start, a cancellation may still be pending
         try:
             return read_outcome()
         except Exception as error:
@@ -188,36 +192,46 @@ class Journal:
 
         def suspend() -> Flow[Step]:
             stored = yield from self._suspend(pause, None, None)
-            if step.has_nested:  # only a new run can replay the steps inside it
+            if step.has_nested and stored.name == step.name:  # only a new run can replay the steps inside it
                 yield from self._postpone(0)
             return stored
 
         if not (yield from self._pauses.back_off(pause, seconds, is_long=is_long)) or step.has_nested:
-            yield from self._pauses.pause(pause, suspend())
+            yield from self._pauses.pause(pause, suspend)
         yield from self.run.resume(step)
 
     def await_children(self, step: Activity, check_in_ms: int | None) -> Flow[None]:
         """Raises Suspended, unless they have ended."""
         pause = Activity(step.name, "children", step.task)
-        yield from self._pauses.pause(pause, self._suspend(pause, check_in_ms, None))
+        yield from self._pauses.pause(pause, partial(self._suspend, pause, check_in_ms, None))
         yield from self.run.resume(step)
 
     def _in_order(self, step: Activity) -> Flow[None]:
         if step.task is not None:
             yield from self._orders[step.task.get_loop()].wait(self._positions[step.name], step.task)
         self.replay_check.on_return(step.name)
+        self.run.pitfalls.outcomes += not step.parents
 
     def on_job_returned(self) -> None:
-        self.replay_check.warn_of_unasked(self.run.attempt, list(self._steps.values()))
+        earlier = [step for step in self._steps.values() if not (self._concurrent.is_marked and is_open_pause(step))]
+        self.replay_check.warn_of_unasked(self.run.attempt, earlier)
 
     def pause(self, pause: Activity, seconds: float | None, signals: list[str] | None = None) -> Flow[Signal | None]:
         """Returns the signal that has ended a wait. Raises Suspended until the step is over, and TimeoutError."""
         duration_ms = None if seconds is None and pause.kind != "sleep" else _duration_ms(seconds)
         step = yield from self._reserve(pause, signals)
-        if step is None or step.state in ("sleeping", "waiting"):
-            step = yield from self._pauses.pause(pause, self._suspend(pause, duration_ms, signals))
-        else:
-            yield from self._in_order(pause)
+        if step is None or is_open_pause(step):
+            open_call = OpenCall(
+                name=pause.name,
+                kind="sleep" if pause.kind == "sleep" else "wait",
+                duration_ms=duration_ms,
+                signals=signals,
+                nested=bool(pause.parents) or None,
+            )
+            suspend = partial(self._suspend, pause, duration_ms, signals)
+            may_have_peers = self._concurrent.is_marked or self.replay_check.has_other_threads
+            step = yield from self._pauses.pause(pause, suspend, open_call, may_have_peers=may_have_peers)
+        yield from self._in_order(pause)
         if step.state == "timed_out":
             names = " or ".join(map(repr, signals or [pause.name]))
             raise TimeoutError(f"The job received no signal {names} before its timeout.")
@@ -288,9 +302,10 @@ class Journal:
         self._cleanups = {cleanup.name: cleanup for cleanup in stored.cleanups or ()}
         self.run.attempt.is_in_saga = bool(stored.in_saga or stored.cleanups)
         self._redis_ahead_s = (stored.now_ms or 0) / 1000 - steady_s()
-        placed = (name for name in self._steps if name not in self.open_steps)
+        placed = (step.name for step in stored.steps if step.state not in ("sleeping", "waiting"))
         self._positions.update((name, position) for position, name in enumerate(placed))
         self.misfits.on_loaded(stored)
+        self._concurrent.on_loaded(stored)
         self._is_loaded = True
 
     def _postpone(self, seconds: float) -> Flow[None]:
@@ -299,11 +314,17 @@ class Journal:
         raise self.run.suspension.suspend()
 
     def _suspend(self, pause: Activity, duration_ms: int | None, signals: list[str] | None) -> Flow[Step]:
+        """Returns the step that has ended, which may be another of the open sleeps and waits."""
+        calls = self._pauses.open_calls()
+        if self._concurrent.needs_new_run(calls):
+            yield from self._postpone(0)
+        has_open_steps = bool(self.open_steps.keys() - {step.name for step in pause.parents})
         request = SuspendRequest(
             name=pause.name,
             kind=cast(Any, "wait" if pause.kind == WAIT_FOR_ANY else pause.kind),
             signals=signals,
             duration_ms=duration_ms,
+            others=self._concurrent.others(pause.name, calls, has_open_steps=has_open_steps),
             request_id=new_request_id(),
             **self.delivery,
         )
@@ -316,11 +337,14 @@ class Journal:
                 error.add_note("A wait for one of several signals needs release 0.6.0 on all nodes. Upgrade them.")
             raise
         if (response := _suspension(body)).suspended:
+            self._concurrent.on_suspended(request)
+            self.run.pitfalls.on_suspended()
             raise self.run.suspension.suspend()
+        self._concurrent.on_outcome()
         if response.data is not msgspec.UNSET:
-            self._signals[response.step.signal or pause.name] = response.data
+            self._signals[response.step.signal or response.step.name] = response.data
         if not is_open(response.step):
-            self._positions.setdefault(pause.name, len(self._positions))
+            self._positions.setdefault(response.step.name, len(self._positions))
         return response.step
 
 

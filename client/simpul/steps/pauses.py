@@ -1,23 +1,24 @@
-"""The order in which the sleeps, waits and backoffs of a run may suspend its job."""
+"""The open sleeps, waits and backoffs of a run. When nothing else can run, the first sends the request for all."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import threading
+from collections.abc import Callable, Mapping
 from functools import partial
 
+from simpul.api_types import OpenCall, Step
 from simpul.common.clock import steady_s
 from simpul.steps.activities import Activity
 from simpul.steps.run import Run, retrieve_unwinding
 from simpul.steps.step_order import StepOrder
 from simpul.steps.suspension import Suspended
 from simpul.steps.waits import LetOthersRun, Wait
-from simpul.transport.call import Flow, Result
+from simpul.transport.call import Flow
 from simpul.transport.flow_driver import Sleep
 
 _THREAD_START_S = 0.001
 _THREAD_CONTINUE_S = 0.05
 """How long a sleep or a wait lets a thread whose step has ended start the next one, or pass on its error."""
-_STEP_PAUSE_KINDS = ("retry", "children")
 
 
 class Pauses:
@@ -25,48 +26,74 @@ class Pauses:
         self._run = run
         self._orders = orders
         """By event loop."""
+        self._lock = threading.Lock()
         self._pauses: list[Activity] = []
         self._step_pauses: list[Activity] = []
         """Backoffs and waits for children. They come after sleeps and waits, because they end any suspension."""
+        self._calls: dict[Activity, OpenCall] = {}
+        self._outcomes: dict[Activity, Step] = {}
+        """That of a pause which has ended and not yet returned. No request is sent meanwhile."""
 
-    def pause(self, pause: Activity, requests: Flow[Result]) -> Flow[Result]:
-        """Sends the requests of a sleep or a wait, after earlier ones and when no step runs beside it."""
-        queue = self._step_pauses if pause.kind in _STEP_PAUSE_KINDS else self._pauses
+    def open_calls(self) -> list[OpenCall]:
+        """The sleeps and waits in call order."""
+        return [call for pause, call in self._calls.copy().items() if not self._run.is_leftover(pause)]
+
+    def pause(
+        self,
+        pause: Activity,
+        suspend: Callable[[], Flow[Step]],
+        call: OpenCall | None = None,
+        *,
+        may_have_peers: bool = False,
+    ) -> Flow[Step]:
+        """Returns its outcome, or raises Suspended. `suspend` returns the outcome of any pause.
+
+        With `may_have_peers`, other threads get more time to reach their own sleeps and waits.
+        """
+        queue = self._step_pauses if call is None else self._pauses
 
         def is_next() -> bool:
-            return (self._pauses[:1] or self._step_pauses[:1]) == [pause]
+            return not self._outcomes and (self._pauses[:1] or self._step_pauses[:1]) == [pause]
 
         def must_wait() -> bool:
             self._run.require_admitted(pause)
             return not is_next() or bool(self._run.steps.awaited_by(pause))
 
+        def may_proceed() -> bool:
+            return pause in self._outcomes or is_next() or self._run.is_leftover(pause)
+
         with self._run.steps.blocking(pause):
+            if call is not None:
+                self._calls[pause] = call
             queue.append(pause)
             try:
-                first = queue[0]
-                if queue is self._pauses and first is not pause and {first.kind, pause.kind} != {"sleep"}:
-                    self._run.attempt.warn_once(
-                        "waits for %r and %r concurrently, and wakes only for one at a time. That is correct if it "
-                        "needs all of them. To continue with the first, use wait_for_any() or await_any_signal(), with "
-                        "a timeout in place of a sleep.",
-                        *(first.name, pause.name),
-                    )
                 while True:
-                    yield Wait(self._run.waiters, lambda: is_next() or self._run.is_leftover(pause))
+                    yield Wait(self._run.waiters, may_proceed)
+                    if pause in self._outcomes:
+                        return self._outcomes[pause]
                     has_waited = yield from self._run.drain(pause)
                     if pause.task is None:
-                        yield LetOthersRun(_THREAD_CONTINUE_S if has_waited else _THREAD_START_S)
+                        yield LetOthersRun(_THREAD_CONTINUE_S if has_waited or may_have_peers else _THREAD_START_S)
                     else:  # a sleep or a wait that is being replayed is not a running step
                         yield from self._orders[pause.task.get_loop()].until_quiet()
-                    result = yield from self._run.suspension.exclusively(requests, unless=must_wait)
-                    if result is not None:
-                        return result
+                    yield from self._run.suspension.exclusively(self._send(suspend), unless=must_wait)
+                    may_have_peers = True  # this pause has ended, or that of another thread
             except Suspended:
                 if pause.task is not None:
                     pause.task.add_done_callback(retrieve_unwinding)
                 raise
             finally:
-                queue.remove(pause)
+                with self._lock:
+                    queue.remove(pause)
+                    self._calls.pop(pause, None)
+                    self._outcomes.pop(pause, None)
+
+    def _send(self, suspend: Callable[[], Flow[Step]]) -> Flow[None]:
+        step = yield from suspend()
+        with self._lock:
+            for pause in self._pauses + self._step_pauses:
+                if pause.name == step.name:
+                    self._outcomes[pause] = step
 
     def back_off(self, pause: Activity, seconds: float, *, is_long: bool) -> Flow[bool]:
         """Returns whether the time has passed. A long backoff waits here only while other steps hold the worker."""

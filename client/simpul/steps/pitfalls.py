@@ -1,4 +1,6 @@
-"""Warns of two ways to undo work that look right and are not: a saga of plain steps, and a step after a cancel."""
+"""Warns of programs that look right and are not: a saga of plain steps, a step after a cancel, and cancellations of
+tasks that the journal does not store.
+"""
 
 from __future__ import annotations
 
@@ -9,6 +11,8 @@ from simpul.common.error_chain import error_chain
 from simpul.error import JobCancelled
 from simpul.queue.failure import stored_failure_in
 from simpul.queue.message import Attempt
+from simpul.steps.activities import Activity
+from simpul.steps.entries import CHILDREN
 
 _last_failed: ContextVar[str | None] = ContextVar("simpul_failed_step", default=None)
 """A task that is created in an `except` block does not see the error, but inherits this."""
@@ -28,8 +32,41 @@ class Pitfalls:
         """For such a step, the first one that ran while its error was being handled."""
         self._followers: dict[str, str] = {}
         """For such a step, the first one that ran after it in its async branch."""
+        self.outcomes = 0
+        """How many stored outcomes the run has got, without those of nested steps."""
+        self._cancelled_children: str | None = None
+        self._cancelled_step: str | None = None
+
+    def on_step_cancelled(self, step: Activity) -> None:
+        """The job's own code has cancelled its task. A replay repeats that only if a stored outcome was the cause."""
+        if step.kind == CHILDREN:
+            self._cancelled_children = step.name
+        elif step.outcomes_before == self.outcomes and not step.parents:
+            self._cancelled_step = step.name
+
+    def on_suspended(self) -> None:
+        self.warn_of_cancelled_children()
+        if self._cancelled_step is not None:
+            self._attempt.warn_once(
+                "cancelled its step %r, as a timeout around a step does. That is not stored, so the step runs again "
+                "when the job wakes, and the job may then take another branch. Put the timeout inside the step's "
+                "function, and return which way it ended.",
+                self._cancelled_step,
+            )
+
+    def warn_of_cancelled_children(self) -> None:
+        if self._cancelled_children is not None:
+            self._attempt.warn_once(
+                "cancelled its call of the children %r, but they keep running until the job ends. To stop them, make "
+                "that call in a job of its own, which then returns. To undo their work, use job.on_failure().",
+                self._cancelled_children,
+            )
 
     def on_step_start(self, name: str) -> None:
+        if name == self._cancelled_step:  # the function tries it again
+            self._cancelled_step = None
+        if name == self._cancelled_children:
+            self._cancelled_children = None
         if self._errors:
             for by_step in (self._errors, self._handlers, self._followers):
                 by_step.pop(name, None)  # the function tries this step again

@@ -22,6 +22,10 @@ class ReplayCheck:
         self._returned: set[str] = set()
         self._asked_before_threads: set[str] | None = None
 
+    @property
+    def has_other_threads(self) -> bool:
+        return self._asked_before_threads is not None
+
     def on_call(self, name: str, *, in_other_thread: bool) -> None:
         if in_other_thread and self._asked_before_threads is None:
             self._asked_before_threads = self._asked.copy()

@@ -86,6 +86,7 @@ class Run:
     def start(self, name: str, kind: str, task: asyncio.Task[Any] | None) -> Activity:
         """A step counts as running until `steps.end`. Raises RunEnded, and what `Suspension.require_open` raises."""
         activity = Activity(name, kind, task)
+        activity.outcomes_before = self.pitfalls.outcomes
         try:
             with self._lock:
                 if task is not None:
@@ -116,6 +117,8 @@ class Run:
             self._refused_step = step.name
         if self.phase is not Phase.ENDED:
             self.pitfalls.on_step_error(step.name, error, is_async=step.task is not None)
+        if self.phase is Phase.RUNNING and isinstance(error, asyncio.CancelledError) and not self.is_stopping:
+            self.pitfalls.on_step_cancelled(step)
         self.steps.end(step)
 
     def delay_refusal(self, task: asyncio.Task[Any] | None) -> Flow[None]:
@@ -198,6 +201,10 @@ class Run:
     def _is_out_of_time(self) -> bool:
         left_s, margin_s = self._time_left()
         return left_s <= margin_s
+
+    def has_used_time_limit(self, share: float) -> bool:
+        limit_s = self.attempt.time_limit_s
+        return limit_s is not None and steady_s() - self._began_at > share * limit_s
 
     def _time_left(self) -> tuple[float, float]:
         """The seconds until the worker interrupts the job for its time limit, and the margin to keep from that."""

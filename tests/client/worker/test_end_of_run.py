@@ -476,23 +476,21 @@ async def test_race_of_steps_has_the_same_winner_in_every_run(
     assert (winners, job.status().steps["slow"]) == ([["quick"]] * 3, "done")
 
 
-async def test_concurrent_waits_get_all_signals_and_warn_once(
-    asp: AsyncSimpul, enqueue: Enqueue, caplog: pytest.LogCaptureFixture
+async def test_work_after_each_gathered_sleep_has_its_own_time_limit(
+    asp: AsyncSimpul, enqueue: Enqueue, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    async def fulfil() -> Any:
-        return await asyncio.gather(*map(current_job().await_signal, "abc"))
+    monkeypatch.setattr("simpul.steps.concurrent_waits._TIME_LIMIT_SHARE", 0)
 
-    job = enqueue(asp, fulfil)
+    async def branch(name: str) -> str:
+        await current_job().asleep(name, 0.001)
+        return await current_job().astep(f"after {name}", asyncio.sleep, 0, current_job().message.receipt)
+
+    async def fulfil() -> Any:
+        return [len(set(await asyncio.gather(*map(branch, "abc")))), current_job().attempt]
+
+    job = enqueue(asp, fulfil, time_limit=600)
     async with workers_of(asp):
-        await until_waiting(job, "a")
-        job.signal("c", 3)
-        job.signal("a", 1)
-        await until_waiting(job, "b")
-        job.signal("b", 2)
-        assert await result_of(job) == [1, 2, 3]
-    (warning,) = warnings_of(job, caplog)
-    assert "waits for 'a' and 'b' concurrently" in warning
-    assert "wait_for_any" in warning
+        assert await result_of(job) == [3, 1]
 
 
 class Large:

@@ -1,0 +1,168 @@
+"""A job waits for all its open calls. tests/job_programs/races has the generated programs."""
+
+import asyncio
+import gc
+import io
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from typing import Any
+
+import pytest
+from simpul import AsyncSimpul, Job, current_job
+from simpul.testing import SimpulFixture
+
+from tests.client.worker import drained
+from tests.harness.support import DEADLINE_S
+
+Log = pytest.LogCaptureFixture
+movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp
+HOUR_S = 3600
+
+
+async def race(*branches: Any) -> Any:
+    tasks = [asyncio.create_task(branch) for branch in branches]
+    done, losers = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+    for loser in losers:
+        loser.cancel()
+    return done.pop().result()
+
+
+def start(sp: SimpulFixture, client: Any, function: Any) -> Job[Any]:
+    client.task("jobs", name="job")(function)
+    job = sp.enqueue("jobs", "job", keep=100 * HOUR_S)
+    sp.drain()
+    return job
+
+
+def pass_hour(sp: SimpulFixture) -> None:
+    sp.advance(HOUR_S)
+    sp.drain()
+
+
+def test_threads_sleep_and_wait_at_once(sp: SimpulFixture) -> None:
+    def branch(job: Any, started: threading.Barrier, name: str) -> Any:
+        def meet_and_pause() -> Any:
+            if not has_met:
+                started.wait(DEADLINE_S)
+            return job.wait_for(name) if name == "approved" else job.sleep(name, HOUR_S)
+
+        return job.step(f"around {name}", meet_and_pause)  # a suspension waits for a running step, however slow
+
+    def function() -> list[Any]:
+        job, started = current_job(), threading.Barrier(3)
+        with ThreadPoolExecutor(3) as pool:
+            return list(pool.map(lambda name: branch(job, started, name), ["approved", "a", "b"]))
+
+    has_met = False
+    job = start(sp, sp, function)
+    assert job.status().steps == {"approved": "waiting", "a": "sleeping", "b": "sleeping"}
+    pass_hour(sp)
+    has_met = True
+    job.signal("approved", 1)
+    sp.drain()
+    assert job.result(0) == [1, None, None]
+
+
+def test_race_with_a_blocking_client_survives_an_export(sp: SimpulFixture) -> None:
+    async def decide() -> Any:
+        return await race(*map(current_job().await_signal, ["approved", "rejected"]))
+
+    job = start(sp, sp, lambda: asyncio.run(decide()))
+    file = io.BytesIO()
+    assert sp.topic("jobs").export_to(file).format == 6
+    sp.topic("jobs").purge("delayed")
+    sp.topic("jobs").import_from(io.BytesIO(file.getvalue()))
+    for name in ("rejected", "approved"):
+        job.signal(name, name)
+    sp.drain()
+    assert job.result(0) == "rejected"
+
+
+def test_job_with_one_wait_at_a_time_stays_unmarked(sp: SimpulFixture) -> None:
+    start(sp, sp, lambda: [current_job().sleep("pause", HOUR_S), current_job().wait_for("paid")])
+    pass_hour(sp)
+    assert sp.topic("jobs").export_to(io.BytesIO()).format == 2
+
+
+def test_losers_of_a_loop_of_races_do_not_count_as_steps(sp: SimpulFixture, asp: AsyncSimpul) -> None:
+    async def poll() -> str:
+        job = current_job()
+        for number in range(40):
+            await race(*(job.await_signal(f"{number} {loser}") for loser in range(30)), job.asleep(str(number), 0))
+        await job.asleep("last", HOUR_S)
+        return await job.astep("end", asyncio.sleep, 0, "done")
+
+    job = start(sp, asp, poll)
+    pass_hour(sp)
+    assert job.result(0) == "done"
+
+
+def test_deferred_timeout_warns_once(sp: SimpulFixture, asp: AsyncSimpul, caplog: Log) -> None:
+    async def function() -> Any:
+        return await asyncio.gather(current_job().await_signal("paid"), current_job().await_signal("packed", 600))
+
+    job = start(sp, asp, function)
+    pass_hour(sp)
+    assert [job.signal("packed", 2), job.signal("paid", 1)] == [True, True]
+    sp.drain()
+    assert job.result(0) == [1, 2]
+    (warning,) = caplog.messages
+    assert "starts the timeout of its wait 'packed' only when" in warning
+
+
+@pytest.mark.parametrize("is_deadline_first", [False, True])
+def test_common_deadline_is_silent(sp: SimpulFixture, asp: AsyncSimpul, caplog: Log, is_deadline_first: bool) -> None:
+    async def both() -> Any:
+        return await asyncio.gather(*map(current_job().await_signal, ["paid", "packed"]))
+
+    async def function() -> Any:
+        branches = [both(), current_job().asleep("deadline", HOUR_S)]
+        return await race(*(reversed(branches) if is_deadline_first else branches))
+
+    job = start(sp, asp, function)
+    job.signal("packed")
+    pass_hour(sp)
+    gc.collect()
+    assert (job.result(0), caplog.messages) == (None, [])
+
+
+@pytest.mark.parametrize(("then", "warnings"), [("step", 1), ("sleep", 1), ("return", 0)])
+def test_cancelled_child_warns_if_the_job_continues(
+    sp: SimpulFixture, asp: AsyncSimpul, caplog: Log, then: str, warnings: int
+) -> None:
+    @asp.task("flights")
+    async def book() -> None:
+        await current_job().await_signal("never")
+
+    async def trip() -> None:
+        job = current_job()
+        await race(job.achild("flight", book.call()), job.asleep("timeout", HOUR_S))
+        if then != "return":
+            await (job.astep("refund", asyncio.sleep, 0) if then == "step" else job.asleep("later", HOUR_S))
+
+    start(sp, asp, trip)
+    assert caplog.messages == []
+    pass_hour(sp)
+    assert caplog.text.count("cancelled its call of the children 'flight'") == len(caplog.messages) == warnings
+
+
+@pytest.mark.parametrize(("by", "warnings"), [("timeout", 1), ("race", 0)])
+def test_step_that_a_timeout_cancels_warns_at_the_next_suspension(
+    sp: SimpulFixture, asp: AsyncSimpul, caplog: Log, by: str, warnings: int
+) -> None:
+    async def ship() -> None:
+        job = current_job()
+        await job.astep("pack", asyncio.sleep, 0)
+        if by == "race":
+            await race(job.astep("air", asyncio.sleep, 0), job.astep("road", asyncio.Event().wait))
+        else:
+            with suppress(TimeoutError):
+                async with asyncio.timeout(0):
+                    await job.astep("road", asyncio.Event().wait)
+        for name in ("a", "b"):
+            await job.asleep(name, HOUR_S)
+
+    start(sp, asp, ship)
+    pass_hour(sp)
+    assert caplog.text.count("cancelled its step 'road'") == len(caplog.messages) == warnings
