@@ -441,9 +441,9 @@ for (const ending of ["returned", "failed"]) {
   });
 }
 
-test("Promise.all of waits gets every signal, and concurrent waits log one warning that names waitForAny", async (t) => {
+test("Promise.all of waits gets every signal, and a deferred timeout logs one warning", async (t) => {
   const { job, log, stopsAt } = await durable(t, ({ waitFor }) =>
-    Promise.all(["a", "b", "c"].map((name) => waitFor(name))),
+    Promise.all(["a", "b", "c"].map((name) => waitFor(name, { timeoutMs: 600_000 }))),
   );
   await stopsAt("a");
   await job.signal("c", 3);
@@ -452,7 +452,7 @@ test("Promise.all of waits gets every signal, and concurrent waits log one warni
   await job.signal("b", 2);
   assert.deepEqual(await job.result(), [1, 2, 3]);
   assert.equal(log.warnings.length, 1);
-  assert.match(log.warnings[0], /waits for "a" and "b" concurrently.*waitForAny/);
+  assert.match(log.warnings[0], /starts the timeout of its wait "b" only when.*Promise.race/);
 });
 
 test("waitForAny gives every run the signal that came first, and its timeout is final", async (t) => {

@@ -16,6 +16,7 @@ export type Step = Schemas["Step"];
 export type StoredStep = Step & { position: number; dueAt: number };
 export type StepKind = "step" | "sleep" | "wait" | "wait for any" | "call of children";
 export type Pause = Pick<Schemas["SuspendRequest"], "name" | "kind" | "signals" | "duration_ms">;
+export type OpenCall = Pause & { kind: "sleep" | "wait" };
 
 /** A result that waits to be stored. */
 interface PendingResult {
@@ -51,9 +52,11 @@ export class Journal {
   stillWaiting = new Set<string>();
   /** Whether a failure of the job would undo its work. */
   wouldBeUndone = false;
+  /** Whether a request of this job has had `others`, so that all must. Undefined if the nodes are older than 0.9.0. */
+  concurrentWaits: boolean | undefined;
   private readonly steps = new Map<string, StoredStep>();
   private readonly signals = new Map<string, unknown>();
-  /** The names of the stored steps, and of those that this run has begun. */
+  /** The names of the stored steps, and of those that this run has begun. A sleep or a wait counts at its end. */
   private readonly allNames = new Set<string>();
   private readonly usedNames = new Set<string>();
   private readonly nestedNames = new Set<string>();
@@ -80,7 +83,12 @@ export class Journal {
   }
 
   get earlierSteps(): Iterable<Step> {
-    return this.steps.values();
+    return [...this.steps.values()].filter((step) => !(this.concurrentWaits && isOpenPause(step)));
+  }
+
+  /** Whether an earlier run has started this sleep, or the timeout of this wait. */
+  hasStartedTimer(name: string): boolean {
+    return Boolean(this.steps.get(name.toWellFormed())?.until_ms);
   }
 
   /** Reads the journal once. Returns a delay if the job must not begin now, because Redis is nearly full. */
@@ -108,7 +116,7 @@ export class Journal {
     }
     this.usedNames.add(name);
     if (isNested) this.nestedNames.add(given);
-    this.allNames.add(name);
+    if (kind === "step" || kind === "call of children") this.allNames.add(name);
     return step;
   }
 
@@ -180,9 +188,10 @@ export class Journal {
     });
   }
 
-  /** Returns the step if it is over. Otherwise the delivery has ended. */
-  async suspend(pause: Pause): Promise<Step | undefined> {
-    const request = { ...pause, receipt: this.owner.message.receipt, request_id: newRequestId() };
+  /** Returns the step that is over, which may be one of `calls`. Otherwise the delivery has ended. */
+  async suspend(pause: Pause, calls: OpenCall[] | undefined): Promise<Step | undefined> {
+    const others = calls?.map((call) => ({ ...call, nested: this.nestedNames.has(call.name) || undefined }));
+    const request = { ...pause, others, receipt: this.owner.message.receipt, request_id: newRequestId() };
     const send = () => {
       const response = this.withMark(pause.name, (nested) =>
         this.requests.post("/queue/suspend", { ...request, nested }),
@@ -194,7 +203,13 @@ export class Journal {
     });
     if (suspended) return undefined;
     if (step.state === "received") this.signals.set(step.signal ?? step.name, data);
+    this.allNames.add(step.name);
     return step;
+  }
+
+  /** Resolves with an outcome that was just stored, after the steps that were stored before it. */
+  inOrder<Outcome>(outcome: Outcome): Promise<Outcome> {
+    return new Promise((resolve) => this.resumeLast(() => resolve(outcome)));
   }
 
   /** Sends a write that may conclude a step, and resolves after the steps that were stored before it. */
@@ -202,7 +217,7 @@ export class Journal {
     const response = await this.writeInOrder(send).catch((error: unknown) => {
       throw this.onWriteFailed(error, what);
     });
-    return new Promise((resolve) => this.resumeLast(() => resolve(response)));
+    return this.inOrder(response);
   }
 
   private resumeLast(resume: () => void): void {
@@ -261,7 +276,8 @@ export class Journal {
       steps.forEach((step, position) =>
         this.steps.set(step.name, Object.assign(step, { position, dueAt: (step.until_ms ?? 0) + clockOffset })),
       );
-      for (const { name } of steps) this.allNames.add(name);
+      this.concurrentWaits = response.concurrent_waits;
+      for (const { name } of this.earlierSteps) this.allNames.add(name);
       for (const { name, data } of signals) this.signals.set(name, data);
       return postpone_ms;
     } catch (error) {
@@ -317,6 +333,10 @@ export class Journal {
 /** Whether the step has its outcome. */
 export function isConcluded({ state }: Step): boolean {
   return state !== "sleeping" && state !== "waiting";
+}
+
+function isOpenPause(step: Step): boolean {
+  return !isConcluded(step) && !step.children && !step.failure;
 }
 
 function marked(members: string, nested?: true): string {

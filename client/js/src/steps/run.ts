@@ -114,6 +114,10 @@ export class Run {
     return this.handlerScope && !this.handlerScope.outcome ? this.handlerScope : this.root;
   }
 
+  hasUsedTimeLimit(share: number): boolean {
+    return now() - this.root.startedAt > share * this.settings.timeLimitMs;
+  }
+
   /** Settles like the function, or resolves with `suspension` set. */
   async execute(): Promise<unknown> {
     const { handler, hooks, timeLimitMs } = this.settings;
@@ -182,10 +186,10 @@ export class Run {
 
   /**
    * Resolves when `isReady` and nothing else in the run can make progress, so that it may be suspended. Returns false
-   * as soon as the caller's function has ended, the run is interrupted, or `dueAt` has come.
+   * as soon as the caller's function has ended, the run is interrupted, `dueAt` has come, or `isOver`.
    */
-  async waitUntilIdle(caller: Scope, isReady: () => boolean, dueAt = Infinity): Promise<boolean> {
-    const isNeedless = () => Boolean(caller.phaseOutcome ?? this.owner.interruption) || now() >= dueAt;
+  async waitUntilIdle(caller: Scope, isReady: () => boolean, isOver: () => boolean, dueAt: number): Promise<boolean> {
+    const isNeedless = () => Boolean(caller.phaseOutcome ?? this.owner.interruption) || now() >= dueAt || isOver();
     while (!isReady() && !isNeedless()) {
       const changed = this.root.changed.wait();
       await (dueAt < Infinity ? waitAtMost(dueAt - now(), changed) : changed);

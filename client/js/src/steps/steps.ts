@@ -14,7 +14,17 @@ import type { ReceivedSignal, RetryingOptions, RetryingSteps } from "../tasks/me
 import type { TaskCall } from "../tasks/task-call";
 import { Children, MissingCalls } from "./children";
 import { encodeCleanup } from "./cleanup";
-import { isConcluded, Journal, type Pause, type Step, type StepKind, STEPS_MAX, type StoredStep } from "./journal";
+import { ConcurrentWaits, isSleepOrWait } from "./concurrent-waits";
+import {
+  isConcluded,
+  Journal,
+  type OpenCall,
+  type Pause,
+  type Step,
+  type StepKind,
+  STEPS_MAX,
+  type StoredStep,
+} from "./journal";
 import { Misfits } from "./misfits";
 import { Pitfalls } from "./pitfalls";
 import { ReplayCheck } from "./replay-check";
@@ -47,10 +57,15 @@ export class Steps {
   private readonly replayCheck = new ReplayCheck();
   private readonly context: EncodingContext;
   /**
-   * The pauses that are not over, in the order of the calls. Only one may send its request: the first sleep or wait,
+   * The pauses that are not over, in the order of the calls. One sends the request for all: the first sleep or wait,
    * if there is one, because every suspension also ends with a backoff or with the last of some children.
    */
-  private readonly pauses: Pause[] = [];
+  private readonly pauses: { pause: Pause; scope: Scope }[] = [];
+  /** The outcome of a pause that has ended and not yet returned. No request is sent meanwhile. */
+  private readonly outcomes = new Map<Pause, Step>();
+  /** Whether a sleep, a wait or children have returned beside another call. Open ones may then have lost a race. */
+  private mayHaveRaced = false;
+  private readonly concurrent: ConcurrentWaits;
   /** That request. New steps wait for it, because it may end the delivery. It never rejects. */
   private suspending: Promise<unknown> | undefined;
   /** For each signal, the first wait of this run that returned it. */
@@ -62,6 +77,7 @@ export class Steps {
   ) {
     this.journal = new Journal(requests, run.owner, run.order, run.stepWaitMs);
     this.log = requests.log;
+    this.concurrent = new ConcurrentWaits(run, this.journal, this.log);
     this.misfits = new Misfits(run, this.journal, this.log);
     this.pitfalls = run.pitfalls = new Pitfalls(run.owner, this.log);
     this.context = { hooks: run.settings.hooks, log: this.log };
@@ -213,7 +229,7 @@ export class Steps {
     throw new SimpulError("signal_timeout", `The job received no signal ${expected} before its timeout.`, "");
   }
 
-  private pause(pause: Pause & { kind: "sleep" | "wait" }): Promise<Step> {
+  private pause(pause: OpenCall): Promise<Step> {
     return this.openStep(pause.signals ? "wait for any" : pause.kind, pause.name, async (scope) => {
       return (await this.pauseIn(scope, pause))!;
     });
@@ -221,32 +237,54 @@ export class Steps {
 
   /** Suspends the run once it is idle. Returns the step if the pause is over, or nothing if `dueAt` comes first. */
   private async pauseIn(scope: Scope, pause: Pause, dueAt = Infinity): Promise<Step | undefined> {
-    this.warnIfConcurrent(pause);
-    this.pauses.push(pause);
+    const open = { pause, scope };
+    this.pauses.push(open);
     let step: Step | undefined;
     try {
-      const unblock = scope.block();
-      const isNext = () => !this.suspending && pause === (this.pauses.find(isSleepOrWait) ?? this.pauses[0]);
+      const first = () => this.pauses.find((other) => isSleepOrWait(other.pause)) ?? this.pauses[0];
+      const isNext = () => !this.suspending && this.outcomes.size === 0 && open === first();
+      const isOver = () => this.outcomes.has(pause);
       const untilIdle = async () => {
-        while ((await this.run.waitUntilIdle(scope, isNext, dueAt)) && !isNext());
+        while ((await this.run.waitUntilIdle(scope, isNext, isOver, dueAt)) && !isNext());
       };
-      await untilIdle();
-      // Progress needs the delivery, which a suspension ends. A step may begin while it is sent.
-      await this.run.owner.flushProgress()?.then(untilIdle);
-      unblock();
-      if (scope.phaseOutcome && !this.run.owner.interruption) this.warnIfNotAwaited(scope, pause.kind, pause.name);
-      else if (now() >= dueAt) return undefined;
-      else if (!this.mustPark("wait", pause.name)) step = await this.suspend(pause);
+      while (!isOver() && !this.run.suspension) {
+        const unblock = scope.block();
+        await untilIdle();
+        // Progress needs the delivery, which a suspension ends. A step may begin while it is sent.
+        if (!isOver()) await this.run.owner.flushProgress()?.then(untilIdle);
+        unblock();
+        if (isOver()) break;
+        if (scope.phaseOutcome && !this.run.owner.interruption) {
+          if (!this.mayHaveRaced) this.warnIfNotAwaited(scope, pause.kind, pause.name);
+          break;
+        }
+        if (now() >= dueAt) return undefined;
+        if (this.mustPark("wait", pause.name)) break;
+        await this.suspend(pause);
+      }
+      step = this.outcomes.get(pause);
     } finally {
-      this.pauses.splice(this.pauses.indexOf(pause), 1);
+      this.pauses.splice(this.pauses.indexOf(open), 1);
+      this.outcomes.delete(pause);
       scope.changed.notify();
     }
-    return step ?? this.run.park(scope);
+    return step ? this.journal.inOrder(step) : this.run.park(scope);
   }
 
-  /** Returns the step if it is over, and otherwise suspends the run. */
-  private async suspend(pause: Pause): Promise<Step | undefined> {
-    const request = this.journal.suspend(pause).then((step) => step ?? void this.run.suspend({}));
+  /** Gets the outcome of one of the pauses, or suspends the run. */
+  private async suspend(first: Pause): Promise<void> {
+    const pauses = this.pauses.filter(({ scope }) => !scope.phaseOutcome).map(({ pause }) => pause);
+    if (this.concurrent.needsNewRun(pauses)) return this.run.suspend({ postponeMs: 1 });
+    const others = this.concurrent.others(first, pauses);
+    const request = this.journal.suspend(first, others).then((step) => {
+      if (!step) {
+        this.concurrent.onSuspended(first, others);
+        return this.run.suspend({});
+      }
+      this.concurrent.onOutcome();
+      const ended = this.pauses.find(({ pause }) => pause.name.toWellFormed() === step.name);
+      if (ended) this.outcomes.set(ended.pause, step);
+    });
     await (this.suspending = request.catch(() => {}).then(() => (this.suspending = undefined)));
     return request;
   }
@@ -263,6 +301,7 @@ export class Steps {
       const step = await (stored && isConcluded(stored) ? this.journal.replay(stored) : work(scope, stored));
       this.pitfalls.onStepStored(scope);
       this.replayCheck.onReturn(name);
+      this.mayHaveRaced ||= kind !== "step" && [...scope.open].some((other) => !scope.path.includes(other));
       return step;
     });
   }
@@ -320,23 +359,6 @@ export class Steps {
       `repeated signal of ${message.task} in ${message.topic}`,
     );
   }
-
-  /** `Promise.all` and `Promise.race` look the same from here, and only the first is correct. */
-  private warnIfConcurrent(pause: Pause): void {
-    if (!isSleepOrWait(pause)) return;
-    const other = this.pauses.filter(isSleepOrWait).find(({ kind }) => kind === "wait" || pause.kind === "wait");
-    if (!other) return;
-    const { label, message } = this.run.owner;
-    this.log.warnOnce(
-      `${label} waits for "${other.name}" and "${pause.name}" concurrently, and wakes only for one at a time. ` +
-        "That is correct if it needs all of them. To continue with the first, use waitForAny(), or timeoutMs.",
-      `concurrent waits of ${message.task} in ${message.topic}`,
-    );
-  }
-}
-
-function isSleepOrWait({ kind }: Pause): boolean {
-  return kind === "sleep" || kind === "wait";
 }
 
 /** The names of the other open steps. For a redrive, they do not count as having followed a failure of this one. */

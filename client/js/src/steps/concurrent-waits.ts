@@ -1,0 +1,66 @@
+/** Decides whether a request to suspend names the job's other sleeps and waits, so that it waits for all of them. */
+
+import type { Logger } from "../common/log";
+import type { Journal, OpenCall, Pause } from "./journal";
+import type { Run } from "./run";
+
+const TIME_LIMIT_SHARE = 0.1;
+
+export class ConcurrentWaits {
+  private hasEndedCall = false;
+
+  constructor(
+    private readonly run: Run,
+    private readonly journal: Journal,
+    private readonly log: Logger,
+  ) {}
+
+  /** The field of the request for `first`, which is one of the run's open `pauses`. */
+  others(first: Pause, pauses: Pause[]): OpenCall[] | undefined {
+    const { journal } = this;
+    const calls = pauses.filter(isSleepOrWait);
+    if (journal.concurrentWaits !== undefined) journal.concurrentWaits ||= calls.length > 0 && pauses.length > 1;
+    else if (calls.length > 1 && calls.some(({ kind }) => kind === "wait")) {
+      this.warn(
+        "concurrent waits",
+        `waits for "${calls[0]!.name}" and "${calls[1]!.name}" concurrently, and wakes only for one at a time. ` +
+          "That is correct if it needs all of them. To continue with the first, upgrade all nodes to 0.9.0, or use " +
+          "waitForAny() or timeoutMs.",
+      );
+    }
+    return journal.concurrentWaits ? calls.filter((call) => call !== first) : undefined;
+  }
+
+  /** The work after each sleep has a time limit of its own, also if several sleeps are over at once. */
+  needsNewRun(pauses: Pause[]): boolean {
+    if (!this.journal.concurrentWaits || !this.hasEndedCall || !this.run.hasUsedTimeLimit(TIME_LIMIT_SHARE))
+      return false;
+    return pauses.some(({ kind, name }) => kind === "sleep" && this.journal.hasStartedTimer(name));
+  }
+
+  onOutcome(): void {
+    this.hasEndedCall = true;
+  }
+
+  onSuspended(first: Pause, others: OpenCall[] = []): void {
+    const deferred = others.find(
+      ({ kind, name, duration_ms }) =>
+        kind === "wait" && duration_ms !== undefined && !this.journal.hasStartedTimer(name),
+    );
+    if (!deferred) return;
+    this.warn(
+      "deferred timeout",
+      `starts the timeout of its wait "${deferred.name}" only when the sleeps and waits that it called before have ` +
+        `ended, such as "${first.name}". For a common deadline, use Promise.race([Promise.all(waits), job.sleep(…)]).`,
+    );
+  }
+
+  private warn(mistake: string, text: string): void {
+    const { label, message } = this.run.owner;
+    this.log.warnOnce(`${label} ${text}`, `${mistake} of ${message.task} in ${message.topic}`);
+  }
+}
+
+export function isSleepOrWait(pause: Pause): pause is OpenCall {
+  return pause.kind === "sleep" || pause.kind === "wait";
+}
