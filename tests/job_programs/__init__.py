@@ -12,6 +12,7 @@
     history.py    has the events of a trial
     model.py      checks them, with saga_rules.py. Both read them by delivery, from runs.py
     families/     has scenarios and rules of its own, for the order of effects in sagas
+    races/        compares races and gathers with the same function in memory
 
 A seed decides the scenario, and events of the run trigger its faults. The order of concurrent events may still differ
 between two runs, so replay a rare failure with `--repeat`.

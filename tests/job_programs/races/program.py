@@ -1,0 +1,66 @@
+"""A program is a list of operations, as JSON."""
+
+from dataclasses import dataclass
+from itertools import count
+from random import Random
+from typing import Any
+
+Operation = dict[str, Any]
+
+
+@dataclass
+class Program:
+    body: list[Operation]
+    signals: dict[str, int]
+    """The hour at which each is sent."""
+
+
+def step(name: str, *, loses_delivery: bool = False) -> Operation:
+    """With `loses_delivery`, its first execution ends the delivery as the death of the worker would."""
+    return {"op": "step", "name": name, "loses_delivery": loses_delivery}
+
+
+def sleep(name: str, hours: int) -> Operation:
+    return {"op": "sleep", "name": name, "hours": hours}
+
+
+def wait(name: str, hours: int | None = None, signals: list[str] | None = None) -> Operation:
+    return {"op": "wait", "name": name, "hours": hours, "signals": signals}
+
+
+def child(name: str, hours: int) -> Operation:
+    return {"op": "child", "name": name, "hours": hours}
+
+
+def gather(*branches: list[Operation]) -> Operation:
+    return {"op": "gather", "branches": branches}
+
+
+def race(name: str, *branches: list[Operation], cancels: bool = False) -> Operation:
+    """Stores the step "NAME won by POSITION"."""
+    return {"op": "race", "name": name, "branches": branches, "cancels": cancels}
+
+
+def generate(seed: int, *, can_cancel: bool) -> Program:
+    random, numbers, signals = Random(seed), count(), dict[str, int]()
+
+    def sequence(depth: int) -> list[Operation]:
+        return [operation(depth) for _ in range(random.randint(1, 2))]
+
+    def operation(depth: int) -> Operation:
+        is_group = random.random() < (0.9, 0.25, 0)[depth]
+        kind = random.choice(["race", "race", "gather"] if is_group else ["step", "child", *["sleep", "wait"] * 2])
+        name, hours = f"{kind} {next(numbers)}", random.randint(1, 200)
+        if is_group:
+            branches = [sequence(depth + 1) for _ in range(random.randint(2, 3))]
+            cancels = random.random() < 0.5 and can_cancel
+            return race(name, *branches, cancels=cancels) if kind == "race" else gather(*branches)
+        if kind == "wait":
+            names = random.choice([None, None, [f"{name} yes", f"{name} no"]])
+            signals.update({signal: random.randint(1, 400) for signal in names or [name]})
+            return wait(name, random.choice([None, hours]), names)
+        if kind == "step":
+            return step(name, loses_delivery=random.random() < 0.3)
+        return sleep(name, hours) if kind == "sleep" else child(name, hours)
+
+    return Program([*sequence(0), sleep("last", random.randint(1, 200))], signals)

@@ -1,0 +1,135 @@
+"""Races and gathers do what they would do in memory: in both clients, after outages, and across releases."""
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from simpul import Simpul
+
+from tests.client.worker import drained
+from tests.harness.support import NodeProcess, RedisServer, running
+from tests.job_programs.races.oracle import expected_of
+from tests.job_programs.races.program import Program, child, gather, generate, race, sleep, step, wait
+from tests.job_programs.races.trial import COMMANDS, Trial
+from tests.node.package import built
+from tests.upgrade.releases import Release
+
+pytestmark = pytest.mark.timeout(600)
+movable_url = drained.movable_url
+
+ONE_WAIT_AT_A_TIME = "6bc2e899"
+DECISION = race("decision", [wait("approved")], [wait("rejected")])
+SLEEPS = gather(*([sleep(str(hours), hours)] for hours in (12, 8, 4)))
+EXAMPLES = {
+    "two waits": (Program([DECISION], {"rejected": 2, "approved": 3}), {"decision won by 1": 2}),
+    "wait and sleep": (
+        Program([race("offer", [wait("approved")], [sleep("expiry", 4)]), sleep("later", 20)], {"approved": 14}),
+        {"offer won by 1": 4},
+    ),
+    "reminders": (
+        Program([race("loop", [wait("paid")], [sleep(name, 3) for name in "abc"])], {"paid": 7}),
+        {"after a": 3, "after b": 6, "loop won by 0": 7},
+    ),
+    "gathered sleeps": (Program([SLEEPS], {}), {"after 4": 4, "after 8": 8, "after 12": 12}),
+    "gathered branches": (
+        Program(
+            [gather(*([step(f"step {hours}"), sleep(str(hours), hours)] for hours in range(1, 6))), step("end")], {}
+        ),
+        {"end": 5},
+    ),
+    "child and sleep": (
+        Program([race("quote", [sleep("timeout", 5)], [child("supplier", 1)]), sleep("cool-off", 9)], {}),
+        {"quote won by 1": 1, "after cool-off": 10},
+    ),
+}
+_COPY_WITH_OLD_CLIENT = """
+import io, sys, simpul
+topic, file = simpul.Simpul(sys.argv[1]).topic(sys.argv[2]), io.BytesIO()
+topic.export_to(file)
+topic.purge("delayed")
+file.seek(0)
+topic.import_from(file)
+"""
+
+
+@pytest.fixture
+def trial(movable_url: str, tmp_path: Path) -> Iterator[Trial]:
+    with Simpul(movable_url) as client:
+        yield Trial(client, movable_url, tmp_path)
+
+
+@pytest.fixture(scope="module")
+def release(tmp_path_factory: pytest.TempPathFactory) -> Release:
+    return Release(ONE_WAIT_AT_A_TIME, tmp_path_factory.mktemp("release"))
+
+
+@pytest.fixture(params=COMMANDS)
+def kind(request: pytest.FixtureRequest) -> str:
+    if request.param == "typescript":
+        built()
+    return str(request.param)
+
+
+@pytest.mark.parametrize("name", EXAMPLES)
+def test_oracle_gives_the_right_result_of_an_example(name: str) -> None:
+    program, steps = EXAMPLES[name]
+    expected = expected_of(program)
+    assert not expected.is_ambiguous
+    assert expected.steps.items() >= steps.items()
+
+
+def test_examples_run_as_in_memory_without_a_warning(trial: Trial, kind: str) -> None:
+    with trial.worker(kind):
+        for program, _ in EXAMPLES.values():
+            trial.check(program)
+    assert trial.log.read_text() == ""
+
+
+def test_generated_programs_run_as_in_memory_and_keep_their_winners_after_outages(trial: Trial, kind: str) -> None:
+    with trial.worker(kind):
+        for seed in range(1, 13):
+            print("seed", seed)
+            trial.check(generate(seed, can_cancel=kind == "python"), has_outages=seed % 4 == 0)
+
+
+def test_job_passes_between_old_and_new_workers_and_through_an_old_export(
+    trial: Trial, release: Release, movable_url: str
+) -> None:
+    trial.enqueue(Program([SLEEPS, DECISION, race("offer", [wait("taken")], [sleep("expiry", 2)])], {}))
+
+    def run_at(*hours: int) -> None:
+        for hour in hours:
+            trial.advance(hour)
+            trial.settle()
+
+    with trial.worker("python", release):
+        run_at(0)
+    with trial.worker("python"):
+        run_at(12, 16, 20)
+    release.run(_COPY_WITH_OLD_CLIENT, movable_url, trial.topic)
+    trial.signal("rejected")
+    trial.signal("approved")
+    with trial.worker("python", release):
+        run_at(21)
+    with trial.worker("python"):
+        run_at(22, 24)
+    expected = {"after 12": 12, "after 4": 16, "after 8": 20, "decision won by 1": 21, "offer won by 1": 24}
+    assert trial.stored_steps().items() >= expected.items()
+    trial.check_order_of_outcomes()
+
+
+def test_new_worker_on_an_old_node_waits_for_one_call_at_a_time_and_warns(
+    release: Release, server: RedisServer, tmp_path: Path, kind: str
+) -> None:
+    node = release.install(NodeProcess(tmp_path, server.url, SIMPUL_MOVABLE_TIME="1"))
+    with running([node]), Simpul(node.url) as client:
+        trial = Trial(client, node.url, tmp_path)
+        trial.enqueue(Program([gather([wait("paid")], [sleep("pause", 2)])], {}))
+        with trial.worker(kind):
+            for hour in (0, 3, 5):
+                trial.advance(hour)
+                if hour == 3:
+                    trial.signal("paid")
+                trial.settle()
+        assert trial.stored_steps() == {"paid got paid": 3, "after pause": 5}
+    assert trial.log.read_text().count("wakes only for one at a time") == 1
