@@ -28,6 +28,7 @@ def bench(*arguments: str) -> subprocess.CompletedProcess[str]:
         "growth",
         "search",
         "sizes",
+        "sleeps",
         "latency",
         "stalls",
         "start",
