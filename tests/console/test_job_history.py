@@ -133,3 +133,13 @@ def test_grouped_cut_quoting_and_javascript_tracebacks_begin_at_the_error(page: 
         assert shown(title + frame + error) == error + frame
         assert shown(error) == error
         assert shown(error + stack) == error + stack
+
+
+def test_job_page_shows_all_calls_that_a_job_awaits(page: Page, node: NodeProcess) -> None:
+    others = [{"name": f"vote {number}", "kind": "wait"} for number in range(6)]
+    node.ok(
+        "/queue/suspend", **start(node, "polls", "poll"), name="end", kind="sleep", duration_ms=HOUR_MS, others=others
+    )
+    open_page(page, "topics", "polls", "job", "poll")
+    expect(page.locator(".history li > .state")).to_have_text(["published", "sleeping", *["waiting"] * 6])
+    expect(page.get_by_text("signal “vote 5”. Its history shows all 7 calls that it awaits.")).to_be_visible()

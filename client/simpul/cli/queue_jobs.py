@@ -17,9 +17,11 @@ from simpul.common.spelling import is_typo_of
 from simpul.error import SimpulError
 
 if TYPE_CHECKING:
+    from simpul.api_types import Step
     from simpul.blocking.topic import Topic
 
 _ENDED = ("done", "cancelled", "expired", "dead")
+_LABEL_WIDTH = 12
 EXIT_PENDING = 3
 
 
@@ -33,7 +35,7 @@ EXIT_PENDING = 3
 def find(
     topic: str, message_id: str, wait: float | None, subscription: str | None, url: str | None, as_json: bool
 ) -> None:
-    """Show one message: its state, attempts, awaited signals, progress, result, error and traceback.
+    """Show one message: its state, attempts, what it awaits, progress, result, error and traceback.
 
     With --wait, the exit code is 0 if it is done, 1 if it has ended in another way, and 3 if it has not ended.
 
@@ -49,12 +51,13 @@ def find(
     response = source._client._run(finding(source, message_id, wait or 0))
     state, ahead, message = found(response, msgspec.Raw)
     signals = _awaited_signals(response) if state == "delayed" else []
+    awaited = list(map(_describe_wait, _open_steps(response))) if state == "delayed" else []
     if as_json:
         echo(compact({"state": state, "ahead": ahead, **message._asdict(), "awaited_signals": signals}))
     else:
         facts = {
             "state": f"{state}, cancelling" if message.is_cancelling else state,
-            "awaits": f"signal {' or '.join(map(compact, signals))}" if signals else None,
+            "awaits": ("\n" + " " * _LABEL_WIDTH).join(awaited) or None,
             "ahead": ahead,
             "key": message.key,
             "priority": message.priority or None,
@@ -71,19 +74,32 @@ def find(
         }
         for name, value in facts.items():
             if value is not None:
-                echo(f"{name:<12}{value}")
+                echo(f"{name:<{_LABEL_WIDTH}}{value}")
         if message.traceback:
             echo(indent(message.traceback.rstrip(), "    "))
     if wait is not None and state != "done":
         sys.exit(1 if state in _ENDED else EXIT_PENDING)
 
 
-def _awaited_signals(response: bytes) -> list[str]:
+def _open_steps(response: bytes) -> list[Step]:
     from simpul.api_types import Found  # noqa: PLC0415
 
     journal = msgspec.json.decode(response, type=Found).journal
-    waits = [step for step in journal.steps if step.state == "waiting" and not step.children] if journal else []
-    return [name for step in waits for name in step.signals or [step.name]]
+    return [step for step in journal.steps if step.state in ("sleeping", "waiting")] if journal else []
+
+
+def _awaited_signals(response: bytes) -> list[str]:
+    waits = [step for step in _open_steps(response) if step.state == "waiting" and not step.children]
+    return list(dict.fromkeys(name for step in waits for name in step.signals or [step.name]))
+
+
+def _describe_wait(step: Step) -> str:
+    until = f", until {in_utc(step.until_ms / 1000)}" if step.until_ms else ""
+    if step.children:
+        return f"children {compact(step.name)}: {step.children.count} in {step.children.topic}"
+    if step.state == "sleeping":
+        return f"{'backoff of step' if step.failure else 'sleep'} {compact(step.name)}{until}"
+    return f"signal {' or '.join(map(compact, step.signals or [step.name]))}{until}"
 
 
 @click.command()

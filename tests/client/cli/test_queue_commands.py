@@ -1,5 +1,6 @@
 """What an operator does to jobs, dead letters and whole topics with `simpul queue`."""
 
+import asyncio
 import gzip
 import json
 import os
@@ -241,6 +242,19 @@ def test_selectors_that_match_nothing_get_a_hint_and_keep_the_output(queue, sp: 
         assert hint in done.stderr
     done = queue("redrive", topic.name, "--id", "d-1", "--id", "d-1")
     assert (done.stdout, done.stderr) == ("1\n", "")
+
+
+def test_find_and_signal_know_all_calls_that_a_job_awaits(queue, sp: Simpul, name: Name) -> None:
+    async def decide() -> None:
+        job = current_job()
+        await asyncio.gather(job.await_signal("paid"), job.await_signal("packed"), job.asleep("expiry", 3600))
+
+    job = sp.task(name(), name="decide", keep=600)(lambda: asyncio.run(decide())).enqueue()
+    with sp.running_workers():
+        wait_until(lambda: job.status().state == "delayed", "the suspension")
+    lines = 'awaits      signal "paid"\n            signal "packed"\n            sleep "expiry", until 2'
+    assert lines in queue("find", job.topic, job.id).stdout
+    assert 'still awaits "packed"' in queue("signal", job.topic, job.id, "Packed").stderr
 
 
 def test_find_names_the_awaited_signals_and_signal_sends_one(queue, sp: Simpul, name: Name) -> None:

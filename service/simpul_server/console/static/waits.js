@@ -2,6 +2,8 @@
 
 import { count, duration } from "./parts.js";
 
+const WAITS_NAMED = 5;
+
 export const isOpen = ({ state }) => state === "sleeping" || state === "waiting";
 
 /** The signals that would end a step. */
@@ -29,10 +31,10 @@ function waitOf(step, nowMs) {
   return `waits for ${signals.length > 1 ? "one of the signals" : "the signal"} ${anyOf(signals)}${step.until_ms ? `, for at most ${left}` : ""}`;
 }
 
-/** A sentence for each of the last steps that a delayed job waits in; empty if it is delayed for another reason. */
-export const waitsOf = (steps = [], nowMs) =>
-  steps
-    .filter((step) => isOpen(step) && (step.children || !step.until_ms || step.until_ms > nowMs))
-    .slice(-3)
-    .map((step) => `It ${waitOf(step, nowMs)}.`)
-    .join(" ");
+/** Sentences about the steps that a delayed job waits in; empty if it is delayed for another reason. */
+export function waitsOf(steps = [], nowMs) {
+  const open = steps.filter((step) => isOpen(step) && (step.children || !step.until_ms || step.until_ms > nowMs));
+  const sentences = open.slice(-WAITS_NAMED).map((step) => `It ${waitOf(step, nowMs)}.`);
+  if (open.length > WAITS_NAMED) sentences.push(`Its history shows all ${count(open.length)} calls that it awaits.`);
+  return sentences.join(" ");
+}
