@@ -26,7 +26,7 @@ from simpul.transport.call import Call, Flow, Reply, call, read
 from simpul.transport.nodes import Nodes, addresses
 from simpul.transport.real_node_guard import redirected_to
 
-_TOPICS = frozenset({"topic", "to", "children_topic", "dead_letter_topic"})
+_TOPICS = frozenset({"topic", "to", "children_topic", "dead_letter_topic", "publisher_topic", "waiter_topic"})
 _NAMES = frozenset({"resource", "prefix", "tag"})
 _LISTS = frozenset({"resources", "tags", "topics"})
 _ITEMS = frozenset({"operations", "items", "known", "task_reports", "unapplied_settings"})
