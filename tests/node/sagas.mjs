@@ -5,7 +5,7 @@ import { test } from "node:test";
 
 import { currentJob, JobFailed, Reject, Retry, StepFailed } from "simpul";
 
-import { durable, gate, mockWorker, range, shorten, until } from "./helpers.mjs";
+import { client, durable, gate, KEEP, mockWorker, range, shorten, until } from "./helpers.mjs";
 
 const HOUR_MS = 3_600_000;
 const AT_ONCE = { backoffMs: 0 };
@@ -252,6 +252,26 @@ test("a parent warns if its child waits for the key of a job that waits for chil
   const { sp, log, sent } = await mockWorker(t, transfer, { "/queue/children": () => [200, progress] });
   await sent("/queue/suspend");
   assert.match(log.warnings.join(), /deadlock: its child child-0 of t .* key "b".* the job transfer-2/);
+});
+
+test("a cleanup enqueues into the topic that its job's parent fills, and borrows only that place", async (t) => {
+  const { sp } = client(t);
+  const [trips, hotels] = ["trips", "hotels"].map((name) => sp.tasks(`${name} ${process.pid}`, KEEP));
+  assert.equal((await trips.topic.configure({ max_length: 1, saga_wait: "always" })).saga_wait, "always");
+  let outcomes;
+  hotels.worker({
+    async hotel() {
+      await currentJob().onFailure("free", hotels.call("free", []));
+      throw new Reject("no room");
+    },
+    async free() {
+      outcomes = await Promise.allSettled(range(3).map(() => trips.enqueue("note", [], { delayMs: HOUR_MS })));
+    },
+  });
+  trips.worker({ trip: () => currentJob().child("hotel", hotels.call("hotel", [])) });
+  await assert.rejects((await trips.enqueue("trip", [])).result(), /no room/);
+  const codes = outcomes.map(({ reason }) => reason?.code);
+  assert.deepEqual(codes, [undefined, "topic_full", "topic_full"]);
 });
 
 test("a cleanup gets the result of a job with the key of its job's parent", async (t) => {

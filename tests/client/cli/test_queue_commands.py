@@ -78,6 +78,7 @@ def test_settings_and_times_are_read_in_their_usual_spellings(queue, sp: Simpul,
     topic = sp.topic(name())
     queue("settings", topic.name, "rate=20", "per=1m", "Key-Rate=2", "keep_finished_ms=5000", "max_length=")
     assert topic.status().settings.items() >= {"rate": 20, "per": 60, "key_rate": 2, "keep": 5}.items()
+    assert "never" in queue("settings", topic.name, "saga_wait=never").stdout
     assert "is not a setting" in queue("settings", topic.name, "rat=1", code=2).stderr
     assert "is not a time" in queue("publish", topic.name, "1", "--at", "soon", code=2).stderr
 

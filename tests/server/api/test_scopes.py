@@ -42,7 +42,7 @@ def test_every_verb_is_explained() -> None:
 
 NAMES = {
     "lock": {"resource", "resources", "lock", "lock_prefix"},
-    "queue": {"topic", "topics", "to", "dead_letter_topic", "children_topic", "waiter_topic"},
+    "queue": {"topic", "topics", "to", "dead_letter_topic", "children_topic", "waiter_topic", "publisher_topic"},
     "cache": {"key", "keys", "tag", "tags", "prefix"},
     "events": {"lock", "lock_prefix", "topic"},
 }
