@@ -12,11 +12,11 @@ from redis.asyncio import ConnectionPool
 
 from simpul_server.settings.redis_url import Server
 from simpul_server.store.connection import tls
-from simpul_server.store.connection.dial import dial
+from simpul_server.store.connection.dial import DialError, dial
 from tests.cluster.redis.test_check import checked
 from tests.cluster.traffic import use_every_operation
 from tests.harness.redis_servers import ask, redis_cluster, watched
-from tests.harness.support import DEADLINE_S, NodeProcess, RedisServer, cluster, free_port
+from tests.harness.support import DEADLINE_S, NodeProcess, RedisServer, cluster, free_port, redis_server
 
 pytestmark = [
     pytest.mark.needs_server("redis-7"),  # Debian's is built with TLS
@@ -25,11 +25,11 @@ pytestmark = [
 GIVEN_UP = 100
 
 
-def certificate(folder: Path) -> tuple[Path, Path]:
-    """A self-signed certificate for 127.0.0.1."""
+def certificate(folder: Path, name: str = "IP:127.0.0.1") -> tuple[Path, Path]:
+    """A self-signed certificate."""
     key, crt = folder / "key.pem", folder / "crt.pem"
     command = ["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "2", "-subj", "/CN=127.0.0.1"]
-    command += ["-addext", "subjectAltName=IP:127.0.0.1", "-keyout", str(key), "-out", str(crt)]
+    command += ["-addext", f"subjectAltName={name}", "-keyout", str(key), "-out", str(crt)]
     subprocess.run(command, check=True, capture_output=True)
     return key, crt
 
@@ -149,3 +149,21 @@ def test_sentinels_are_found_over_tls_however_long_the_certificates_take_to_read
     ):
         use_every_operation(node, "tls")
         assert "Traceback" not in node.log.read_text()
+
+
+@pytest.mark.parametrize("name", ["DNS:localhost", "IP:127.0.0.1"])
+def test_certificate_must_match_the_host_name_and_not_its_address(tmp_path: Path, name: str) -> None:
+    key, crt = certificate(tmp_path, name)
+    port = free_port()
+    files = ("--tls-cert-file", str(crt), "--tls-key-file", str(key), "--tls-ca-cert-file", str(crt))
+
+    async def connect() -> None:
+        server = Server("here", f"rediss://localhost:{port}?ssl_ca_certs={crt}")
+        (await dial(server, client_name="test", timeout_s=DEADLINE_S)).close()
+
+    with redis_server(tmp_path / "redis", "redis-7", "--tls-auth-clients", "no", "--tls-port", str(port), *files):
+        if name == "DNS:localhost":
+            uvloop.run(connect())
+        else:
+            with pytest.raises(DialError, match="Hostname mismatch"):
+                uvloop.run(connect())
