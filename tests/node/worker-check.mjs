@@ -1,4 +1,4 @@
-// result() warns if nobody works on the topic of its job. test_package.py runs this with a real node.
+// Warnings about a missing worker, and about a worker's options. test_package.py runs this with a real node.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
@@ -53,3 +53,22 @@ for (const [fault, hasWorker] of Object.entries({
     assert.deepEqual([await result, log.warnings], [7, []]);
   });
 }
+
+test("a worker that names no visibility warns once of a stored one that is not the default", async (t) => {
+  const { sp, log } = client(t);
+  const checks = t.mock.method(internals("worker/start-checks").StartChecks.prototype, "compareVisibility").mock;
+  const topic = sp.topic(t.name);
+  const cases = [
+    [60_000, {}, 0],
+    [600_000, { visibilityMs: 60_000 }, 0],
+    [600_000, {}, 1],
+    [600_000, {}, 1],
+  ];
+  for (const [storedMs, options, warnings] of cases) {
+    await topic.configure({ visibility_ms: storedMs });
+    topic.worker(() => {}, options);
+    await Promise.all(checks.calls.map((call) => call.result));
+    assert.equal(log.warnings.length, warnings);
+  }
+  assert.match(log.warnings[0], /visibilityMs: 600000/);
+});

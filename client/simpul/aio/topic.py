@@ -31,6 +31,7 @@ from simpul.queue.topic_settings import TopicSettings, read_topic
 from simpul.queue.topic_status import TopicStatus
 from simpul.queue.transfer import Exported, Imported
 from simpul.tasks import jobs
+from simpul.worker.cancelled_ids import warn_of_cancelled
 from simpul.worker.family_job import current_family_job
 from simpul.worker.registration import RegisteredWorker, options_of, register
 
@@ -147,7 +148,11 @@ class AsyncTopic(Generic[Data]):
         `keep` overrides the topic's setting of that name: for so many seconds after its end, `find` has the message and
         its result, and its `id` stays in use.
         """
-        return await self._publish(outgoing(self.name, data, self._client._hooks, id=id, **options))
+        message = outgoing(self.name, data, self._client._hooks, id=id, **options)
+        published = await self._publish(message)
+        if published.duplicate:
+            await self._client._run(warn_of_cancelled(self.name, [message], [published]))
+        return published
 
     async def _publish(self, message: OutgoingMessage) -> Published:
         await self._client._send_settings(self)
@@ -181,7 +186,9 @@ class AsyncTopic(Generic[Data]):
             for value, name in zip(values, names, strict=True)
         ]
         await self._client._send_settings(self)
-        return await self._client._run(publish_all(self.name, messages, current_family_job()))
+        results = await self._client._run(publish_all(self.name, messages, current_family_job()))
+        await self._client._run(warn_of_cancelled(self.name, messages, results))
+        return results
 
     @overload
     def worker(self, function: Handler[Data], /) -> Handler[Data]: ...

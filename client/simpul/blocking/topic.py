@@ -32,6 +32,7 @@ from simpul.queue.topic_settings import TopicSettings, read_topic
 from simpul.queue.topic_status import TopicStatus
 from simpul.queue.transfer import Exported, Imported
 from simpul.tasks import jobs
+from simpul.worker.cancelled_ids import warn_of_cancelled
 from simpul.worker.family_job import current_family_job
 from simpul.worker.registration import RegisteredWorker, options_of, register
 
@@ -148,7 +149,11 @@ class Topic(Generic[Data]):
         `keep` overrides the topic's setting of that name: for so many seconds after its end, `find` has the message and
         its result, and its `id` stays in use.
         """
-        return self._publish(outgoing(self.name, data, self._client._hooks, id=id, **options))
+        message = outgoing(self.name, data, self._client._hooks, id=id, **options)
+        published = self._publish(message)
+        if published.duplicate:
+            self._client._run(warn_of_cancelled(self.name, [message], [published]))
+        return published
 
     def _publish(self, message: OutgoingMessage) -> Published:
         self._client._send_settings(self)
@@ -182,7 +187,9 @@ class Topic(Generic[Data]):
             for value, name in zip(values, names, strict=True)
         ]
         self._client._send_settings(self)
-        return self._client._run(publish_all(self.name, messages, current_family_job()))
+        results = self._client._run(publish_all(self.name, messages, current_family_job()))
+        self._client._run(warn_of_cancelled(self.name, messages, results))
+        return results
 
     @overload
     def worker(self, function: Handler[Data], /) -> Handler[Data]: ...

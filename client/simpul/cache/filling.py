@@ -57,7 +57,7 @@ def put_unless_there(
 def _warn_of_change(key: str, value: Any, raw: msgspec.Raw, kind: Any, make: object) -> None:
     """The first caller gets `value`, and later ones its copy. Keys contain ids, so this warns once for each `make`."""
     code = getattr(innermost(make), "__code__", None)
-    subject = (code.co_filename, code.co_firstlineno) if code else type(value)
+    subject = (code.co_filename, code.co_firstlineno) if code else type(value).__qualname__
     if has_warned(subject, _CHANGED):
         return
     try:

@@ -15,6 +15,7 @@ from simpul.outbox.store import Postponed
 from simpul.queue.publishing import publish_all
 from simpul.tasks.runtime_client import RuntimeClient
 from simpul.transport.call import Flow
+from simpul.worker.cancelled_ids import warn_of_cancelled
 
 _OUTAGE_PAUSE_S = 10.0
 _log = logging.getLogger("simpul")
@@ -40,7 +41,7 @@ class RowPublisher:
                 warn_unpublished(of_topic, "the cluster was unavailable a moment ago")
                 continue
             try:
-                yield from self._publish(topic, of_topic)
+                yield from self._publish(topic, of_topic, is_caller=True)
             except Exception as error:
                 if is_outage(error):
                     self._paused_until = time.monotonic() + _OUTAGE_PAUSE_S
@@ -66,12 +67,15 @@ class RowPublisher:
             handled += len(part)
         return handled, Postponed("the topic is full, and they would displace other jobs") if rows[handled:] else None
 
-    def _publish(self, topic: str, rows: Sequence[Row]) -> Flow[None]:
+    def _publish(self, topic: str, rows: Sequence[Row], *, is_caller: bool = False) -> Flow[None]:
         source, declared = Queue(topic), self._client._declared
         yield from declared.send(source)
         keep = (declared.value(source, "keep_finished_ms") or 0) / 1000 if self._keep is None else self._keep
         messages = [row.message(row.stored_job(), keep, self._least_keep) for row in rows]
-        yield from publish_all(topic, [message for message in messages if message is not None])
+        due = [message for message in messages if message is not None]
+        results = yield from publish_all(topic, due)
+        if is_caller:
+            yield from warn_of_cancelled(topic, due, results)
 
 
 def log_bad_row(row: Row) -> None:

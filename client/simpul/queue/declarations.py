@@ -106,6 +106,9 @@ class Declarations:
         """The named value of a setting, in the unit of the HTTP API."""
         return self._named.get((source.name, source.subscription), {}).get(setting)
 
+    def is_named(self, source: Source, setting: str) -> bool:
+        return setting in self._named.get((source.name, source.subscription), {})
+
     def send(self, source: Source) -> Flow[None]:
         """Change the settings that differ from the named ones, unless that was done already."""
         queue = source.name, source.subscription

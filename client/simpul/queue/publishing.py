@@ -45,6 +45,13 @@ class FamilyJob(NamedTuple):
     id: str
 
 
+class FinishedDuplicate(Published):
+    """The existing message has ended, and is kept. Programs unpack a Published, so it cannot gain a field."""
+
+    def __repr__(self) -> str:
+        return repr(Published(*self))
+
+
 class Publishing(Protocol):
     """A message, and the caller that waits for its result."""
 
@@ -118,12 +125,15 @@ class Batcher(Generic[Waiting]):
         if len(batch) == 1:
             lone = _decode_one(body)
             dead = [lone.id] if lone.dead else []
-            batch[0].stored(Published(lone.id, bool(lone.duplicate), bool(dead)))
+            result = FinishedDuplicate if lone.finished else Published
+            batch[0].stored(result(lone.id, bool(lone.duplicate), bool(dead)))
         else:
             response = _decode_batch(body)
             duplicates, dead = set(response.duplicates), response.dead or []
+            finished = set(response.finished or ())
             for item, name in zip(batch, response.ids, strict=True):
-                item.stored(Published(name, name in duplicates, name in dead))
+                result = FinishedDuplicate if name in finished else Published
+                item.stored(result(name, name in duplicates, name in dead))
         if dead:
             _log.warning(
                 "Not published: %s has dead letters with the ids %s. Try those again with redrive(ids=...) "

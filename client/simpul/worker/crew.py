@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from simpul.common import stop_signals
 from simpul.common.cancellation import shielded
-from simpul.worker import task_schedules
+from simpul.worker import start_checks, task_schedules
 from simpul.worker.handler_pool import MakePool
 from simpul.worker.health import Health
 from simpul.worker.heartbeat import Heartbeat, heartbeats_for
@@ -40,13 +40,14 @@ async def running_services(sender: Sender, workers: Sequence[RegisteredWorker]) 
     async with AsyncExitStack() as stack:
         for relay in workers[0].relays if workers else ():
             await stack.enter_async_context(relay.running(sender, topics))
-        scheduling = [asyncio.create_task(sender._run(task_schedules.maintain(worker))) for worker in workers]
+        flows = [*map(task_schedules.maintain, workers), *map(start_checks.compare_visibility, workers)]
+        background = [asyncio.create_task(sender._run(flow)) for flow in flows]
         try:
             yield
         finally:
-            for task in scheduling:
+            for task in background:
                 task.cancel()
-            await asyncio.gather(*scheduling, return_exceptions=True)
+            await asyncio.gather(*background, return_exceptions=True)
 
 
 async def _workers_of(
@@ -87,6 +88,10 @@ async def run_crews(crews: Sequence[Crew], health: Health | None = None, stop: a
         raise RuntimeError(
             "No tasks or workers are registered: decorate a function with `sp.task` or `topic.worker` first."
         )
+    start_checks.warn_of_disabled_logger()
+    for crew in crews:
+        for worker in crew.workers:
+            start_checks.warn_of_other_clients(worker)
     with _stopped_by_signal() if stop is None else nullcontext(stop) as stopping:
         _log.info("waiting for messages of %s", ", ".join(topics))
         # In a task of its own, the clean-up is outside of the caller's cancel scopes.

@@ -16,6 +16,7 @@ from simpul.common.seconds import require_time_limit, to_ms, warn_of_hours
 from simpul.queue.message import Attempt, Delivered
 from simpul.tasks.functions import Invocation, TaskTable
 from simpul.tasks.runtime_client import BoundTopic, RuntimeClient
+from simpul.transport.nodes import Nodes
 from simpul.worker.hooks import Hooks
 from simpul.worker.sender import Sender
 
@@ -32,6 +33,7 @@ class WorkerOptions:
     """How many seconds a message is hidden from others. This is extended while the function runs."""
     time_limit: float | None = None
     """How many seconds the function may take for one message."""
+    is_visibility_named: bool = True
 
     def __post_init__(self) -> None:
         if not isinstance(self.concurrency, int):
@@ -44,7 +46,7 @@ class WorkerOptions:
         warn_of_hours("visibility", self.visibility, "If this program dies, others wait that long for its messages.")
 
 
-ARGUMENTS_OF["worker({}=...)"] = WorkerOptions.__dataclass_fields__
+ARGUMENTS_OF["worker({}=...)"] = ("concurrency", "visibility", "time_limit")
 
 
 def options_of(
@@ -54,6 +56,7 @@ def options_of(
     `visibility`, that which the program names with the topic applies.
     """
     declared = topic._client._declared
+    is_visibility_named = visibility is not None
     if visibility is None:
         visibility = (declared.value(topic, "visibility_ms") or 60_000) / 1000
     of_topic = declared.value(topic, "concurrency") or 1
@@ -63,7 +66,7 @@ def options_of(
             "To change that, use worker(concurrency=...).",
             *(topic.name, of_topic),
         )
-    return WorkerOptions(1 if concurrency is None else concurrency, visibility, time_limit)
+    return WorkerOptions(1 if concurrency is None else concurrency, visibility, time_limit, is_visibility_named)
 
 
 class OutboxRelay(Protocol):
@@ -82,6 +85,7 @@ class OutboxRelay(Protocol):
 class WorkerClient(RuntimeClient, Protocol):
     """A client with what the program has registered for its workers."""
 
+    _nodes: Nodes
     _workers: list[RegisteredWorker]
     _relays: list[OutboxRelay]
 

@@ -8,6 +8,7 @@ import { Hooks } from "../tasks/hooks";
 import { WorkerChecks } from "../tasks/worker-check";
 import { Limiter } from "../transport/limiter";
 import type { Transport } from "../transport/transport";
+import { StartChecks } from "../worker/start-checks";
 
 const RESULT_POLLS = 128;
 
@@ -19,6 +20,7 @@ export class Context {
   readonly declarations: Declarations;
   readonly schedules: Schedules;
   readonly workerChecks: WorkerChecks;
+  readonly startChecks: StartChecks;
   /** Each wait for a result needs a connection. When the long polls are used up, further waits share short ones. */
   readonly resultPolls = { long: new Limiter(RESULT_POLLS), short: new Limiter(RESULT_POLLS) };
 
@@ -28,5 +30,6 @@ export class Context {
     this.declarations = new Declarations(transport, () => this.workers.size > 0);
     this.schedules = new Schedules(transport, this.declarations);
     this.workerChecks = new WorkerChecks(transport);
+    this.startChecks = new StartChecks(transport);
   }
 }

@@ -40,8 +40,9 @@ export class Worker extends EventEmitter<WorkerEvents> {
   private readonly stopped: Promise<void>;
 
   /** @internal */
-  constructor({ transport, hooks, workers, log }: Context, source: Source, handler: Handler, options: WorkerOptions) {
+  constructor(context: Context, source: Source, handler: Handler, options: WorkerOptions) {
     super();
+    const { transport, hooks, workers, log, startChecks } = context;
     checkOptions(options, ["concurrency", "visibilityMs", "timeLimitMs"]);
     const visibilityMs = Math.ceil(options.visibilityMs ?? 60_000);
     if (visibilityMs === 0 || visibilityMs === Infinity) {
@@ -58,7 +59,12 @@ export class Worker extends EventEmitter<WorkerEvents> {
       emit: this.emitSafely,
     });
     workers.add(this);
-    this.stopped = this.dispatcher.run().finally(() => workers.delete(this));
+    const finished = new AbortController();
+    this.stopped = this.dispatcher.run().finally(() => {
+      workers.delete(this);
+      finished.abort();
+    });
+    if (options.visibilityMs === undefined) void startChecks.compareVisibility(source, finished.signal);
     hide(this, "log", "dispatcher", "stopped", "emitSafely");
   }
 

@@ -1,0 +1,25 @@
+/** Warnings at the start of a worker. They run beside it, so their requests and failures never affect it. */
+
+import { DEFAULTS, readTopic } from "../queue/settings";
+import type { Source } from "../queue/source";
+import type { Transport } from "../transport/transport";
+
+export class StartChecks {
+  private readonly warnedQueues = new Set<string>();
+
+  constructor(private readonly transport: Transport) {}
+
+  /** Warns if the default of a worker overrides a value that is stored for the topic. */
+  async compareVisibility(source: Source, signal: AbortSignal): Promise<void> {
+    // The key may lack the scope. The worker itself reports an outage.
+    const state = await readTopic(this.transport, source, signal).catch(() => undefined);
+    const storedMs = state?.settings?.visibility_ms;
+    const queue = JSON.stringify([source.topic, source.subscription]);
+    if (!storedMs || storedMs === DEFAULTS.visibility_ms || this.warnedQueues.has(queue)) return;
+    this.warnedQueues.add(queue);
+    this.transport.log.warn(
+      `${source.topic} has a stored visibility_ms of ${storedMs}, but this worker uses its default of 60 s. ` +
+        `Give it the option { visibilityMs: ${storedMs} }. This is logged once.`,
+    );
+  }
+}

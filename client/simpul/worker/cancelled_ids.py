@@ -1,0 +1,50 @@
+"""Warns a caller that tries to move a kept job by cancelling it and enqueuing its id again."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Sequence
+
+import msgspec
+
+from simpul.api_types import FindRequest, Found, OutgoingMessage
+from simpul.common.warn_once import has_warned, warn_once
+from simpul.error import SimpulError
+from simpul.queue.publishing import FinishedDuplicate, Published
+from simpul.steps.running_job import current_run
+from simpul.transport.call import Flow, call
+
+_LOOKUPS_MAX = 3
+"""For each call, because a correct program may repeat many ids of jobs that are done."""
+_WARNING = (
+    "Job %r of %s was not enqueued for its new time, because the cancelled job with that id is still kept. Use a new "
+    "id, or first remove the old job with topic.purge(ids=[...])."
+)
+_log = logging.getLogger("simpul")
+
+
+def warn_of_cancelled(topic: str, messages: Sequence[OutgoingMessage], results: Sequence[Published]) -> Flow[None]:
+    ids = [
+        result.id
+        for message, result in zip(messages, results, strict=True)
+        if isinstance(result, FinishedDuplicate) and (message.delay_ms or message.deliver_at_ms)
+    ]
+    try:
+        for job_id in () if has_warned(topic, _WARNING) else ids[:_LOOKUPS_MAX]:
+            if (yield from _find(topic, job_id)).state == "cancelled" and not (yield from _may_be_replay()):
+                warn_once(topic, _WARNING, job_id, topic)
+    except SimpulError as error:  # the key may lack the scope
+        _log.debug("Cannot check how the jobs of %s with these ids have ended: %s", topic, error)
+
+
+def _may_be_replay() -> Flow[bool]:
+    """Before its first step, a run does not know whether its job has a journal."""
+    if (run := current_run()) is None:
+        return False
+    own = run.attempt.message
+    return own.attempt > 1 or (yield from _find(own.topic, own.id, own.subscription)).journal is not None
+
+
+def _find(topic: str, job_id: str, subscription: str | None = None) -> Flow[Found]:
+    reply = yield call(FindRequest(topic=topic, subscription=subscription, id=job_id), is_optional=True)
+    return msgspec.json.decode(reply.body, type=Found)

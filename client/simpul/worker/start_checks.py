@@ -1,0 +1,81 @@
+"""Warnings at the start of workers, for programs that do something else than they seem to."""
+
+from __future__ import annotations
+
+import logging
+import os
+import sys
+
+from simpul.common.function_checks import innermost
+from simpul.common.warn_once import warn_once
+from simpul.error import SimpulError
+from simpul.queue.topic_settings import read_topic
+from simpul.queue.topic_status import status_of
+from simpul.tasks.functions import TaskTable
+from simpul.transport.call import Flow
+from simpul.transport.flow_driver import Sleep
+from simpul.worker.registration import RegisteredWorker, clients_with_workers
+
+_RETRY_S = 10.0
+_log = logging.getLogger("simpul")
+
+
+def warn_of_disabled_logger() -> None:
+    if _log.disabled and sys.stderr is not None:
+        sys.stderr.write(
+            'WARNING simpul: The logger "simpul" is disabled, so failed jobs and dead letters are not logged. Set '
+            "disable_existing_loggers to False for dictConfig or fileConfig, or list that logger there.\n"
+        )
+
+
+def warn_of_other_clients(worker: RegisteredWorker) -> None:
+    queue, urls = (worker.topic.name, worker.topic.subscription), set(worker.client._nodes.urls)
+    for client in list(clients_with_workers):
+        for other in client._workers:
+            if (other.topic.name, other.topic.subscription) != queue or urls.isdisjoint(client._nodes.urls):
+                continue
+            if differing := _functions_of(worker) ^ _functions_of(other):
+                warn_once(
+                    queue,
+                    "Two clients of this program have different functions for %s: %s. Either may get any job, and "
+                    "then runs its own function of that name or fails the job as unknown. Import one client in both "
+                    "modules, or give each a topic of its own.",
+                    *(worker.topic.name, ", ".join(sorted(differing)[:4])),
+                )
+
+
+def _functions_of(worker: RegisteredWorker) -> set[str]:
+    """Their names and source locations, which are the same if a module is imported twice."""
+    handler = worker.handler
+    if not isinstance(handler, TaskTable):
+        return {f"the worker in {_location(handler)}"}
+    tasks = {**handler.tasks, "the fallback task": handler.fallback}
+    return {f"{name} in {_location(task.function)}" for name, task in tasks.items() if task}
+
+
+def _location(function: object) -> str:
+    code = getattr(innermost(function), "__code__", None)
+    return f"{os.path.normpath(code.co_filename)}:{code.co_firstlineno}" if code else type(function).__name__
+
+
+def compare_visibility(worker: RegisteredWorker) -> Flow[None]:
+    """Warns if the worker's default overrides a value that is stored for the topic."""
+    topic, own = worker.topic, worker.options.visibility
+    if worker.options.is_visibility_named or worker.client._declared.is_named(topic, "visibility_ms"):
+        return
+    while True:
+        try:
+            reply = yield read_topic(topic.name, topic.subscription).as_optional()
+            break
+        except SimpulError as error:
+            if error.retry == "no":  # the key may lack the scope
+                return
+            yield Sleep(_RETRY_S)
+    stored = status_of(reply.body).settings.get("visibility", own)
+    if stored != own:
+        warn_once(
+            (topic.name, topic.subscription),
+            "%s has a stored visibility of %g s, but this worker uses its default of %g s. Name the value in this "
+            "program, as in topic(%r, visibility=%g).",
+            *(topic.name, stored, own, topic.name, stored),
+        )
