@@ -1,0 +1,44 @@
+"""Runs a Node program on a peer's library or on Simpul's TypeScript client.
+
+One process serves all rounds, so that its code is compiled and warm.
+"""
+
+import shutil
+import subprocess
+from collections.abc import Iterable
+from functools import partial
+from pathlib import Path
+
+from loadtest.peers import Works
+from loadtest.stage import BenchError, Missing, Stage, new_name
+from tests.harness.support import ROOT
+
+MODULES = ROOT / "build" / "peers" / "node_modules"
+
+
+def start(stage: Stage, program: str, library: str, works: Iterable[str]) -> Works:
+    port = _start_simpul(stage) if library == "Simpul" else _start_peer(stage, library)
+    command = ("node", str(Path(__file__).with_name(program)), library.lower(), str(port))
+    client = stage.start(*command, env={"NODE_PATH": str(MODULES)}, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+
+    def do(work: str, times: int) -> float:
+        assert client.stdout
+        print(work, new_name(), times, file=client.stdin, flush=True)
+        if not (line := client.stdout.readline()):
+            raise BenchError(f"the program for {library} ended in {work}")
+        return float(line)
+
+    return {work: partial(do, work) for work in works}
+
+
+def _start_peer(stage: Stage, library: str) -> int:
+    if not (shutil.which("node") and (MODULES / library.lower()).is_dir()):
+        raise Missing(library, "npm install --prefix build/peers bullmq ioredis")
+    return stage.redis().port
+
+
+def _start_simpul(stage: Stage) -> int:
+    subprocess.run(["make", "--silent", "js"], cwd=ROOT, check=True, stdout=subprocess.DEVNULL)
+    if not (shutil.which("node") and (ROOT / "client/js/dist").is_dir()):
+        raise Missing("Node 20", "make node")
+    return stage.node(stage.redis()).port
