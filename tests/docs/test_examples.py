@@ -190,6 +190,7 @@ def _typescript(block: Block, stage: Stage, _shell: Shell, _known: dict[str, str
 
     if not file_of(block).exists():
         package.install(stage.folder)
+        (stage.folder / "node_modules/zod").symlink_to(package.SOURCES / "node_modules/zod")
         blocks = [one for page in PAGES for one in page.blocks if one.language == "ts" and not one.reason]
         for one in blocks:
             file_of(one).write_text(stage.to_test(one.text))
