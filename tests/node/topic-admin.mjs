@@ -1,8 +1,8 @@
-// Search and redrive. test_package.py runs this beside the installed package, with a real node.
+// Administration and listings. test_package.py runs this beside the installed package, with a real node.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { client, range } from "./helpers.mjs";
+import { client, range, shorten, until } from "./helpers.mjs";
 
 test("search yields the matches of all pages, reports progress and can be aborted", async (t) => {
   const topic = client(t).sp.topic("searched");
@@ -25,4 +25,56 @@ test("redrive says why it skips a job, and restart takes it", async (t) => {
   const { skipped, skippedJobs } = await topic.redrive();
   assert.deepEqual([skipped, skippedJobs[0].id, skippedJobs[0].reason], [1, "saga", "cleanup_released"]);
   assert.deepEqual(await topic.redrive({ restart: true }), { redriven: 1, left: 0, skipped: 0, skippedJobs: [] });
+});
+
+test("pause stops both sides or one, until resume", async (t) => {
+  const topic = client(t).sp.topic("paused/é ?");
+  const paused = () => topic.status().then(({ settings }) => [settings.paused_in, settings.paused_out]);
+  await topic.pause({ publish: false });
+  await topic.publish(1);
+  assert.deepEqual(await paused(), [false, true]);
+  await topic.pause();
+  await topic.pause({ consume: false });
+  assert.deepEqual(await paused(), [true, true]);
+  await topic.resume();
+  assert.deepEqual(await paused(), [false, false]);
+});
+
+test("peek, purge and pause concern only their subscription, and purge removes only what it is given", async (t) => {
+  const { sp } = client(t);
+  const [first, second] = ["first", "second"].map((subscription) => sp.topic("purged", { subscription }));
+  for (const subscription of ["first", "second"]) await sp.call("/queue/subscribe", { topic: "purged", subscription });
+  await first.publishMany(range(1200).map((data) => ({ data })));
+  await first.pause();
+  const [{ id, message }, ...others] = await first.peek("ready", { offset: 3 });
+  assert.deepEqual([message.data, others.length, await first.peek("dead")], [3, 19, []]);
+  for (const mistake of [{}, { ids: undefined }, { id }, [id], null, "inflight"])
+    await assert.rejects(first.purge(mistake));
+  assert.equal(await first.purge({ ids: [] }), 0);
+  assert.equal(await first.purge({ ids: [id] }), 1);
+  assert.equal(await first.purge(), 1199);
+  await first.resume();
+  assert.equal((await second.status()).ready, 1200);
+});
+
+test("topics, schedules and workers are listed across pages", async (t) => {
+  shorten(t, "queue/listings", "PAGE_MAX", 2);
+  const { sp } = client(t);
+  const names = range(5).map((n) => `listed & ${n}`);
+  const busy = sp.topic("busy");
+  for (const [index, name] of names.entries()) {
+    await sp.topic(name).publishMany(range(index + 1).map((data) => ({ data })));
+    await busy.schedule(name, index, { cron: "@yearly" });
+    busy.worker(() => {});
+  }
+  const topicNames = async (options) => (await sp.topics("listed &", options)).map(({ topic }) => topic);
+  assert.deepEqual(await topicNames({ max: Infinity }), names);
+  assert.deepEqual(await topicNames({ sort: "depth", max: 3 }), names.slice(2).reverse());
+  assert.deepEqual(
+    (await busy.schedules()).map(({ name }) => name),
+    names,
+  );
+  await until(async () => (await sp.workers("busy")).length === 5);
+  assert.equal((await sp.workers()).filter(({ pid }) => pid === process.pid).length, 5);
+  assert.deepEqual(await sp.workers(names[0]), []);
 });

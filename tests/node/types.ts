@@ -72,3 +72,15 @@ export class BankBusy extends Retry {
   }
 }
 export const reasonOf = (error: Error) => (error instanceof Reject ? "rejected" : error.message);
+
+export async function administer(sp: Simpul, rows: Record<string, Row>) {
+  const [peeked] = await sp.topic<Row>("t").peek("dead");
+  same<typeof peeked.message.data, Row>(true);
+  await sp.cache.putMany(rows);
+  const values = await sp.cache.getMany<number>(new Set(["a"]));
+  same<typeof values, Map<string, number>>(true);
+  // @ts-expect-error: messages in flight cannot be purged
+  await sp.topic("t").purge("inflight");
+  // @ts-expect-error: there is no such order
+  await sp.topics("", { sort: "size" });
+}

@@ -4,7 +4,7 @@ import { Cache } from "../cache/cache";
 import { CacheContext } from "../cache/context";
 import { LocalCache, writesValues } from "../cache/local-cache";
 import { rateLimit, type RateLimitOptions, type RateLimitVerdict } from "../cache/rate-limit";
-import type { Answer, Path, Request } from "../common/api";
+import type { Answer, Path, Request, Schemas } from "../common/api";
 import { hide } from "../common/hide";
 import { consoleLog, type Log, Logger } from "../common/log";
 import { newRequestId } from "../common/names";
@@ -12,6 +12,7 @@ import { checkOptions, checkPositiveInteger } from "../common/options";
 import { acquire, type LockNames, type LockOptions, withLock } from "../lock/acquire";
 import type { AcquiredLock, HeldLocks } from "../lock/hold";
 import { WITH_REQUEST_ID } from "../openapi";
+import { listTopics, listWorkers, type TopicsOptions } from "../queue/listings";
 import type { AnyFunctions, Functions, MethodsOf } from "../tasks/functions";
 import type { AroundJob, BeforePublish } from "../tasks/hooks";
 import { findAddresses, findCertificateAuthority, findKey, type Urls } from "../transport/settings";
@@ -116,6 +117,16 @@ export class Simpul {
   /** A job that any program has enqueued. */
   job<Result = unknown>(topic: string, id: string): Job<Result> {
     return new Job(this.context, checkTopic(topic), id);
+  }
+
+  /** The topics whose names begin with `prefix`, with their counts. Each subscription is listed separately. */
+  topics(prefix = "", options: TopicsOptions = {}): Promise<Schemas["ListedTopic"][]> {
+    return listTopics(this.context.transport, prefix, options);
+  }
+
+  /** The workers of all programs, or those of one topic, with the messages that each is handling. */
+  async workers(topic?: string): Promise<Schemas["ListedWorker"][]> {
+    return await listWorkers(this.context.transport, topic === undefined ? undefined : checkTopic(topic));
   }
 
   /** Adds a hook that may set headers on every message that this client publishes. Returns a function to remove it. */

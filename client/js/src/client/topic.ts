@@ -4,6 +4,7 @@ import type { Schemas } from "../common/api";
 import { hide } from "../common/hide";
 import { newRequestId } from "../common/names";
 import { checkOptions } from "../common/options";
+import { listSchedules } from "../queue/listings";
 import { encodeMessage, type Published, type PublishOptions } from "../queue/outgoing";
 import type { ScheduleOptions } from "../queue/schedules";
 import { configure, readTopic, type Settings } from "../queue/settings";
@@ -15,6 +16,11 @@ import { Worker, type WorkerOptions } from "./worker";
 
 /** How many messages a topic has in each state. `waiting` ones wait for an earlier message with the same key. */
 export type TopicCounts = Pick<Schemas["TopicState"], "ready" | "delayed" | "inflight" | "waiting" | "dead">;
+
+/** A message that was read without being consumed. */
+export type Peeked<Data = unknown> = Schemas["Peeked"] & { message: { data: Data } };
+
+type PurgeTarget = Exclude<Schemas["MessageState"], "inflight"> | { ids: readonly string[] } | { group: string };
 
 export interface SearchOptions {
   /** Finds only messages in this state. */
@@ -92,6 +98,16 @@ export class Topic<Data = unknown> {
     return this.context.schedules.remove(this.name, name);
   }
 
+  /** The schedules of this topic, whichever program has declared them. */
+  schedules(): Promise<Schemas["Schedule"][]> {
+    return listSchedules(this.context.transport, this.name);
+  }
+
+  /** The counts, settings, subscriptions and latest errors of the topic. */
+  status(): Promise<Schemas["TopicState"]> {
+    return readTopic(this.context.transport, this.source);
+  }
+
   async counts(): Promise<TopicCounts> {
     const { ready, delayed, inflight, waiting, dead } = await readTopic(this.context.transport, this.source);
     return { ready, delayed, inflight, waiting, dead };
@@ -117,6 +133,47 @@ export class Topic<Data = unknown> {
         seen.add(match.id);
       }
       cursor = page.cursor;
+    }
+  }
+
+  /** Pauses publishing and deliveries for all programs, until `resume`. `false` leaves that side as it is. */
+  async pause(options: { publish?: boolean; consume?: boolean } = {}): Promise<void> {
+    checkOptions(options, ["publish", "consume"]);
+    const { publish = true, consume = true } = options;
+    const sides = { publish: publish || undefined, consume: consume || undefined };
+    await this.context.transport.post("/queue/pause", { ...this.source, ...sides, request_id: newRequestId() });
+  }
+
+  /** Ends the pause of both publishing and deliveries. */
+  async resume(): Promise<void> {
+    const request = { ...this.source, publish: false, consume: false, request_id: newRequestId() };
+    await this.context.transport.post("/queue/pause", request);
+  }
+
+  /** Reads messages in one state without taking them: 20, or up to 100 with `max`. `offset` skips the first ones. */
+  async peek(
+    state: Schemas["MessageState"] = "ready",
+    options: { max?: number; offset?: number } = {},
+  ): Promise<Peeked<Data>[]> {
+    checkOptions(options, ["max", "offset"]);
+    const request = { ...this.source, state, max: options.max ?? 20, offset: options.offset };
+    return (await this.context.transport.post("/queue/peek", request)).messages as Peeked<Data>[];
+  }
+
+  /**
+   * Removes all messages in one state, those with these `ids`, or a `group` of `/queue/dead-groups`. Returns how many.
+   * Messages in flight stay: cancel them instead.
+   */
+  async purge(which: PurgeTarget = "ready"): Promise<number> {
+    if (typeof which !== "string") checkOptions<{ ids?: unknown; group?: unknown }>(which, ["ids", "group"]);
+    const target = (typeof which === "string" ? { state: which } : which) as Schemas["PurgeRequest"];
+    if (target.ids?.length === 0) return 0;
+    let removed = 0;
+    for (;;) {
+      const request = { ...this.source, ...target, request_id: newRequestId() };
+      const { purged, more } = await this.context.transport.post("/queue/purge", request);
+      removed += purged;
+      if (!more) return removed;
     }
   }
 
