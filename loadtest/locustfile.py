@@ -5,25 +5,138 @@ spread over them. A request without a response counts as a failure, and its user
 is checked for its shape, not only for its status.
 
 OriginalClient is the scenario of the service this one grew from, with its very requests.
+
+When a run stops, it deletes its own topics. From the topic `t` it removes only the messages that it published.
 """
 
+import logging
 import os
+import signal
 from collections.abc import Callable
+from functools import wraps
 from itertools import count, cycle, islice
 from random import choice, randrange
 from typing import Any
 
-from locust import FastHttpUser, between, task
-from locust.contrib.fasthttp import LocustBadStatusCode
+import gevent
+from gevent.pool import Group
+from locust import FastHttpUser, between, events, task
+from locust.contrib.fasthttp import FastHttpSession, LocustBadStatusCode
 from locust.env import Environment
+from locust.event import EventHook
 
 Fits = Callable[[dict[str, Any]], bool]
 
 RUN = os.urandom(4).hex()
-TOPICS = tuple(f"load-{RUN}-{number}" for number in range(8))
+SHARED_TOPIC = "t"
+TOPIC_COUNT = 8
 KEYS = tuple(f"load-{RUN}-{number}" for number in range(200))
 RESOURCES = tuple(f"load-{RUN}-{number}" for number in range(50))
+TASK_WAIT_S_MAX = 5
+CLEANUP_S_MAX = 15
+CLEANUP_REQUEST_S_MAX = 3
+IDS_PER_PURGE = 1000
 _numbers = count()
+log = logging.getLogger("simpul.load")
+
+
+class CleanupFailed(Exception):
+    """A node refused a request of the cleanup, or the time is up."""
+
+
+class Backlog:
+    """What this process has published and must remove."""
+
+    def __init__(self) -> None:
+        self.hosts: list[str] = []
+        self.tasks = Group()
+        self.topics: set[str] = set()
+        self.shared_ids: set[str] = set()
+        self.unconfirmed_publishes = 0
+        """Those to the shared topic that returned no id."""
+
+    def remove(self, **_: Any) -> None:
+        self.tasks.join(TASK_WAIT_S_MAX)
+        self.tasks.kill()
+        try:
+            with gevent.Timeout(CLEANUP_S_MAX, CleanupFailed(f"timed out after {CLEANUP_S_MAX} s")):
+                self._delete_topics()
+                self._purge_shared_topic()
+        except CleanupFailed as error:
+            log.warning("The cleanup failed: %s", error)
+        if self.topics:
+            log.warning("Remove these topics with POST /queue/delete: %s", " ".join(sorted(self.topics)))
+        if remaining := len(self.shared_ids) + self.unconfirmed_publishes:
+            log.warning('Up to %d messages {"x": 1} of this run remain in the topic %s', remaining, SHARED_TOPIC)
+        self.topics, self.shared_ids, self.unconfirmed_publishes = set(), set(), 0
+
+    def _delete_topics(self) -> None:
+        for topic in sorted(self.topics):
+            while self._request("/queue/delete", topic=topic, force=True).get("deleted") is False:
+                pass
+            self.topics.discard(topic)
+
+    def _purge_shared_topic(self) -> None:
+        if not self.shared_ids:
+            return
+        subscriptions = self._request(f"/queue/{SHARED_TOPIC}").get("subscriptions", {})
+        while ids := list(islice(self.shared_ids, IDS_PER_PURGE)):
+            for subscription in (None, *subscriptions):
+                self._purge(ids, topic=SHARED_TOPIC, subscription=subscription)
+            self.shared_ids.difference_update(ids)
+
+    def _purge(self, ids: list[str], **queue: str | None) -> None:
+        while True:
+            purged = self._request("/queue/purge", ids=ids, **queue)
+            for message_id in purged.get("inflight", ()):
+                self._request("/queue/cancel", id=message_id, **queue)
+            if not purged.get("more"):
+                return
+
+    def _request(self, path: str, **body: Any) -> dict[str, Any]:
+        """Tries each host in turn, outside the statistics. Returns {} for something that is already gone."""
+        while True:
+            session = FastHttpSession(self.hosts[0], request_event=EventHook(), user=None)
+            with gevent.Timeout(CLEANUP_REQUEST_S_MAX, False):
+                response = session.post(path, json=body) if body else session.get(path)
+                if response.status_code == 200 and not getattr(response, "error", None):
+                    return dict(response.json())
+                if response.status_code == 404 and '_unknown"' in (response.text or ""):
+                    return {}
+                if 400 <= response.status_code < 500 and response.status_code != 429:
+                    raise CleanupFailed(f"{path} got {response.status_code}: {response.text}")
+            self.hosts = [*self.hosts[1:], self.hosts[0]]
+            gevent.sleep(0.2)
+
+
+def handle_ctrl_c_outside_tasks(**_: Any) -> None:
+    """Python would raise KeyboardInterrupt in whichever task is running."""
+    on_interrupt = signal.getsignal(signal.SIGINT)
+    if callable(on_interrupt):
+        gevent.signal_handler(signal.SIGINT, on_interrupt, signal.SIGINT, None)
+
+
+backlog = Backlog()
+events.init.add_listener(handle_ctrl_c_outside_tasks)
+events.test_stop.add_listener(backlog.remove)
+events.quit.add_listener(backlog.remove)  # Ctrl-C may have interrupted the first cleanup
+
+
+def shielded(function: Callable[[Any], None]) -> Callable[[Any], None]:
+    """Lets a task finish after locust has killed its user. It would otherwise lose a message's id or receipt."""
+
+    @wraps(function)
+    def run(user: Any) -> None:
+        backlog.tasks.spawn(function, user).get()
+
+    return run
+
+
+def own_topic() -> str:
+    """The workers of `--processes` share RUN, but each deletes its topics when it stops."""
+    topic = f"load-{RUN}-{os.getpid()}-{randrange(TOPIC_COUNT)}"
+    backlog.topics.add(topic)
+    return topic
 
 
 class ApiUser(FastHttpUser):
@@ -32,6 +145,7 @@ class ApiUser(FastHttpUser):
     def __init__(self, environment: Environment) -> None:
         number = next(_numbers)
         urls = str(self.host or "http://127.0.0.1:8001").split(",")
+        backlog.hosts = urls
         self._hosts = islice(cycle(urls), number % len(urls), None)
         self.host = next(self._hosts)
         self.name = f"u{number}-{RUN}"
@@ -59,8 +173,8 @@ class ApiUser(FastHttpUser):
                 return answer
         return {}
 
-    def publish(self, topic: str, data: Any) -> None:
-        self.call("/queue/publish", {"topic": topic, "data": data}, _is_published)
+    def publish(self, topic: str, data: Any) -> dict[str, Any]:
+        return self.call("/queue/publish", {"topic": topic, "data": data}, _is_published)
 
     def consume(self, topic: str, consumer: str) -> dict[str, Any]:
         return self.call("/queue/consume", {"topic": topic, "consumer": consumer}, _is_delivery_or_none)
@@ -89,19 +203,32 @@ def _is_acked(answer: dict[str, Any]) -> bool:
 
 
 class OriginalClient(ApiUser):
-    """Three publishes to one consume and ack on topic `t`, by id: the original wire, nothing of ours."""
+    """Three publishes to one consume and ack on topic `t`, by id: the original wire.
+
+    A message that this process did not publish is requeued instead, which uses none of its attempts.
+    """
 
     wait_time = between(0.1, 0.5)
 
     @task(3)
+    @shielded
     def publish_one(self) -> None:
-        self.publish("t", {"x": 1})
+        backlog.unconfirmed_publishes += 1
+        if published := self.publish(SHARED_TOPIC, {"x": 1}):
+            backlog.unconfirmed_publishes -= 1
+            backlog.shared_ids.add(published["id"])
 
     @task(1)
+    @shielded
     def consume_one(self) -> None:
-        answer = self.consume("t", "c1")
-        if answer.get("message"):
-            self.call("/queue/ack", {"topic": "t", "id": answer["id"]}, _is_acked)
+        delivery = self.consume(SHARED_TOPIC, "c1")
+        if not delivery.get("message"):
+            return
+        if delivery["id"] not in backlog.shared_ids:
+            requeue = {"topic": SHARED_TOPIC, "receipts": [delivery["receipt"]]}
+            self.call("/queue/undeliver", requeue, lambda response: "undelivered" in response)
+        elif self.call("/queue/ack", {"topic": SHARED_TOPIC, "id": delivery["id"]}, _is_acked):
+            backlog.shared_ids.discard(delivery["id"])
 
 
 class QueueUser(ApiUser):
@@ -110,10 +237,11 @@ class QueueUser(ApiUser):
     wait_time = between(0.1, 0.5)
 
     @task
+    @shielded
     def publish_and_consume(self) -> None:
         sent = {"by": self.name, "items": [], "big": 2**53 - 1}
-        self.publish(choice(TOPICS), sent)
-        topic = choice(TOPICS)
+        self.publish(own_topic(), sent)
+        topic = own_topic()
         answer = self.consume(topic, self.name)
         if not answer.get("message"):
             return

@@ -5,6 +5,7 @@ import os
 import re
 import shlex
 import signal
+import socket
 import subprocess
 import sys
 import threading
@@ -30,6 +31,15 @@ OriginalClient.host = ",".join(sys.argv[1:])
 user = OriginalClient(environment)
 for _ in range(len(sys.argv)):
     user.publish_one()
+"""
+CLEAN_UP = """
+import sys
+from loadtest import locustfile
+
+locustfile.CLEANUP_S_MAX = 0.1
+locustfile.backlog.hosts = sys.argv[1:]
+print(locustfile.own_topic())
+locustfile.backlog.remove()
 """
 
 pytestmark = [
@@ -60,7 +70,15 @@ def test_locust_user_counts_each_missing_response_and_moves_to_the_next_host() -
     assert list(map(json.loads, printed.splitlines())) == expected
 
 
-def test_make_load_uses_locks_queues_and_caches_without_a_failure(tmp_path: Path) -> None:
+def test_locust_cleanup_times_out_at_a_silent_node_and_names_remaining_topics() -> None:
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        command = [sys.executable, "-c", CLEAN_UP, f"http://127.0.0.1:{silent.getsockname()[1]}"]
+        run = subprocess.run(command, cwd=ROOT, capture_output=True, encoding="utf-8", check=True, timeout=DEADLINE_S)
+    assert "timed out" in run.stderr
+    assert f"POST /queue/delete: {run.stdout}" in run.stderr
+
+
+def test_make_load_has_no_failure_and_removes_only_its_own_messages_after_ctrl_c(tmp_path: Path) -> None:
     (example,) = (block.text for block in page("README.md").blocks if block.text.startswith("make load"))
     *make, arguments = shlex.split(example, comments=True)
     # With this environment as it is: make must not install into it while other tests run.
@@ -71,6 +89,7 @@ def test_make_load_uses_locks_queues_and_caches_without_a_failure(tmp_path: Path
         shared_cluster(tmp_path, redis.url) as nodes,
         log.open("w") as output,
     ):
+        nodes[0].ok("/queue/publish", topic="t", id="mine", data={"x": 1})
         command = [*make, f"{arguments} --host {','.join(node.url for node in nodes)}"]
         with subprocess.Popen(
             command, cwd=ROOT, stdin=subprocess.DEVNULL, stdout=output, stderr=output, start_new_session=True
@@ -82,6 +101,9 @@ def test_make_load_uses_locks_queues_and_caches_without_a_failure(tmp_path: Path
             finally:
                 with suppress(ProcessLookupError):
                     os.killpg(load.pid, signal.SIGKILL)
+        kept = nodes[0].ok("/queue/consume", topic="t", max=100)["messages"]
+        assert [(message["id"], message["attempt"]) for message in kept] == [("mine", 1)]
+        wait_until(lambda: not nodes[0].get("/queues?prefix=load-").json["topics"], "a list without the run's topics")
     printed = log.read_text()
     assert re.findall(r"Aggregated +\d+ +(\d+)\(", printed)[-1] == "0", printed
     assert "Shutting down (exit code 0)" in printed, printed
