@@ -83,13 +83,15 @@ def has_pending_input() -> bool:
             import _winapi  # noqa: PLC0415
             import msvcrt  # noqa: PLC0415
 
-            return bool(_winapi.PeekNamedPipe(msvcrt.get_osfhandle(0))[0])
-        import fcntl  # noqa: PLC0415
-        import termios  # noqa: PLC0415
+            has_bytes = _winapi.PeekNamedPipe(msvcrt.get_osfhandle(0))[0] != 0
+        else:
+            import fcntl  # noqa: PLC0415
+            import termios  # noqa: PLC0415
 
-        return not os.isatty(0) and any(fcntl.ioctl(0, termios.FIONREAD, bytes(4)))
+            has_bytes = not os.isatty(0) and any(fcntl.ioctl(0, termios.FIONREAD, bytes(4)))
     except (OSError, ImportError):
         return False
+    return has_bytes
 
 
 class _InputTooLarge(Exception):
