@@ -6,10 +6,10 @@ from contextlib import closing
 from functools import partial
 from math import inf
 
+from simpul_server.error_registry import StoreRefused
 from simpul_server.runtime.clock import steady_s
 from simpul_server.settings.redis_url import RedisUrl, Topology, join
 from simpul_server.store.connection.dial import DialError, dial
-from simpul_server.store.connection.error_replies import typed_error
 from simpul_server.store.connection.link import Link
 from simpul_server.store.durability.removal_rule import ElectorReport
 from simpul_server.store.durability.replica_probe import CONNECT_S
@@ -37,11 +37,11 @@ class Electors:
         if self._redis_url.topology is not Topology.CLUSTER:
             return {}
         slots, nodes = await link.execute_all([("CLUSTER", "SLOTS"), ("CLUSTER", "NODES")])
-        for reply in (slots, nodes):
-            if isinstance(reply, Exception):
-                raise typed_error(str(reply), link.address)
+        try:
+            addresses = sorted({claim.address for claim in view(link.address, slots, nodes).claims})
+        except (ValueError, IndexError, TypeError, AttributeError) as error:
+            raise StoreRefused(reason=f"{link.address} gave no valid reply to CLUSTER SLOTS and NODES") from error
         node_id = next((words[0] for words in _lines(nodes) if b"myself" in words[_FLAGS_AT]), b"")
-        addresses = sorted({claim.address for claim in view(link.address, slots, nodes).claims})
         return {address: partial(self._ask_primary, address, link, node_id) for address in addresses}
 
     async def _ask_sentinel(self, address: str, primary: str, run_id: str) -> ElectorReport:
