@@ -19,6 +19,8 @@ from typing import NamedTuple
 from simpul import Simpul, SimpulError
 
 from simpul_server.decisions.recovery.leases import RELEASES_REMEMBERED_MAX
+from tests.chaos.second_faults import trial
+from tests.chaos.second_faults.workload import HOLDERS, is_lost
 from tests.cluster.raft_cluster import complete_replicas, leader_of
 from tests.cluster.traffic import consume_all
 from tests.harness.proxy import Proxy, ProxyThread
@@ -26,7 +28,6 @@ from tests.harness.redis_servers import SERVICE, Watched, ask, watched
 from tests.harness.support import DEFAULT_FLAVOUR, NodeProcess, RedisServer, cluster, wait_until
 
 AIM_S = 2.0
-HOLDERS = 5
 LEASE_S = 30
 AS_IN_THE_MANUAL = ("--appendonly", "yes", "--min-replicas-to-write", "1", "--min-replicas-max-lag", "5")
 DOWN_AFTER_MS = 5_000
@@ -122,6 +123,15 @@ EVENTS = {
     "flush": Event("`FLUSHALL`", _flush, loses_data=True),
     "empty": Event("Redis restarts empty", _restart_empty, loses_data=True),
 }
+SECOND_FAULTS = {
+    "stalled": "`SENTINEL FAILOVER`, and the promoted replica stalls for 3 s",
+    "clock-ahead": "`SENTINEL FAILOVER` to a replica whose clock is 0.5 s ahead",
+    "leader-at-old-primary": "after a failover, the leader reaches only the old primary",
+    "node-cut-off": "the leader is cut off together with the old primary",
+    "split": "the old primary keeps one replica and the nodes; two sentinels promote the other",
+    "cluster-split": "the same on Redis Cluster",
+}
+"""Scenarios of tests/chaos/second_faults, with the names of their rows."""
 
 
 @contextmanager
@@ -222,39 +232,46 @@ def measure(event: Event, folder: Path, down_after_ms: int = DOWN_AFTER_MS, rele
         wait_until(lambda: live[0].post("/cache/put", {"key": "k", "value": 1}).status == 200, "writes")
         lost = {*program.acknowledged} - {*consume_all(live[0], "numbers")}
         is_reported = bool(live[0].get("/readyz").json.get("data_losses"))
-        return Cost(granted_at - back_at, sum(map(_is_lost, holds)), len(program.acknowledged), len(lost), is_reported)
+        return Cost(granted_at - back_at, sum(map(is_lost, holds)), len(program.acknowledged), len(lost), is_reported)
 
 
 def _state_of(pid: int) -> str:
     return Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[0]
 
 
-def _is_lost(held) -> bool:
-    """A release is refused unless Redis has the hold."""
-    try:
-        held.check()
-        held.release()
-    except SimpulError:
-        return True
-    return False
+def _print_row(name: str, cost: Cost | trial.Result) -> None:
+    lost = f"{cost.locks_lost} of {HOLDERS} | {cost.publishes_lost} of {cost.acknowledged}"
+    status = "reports it" if cost.is_loss_reported else "no loss"
+    print(f"| {name} | {cost.granted_after_s:.2f} s | {lost} | {status} |", flush=True)
+
+
+def _misses_aim(name: str, folder: Path) -> bool:
+    """Measures and prints one row."""
+    if name in SECOND_FAULTS:
+        result = trial.run(name, folder)
+        _print_row(SECOND_FAULTS[name], result)
+        for violation in result.violations:
+            print(violation, file=sys.stderr)
+        return bool(result.violations)
+    event = EVENTS[name]
+    cost = measure(event, folder, releases=RELEASES_REMEMBERED_MAX)
+    _print_row(event.name, cost)
+    return bool(cost.granted_after_s > AIM_S or cost.locks_lost or (cost.publishes_lost and not event.loses_data))
 
 
 def main(arguments: Sequence[str]) -> int:
+    names = [*EVENTS, *SECOND_FAULTS]
     parser = argparse.ArgumentParser(prog="python -m tests.chaos.failovers", description=__doc__)
-    parser.add_argument("events", nargs="*", help=f"some of {', '.join(EVENTS)}; all by default")
-    chosen = parser.parse_args(arguments).events or [*EVENTS]
-    if unknown := [name for name in chosen if name not in EVENTS]:
+    parser.add_argument("events", nargs="*", help=f"some of {', '.join(names)}; all by default")
+    chosen = parser.parse_args(arguments).events or names
+    if unknown := [name for name in chosen if name not in names]:
         parser.error(f"there is no event {unknown[0]}")
     print("| event | free locks are granted after | held locks lost | acknowledged publishes lost | status |")
     print("|---|--:|--:|--:|---|")
     missed = 0
-    for event in map(EVENTS.__getitem__, chosen):
+    for name in chosen:
         with tempfile.TemporaryDirectory(prefix="simpul-failover-") as folder:
-            cost = measure(event, Path(folder), releases=RELEASES_REMEMBERED_MAX)
-        lost = f"{cost.locks_lost} of {HOLDERS} | {cost.publishes_lost} of {cost.acknowledged}"
-        status = "reports it" if cost.is_loss_reported else "no loss"
-        print(f"| {event.name} | {cost.granted_after_s:.2f} s | {lost} | {status} |", flush=True)
-        missed += cost.granted_after_s > AIM_S or cost.locks_lost or (cost.publishes_lost and not event.loses_data)
+            missed += _misses_aim(name, Path(folder))
     return 1 if missed else 0
 
 

@@ -25,7 +25,7 @@ CANDIDATE = ("candidate",)
 MAJORITY = ("candidate", "elector2", "elector3")
 MINORITY = ("primary", "replica", "elector1")
 
-_STALLED = [RequestFailover(), Until("promoted"), Stall(CANDIDATE, for_s=3), Until("accepted")]
+_STALLED = [RequestFailover(), Until("promoted"), Stall(CANDIDATE, for_s=3)]
 _SPLIT = [Cut(MAJORITY), Until("announced"), Continue(2)]
 _SPLIT_OF_REDIS = [Cut(MAJORITY, MINORITY), Until("announced"), Continue(2)]
 _HUNG = [Stall(CANDIDATE), Until("removed")]
@@ -39,7 +39,7 @@ NAMED = {
     "stalled": Scenario(_STALLED, serves_before_repair=True),
     "stalled-minimum-0": Scenario(_STALLED, Setup(minimum=0), serves_before_repair=True),
     "clock-ahead": Scenario(
-        [Skew("candidate", 0.5), Until("unverified"), RequestFailover(), Until("accepted")], serves_before_repair=True
+        [Skew("candidate", 0.5), Until("unverified"), RequestFailover(), Until("promoted")], serves_before_repair=True
     ),
     "unreachable": Scenario([Cut(CANDIDATE, NODES), RequestFailover(), Until("announced"), Continue(2)]),
     "split": Scenario(_SPLIT),

@@ -148,11 +148,14 @@ class Workload:
         return set(re.findall(r"day-\d+", self._shop_output.read_text()))
 
     def lost_locks(self) -> int:
-        lost = 0
-        for held in self._holds:
-            try:
-                held.check()
-                held.release()
-            except SimpulError:
-                lost += 1
-        return lost
+        return sum(map(is_lost, self._holds))
+
+
+def is_lost(held) -> bool:
+    """A release is refused unless Redis has the hold."""
+    try:
+        held.check()
+        held.release()
+    except SimpulError:
+        return True
+    return False

@@ -1,0 +1,68 @@
+"""How long requests wait for a silent replica, for each phase of the leader's passes and the sentinels' pings."""
+
+import asyncio
+from functools import partial
+from itertools import product
+from math import ceil, inf
+
+import pytest
+
+from simpul_server.decisions.leader.in_sync import _Watched
+from simpul_server.decisions.leader.replica_removal import RemovalCheck
+from simpul_server.decisions.replicated.commands import Replica
+from simpul_server.runtime.clock import steady_s
+from simpul_server.store.durability.barrier import PATIENCE_S
+from simpul_server.store.durability.removal_rule import ElectorReport
+from simpul_server.store.durability.replica_probe import CONNECT_S
+from simpul_server.store.durability.replication import Replication
+from tests.harness.virtual_time import VirtualTime
+
+REPLICA = Replica("replica:6379", "run id", is_complete=True)
+PING_EVERY_S = 1.1
+PHASES = (0.01, 0.35, 0.7, 0.99)
+
+
+async def hang(*_: object) -> None:
+    await asyncio.sleep(CONNECT_S)
+    raise TimeoutError
+
+
+class SilentProber:
+    state_of = hang
+
+    def last_identified(self, _: str) -> None:
+        return None
+
+
+async def removal_delay_s(fault_phase: float, ping_phase: float, *, is_split: bool) -> float:
+    """The replica and one sentinel fall silent. In a split, the other sentinels lose contact with the primary too, and
+    the replica was idle. Offsets count milliseconds."""
+    fault_s = ceil(steady_s()) + 3 + fault_phase
+    last_confirmation_s = fault_s - 0.99 if is_split else fault_s
+
+    async def ask_sentinel() -> ElectorReport:
+        until_s = min(steady_s(), fault_s if is_split else inf)
+        return ElectorReport(steady_s(), until_s - (until_s + ping_phase) % PING_EVERY_S)
+
+    queries = {"s1": ask_sentinel, "s2": ask_sentinel, "s3": hang}
+    prober = SilentProber()
+    watched = _Watched(prober, RemovalCheck(prober, partial(asyncio.sleep, 0, queries)))
+    while (now_s := steady_s()) < fault_s + 2 * PATIENCE_S:
+        copied = int(min(now_s, last_confirmation_s) * 1000)
+        found = Replication(int(now_s * 1000), {REPLICA.address: copied}, {}, frozenset())
+        leaving = [REPLICA] if copied < watched.due_offset(now_s, found.offset) else []
+        obstacles = await watched.removal.obstacles(watched.silent_since(now_s, found, [REPLICA]), leaving, "id", 1)
+        if leaving and not obstacles:
+            return steady_s() - fault_s
+        await asyncio.sleep(ceil(steady_s() + 0.05) - steady_s())
+    return inf
+
+
+@pytest.mark.parametrize("is_split", [False, True])
+def test_a_replica_on_a_lost_host_leaves_before_requests_fail_but_stays_in_a_split(*, is_split: bool) -> None:
+    with asyncio.Runner(loop_factory=VirtualTime) as runner:
+        delays_s = [runner.run(removal_delay_s(*phases, is_split=is_split)) for phases in product(PHASES, PHASES)]
+    if is_split:
+        assert min(delays_s) == inf
+    else:
+        assert max(delays_s) < PATIENCE_S - 0.7
