@@ -34,7 +34,7 @@ def any_error_of_a_job_is_reported(stage: Stage) -> None:
 def a_result_that_cannot_be_stored_ends_its_job_without_a_retry(stage: Stage) -> None:
     stage.worker()
     for how, limit in (("sized step", STEP_BYTES_MAX), ("sized result", VALUE_BYTES_MAX)):
-        for size, state in ((limit, "done"), (limit + 1, "dead"), (None, "dead")):
+        for size, state in ((limit, "done"), (limit + 1, "dead"), (5 * VALUE_BYTES_MAX, "dead"), (None, "dead")):
             stage.publish(f"{how} {size}", how, size)
             assert stage.end_of(f"{how} {size}") == (state, 1), (how, size)
 

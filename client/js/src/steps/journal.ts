@@ -28,6 +28,7 @@ interface PendingResult {
 }
 
 export const STEPS_MAX = 1_000;
+const STEP_BYTES_MAX = 256 * 1024;
 const BATCH_STEPS_MAX = 101;
 const BATCH_BYTES_MAX = 256 * 1024;
 const RETRY_DELAY_MS = 500;
@@ -141,12 +142,15 @@ export class Journal {
     let members = `"name":${JSON.stringify(name.toWellFormed())},"result":`;
     try {
       const source = `a step of ${task ?? topic}`;
-      members += resultToJson(
+      const json = resultToJson(
         result ?? null,
         this.requests.log,
         source,
         `The result of step "${name}" of ${task ?? topic}`,
       );
+      const bytes = Buffer.byteLength(json);
+      if (bytes > STEP_BYTES_MAX) throw new RangeError(`it has ${bytes} bytes, and the limit is ${STEP_BYTES_MAX}`);
+      members += json;
     } catch (error) {
       throw new Reject(`result of step ${name} cannot be stored: ${errorSummary(error)}`);
     }
