@@ -88,6 +88,7 @@ def test_the_suite_in_javascript_passes(suite: str, folder: Path, env: dict[str,
         "transport.mjs",
         "testing.mjs",
         "topic-admin.mjs",
+        "worker-health.mjs",
         "task-reports.mjs",
     ],
 )

@@ -25,4 +25,5 @@ export {
   type RetryingSteps,
 } from "./tasks/message";
 export type { TaskCall } from "./tasks/task-call";
+export type { WorkerHealth } from "./worker/health";
 export type { WorkerEvents } from "./worker/settler";

@@ -1,5 +1,7 @@
 /** The client of a cluster. */
 
+import { createHash } from "node:crypto";
+
 import { Cache } from "../cache/cache";
 import { CacheContext } from "../cache/context";
 import { LocalCache, writesValues } from "../cache/local-cache";
@@ -66,7 +68,9 @@ export class Simpul {
       log.warn("The password in an address is not sent, because the key needs the Authorization header.");
     }
     checkPositiveInteger("maxConnections", maxConnections);
-    this.context = new Context(new Transport({ addresses, credentials, timeoutMs, maxConnections, log }));
+    const identity = JSON.stringify([addresses.urls.toSorted(), key]);
+    const cluster = createHash("sha256").update(identity).digest("hex");
+    this.context = new Context(new Transport({ addresses, credentials, timeoutMs, maxConnections, log }), cluster);
     this.cacheContext = new CacheContext(this.context.transport, new LocalCache(options.localCache ?? 0));
     this.cache = new Cache(this.cacheContext);
     hide(this, "context", "cacheContext", "onClose");

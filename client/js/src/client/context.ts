@@ -24,7 +24,11 @@ export class Context {
   /** Each wait for a result needs a connection. When the long polls are used up, further waits share short ones. */
   readonly resultPolls = { long: new Limiter(RESULT_POLLS), short: new Limiter(RESULT_POLLS) };
 
-  constructor(readonly transport: Transport) {
+  constructor(
+    readonly transport: Transport,
+    /** A hash of the addresses and the key. Clients with the same hash have the same topics. */
+    readonly cluster: string,
+  ) {
     this.log = transport.log;
     this.publishers = new Publishers(transport);
     this.declarations = new Declarations(transport, () => this.workers.size > 0);

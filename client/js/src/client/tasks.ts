@@ -93,6 +93,12 @@ export class Tasks<All extends Functions<All> = AnyFunctions> {
     if (typeof functions !== "object" || functions === null) {
       throw new TypeError("worker takes the tasks by name: worker({ resize })");
     }
-    return new Worker(this.context, { topic: this.topic.name }, (message) => runTask(functions, message), options);
+    return new Worker(
+      this.context,
+      { topic: this.topic.name },
+      (message) => runTask(functions, message),
+      options,
+      functions,
+    );
   }
 }

@@ -12,7 +12,9 @@ import type { Source } from "../queue/source";
 import { WorkerRequests } from "../queue/worker-requests";
 import type { Handler } from "../tasks/message";
 import { Dispatcher } from "../worker/dispatcher";
+import type { WorkerHealth } from "../worker/health";
 import type { Emit, WorkerEvents } from "../worker/settler";
+import { registerTasks } from "../worker/task-sets";
 import type { Context } from "./context";
 
 export interface WorkerOptions {
@@ -38,11 +40,12 @@ export class Worker extends EventEmitter<WorkerEvents> {
   private readonly log: Logger;
   private readonly dispatcher: Dispatcher;
   private readonly stopped: Promise<void>;
+  private readonly unregisterTasks: (() => void) | undefined;
 
   /** @internal */
-  constructor(context: Context, source: Source, handler: Handler, options: WorkerOptions) {
+  constructor(context: Context, source: Source, handler: Handler, options: WorkerOptions, functions?: object) {
     super();
-    const { transport, hooks, workers, log, startChecks } = context;
+    const { transport, hooks, workers, log, cluster, startChecks } = context;
     checkOptions(options, ["concurrency", "visibilityMs", "timeLimitMs"]);
     const visibilityMs = Math.ceil(options.visibilityMs ?? 60_000);
     if (visibilityMs === 0 || visibilityMs === Infinity) {
@@ -58,6 +61,7 @@ export class Worker extends EventEmitter<WorkerEvents> {
       handler,
       emit: this.emitSafely,
     });
+    this.unregisterTasks = functions && registerTasks({ cluster, topic: source.topic, functions }, log);
     workers.add(this);
     const finished = new AbortController();
     this.stopped = this.dispatcher.run().finally(() => {
@@ -65,12 +69,18 @@ export class Worker extends EventEmitter<WorkerEvents> {
       finished.abort();
     });
     if (options.visibilityMs === undefined) void startChecks.compareVisibility(source, finished.signal);
-    hide(this, "log", "dispatcher", "stopped", "emitSafely");
+    hide(this, "log", "dispatcher", "stopped", "unregisterTasks", "emitSafely");
+  }
+
+  /** For the program's own health routes. It sends no request. */
+  health(): WorkerHealth {
+    return this.dispatcher.health.snapshot();
   }
 
   /** Starts no more functions, requeues prefetched messages, and resolves when the running functions have finished. */
   stop(options?: StopOptions): Promise<void> {
     this.dispatcher.stop();
+    this.unregisterTasks?.();
     const timeoutMs = stopTimeout(options, this.log);
     if (timeoutMs === undefined) return this.stopped;
     const timer = after(timeoutMs, () => this.dispatcher.abandon());

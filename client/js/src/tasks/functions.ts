@@ -29,12 +29,15 @@ export function runTask(functions: object, { data }: Message): unknown {
     throw new Reject('not a job: its data is not {"task": name, "args": […], "kwargs": {…}}');
   }
   const found = findTask(functions, task);
-  if (!found) {
-    const names = new Set(prototypeChain(functions).flatMap((holder) => Object.getOwnPropertyNames(holder)));
-    const known = [...names].filter((name) => findTask(functions, name));
-    throw new UnknownTask(`unknown task ${task}: this worker has ${known.join(", ")}`);
-  }
+  if (!found) throw new UnknownTask(`unknown task ${task}: this worker has ${taskNames(functions).join(", ")}`);
   return found.call(functions, ...(args as unknown[]), ...(Object.keys(kwargs).length > 0 ? [kwargs] : []));
+}
+
+/** An own getter counts without being called, because its module may still be loading. */
+export function taskNames(functions: object): string[] {
+  const names = new Set(prototypeChain(functions).flatMap((holder) => Object.getOwnPropertyNames(holder)));
+  const isGetter = (name: string) => Object.getOwnPropertyDescriptor(functions, name)?.get !== undefined;
+  return [...names].filter((name) => isGetter(name) || findTask(functions, name));
 }
 
 /** An own function or a method of the object's classes. Constructors and inherited getters are not tasks. */

@@ -15,6 +15,7 @@ import { workerSlots } from "../tasks/result-waits";
 import { CLEANUP_TIMEOUT_MS } from "../transport/transport";
 import { Delivery } from "./delivery";
 import { type Fetched, Fetcher } from "./fetcher";
+import { Health } from "./health";
 import { sendHeartbeats } from "./heartbeat";
 import { Leases } from "./leases";
 import { Prefetch } from "./prefetch";
@@ -45,6 +46,7 @@ export class Dispatcher {
   private readonly running = new Map<Delivery, number>();
   private readonly changed = new Condition();
   private readonly stopping = new AbortController();
+  readonly health = new Health(this.stopping.signal);
   private readonly prefetch = new Prefetch();
   private readonly leases: Leases;
   private readonly settler: Settler;
@@ -68,7 +70,8 @@ export class Dispatcher {
       else if (!(error instanceof Retry) || error.countAttempt) this.reports.addOutcome(message, "failed");
       emit(event, ...args);
     });
-    this.fetcher = new Fetcher(requests, { consumer: name, visibility_ms: visibilityMs }, this.stopping.signal);
+    const consumer = { consumer: name, visibility_ms: visibilityMs };
+    this.fetcher = new Fetcher(requests, consumer, this.stopping.signal, this.health);
     const stallMs = Math.max(visibilityMs * STALLED_AFTER, BLOCKED_MS);
     this.stallGuard = new StallGuard(stallMs, () => this.leases.extendWhileBlocked());
   }
@@ -79,7 +82,7 @@ export class Dispatcher {
     const finished = new AbortController();
     const cancel = (id: string) => this.leases.cancel(id);
     const worker = { consumer: name, concurrency };
-    const heartbeats = sendHeartbeats(this.requests, worker, this.reports, cancel, finished.signal);
+    const heartbeats = sendHeartbeats(this.requests, worker, this.reports, this.health, cancel, finished.signal);
     const ticker = setInterval(() => this.tick(), Math.min(visibilityMs / 20, TICK_MS));
     const running = () => Array.from(this.running.keys(), ({ message }) => message);
     const slots = { topic: this.requests.source.topic, concurrency, running };

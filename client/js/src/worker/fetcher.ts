@@ -6,8 +6,11 @@ import { asSimpulError } from "../common/errors";
 import { newRequestId } from "../common/names";
 import type { WorkerRequests } from "../queue/worker-requests";
 import { CLEANUP_TIMEOUT_MS, type SendOptions } from "../transport/transport";
+import type { Health } from "./health";
 
 const WAIT_MS = 20_000;
+/** The wait of a worker that is new or has failed, so that it soon knows that it is healthy. */
+const FIRST_WAIT_MS = 100;
 const BATCH_MAX = 1_000;
 /** The delay before a refused request is retried, because the retry may be refused, too. */
 const RETRY_DELAY_MS = 1_000;
@@ -32,6 +35,7 @@ export class Fetcher {
     private readonly requests: WorkerRequests,
     private readonly consumer: { consumer: string; visibility_ms: number },
     private readonly stopping: AbortSignal,
+    private readonly health: Health,
   ) {
     stopping.addEventListener("abort", () => after(LAST_RESPONSE_MS, () => this.abandoned.abort()).unref());
   }
@@ -40,12 +44,16 @@ export class Fetcher {
   async fetch(count: number): Promise<Fetched | undefined> {
     this.pending ??= { max: Math.min(count, BATCH_MAX), request_id: newRequestId(), requestedAt: leaseNow() };
     try {
-      const fetched = await this.send(WAIT_MS, { signal: this.abandoned.signal, lane: "unlimited" });
+      const waitMs = this.health.isOk("fetcher") ? WAIT_MS : FIRST_WAIT_MS;
+      const fetched = await this.send(waitMs, { signal: this.abandoned.signal, lane: "unlimited" });
+      this.health.onSuccess("fetcher");
       this.lastErrorCode = "";
       return fetched;
     } catch (thrown) {
       if (this.abandoned.signal.aborted) return undefined;
-      const { code, message, retry, isRepeat } = asSimpulError(thrown);
+      const error = asSimpulError(thrown);
+      this.health.onError("fetcher", error);
+      const { code, message, retry, isRepeat } = error;
       if (retry === "no" || (retry === "later" && !isRepeat)) this.pending = undefined;
       // That no node responds is logged once for all requests.
       if (code !== this.lastErrorCode && code !== "no_answer") {
@@ -66,8 +74,8 @@ export class Fetcher {
   }
 
   /** A repeat is useful for as long as the messages of the request are hidden. */
-  private get idReusedForMs(): number {
-    return Math.max(this.consumer.visibility_ms - WAIT_MS - this.requests.transport.timeoutMs, 0);
+  private idReusedForMs(waitMs: number): number {
+    return Math.max(this.consumer.visibility_ms - waitMs - this.requests.transport.timeoutMs, 0);
   }
 
   private async send(wait_ms: number, options: SendOptions): Promise<Fetched> {
@@ -75,7 +83,7 @@ export class Fetcher {
     const request = { ...this.consumer, max, request_id, wait_ms };
     const response = await this.requests.post("/queue/consume", request, {
       ...options,
-      idReusedForMs: this.idReusedForMs,
+      idReusedForMs: this.idReusedForMs(wait_ms),
     });
     this.pending = undefined;
     const deliveries = "messages" in response ? response.messages : "receipt" in response ? [response] : [];

@@ -6,13 +6,17 @@ import { asSimpulError } from "../common/errors";
 import { HOST } from "../common/names";
 import type { WorkerRequests } from "../queue/worker-requests";
 import { CLEANUP_TIMEOUT_MS, type SendOptions } from "../transport/transport";
+import type { Health } from "./health";
 import type { TaskReports } from "./task-reports";
 
 const WAIT_MS = 20_000;
 /** The wait of a worker that is new or busy, so that its runs are reported soon. */
 const WAIT_WHILE_REPORTING_MS = 5_000;
-/** The wait while a cancel is pending. Each response repeats it, so it also reaches a message that was in flight. */
-const WAIT_WHILE_CANCELLING_MS = 500;
+/**
+ * The wait after the key was refused, and while a cancel is pending. Each response repeats the cancel, so it also
+ * reaches a message that was in flight.
+ */
+const SHORT_WAIT_MS = 500;
 const RETRY_DELAY_MS = 500;
 /** The delay after a permanent refusal, such as that of an older node. Extensions report cancels, too. */
 const REFUSED_DELAY_MS = 10_000;
@@ -24,6 +28,7 @@ export async function sendHeartbeats(
   { transport, source: { topic, subscription }, signal: gaveUp }: WorkerRequests,
   worker: { consumer: string; concurrency: number },
   reports: TaskReports,
+  health: Health,
   cancel: (id: string) => void,
   signal: AbortSignal,
 ): Promise<void> {
@@ -43,15 +48,20 @@ export async function sendHeartbeats(
   while (!signal.aborted) {
     try {
       const waitMs = reports.toSend().length > 0 ? WAIT_WHILE_REPORTING_MS : idleWaitMs;
-      const request = { ...identity, known, wait_ms: known.length > 0 ? WAIT_WHILE_CANCELLING_MS : waitMs };
+      const isSteady = known.length === 0 && health.isOk("heartbeat");
+      const request = { ...identity, known, wait_ms: isSteady ? waitMs : SHORT_WAIT_MS };
       known = (await send(request, { signal, lane: "unlimited" })).cancelling;
+      health.onSuccess("heartbeat");
       reports.forgetSent();
       idleWaitMs = WAIT_MS;
       known.forEach(({ id }) => cancel(id));
       await sleep(RETRY_DELAY_MS / 10, signal); // a node that is stopping responds at once
     } catch (thrown) {
       if (signal.aborted) break;
-      const { retry, code } = asSimpulError(thrown);
+      const error = asSimpulError(thrown);
+      // A busy worker fetches nothing, so only its heartbeat notices a revoked key.
+      if (error.status === 401) health.onError("heartbeat", error);
+      const { retry, code } = error;
       await sleep(retry === "no" || code === "script_absent" ? REFUSED_DELAY_MS : RETRY_DELAY_MS, signal);
     }
   }
