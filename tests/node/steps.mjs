@@ -4,6 +4,8 @@ import { once } from "node:events";
 import { test } from "node:test";
 import { setImmediate as nextIteration } from "node:timers/promises";
 
+import { currentJob } from "simpul";
+
 import { client, collected, durable, gate, KEEP, mockWorker, NEVER, range, shorten, until } from "./helpers.mjs";
 
 /** Long enough for the run to end, if it did not wait for the caller: it needs only one request for that. */
@@ -453,6 +455,16 @@ test("Promise.all of waits gets every signal, and a deferred timeout logs one wa
   assert.deepEqual(await job.result(), [1, 2, 3]);
   assert.equal(log.warnings.length, 1);
   assert.match(log.warnings[0], /starts the timeout of its wait "b" only when.*Promise.race/);
+});
+
+test("the work after each gathered sleep has its own time limit", async (t) => {
+  shorten(t, "steps/concurrent-waits", "TIME_LIMIT_SHARE", 1e-12);
+  const tasks = client(t).sp.tasks(`gathered sleeps ${process.pid}`, KEEP);
+  const job = await tasks.enqueue("run", []);
+  const handle = ({ sleep, step, receipt }) =>
+    Promise.all(["a", "b", "c"].map((name) => sleep(name, 1).then(() => step(`after ${name}`, () => receipt))));
+  tasks.worker({ run: () => handle(currentJob()) }, { timeLimitMs: 600_000 });
+  assert.equal(new Set(await job.result()).size, 3);
 });
 
 test("waitForAny gives every run the signal that came first, and its timeout is final", async (t) => {

@@ -306,6 +306,9 @@ class Journal:
         self._positions.update((name, position) for position, name in enumerate(placed))
         self.misfits.on_loaded(stored)
         self._concurrent.on_loaded(stored)
+        if stored.concurrent_waits:
+            open_calls = filter(is_open_pause, stored.steps)
+            self._pauses.stored_order = {step.name: position for position, step in enumerate(open_calls)}
         self._is_loaded = True
 
     def _postpone(self, seconds: float) -> Flow[None]:

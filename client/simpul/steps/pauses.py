@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import math
 import threading
+from bisect import insort
 from collections.abc import Callable, Mapping
 from functools import partial
 
@@ -26,17 +28,20 @@ class Pauses:
         self._run = run
         self._orders = orders
         """By event loop."""
-        self._lock = threading.Lock()
+        self._lock = threading.RLock()  # the garbage collector may close an abandoned pause
         self._pauses: list[Activity] = []
         self._step_pauses: list[Activity] = []
         """Backoffs and waits for children. They come after sleeps and waits, because they end any suspension."""
+        self.stored_order: dict[str, int] = {}
+        """The positions of the calls that an earlier run has left open. A replay may reach later calls before them."""
         self._calls: dict[Activity, OpenCall] = {}
         self._outcomes: dict[Activity, Step] = {}
         """That of a pause which has ended and not yet returned. No request is sent meanwhile."""
 
     def open_calls(self) -> list[OpenCall]:
         """The sleeps and waits in call order."""
-        return [call for pause, call in self._calls.copy().items() if not self._run.is_leftover(pause)]
+        with self._lock:
+            return [self._calls[pause] for pause in self._pauses if not self._run.is_leftover(pause)]
 
     def pause(
         self,
@@ -63,9 +68,10 @@ class Pauses:
             return pause in self._outcomes or is_next() or self._run.is_leftover(pause)
 
         with self._run.steps.blocking(pause):
-            if call is not None:
-                self._calls[pause] = call
-            queue.append(pause)
+            with self._lock:
+                if call is not None:
+                    self._calls[pause] = call
+                insort(queue, pause, key=lambda other: self.stored_order.get(other.name, math.inf))
             try:
                 while True:
                     yield Wait(self._run.waiters, may_proceed)

@@ -85,6 +85,13 @@ def test_examples_run_as_in_memory_without_a_warning(trial: Trial, kind: str) ->
     assert trial.log.read_text() == ""
 
 
+def test_replay_does_not_start_a_deferred_timeout_early(trial: Trial, kind: str) -> None:
+    program = Program([gather([sleep("a", 1), wait("paid", 3)], [sleep("b", 9)], [sleep("c", 2)])], {"paid": 10})
+    with trial.worker(kind):
+        trial.check(program)
+    assert trial.stored_steps()["paid got paid"] == 10
+
+
 def test_generated_programs_run_as_in_memory_and_keep_their_winners_after_outages(trial: Trial, kind: str) -> None:
     with trial.worker(kind):
         for seed in range(1, 13):

@@ -4,7 +4,7 @@ import type { Logger } from "../common/log";
 import type { Journal, OpenCall, Pause } from "./journal";
 import type { Run } from "./run";
 
-const TIME_LIMIT_SHARE = 0.1;
+export const TIME_LIMIT_SHARE = 0.1;
 
 export class ConcurrentWaits {
   private hasEndedCall = false;
