@@ -2,7 +2,6 @@
 
 import asyncio
 from collections.abc import Callable, Iterator
-from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
@@ -40,7 +39,6 @@ from simpul_server.duties.quarantine import LiftQuarantine
 from simpul_server.duties.queues import ProcessDueQueues
 from simpul_server.duties.recording import RecordEvents
 from simpul_server.duties.schedules import FireSchedules
-from simpul_server.errors import SimpulError
 from simpul_server.http.connection_limits import clients_max
 from simpul_server.keys import Keys
 from simpul_server.lock.context import LockContext
@@ -62,6 +60,7 @@ from simpul_server.queue.listing.own_topics import OwnTopics
 from simpul_server.queue.listing.topic_stream import WatchedTopics
 from simpul_server.queue.metrics import TopicMetrics
 from simpul_server.raft.disk.writer import Writer
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.settings.config import Config
 from simpul_server.store.connection.link import LinkSettings
 from simpul_server.store.connection.subscriber import Subscriber
@@ -189,6 +188,7 @@ def assemble(config: Config, open_disk: OpenDisk = Writer.open) -> NodeContext:
     deadlocks = Deadlocks(
         member.id, member.runner, member.network, scripts, keys, primaries=primaries, grant_times=grant_times
     )
+    history_failures = FailureLog("counting messages for the history")
     blocked_locks = BlockedLocks(deadlocks.detector, WaitGraphReader(scripts, keys), grant_times)
     locks = _locks(core, Waiting(scripts, keys, deadlocks.wait_reporter, parked_max=parked_max))
     queues = _queues(core, parked_max)
@@ -231,7 +231,7 @@ def assemble(config: Config, open_disk: OpenDisk = Writer.open) -> NodeContext:
         access=_access(core),
         certificates=core.certificates,
         metrics=Metrics(lambda: _metrics_of(context), refresh=lambda: _refresh(context)),
-        history=History(lambda: _count(context)),
+        history=History(lambda: _count(context, history_failures)),
     )
     _listen(core, context, on_due)
     return context
@@ -257,14 +257,14 @@ def _metrics_of(context: NodeContext) -> Iterator[Metric]:
     yield from cache_metrics(context.caches, context.auditor)
 
 
-async def _count(context: NodeContext) -> Counted:
+async def _count(context: NodeContext, failures: FailureLog) -> Counted:
     """Counts traffic for the history. Redis is asked only after this node has had requests for queues, so that an idle
     cluster stays idle.
     """
     traffic = context.traffic
     messages: tuple[int, int] | tuple[None, None] = None, None
     if traffic.has_queue_requests:
-        with suppress(SimpulError):
+        with failures.attempt():
             messages = await context.topic_listing.totals()
     return Counted(traffic.response_count(), traffic.response_count(500), context.waiting.parked, *messages)
 

@@ -27,6 +27,7 @@ from simpul_server.errors import SimpulError
 from simpul_server.keys import PARTITIONS, Partition
 from simpul_server.runtime import background
 from simpul_server.runtime.clock import steady_s
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.connection.link import Link
 from simpul_server.store.scripts.multi_call_requests import all_at_once
@@ -80,6 +81,7 @@ class Evictor:
         self._skips_logged_at = -math.inf
         self.evicted = 0
         self.skipped_writes = 0
+        self._failures = FailureLog("evicting cached values")
 
     def start(self) -> None:
         self._is_running = True
@@ -135,8 +137,10 @@ class Evictor:
             await self.maintain(link)
         except SimpulError as error:
             # The next update of the memory use starts another attempt.
-            log.debug("eviction at %s was interrupted: %s", link.address, error.detail)
+            self._failures.failed(error, link.address)
             link.memory.give_up_eviction()
+        else:
+            self._failures.succeeded(link.address)
         finally:
             del self._tasks[link]
 

@@ -15,9 +15,9 @@ import re
 from collections.abc import AsyncIterator
 
 from simpul_server.error_registry import StoreUnsettled
-from simpul_server.errors import SimpulError
 from simpul_server.keys import NAMES_MARK, PARTITIONS, Keys, Partition
 from simpul_server.runtime import background, system_calls
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.store.all_keys import scanned
 from simpul_server.store.scan_cursor import Cursor, literal_pattern
 from simpul_server.store.scripts.script_call import Script
@@ -51,6 +51,7 @@ class KeyNames(background.Daemon, work="cache names"):
         self._due: dict[int, None] = {}
         self._wanted = asyncio.Event()
         self._build: asyncio.Task[None] | None = None
+        self._failures = FailureLog("sweeping key names")
 
     async def stop(self) -> None:
         await background.stop(self._build)
@@ -142,11 +143,9 @@ class KeyNames(background.Daemon, work="cache names"):
             while self._due:
                 number = next(iter(self._due))
                 del self._due[number]
-                try:
+                # Surplus names do no harm. After a failure, the next writes schedule the sweep again.
+                with self._failures.attempt(f"partition {number}"):
                     await self.sweep(self._keys.partitions[number])
-                except SimpulError as error:
-                    # Surplus names do no harm. The next writes schedule the sweep again.
-                    log.debug("names of partition %d not swept: %s", number, error.detail)
 
     async def sweep(self, partition: Partition) -> None:
         """Check the next names in order, and remove those whose keys are gone. Raises store errors."""

@@ -5,17 +5,14 @@ the tags that it has written to. The hourly sweep (duties/index_sweep.py) finds 
 """
 
 import asyncio
-import logging
 from collections.abc import Iterable
 
-from simpul_server.errors import SimpulError
 from simpul_server.keys import Keys, Place
 from simpul_server.runtime import background
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.scripts import Scripts
-
-log = logging.getLogger("simpul.cache")
 
 LIST_TAGGED = Script("cache.list_tagged", rank=Rank.BULK)
 REMOVE_TAGGED = Script("cache.remove_tagged", rank=Rank.BULK)
@@ -40,6 +37,7 @@ class TagSweeper(background.Daemon, work="sweep of tags"):
         self._has_written = asyncio.Event()
         self._sizes: dict[bytes, int] = {}
         """How many live names each tag had at its last sweep; the tag that was checked last comes last."""
+        self._failures = FailureLog("sweeping tags")
 
     def wrote(self, tag_keys: Iterable[bytes]) -> None:
         """Record a write that may have added a name to these tags."""
@@ -60,10 +58,8 @@ class TagSweeper(background.Daemon, work="sweep of tags"):
         for key in tag_keys:
             if partition := self._partitions.get(key[: self._name_at]):
                 tag = Place(partition, key[self._name_at :])
-                try:
+                with self._failures.attempt(f"partition {partition.number}"):
                     await (self._sweep_if_grown(key, tag) if only_grown else self._sweep_tag(tag))
-                except SimpulError as error:
-                    log.debug("a tag in partition %d was not swept: %s", partition.number, error.detail)
             await asyncio.sleep(PAUSE_PER_TAG_S)
 
     async def _sweep_if_grown(self, key: bytes, tag: Place) -> None:

@@ -32,6 +32,7 @@ from simpul_server.raft.peers.network import Network
 from simpul_server.raft.peers.transport import PATHS, Events, Transport
 from simpul_server.raft.runner import Runner, Timing
 from simpul_server.runtime import background, system_calls
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.runtime.histogram import LatencyHistogram
 from simpul_server.settings.config import Config
 from simpul_server.tls.certificates import Certificates
@@ -131,6 +132,7 @@ class Member:
         self.machine.on_change(self._decided)
         self.runner.on_members = self._follow_members
         self._follow_members()
+        self._registration_failures = FailureLog("registering this node")
 
     @property
     def members(self) -> Members:
@@ -220,9 +222,10 @@ class Member:
                     await self.decisions.propose(found, f"found:{self.identity.disk}", JOIN_TIMEOUT_S)
                 await self._register()
             except SimpulError as error:
-                log.debug("not registered yet: %s", error.detail)
+                self._registration_failures.failed(error)
                 await background.first_of((self.runner.changed(),), JOIN_RETRY_S)
             else:
+                self._registration_failures.succeeded()
                 return
 
     async def _ask_to_join(self) -> None:

@@ -5,14 +5,12 @@ gone. Every call can be repeated, and a check that fails is due again.
 """
 
 import asyncio
-import logging
 from collections.abc import Sequence
 
 import msgspec
 
 from simpul_server.duties.child_waits import UNCOUNTED_FIELD, check_child_wait
 from simpul_server.duties.wind_downs import check_wind_down
-from simpul_server.errors import SimpulError
 from simpul_server.limits import JOBS_AT_ONCE_MAX
 from simpul_server.queue.jobs.cancel import CANCEL
 from simpul_server.queue.jobs.wind_down import WIND_DOWN_FIELD
@@ -20,10 +18,9 @@ from simpul_server.queue.steps.child_batch import CHECK_PARENT, SCHEDULE_CHECK
 from simpul_server.queue.steps.outcomes import STEM_LENGTH
 from simpul_server.queue.steps.saga_waits import SagaWaits
 from simpul_server.queue.topics import Topic, Topics
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.scripts import Scripts
-
-log = logging.getLogger("simpul.duties")
 
 RELEASE_CHILDREN = Script("queue.release_children")
 _CANCELS_AT_ONCE_MAX = 25
@@ -44,13 +41,14 @@ class ChildSupervisor:
         self._scripts = scripts
         self._topics = topics
         self._sagas = SagaWaits(scripts, topics)
+        self._failures = FailureLog("checking child jobs")
 
     async def check(self, topic: Topic, claims: Sequence[tuple[bytes, int, bytes]]) -> None:
         """Do the checks that queue.process_due has claimed in this topic."""
         await asyncio.gather(*(self._check(topic, *claim) for claim in claims))
 
     async def _check(self, topic: Topic, check: bytes, claimed_until: int, packed: bytes) -> None:
-        try:
+        with self._failures.attempt(f"{check[1:].decode()!r} in {topic.name}"):
             if check.startswith(WIND_DOWN_FIELD):
                 job_id = check[1:].decode()
                 await check_wind_down(self._sagas, topic, job_id, packed, claimed_until=claimed_until)
@@ -58,8 +56,6 @@ class ChildSupervisor:
                 await check_child_wait(self._sagas, topic, check[1:].decode())
             else:
                 await self._check_batch(topic, check.decode(), claimed_until, packed)
-        except SimpulError as error:
-            log.debug("the check %r of %s failed: %s", check[1:].decode(), topic.name, error.detail)
 
     async def _check_batch(self, topic: Topic, check: str, claimed_until: int, packed: bytes) -> None:
         batch = msgspec.msgpack.decode(packed, type=_Batch) if packed else _Batch()

@@ -6,19 +6,17 @@ A primary that fails is retried, and the others keep their schedule.
 """
 
 import asyncio
-import logging
 from collections.abc import Callable, Sequence
 
 from simpul_server.cache.context import CacheContext
 from simpul_server.errors import SimpulError
 from simpul_server.keys import Partition
 from simpul_server.runtime import background
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.store.all_keys import scanned_at
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.connection.link import Link
 from simpul_server.store.scripts.script_call import Script
-
-log = logging.getLogger("simpul.duties")
 
 SWEEP_RESERVING = Script("queue.sweep_reserving", rank=Rank.BULK)
 
@@ -33,6 +31,7 @@ class IndexSweep(background.Daemon, work="sweep of indexes"):
         self._caches = caches
         self._owned = owned
         self._due_at: dict[Partition, float] = {}
+        self._failures = FailureLog("sweeping indexes")
 
     async def _run(self) -> None:
         await asyncio.sleep(CHECK_EVERY_S)
@@ -50,8 +49,9 @@ class IndexSweep(background.Daemon, work="sweep of indexes"):
         try:
             await self._sweep(link, partitions)
         except SimpulError as error:
-            log.debug("the sweep of indexes at %s was interrupted: %s", link.address, error.detail)
+            self._failures.failed(error, link.address)
         else:
+            self._failures.succeeded(link.address)
             self._due_at.update(dict.fromkeys(partitions, loop.time() + SWEEP_EVERY_S))
 
     async def _sweep(self, link: Link, partitions: Sequence[Partition]) -> None:

@@ -4,19 +4,15 @@ Redis stores the next due time of each partition. The partition's owner reads it
 notified if something becomes due earlier. It does not poll while nothing is due.
 """
 
-import logging
-
 from simpul_server.duties.children import ChildSupervisor
 from simpul_server.duties.scheduler import DutyAssignment, check_duty
-from simpul_server.errors import SimpulError
 from simpul_server.keys import Partition
 from simpul_server.queue.dead_letters.dead_letter_moves import DeadLetterMoves
 from simpul_server.queue.subscriptions.unsubscribe import expire
 from simpul_server.queue.topics import Topic, Topics
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.scripts import Scripts
-
-log = logging.getLogger("simpul.duties")
 
 DUE_TOPICS = Script("queue.due_topics")
 PROCESS_DUE = Script("queue.process_due")
@@ -28,6 +24,7 @@ class ProcessDueQueues:
         self._topics = topics
         self._moves = moves
         self._children = ChildSupervisor(scripts, topics)
+        self._failures = FailureLog("moving dead letters")
 
     async def work(self, partition: Partition, assigned: DutyAssignment) -> float | None:
         """Process the topics that are due, and return the seconds until the next ones. Raises DutyStale, or what the
@@ -52,8 +49,6 @@ class ProcessDueQueues:
             await self._send_dead(topic, reply.forward)
 
     async def _send_dead(self, topic: Topic, to: str) -> None:
-        try:
+        # After a failure the topic stays due, so this is tried again in a second.
+        with self._failures.attempt(topic.name):
             await self._moves.send_dead(topic, to)
-        except SimpulError as error:
-            # The topic stays due, so this is tried again in a second.
-            log.debug("dead letters of %s were not moved: %s", topic.name, error.detail)

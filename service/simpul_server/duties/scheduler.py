@@ -13,6 +13,7 @@ from simpul_server.error_registry import DutyStale
 from simpul_server.errors import SimpulError
 from simpul_server.keys import Keys, Partition
 from simpul_server.runtime import background
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.store.scripts.script_reply import Reply
 
 log = logging.getLogger("simpul.duties")
@@ -64,6 +65,7 @@ class DutyScheduler(background.Daemon, work="duties"):
         self._woken = asyncio.Event()
         self._working = asyncio.Lock()
         """Keeps `catch_up` and the background work apart. A duty that runs twice at once is refused, and pauses."""
+        self._failures = FailureLog("running the duties of partitions")
 
     def start(self) -> None:
         self._machine.on_change(self._follow)
@@ -150,14 +152,17 @@ class DutyScheduler(background.Daemon, work="duties"):
     async def _run_duty(self, duty: Duty, partition: Partition) -> float | None:
         """Run a duty, and schedule its next call. Returns the seconds until then, or None if there is none."""
         assigned, known, number = self.assigned, self._known, self._next.get((duty, partition))
+        part = f"{type(duty).__name__} in partition {partition.number}"
         try:
             delay_s = await duty.work(partition, assigned)
         except DutyStale as error:
             log.debug("%s", error.detail)
             return None
         except SimpulError as error:
-            log.debug("duty in partition %d: %s", partition.number, error.detail)
+            self._failures.failed(error, part)
             delay_s = RETRY_S
+        else:
+            self._failures.succeeded(part)
         is_rescheduled = self._next.get((duty, partition)) != number
         if delay_s is not None and known == self._known and not is_rescheduled:
             self._schedule(asyncio.get_running_loop().time() + delay_s, duty, partition)

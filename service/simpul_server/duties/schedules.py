@@ -17,6 +17,7 @@ from simpul_server.queue.schedules.schedule_spec import options_of, parse
 from simpul_server.queue.schedules.schedule_times import due_ticks
 from simpul_server.queue.topics import Topic, Topics
 from simpul_server.runtime.clock import steady_s
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 from simpul_server.store.scripts.scripts import Scripts
@@ -48,6 +49,7 @@ class FireSchedules:
         starve the others."""
         self._logged_at_s = -LOGGED_EVERY_S
         self._semaphore = asyncio.Semaphore(PARTITIONS_AT_ONCE)
+        self._failures = FailureLog("publishing scheduled messages")
 
     async def work(self, partition: Partition, assigned: DutyAssignment) -> float | None:
         """Publish the messages that are due, and return the seconds until the next tick. Raises DutyStale, or what the
@@ -88,9 +90,12 @@ class FireSchedules:
             # The topic accepts all of the messages or none, and may have room for the first half.
             half = len(fired) // 2
             fired, next_at = fired[:half], fired[half]
+        part = f"schedule {name} of topic {topic_name}"
         if not reply.is_ok:
-            log.debug("schedule %s of topic %s has to wait: %s", name, topic_name, reply.code)
+            if reply.code != "topic_paused":
+                self._failures.failed(reply.code, part)
             return False
+        self._failures.succeeded(part)
         self._rates.published(topic, len(fired) * reply.fired)
         return True
 

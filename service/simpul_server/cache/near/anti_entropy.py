@@ -6,19 +6,16 @@ longer served, the subscription ends, and the next read checks them again.
 """
 
 import asyncio
-import logging
 from collections.abc import Callable, Sequence
 
 from simpul_server.cache.near.near_cache import NearCache
-from simpul_server.errors import SimpulError
 from simpul_server.keys import Keys, Partition
 from simpul_server.limits import FILL_MS_MAX
 from simpul_server.runtime import background
 from simpul_server.runtime.clock import steady_s
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.scripts import Scripts
-
-log = logging.getLogger("simpul.cache")
 
 FIND_STALE = Script("cache.find_stale")
 
@@ -51,6 +48,7 @@ class AntiEntropy(background.Daemon, work="near cache keeper"):
         self._has_waiting_readers = False
         """Whether a reader has begun to wait since the last round."""
         self.repairs = 0
+        self._failures = FailureLog("revalidating the near cache")
 
     def request_check(self, number: int) -> None:
         """Request a round soon, because no copy of this partition could be served."""
@@ -100,11 +98,9 @@ class AntiEntropy(background.Daemon, work="near cache keeper"):
         return in_use
 
     async def _revalidate(self, partition: Partition) -> None:
-        try:
+        # After a failure the copies stop being served. The next reader requests another round.
+        with self._failures.attempt(f"partition {partition.number}"):
             await self.compare(partition, COMPARED_MAX if self._near.freshness.is_suspect(partition.number) else 0)
-        except SimpulError as error:
-            # The copies stop being served. The next reader requests another round.
-            log.debug("partition %d not compared: %s", partition.number, error.detail)
 
     async def compare(self, partition: Partition, limit: int) -> None:
         """Ask Redis for the partition's counter, and for suspect copies also which of them are current."""

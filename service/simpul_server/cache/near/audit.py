@@ -25,11 +25,11 @@ from simpul_server.api.read import read
 from simpul_server.api.scope import Need
 from simpul_server.cache.near.anti_entropy import FIND_STALE
 from simpul_server.cache.near.near_cache import Entry, NearCache
-from simpul_server.errors import SimpulError
 from simpul_server.keys import Keys, Partition
 from simpul_server.limits import AUDIT_DEFAULT, AUDIT_MAX
 from simpul_server.runtime import background, system_calls
 from simpul_server.runtime.clock import steady_s
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.runtime.histogram import LatencyHistogram
 from simpul_server.store.scripts.scripts import Scripts
 
@@ -95,6 +95,7 @@ class Auditor(background.Daemon, work="near cache audit"):
         self.stale = 0
         self.broken = 0
         self.ages = LatencyHistogram()
+        self._failures = FailureLog("auditing the near cache")
 
     def start(self) -> None:
         if self._per_s:
@@ -103,10 +104,8 @@ class Auditor(background.Daemon, work="near cache audit"):
     async def _run(self) -> None:
         while True:
             await asyncio.sleep(background.until_beat_s(EVERY_S))
-            try:
+            with self._failures.attempt():
                 await self.step()
-            except SimpulError as error:
-                log.debug("near cache audit failed: %s", error.detail)
 
     async def step(self) -> None:
         """Check a few copies of one partition in use, if there is one. Raises store errors."""

@@ -3,7 +3,6 @@ problem.
 """
 
 import asyncio
-import logging
 
 import msgspec
 
@@ -22,10 +21,9 @@ from simpul_server.raft.peers.connection import Unreachable
 from simpul_server.raft.runner import Runner
 from simpul_server.runtime import background
 from simpul_server.runtime.clock import steady_s
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.runtime.shielding import shielded
 from simpul_server.store.topology.primaries import Primaries
-
-log = logging.getLogger("simpul.decisions")
 
 REPORTS_PER_DELEGATION = 10
 REPORTS_PER_SILENCE = 3
@@ -72,6 +70,7 @@ class Reporter(background.Daemon, work="reports to the leader"):
         fence.on_generation(self._acknowledge)
         fence.on_scripts_loaded(self._due.set)
         machine.on_change(self._decided)
+        self._failures = FailureLog("reporting to the leader")
 
     async def trouble(self) -> Answer | None:
         """Report to the leader that Redis does not match the log. Returns the response to a report sent after this
@@ -130,8 +129,9 @@ class Reporter(background.Daemon, work="reports to the leader"):
             if response.applied > self._runner.applied:
                 await self._decisions.confirm_read(CATCH_UP_S)
         except (Unreachable, SimpulError, msgspec.DecodeError) as error:
-            log.debug("the leader did not accept the report: %s", error)
+            self._failures.failed(error)
             return None
+        self._failures.succeeded()
         self._fence.tokens.learn(response.tokens)
         if response.doubt_ended_ms_ago is not None:
             self._leases.trust(response.generation, steady_s() - response.doubt_ended_ms_ago / 1000)

@@ -17,9 +17,9 @@ from contextlib import suppress
 from simpul_server.decisions.node.fence import Reporting
 from simpul_server.decisions.recovery.highest_tokens import HighestTokens
 from simpul_server.decisions.replicated.machine import DecisionMachine
-from simpul_server.errors import SimpulError
 from simpul_server.keys import Partition
 from simpul_server.runtime import background
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.store.connection.link import Link
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
@@ -51,6 +51,7 @@ class RollbackWatch(background.Daemon, work="detecting Redis rollbacks"):
         self._reporting = reporting
         self._place_of = place_of
         self._calls = 0
+        self._failures = FailureLog("checking Redis for data loss")
 
     async def stop(self) -> None:
         await super().stop()
@@ -70,7 +71,7 @@ class RollbackWatch(background.Daemon, work="detecting Redis rollbacks"):
             partitions = self._primaries.partitions_of(link)
             if link.is_up and partitions:
                 # If the check fails now, it is repeated in a second.
-                with suppress(SimpulError):
+                with self._failures.attempt(link.address):
                     await self._check(link, partitions[self._place_of() % len(partitions)], was_used=was_used)
 
     async def _check(self, link: Link, partition: Partition, *, was_used: bool) -> None:

@@ -37,6 +37,7 @@ from simpul_server.raft.messages import NodeId
 from simpul_server.raft.runner import Runner
 from simpul_server.runtime import background
 from simpul_server.runtime.clock import steady_s
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.runtime.histogram import LatencyHistogram
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
@@ -74,6 +75,7 @@ class DeadlockDetector(background.Daemon, work="exploring waits"):
         self.ended = 0
         self.seconds = LatencyHistogram()
         """Seconds from the start of a deadlock to the end of one of its waits, by Redis time."""
+        self._failures = FailureLog("detecting deadlocks")
 
     @property
     def known_waits(self) -> int:
@@ -126,10 +128,11 @@ class DeadlockDetector(background.Daemon, work="exploring waits"):
                 try:
                     await self._explore([wait for wait in waits if self.reported.knows(wait.waiter)])
                 except SimpulError as error:
-                    log.debug("%d waits could not be explored: %s", len(waits), error.detail)
+                    self._failures.failed(error)
                     self._new.update((wait.waiter, wait) for wait in waits)
                     await asyncio.sleep(RETRY_DELAY_S)
                 else:
+                    self._failures.succeeded()
                     await asyncio.sleep(min(_PAUSE_S_MAX, _PAUSE_FACTOR * (steady_s() - began)))
                 finally:
                     self._exploring = 0

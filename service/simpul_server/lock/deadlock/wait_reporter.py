@@ -5,7 +5,6 @@ A wait is reported again only to a new leader, or if the response to the report 
 """
 
 import asyncio
-import logging
 from collections import deque
 from collections.abc import Callable, Iterable
 
@@ -18,8 +17,7 @@ from simpul_server.raft.messages import NodeId
 from simpul_server.raft.peers.connection import Unreachable
 from simpul_server.raft.runner import Runner
 from simpul_server.runtime import background, system_calls
-
-log = logging.getLogger("simpul.lock")
+from simpul_server.runtime.failure_log import FailureLog
 
 GRACE_S = 0.05
 """Waits that end earlier are not reported. Deadlocks are found later by this time. If it were shorter, every short wait
@@ -52,6 +50,7 @@ class WaitReporter(background.Daemon, work="reporting waits"):
         self._due = asyncio.Event()
         self._timers: dict[str, asyncio.TimerHandle] = {}
         self.reports_sent = 0
+        self._failures = FailureLog("reporting waits to the leader")
 
     async def stop(self) -> None:
         await super().stop()
@@ -146,9 +145,10 @@ class WaitReporter(background.Daemon, work="reporting waits"):
         try:
             await self._leader.ask(PATH, wait_reports.encode(report), DEADLINE_S)
         except (Unreachable, NotCommitted) as error:
-            log.debug("%d waits were not reported to the leader: %s", len(began), error)
+            self._failures.failed(error)
             self._report_again(began, ended)
             return False
+        self._failures.succeeded()
         if self._unreported:
             self._due.set()
         return True

@@ -12,7 +12,6 @@ would not protect it.
 from __future__ import annotations
 
 import asyncio
-import logging
 from collections import deque
 from collections.abc import Sequence
 from itertools import islice
@@ -25,12 +24,11 @@ from simpul_server.keys import Partition, Place
 from simpul_server.limits import LOCK_EVENTS_KEEP_MS, LOCK_EVENTS_MAX
 from simpul_server.lock.events.entries import Entry, LockEvent, OpenHold, OpenHolds, read_entry
 from simpul_server.runtime import background
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.runtime.time_slices import StepScheduler, TimeSlice
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 from simpul_server.store.scripts.scripts import Scripts
-
-log = logging.getLogger("simpul.lock")
 
 EVENTS = Script("lock.events")
 NOTE_END = Script("lock.note_end")
@@ -119,6 +117,8 @@ class EventReader:
         self._must_search = self._must_recheck = False
         self._search: asyncio.Task[None] | None = None
         self._task: asyncio.Task[None] | None = None
+        self._read_failures = FailureLog("reading lock events")
+        self._expiry_failures = FailureLog("recording expired leases")
 
     # Beginning and end
 
@@ -203,8 +203,10 @@ class EventReader:
                     await self._keep_recording()
                 await self.read()
             except SimpulError as error:
-                log.debug("cannot read the events of partition %d: %s", self.partition.number, error.detail)
+                self._read_failures.failed(error, f"partition {self.partition.number}")
                 await asyncio.sleep(RETRY_DELAY_S)
+            else:
+                self._read_failures.succeeded(f"partition {self.partition.number}")
 
     def _end_streams_later(self) -> None:
         """Restart the timer that ends the streams. It also fires while a read hangs, or waits for other reads."""
@@ -343,7 +345,9 @@ class EventReader:
                 await self.read()
                 left_ms = round(RETRY_DELAY_S * 1000)  # used if the end is not among the events just read
         except SimpulError as error:
-            log.debug("cannot record the end of a hold in partition %d: %s", self.partition.number, error.detail)
+            self._expiry_failures.failed(error, hold.resource)
             left_ms = round(RETRY_DELAY_S * 1000)
+        else:
+            self._expiry_failures.succeeded(hold.resource)
         if self._holds.get(hold.lock, hold.token) is not None:
             self._schedule_check(hold, left_ms / 1000)

@@ -9,7 +9,6 @@ each partition. The reply also names the waiters whose turn it is, in case a mes
 """
 
 import asyncio
-import logging
 from dataclasses import dataclass, field
 from functools import partial
 from operator import gt
@@ -23,14 +22,13 @@ from simpul_server.lock.deadlock.wait_reporter import WaitReporter
 from simpul_server.lock.deadlock.wait_reports import ReportedWait, refusal
 from simpul_server.lock.lock_keys import Group, LockKeys
 from simpul_server.runtime import background, system_calls
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.runtime.time_slices import StepScheduler
 from simpul_server.runtime.wakeup import Wakeup
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 from simpul_server.store.scripts.scripts import Scripts
 from simpul_server.store.scripts.withdrawals import Withdrawals
-
-log = logging.getLogger("simpul.lock")
 
 RENEW_SESSION = Script("lock.renew_session")
 HAND_OVER = Script("lock.hand_over")
@@ -132,6 +130,8 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
         self.withdrawals = Withdrawals(self._by_waiter.__contains__, on_postponed=wait_reporter.report_ends_now)
         self._count = self._arrivals = 0
         self._is_closed = False
+        self._hand_over_failures = FailureLog("handing over locks")
+        self._renewal_failures = FailureLog("renewing lock waits")
 
     async def stop(self) -> None:
         await super().stop()
@@ -283,8 +283,10 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
         try:
             await self.hand_over(lock)
         except SimpulError as error:
-            log.debug("lock hand-over failed: %s", error.detail)
+            self._hand_over_failures.failed(error, lock.lock.decode())
             self._start_timer(lock.lock, RETRY_DELAY_S)
+        else:
+            self._hand_over_failures.succeeded(lock.lock.decode())
 
     async def hand_over(self, lock: LockKeys) -> int:
         """Notify the next waiter in the queue if the lock is free. Returns how many still wait. Raises store
@@ -340,8 +342,9 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
                     self._renewed_at[partition] = sent_at
                     break
         except SimpulError as error:
-            log.debug("session renewal failed in partition %d: %s", partition.number, error.detail)
+            self._renewal_failures.failed(error, f"partition {partition.number}")
             return
+        self._renewal_failures.succeeded(f"partition {partition.number}")
         # Requests without a place join the queues again, in their order of arrival on this node. Redis handles calls in
         # the order in which they were sent.
         missing = {parked for queue in queues for parked in queue.parked if not parked.is_queued}

@@ -8,7 +8,6 @@ A position is valid as long as the session of its node. One call per partition k
 """
 
 import asyncio
-import logging
 from itertools import count
 
 from simpul_server.api.caller import Rollbacks
@@ -19,13 +18,12 @@ from simpul_server.queue.jobs.job_notices import JobNotices
 from simpul_server.queue.topics import Topic
 from simpul_server.runtime import background, system_calls
 from simpul_server.runtime.clock import steady_s
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.runtime.time_slices import StepScheduler
 from simpul_server.runtime.wakeup import Wakeup
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.scripts import Scripts
 from simpul_server.store.scripts.withdrawals import Withdrawals
-
-log = logging.getLogger("simpul.queue")
 
 RENEW_SESSION = Script("queue.renew_session")
 
@@ -73,6 +71,7 @@ class WaitingConsumers(background.Daemon, work="renewing the sessions of consume
         self.rollbacks = Rollbacks()
         self.withdrawals = Withdrawals(self._parked.__contains__)
         self.is_closed = False
+        self._failures = FailureLog("renewing the waits of consumers")
 
     async def stop(self) -> None:
         await super().stop()
@@ -147,7 +146,8 @@ class WaitingConsumers(background.Daemon, work="renewing the sessions of consume
         try:
             reply = await self._scripts.call(RENEW_SESSION, partition, session=self.session, session_ms=SESSION_MS)
         except SimpulError as error:
-            log.debug("renewing the session in partition %d: %s", partition.number, error.detail)
+            self._failures.failed(error, f"partition {partition.number}")
             return
+        self._failures.succeeded(f"partition {partition.number}")
         if reply.is_new:
             self.wake_all(partition)

@@ -6,21 +6,18 @@ no extra work there.
 
 import asyncio
 import heapq
-import logging
 from collections import defaultdict, deque
 from collections.abc import Callable, Iterable, Mapping, Sequence
 
 import msgspec
 
-from simpul_server.errors import SimpulError
 from simpul_server.keys import Keys
 from simpul_server.limits import REPORTS_PER_READ
 from simpul_server.queue.listing.topic_summaries import REPORTS, SAVE_REPORT
 from simpul_server.queue.topics import Topic
 from simpul_server.runtime import background
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.store.scripts.scripts import Scripts
-
-log = logging.getLogger("simpul.queue")
 
 REPORT_INTERVAL_S = 10.0
 WINDOW_S = 60.0
@@ -51,6 +48,7 @@ class Rates(background.Daemon, work="rates of topics"):
         self._intervals: deque[tuple[float, dict[bytes, Rate]]] = deque()
         """Length in seconds and message counts of each interval in the window, oldest first."""
         self._has_reported = False
+        self._failures = FailureLog("reporting the rates of topics")
 
     def published(self, topic: Topic, messages: int) -> None:
         self._published[topic.ready] += messages
@@ -79,10 +77,8 @@ class Rates(background.Daemon, work="rates of topics"):
         while True:
             await asyncio.sleep(background.until_beat_s(REPORT_INTERVAL_S))
             now = loop.time()
-            try:
+            with self._failures.attempt():
                 await self.report(now - since)
-            except SimpulError as error:
-                log.debug("rates of topics not reported: %s", error.detail)
             since = now
 
     async def report(self, within_s: float) -> None:

@@ -5,20 +5,17 @@ thousands of topics keeps Redis busy, so it is done in the background, and once 
 """
 
 import asyncio
-import logging
 from collections.abc import Callable, Sequence
 from itertools import chain
 
-from simpul_server.errors import SimpulError
 from simpul_server.keys import Partition
 from simpul_server.queue.listing import cached_list, topic_summaries
 from simpul_server.queue.listing.topic_counts import Counted, count, names_in
 from simpul_server.runtime import background
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.store.all_keys import how_many
 from simpul_server.store.scripts.scripts import Scripts
 from simpul_server.store.topology.primaries import Primaries
-
-log = logging.getLogger("simpul.queue")
 
 COUNT_EVERY_S = 20.0
 KEYS_FROM = 800
@@ -37,6 +34,7 @@ class OwnTopics(background.Daemon, work="counts of topics"):
         self._owned = owned
         self._counted: list[Counted] = []
         self._counted_at = 0.0
+        self._failures = FailureLog("counting topics for their lists")
 
     async def counted(self) -> list[Counted]:
         """Counts of the topics: the last background count if there are many topics, otherwise a new one. Raises
@@ -67,7 +65,5 @@ class OwnTopics(background.Daemon, work="counts of topics"):
         took_s = 0.0
         while True:
             await asyncio.sleep(max(background.until_beat_s(COUNT_EVERY_S), PAUSE_FACTOR * took_s))
-            try:
+            with self._failures.attempt():
                 took_s = await self.count_if_many()
-            except SimpulError as error:
-                log.debug("topics not counted: %s", error.detail)
