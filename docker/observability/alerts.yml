@@ -1,6 +1,6 @@
 # Alerts for Prometheus. `page` links to the runbook section.
 #
-# A series is missing from a scrape that fails, or for which Redis is too slow. The rules bridge such a gap:
+# A series is missing from a scrape that fails, or for which Redis could not be read. The rules bridge such a gap:
 # * The window of last_over_time() is shorter than `for`, so that a single bad sample raises no alert.
 # * `x or last_over_time(x[...])` also works if the scrape interval is longer than the window.
 # * If `for` is too short for a window, a gap is bridged only after two bad samples.
@@ -102,6 +102,13 @@ groups:
         annotations:
           summary: "{{ $labels.topic }} has a backlog and no worker"
           page: docs/operate/runbook.md#simpultopicwithoutworker
+      - alert: SimpulTopicsNotCounted
+        expr: last_over_time(simpul_topics_counted[2m]) == 0 unless on (instance) last_over_time(simpul_store_up[2m]) == 0
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} cannot count its topics, so the alerts about them cannot fire"
+          page: docs/operate/runbook.md#simpultopicsnotcounted
       - alert: SimpulTopicFull
         expr: sum(rate(simpul_answers_total{endpoint=~"/queue/publish|/atomic",status="429"}[2m])) > 0
         for: 5m

@@ -102,6 +102,13 @@ spec:
           annotations:
             summary: "{{ $labels.topic }} has a backlog and no worker"
             page: docs/operate/runbook.md#simpultopicwithoutworker
+        - alert: SimpulTopicsNotCounted
+          expr: last_over_time(simpul_topics_counted[2m]) == 0 unless on (instance) last_over_time(simpul_store_up[2m]) == 0
+          for: 5m
+          labels: { severity: ticket }
+          annotations:
+            summary: "{{ $labels.instance }} cannot count its topics, so the alerts about them cannot fire"
+            page: docs/operate/runbook.md#simpultopicsnotcounted
         - alert: SimpulTopicFull
           expr: sum(rate(simpul_answers_total{endpoint=~"/queue/publish|/atomic",status="429"}[2m])) > 0
           for: 5m

@@ -37,6 +37,7 @@ SIGNALS = {
     "SimpulRequestsFail": Signal('simpul_answers_total{status="503"}'),
     "SimpulTopicStuck": Signal("simpul_topic_ready_age_seconds", good=None, bad=301),
     "SimpulTopicWithoutWorker": Signal("simpul_topic_without_worker", good=None),
+    "SimpulTopicsNotCounted": Signal("simpul_topics_counted", good=1, bad=0),
     "SimpulTopicFull": Signal('simpul_answers_total{endpoint="/queue/publish",status="429"}'),
     "SimpulDeliveryLasts": Signal("simpul_topic_longest_delivery_seconds", bad=1801),
     "SimpulDeadLetters": Signal("simpul_topic_dead_letters"),

@@ -1,7 +1,6 @@
 """Conditions that predict an outage, for the status, the console and Prometheus. They never affect readiness."""
 
 import asyncio
-import logging
 import math
 from collections.abc import Iterator
 from typing import Literal
@@ -13,21 +12,20 @@ from simpul_server.cluster.guidance import RUNBOOK
 from simpul_server.cluster.host_checks import HostChecks
 from simpul_server.decisions.member import Member
 from simpul_server.decisions.status.failover_risks import failover_risks
-from simpul_server.errors import SimpulError
 from simpul_server.queue.admin.inspect import TopicState
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.listing import unattended
 from simpul_server.queue.listing.list_topics import TopicListing
 from simpul_server.runtime.clock import steady_s
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.runtime.prometheus_helpers import gauge
+from simpul_server.runtime.recent_result import RecentResult
 from simpul_server.runtime.throttled_call import ThrottledCall
 from simpul_server.store.topology.primaries import Primaries
 
-log = logging.getLogger("simpul.store")
-
 TOPICS_CACHED_S = 10.0
 """The console polls, and listing the topics takes a call for each partition."""
-TOPICS_TIMEOUT_S = 1.0
+TOPICS_WAIT_S = 1.0
 TOPICS_SHOWN = 5
 CLOCK_JUMP_SHOWN_S = 3_600
 
@@ -86,9 +84,9 @@ class EarlyWarnings:
         self._queues = queues
         self._listing = listing
         self._store_check = ThrottledCall(self._check_store, 0)
-        self._topic_check = ThrottledCall(self._check_topics, 0)
+        self._replica_failures = FailureLog("checking the replicas of Redis")
         self._of_store: list[EarlyWarning] = []
-        self._of_topics: list[EarlyWarning] = []
+        self._of_topics = RecentResult("checking topics for workers", self._check_topics)
         self._topics_checked_s = -math.inf
 
     async def current(self, *, is_store_usable: bool) -> list[EarlyWarning]:
@@ -102,8 +100,10 @@ class EarlyWarnings:
     async def _current_of_topics(self, is_store_usable: bool) -> list[EarlyWarning]:
         if not is_store_usable:
             return []
-        await self._topic_check.result()
-        return self._of_topics
+        if steady_s() - self._topics_checked_s >= TOPICS_CACHED_S:
+            await self._of_topics.refresh(TOPICS_WAIT_S)
+            self._topics_checked_s = steady_s()
+        return self._of_topics.value or []
 
     async def refresh(self) -> None:
         """Check Redis before the metrics are rendered. The metrics of topics come from their owners."""
@@ -115,7 +115,8 @@ class EarlyWarnings:
         yield gauge("simpul_store_warning", about, ("kind",), (((kind,), kind in raised) for kind in _STORE_KINDS))
 
     async def _check_store(self) -> None:
-        risks = await failover_risks(self._primaries, self._member.machine.state, self._member.config.durability)
+        state, durability = self._member.machine.state, self._member.config.durability
+        risks = await failover_risks(self._primaries, state, durability, self._replica_failures)
         self._of_store = [
             *_memory_warnings(self._primaries),
             *_clock_warnings(self._primaries),
@@ -123,16 +124,8 @@ class EarlyWarnings:
             *(_warning("slow_replica", detail) for detail in risks.slow_replicas),
         ]
 
-    async def _check_topics(self) -> None:
-        """If Redis does not respond in time, the previous result stays."""
-        if steady_s() - self._topics_checked_s < TOPICS_CACHED_S:
-            return
-        self._topics_checked_s = steady_s()
-        try:
-            async with asyncio.timeout(TOPICS_TIMEOUT_S):
-                self._of_topics = list(_topic_warnings(await unattended.in_cluster(self._queues, self._listing)))
-        except (SimpulError, TimeoutError) as error:
-            log.debug("topics were not checked for workers: %s", error)
+    async def _check_topics(self) -> list[EarlyWarning]:
+        return list(_topic_warnings(await unattended.in_cluster(self._queues, self._listing)))
 
 
 def _warning(kind: WarningKind, detail: str, topic: str | None = None, subscription: str | None = None) -> EarlyWarning:

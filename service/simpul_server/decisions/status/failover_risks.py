@@ -1,21 +1,18 @@
 """Whether Redis could fail over now, and which replicas lag."""
 
 import asyncio
-import logging
 from collections.abc import Iterator
 from typing import NamedTuple
 
 from simpul_server.decisions.replicated.state import State
 from simpul_server.decisions.status.copy_risks import replicas_to_probe
-from simpul_server.errors import SimpulError
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.store.connection.incarnation import fields_of
 from simpul_server.store.connection.link import Link
 from simpul_server.store.durability.replication import replication_of
 from simpul_server.store.topology.cluster import Cluster
 from simpul_server.store.topology.primaries import Primaries
 from simpul_server.store.topology.sentinel import Sentinels
-
-log = logging.getLogger("simpul.store")
 
 TIMEOUT_S = 0.5
 PROBE_WAIT_S = 0.2
@@ -45,11 +42,11 @@ class FailoverRisks(NamedTuple):
     slow_replicas: list[str]
 
 
-async def failover_risks(primaries: Primaries, state: State, durability: str) -> FailoverRisks:
+async def failover_risks(primaries: Primaries, state: State, durability: str, failures: FailureLog) -> FailoverRisks:
     """A primary that does not respond is left out: that is a fault, not a risk."""
     of_sentinels, results = await asyncio.gather(
         _sentinel_obstacles(primaries),
-        asyncio.gather(*(_replicas_of(link, state, durability) for link in dict.fromkeys(primaries.table))),
+        asyncio.gather(*(_replicas_of(link, state, durability, failures) for link in dict.fromkeys(primaries.table))),
     )
     found = [replicas for replicas in results if replicas is not None]
     # A single server and a Redis Cluster without any replica are not meant to fail over, or their provider hides how.
@@ -81,13 +78,13 @@ def _replica_obstacles(found: list[Replicas]) -> Iterator[str]:
             )
 
 
-async def _replicas_of(link: Link, state: State, durability: str) -> Replicas | None:
-    try:
-        async with asyncio.timeout(TIMEOUT_S):
-            return await _query_replicas(link, state, durability)
-    except (SimpulError, TimeoutError) as error:
-        log.debug("the replicas of %s were not checked: %s", link.address, error)
-        return None
+async def _replicas_of(link: Link, state: State, durability: str, failures: FailureLog) -> Replicas | None:
+    replicas = None
+    if link.is_up:
+        with failures.attempt(link.address):
+            async with asyncio.timeout(TIMEOUT_S):
+                replicas = await _query_replicas(link, state, durability)
+    return replicas
 
 
 async def _query_replicas(link: Link, state: State, durability: str) -> Replicas | None:

@@ -1,25 +1,19 @@
 """Prometheus metric of locks that one holder has for long while others wait. Shown by the leader, which knows all
 waits."""
 
-import asyncio
 import heapq
-import logging
 from collections.abc import Iterator, Mapping
 
 from prometheus_client.core import Metric
 
 from simpul_server.decisions.recovery.grant_times import GrantTimes
-from simpul_server.errors import SimpulError
 from simpul_server.lock.deadlock.detector import DeadlockDetector
 from simpul_server.lock.deadlock.graph import oldest_blocker
 from simpul_server.lock.deadlock.wait_graph_reader import WaitGraphReader
 from simpul_server.runtime.prometheus_helpers import gauge
+from simpul_server.runtime.recent_result import RecentResult
 from simpul_server.runtime.time_slices import TimeSlice
 
-log = logging.getLogger("simpul.lock")
-
-READ_TIMEOUT_S = 0.25
-"""Longest time that a scrape waits for Redis."""
 READ_MAX = 100
 """Number of locks that a scrape reads, those first that seem to be held longest."""
 SHOWN_FROM_S = 60.0
@@ -36,20 +30,15 @@ class BlockedLocks:
         self._detector = detector
         self._graph_reader = graph_reader
         self._grant_times = grant_times
-        self._held_s: dict[str, float] = {}
+        self._held_s = RecentResult("reading blocked locks", self._read)
 
     async def refresh(self) -> None:
-        """Read who blocks the known waits. If Redis does not respond, no locks are shown instead of old numbers."""
-        found: dict[str, float] = {}
-        try:
-            if self._detector.known_waits:
-                async with asyncio.timeout(READ_TIMEOUT_S):
-                    found = await self._read()
-        except (SimpulError, TimeoutError) as error:
-            log.debug("blocked locks not read: %s", error)
-        self._held_s = found
+        """Read who blocks the known waits, before the metrics are rendered."""
+        await self._held_s.refresh()
 
     async def _read(self) -> dict[str, float]:
+        if not self._detector.known_waits:
+            return {}
         reported, held_s = self._detector.reported, dict[str, float]()
         resources = await self._held_longest(reported.oldest_tokens)
         queues = await self._graph_reader.read(resources)
@@ -74,5 +63,5 @@ class BlockedLocks:
 
     def collect(self) -> Iterator[Metric]:
         about = "How long the oldest hold has lasted of a lock that others wait for; only on the leader."
-        values = (((lock,), held_s) for lock, held_s in self._held_s.items())
+        values = (((lock,), held_s) for lock, held_s in (self._held_s.value or {}).items())
         yield gauge("simpul_lock_blocked_seconds", about, ("lock",), values)

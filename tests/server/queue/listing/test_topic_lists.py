@@ -223,7 +223,9 @@ def _loading() -> None:
 
 
 async def test_metrics_without_topics_ask_redis_nothing(node: DirectNode) -> None:
-    await TopicMetrics(own(node), node.queues, 0).refresh()
+    metrics = TopicMetrics(own(node), node.queues, 0)
+    await metrics.refresh()
+    assert ("simpul_topics_counted", "") not in shown(metrics), "its 0 would raise an alert"
     assert node.scripts.calls == []
 
 
