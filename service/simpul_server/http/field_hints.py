@@ -52,8 +52,12 @@ class FieldHints:
         self._by_meaning = _by_meaning(self.names)
 
     def field_meant_by(self, name: str) -> str | None:
-        """The field with this name, or of which it is a synonym."""
-        return name if name in self.names else self._by_meaning.get(stem_of(name))
+        """The field with this name, or of which it is a synonym, the singular or the plural."""
+        if name in self.names:
+            return name
+        stem = stem_of(name)
+        forms = (stem, f"{stem}s", stem.removesuffix("s"))
+        return next((self._by_meaning[form] for form in forms if form in self._by_meaning), None)
 
     def _add(self, place: str, kind: types.Type) -> None:
         for member in alternatives(kind):

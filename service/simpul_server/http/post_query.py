@@ -18,13 +18,16 @@ REMOVAL_TARGETS = {
     "/queue/delete": ("topic",),
     "/queue/unschedule": ("topic", "name"),
     "/queue/unsubscribe": ("topic", "subscription"),
-    "/cache/invalidate": ("key", "keys", "tag", "prefix"),
+    "/cache/invalidate": ("keys", "tag", "prefix"),
     "/lock/force-release": ("resource", "owner"),
     "/access/remove-tenant": ("tenant",),
     "/access/revoke-key": ("key_id",),
     "/cluster/remove-node": ("url",),
 }
-"""The fields that select what an operation removes. An ack or a release ends only what its caller holds."""
+"""The fields that select what an operation removes. An ack or a release ends only what its caller holds.
+
+`key` only gets a warning: gateways append their API key under that name, and no default takes its place.
+"""
 _OTHER_NUMBER = {"key": "keys", "keys": "key"}
 
 
@@ -56,8 +59,7 @@ class PostQuery:
             if _agrees(texts, value):
                 continue
             self._ignored.add(field)
-            # A synonym is refused only where a default, such as the topic `default`, would take its place.
-            if field in self._targets and any(texts) and (name == field or value is not None):
+            if field in self._targets and any(texts):
                 reason = "the query names another target than the body. A POST ignores its query: put it in the body"
                 raise FieldInvalid(field=field, reason=reason)
 
@@ -65,7 +67,7 @@ class PostQuery:
     def warning(self) -> str | None:
         if not self._ignored:
             return None
-        return f"The query of a POST is ignored. Put {', '.join(sorted(self._ignored))} in the JSON body."
+        return f"The query of a POST is ignored: only the JSON body can set {', '.join(sorted(self._ignored))}."
 
 
 def _value_of(request: msgspec.Struct, field: str) -> Any:

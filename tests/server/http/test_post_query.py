@@ -11,12 +11,26 @@ from simpul_server.http.post_query import REMOVAL_TARGETS
 from tests.harness.support import NodeProcess, call
 
 
-@pytest.mark.parametrize("query", ["topic=mails", "queue=mails", "Topic=mails", "topic=default&topic=mails"])
+@pytest.mark.parametrize("query", ["topic=a", "queue=a", "Topic=a", "topics=a", "topic=default&topic=a"])
 def test_purge_with_topic_in_query_leaves_default_topic(node: NodeProcess, key: str, query: str) -> None:
     node.ok("/queue/publish", id=key, data=1)
     refusal = node.post(f"/queue/purge?{query}", {"state": "ready"}).json
     assert (refusal.get("code"), refusal.get("field")) == ("field_invalid", "topic")
     assert node.ok("/queue/purge", ids=[key])["purged"] == 1
+
+
+@pytest.mark.parametrize(("query", "field"), [("id=a", "ids"), ("Subscription=a", "subscription")])
+def test_purge_of_more_than_its_query_names_is_refused(node: NodeProcess, key: str, query: str, field: str) -> None:
+    assert node.post(f"/queue/purge?{query}", {"topic": key, "state": "ready"}).json.get("field") == field
+
+
+@pytest.mark.parametrize("query", ["key=s3cret", "name=app"])
+def test_invalidate_works_behind_a_gateway_that_appends_a_query(node: NodeProcess, key: str, query: str) -> None:
+    for body in ({"key": key}, {"keys": [key]}, {"tag": key}):
+        node.ok("/cache/put", key=key, value=1, tags=[key])
+        response = node.post(f"/cache/invalidate?{query}", body)
+        assert response.json.get("invalidated") == 1
+        assert b"s3cret" not in response.body
 
 
 def test_each_removal_refuses_another_target_in_its_query(node: NodeProcess) -> None:
@@ -32,21 +46,21 @@ def test_each_removal_refuses_another_target_in_its_query(node: NodeProcess) -> 
     ("target", "body", "ignored"),
     [
         ("/cache/put?ttl_ms=987654", {"key": "query", "value": 1}, "ttl_ms"),
-        ("/cache/put/?ttl=987654&tags=a", {"key": "query", "value": 1}, "tags, ttl_ms"),
+        ("/cache/put/?ttl=987654&tag=a", {"key": "query", "value": 1}, "tags, ttl_ms"),
         ("/cache/put?ttl_ms=987654", {"key": "query", "value": 1, "ttl_ms": None}, "ttl_ms"),
         ("/cache/put?ttl_ms=987654", {"key": "query", "value": 1, "ttl_ms": 5000}, "ttl_ms"),
         ("/cache/put?ttl_ms=5000&value=a", {"key": "query", "value": "a", "ttl_ms": 5000}, None),
         ("/cache/put?_=1&trace=%ff&&=", {"key": "query", "value": 1}, None),
         ("/cache/mput?ttl_ms=987654", {"items": [{"key": "query", "value": 1}]}, "ttl_ms"),
         ("/cache/invalidate?key=query", {"keys": ["query"]}, "key"),
-        ("/cache/invalidate?name=app", {"tag": "query"}, "key"),
+        ("/cache/invalidate?key=s3cret", {"key": "query"}, "key"),
         ("/queue/consume?max=987654", {"topic": "query", "wait_ms": 1}, "max"),
         ("/queue/purge?topic=default&subscription=", {"ids": ["query"]}, "subscription, topic"),
         ("/queue/purge?topic=%C3%B6+b&ids=a,b&channel=web", {"topic": "ö+b", "ids": ["b", "a"]}, None),
     ],
 )
 def test_warning_names_only_ignored_fields(node: NodeProcess, target: str, body: Any, ignored: str | None) -> None:
-    expected = ignored and f"The query of a POST is ignored. Put {ignored} in the JSON body."
+    expected = ignored and f"The query of a POST is ignored: only the JSON body can set {ignored}."
     assert node.ok(target, **body).get("warning") == expected
 
 
@@ -68,6 +82,8 @@ def test_compressed_response_has_warning_and_exact_payload(node: NodeProcess, ke
     value = b'[1.50, "%b"]' % (b"a" * 20_000)
     node.post("/cache/put", b'{"key":"%b","value":%b}' % (key.encode(), value))
     url = f"{node.url}/cache/get?consistency=strong"
-    body = gzip.decompress(call(url, "POST", json.dumps({"key": key}).encode(), headers={"Accept-Encoding": "gzip"}).body)
+    body = gzip.decompress(
+        call(url, "POST", json.dumps({"key": key}).encode(), headers={"Accept-Encoding": "gzip"}).body
+    )
     assert value in body
     assert "consistency" in json.loads(body)["warning"]
