@@ -69,6 +69,7 @@ def test_console_manual_and_openapi_stay_under_the_prefix(page: Page, base_url: 
     page.get_by_role("link", name="Manual").click()
     page.locator(".pages").get_by_role("link", name="HTTP", exact=True).click()
     expect(page.get_by_role("heading", name="Cache a value")).to_be_visible()
+    expect(page.locator(".open-search")).to_have_attribute("aria-keyshortcuts", "/ Control+K Meta+K")
     page.locator("header").get_by_role("link", name="Console").click()
     expect(page).to_have_url(base_url)
     page.goto("docs/how-to/workers.md")
