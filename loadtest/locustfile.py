@@ -13,7 +13,7 @@ import logging
 import os
 import signal
 from collections.abc import Callable
-from functools import wraps
+from functools import cache, wraps
 from itertools import count, cycle, islice
 from random import choice, randrange
 from typing import Any
@@ -110,10 +110,9 @@ class Backlog:
 
 
 def handle_ctrl_c_outside_tasks(**_: Any) -> None:
-    """Python would raise KeyboardInterrupt in whichever task is running."""
-    on_interrupt = signal.getsignal(signal.SIGINT)
-    if callable(on_interrupt):
-        gevent.signal_handler(signal.SIGINT, on_interrupt, signal.SIGINT, None)
+    """Raises KeyboardInterrupt in locust's main greenlet. Python would raise it in whichever task is running."""
+    if signal.getsignal(signal.SIGINT) is signal.default_int_handler:
+        gevent.signal_handler(signal.SIGINT, gevent.kill, gevent.getcurrent(), KeyboardInterrupt)
 
 
 backlog = Backlog()
@@ -202,6 +201,15 @@ def _is_acked(answer: dict[str, Any]) -> bool:
     return answer["ack"] is True
 
 
+@cache
+def _warn_of_other_messages() -> None:
+    log.warning(
+        "The topic %s has messages that this process did not publish. OriginalClient requeues them, so the "
+        "statistics show /queue/undeliver in place of its acks",
+        SHARED_TOPIC,
+    )
+
+
 class OriginalClient(ApiUser):
     """Three publishes to one consume and ack on topic `t`, by id: the original wire.
 
@@ -225,6 +233,8 @@ class OriginalClient(ApiUser):
         if not delivery.get("message"):
             return
         if delivery["id"] not in backlog.shared_ids:
+            if not backlog.unconfirmed_publishes:  # otherwise the message may be its own
+                _warn_of_other_messages()
             requeue = {"topic": SHARED_TOPIC, "receipts": [delivery["receipt"]]}
             self.call("/queue/undeliver", requeue, lambda response: "undelivered" in response)
         elif self.call("/queue/ack", {"topic": SHARED_TOPIC, "id": delivery["id"]}, _is_acked):

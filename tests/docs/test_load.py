@@ -107,3 +107,4 @@ def test_make_load_has_no_failure_and_removes_only_its_own_messages_after_ctrl_c
     printed = log.read_text()
     assert re.findall(r"Aggregated +\d+ +(\d+)\(", printed)[-1] == "0", printed
     assert "Shutting down (exit code 0)" in printed, printed
+    assert "Traceback" not in printed, printed
