@@ -9,7 +9,8 @@ info:
     \ the request again.\n* The optional header `Simpul-Request-Id-Ttl-Ms` says for how many milliseconds a request id of\
     \ a queue or cache\n  operation is remembered. Send the time for which you retry, plus a minute. A node uses at least\
     \ 1000, and at most\n  `SIMPUL_OUTCOME_KEEP_MS`, which is also the default. Locks and atomic groups ignore it, so it can\
-    \ always be sent.\n* Later releases may add fields to responses.\n* A request body is plain JSON of at most 4194304 bytes,\
+    \ always be sent.\n* A POST ignores its query. If the query names a field, any response may have the additional string\
+    \ `warning`.\n* Later releases may add fields to responses.\n* A request body is plain JSON of at most 4194304 bytes,\
     \ not compressed.\n* Long responses are compressed if the client accepts that.\n* Requests from pages of other sites are\
     \ refused, and no CORS headers are sent. Call the API from a program, or from a\n  page that the same host serves.\n"
   contact:

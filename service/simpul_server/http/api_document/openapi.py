@@ -56,6 +56,7 @@ _ABOUT = f"""Locks, queues and caches. Any node handles any request.
 * The optional header `Simpul-Request-Id-Ttl-Ms` says for how many milliseconds a request id of a queue or cache
   operation is remembered. Send the time for which you retry, plus a minute. A node uses at least 1000, and at most
   `SIMPUL_OUTCOME_KEEP_MS`, which is also the default. Locks and atomic groups ignore it, so it can always be sent.
+* A POST ignores its query. If the query names a field, any response may have the additional string `warning`.
 * Later releases may add fields to responses.
 * A request body is plain JSON of at most {BODY_BYTES_MAX} bytes, not compressed.
 * Long responses are compressed if the client accepts that.
