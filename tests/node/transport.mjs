@@ -78,6 +78,29 @@ test("requests share a bounded pool, behind which waits, renewals and acks do no
   assert.ok(new Set(requests.map(({ port }) => port)).size <= 12); // with room for attempts that timed out
 });
 
+test("a connection error keeps the last fault of a node until a call succeeds", async (t) => {
+  const responses = [];
+  const server = http.createServer((request, response) => {
+    const [status, body] = responses.pop() ?? [];
+    if (!status) return request.socket.destroy();
+    response.writeHead(status, { "content-type": "application/json" }).end(JSON.stringify(body));
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  t.after(() => server.close());
+  for (const hasRecovered of [false, true]) {
+    const { sp, log } = client(t, { urls: `127.0.0.1:${server.address().port}` });
+    responses.push([503, { code: "cluster_foreign", retry: "no", detail: "Redis has other data." }]);
+    await assert.rejects(sp.cache.put("a", 1), { code: "cluster_foreign" });
+    if (hasRecovered) {
+      responses.push([200, { version: 1 }]);
+      await sp.cache.put("a", 1);
+    }
+    await sp.cache.getOrPut("a", {}, () => 1);
+    assert.match(log.warnings.join(), /No node responded/);
+    assert.equal(/A node last reported, \d+ s ago: Redis has other data\./.test(log.warnings.join()), !hasRecovered);
+  }
+});
+
 test("a retry does not queue behind later requests", async (t) => {
   const refusals = [[503, UNAVAILABLE]];
   const sent = [];

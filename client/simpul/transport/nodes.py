@@ -80,6 +80,8 @@ class Nodes:
         """Whether a node has ever responded, which shows that the addresses are right."""
         self.outage_s = 0.0
         """The longest timeout that a call has exhausted since the last successful call."""
+        self.last_fault: tuple[str, float] | None = None
+        """The last server error that a node has reported since the last successful call, and its time."""
 
     @property
     def candidates(self) -> tuple[str, ...]:

@@ -175,6 +175,8 @@ class Exchange:
             self._was_refused = True
             if status < 500:
                 self._end_outage()  # a cache miss or a held lock shows that Redis works
+            else:
+                self._nodes.last_fault = without_no_effect_claim(error.detail).removesuffix("."), steady_s()
         else:
             previous = self._last_error.status if self._last_error else 0
             error = foreign_error(
@@ -223,7 +225,7 @@ class Exchange:
         known = self._reasons.get(self._node, why)
         # The end of the whole timeout may have cut this attempt short. That must not hide earlier reasons.
         self._reasons[self._node] = f"{known}, then {why}" if why == TIMED_OUT and not known.endswith(why) else why
-        reasons = self._describe(self._reasons)
+        reasons = self._with_last_fault(self._describe(self._reasons))
         if self._may_have_executed:
             error = NoAnswer(
                 f"No node responded to {self.call.method} {self.call.path} at {reasons}.",
@@ -233,6 +235,13 @@ class Exchange:
             error = NoAnswer(f"No node responds at {reasons}.", f"Nothing was sent. {self._nodes.advice}")
             error.retry = "later"
         self._try_another_node(error)
+
+    def _with_last_fault(self, reasons: str) -> str:
+        """A load balancer removes nodes that are not ready, so their last error may be the only sign of the cause."""
+        fault, reported_at = self._nodes.last_fault or ("", 0.0)
+        if not fault or fault in reasons:
+            return reasons
+        return f"{reasons}. A node last reported, {steady_s() - reported_at:.0f} s ago: {fault}"
 
     def _final(self, error: SimpulError) -> SimpulError:
         """The error of one attempt, as the caller gets it."""
@@ -302,6 +311,7 @@ class Exchange:
     def _end_outage(self) -> None:
         if not self.call.is_background:  # nodes serve those without Redis
             self._nodes.outage_s, self.was_served = 0.0, True
+            self._nodes.last_fault = None
 
 
 @lru_cache(256)

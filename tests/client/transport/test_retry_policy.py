@@ -219,6 +219,25 @@ def test_a_try_that_the_end_of_the_call_cuts_short_hides_no_reason(now: list[flo
         one.failed(TimeoutError(), was_sent=False)
 
 
+def test_connection_error_keeps_the_last_fault_of_a_node_until_a_call_succeeds(now: list[float]) -> None:
+    nodes = Nodes(["http://balancer"])
+
+    def connection_error() -> str:
+        later_call = Exchange(nodes, INCREMENT, timeout_s=0)
+        with pytest.raises(NoAnswer) as unanswered:
+            fail_at_each(later_call, "Connection refused")
+        return unanswered.value.detail
+
+    plain = connection_error()
+    first_call = Exchange(nodes, INCREMENT, timeout_s=60)
+    first_call.begin()
+    refuse(first_call, "store_unavailable")
+    now[0] += 20
+    assert connection_error() == f"{plain} A node last reported, 20 s ago: it is store_unavailable."
+    first_call.on_response(200, None, b"{}")
+    assert connection_error() == plain
+
+
 def test_outage_and_recovery_are_each_logged_once(caplog: pytest.LogCaptureFixture, now: list[float]) -> None:
     nodes = Nodes(URLS)
     exchanges = [Exchange(nodes, Call("/cache/get", b"{}"), 60) for _ in range(2)]

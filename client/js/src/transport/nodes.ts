@@ -19,6 +19,8 @@ export class Nodes {
   hasResponded = false;
   /** The longest timeout that a call has exhausted since the last successful call. */
   outageMs = 0;
+  /** The last server error that a node has reported since the last successful call. */
+  lastFault: { detail: string; at: number } | undefined;
   private urls: readonly string[];
   private current: string;
   private readonly avoidedUntil = new Map<string, number>();

@@ -105,7 +105,9 @@ export class RetryPolicy {
     if (error.code !== "not_a_node") {
       this.nodes.responded();
       this.wasRefused = true;
-      if (status < 500) this.endOutage(); // a held lock shows that Redis works
+      // A held lock shows that Redis works.
+      if (status < 500) this.endOutage();
+      else this.nodes.lastFault = { detail: withoutNoEffectClaim(error.detail), at: now() };
     }
     this.mayBeExecuted ||= error.retry === "same-id";
     this.reasons[this.node] = withoutNoEffectClaim(error.detail);
@@ -130,7 +132,7 @@ export class RetryPolicy {
     // The deadline may have cut this attempt short. That must not hide an earlier reason.
     if (reason !== TIMED_OUT || !this.reasons[this.node]) this.reasons[this.node] = reason;
     const reasons = Object.entries(this.reasons).map(([node, why]) => `${node}: ${why}`);
-    const detail = `No node responded to ${this.path} at ${reasons.join("; ")}.`;
+    const detail = this.withLastFault(`No node responded to ${this.path} at ${reasons.join("; ")}.`);
     return this.failOver(noResponse(detail, this.mayBeExecuted, this.advice), 0);
   }
 
@@ -146,8 +148,17 @@ export class RetryPolicy {
     return this.mayBeExecuted ? allowForEarlierAttempt(this.path, error) : error;
   }
 
+  /** A load balancer removes nodes that are not ready, so their last error may be the only sign of the cause. */
+  private withLastFault(detail: string): string {
+    const fault = this.nodes.lastFault;
+    if (!fault || detail.includes(fault.detail)) return detail;
+    return `${detail} A node last reported, ${Math.round((now() - fault.at) / 1000)} s ago: ${fault.detail}`;
+  }
+
   private endOutage(): void {
-    if (this.path !== "/cluster/emptied") this.nodes.outageMs = 0; // nodes serve that without Redis
+    if (this.path === "/cluster/emptied") return; // nodes serve that without Redis
+    this.nodes.outageMs = 0;
+    this.nodes.lastFault = undefined;
   }
 
   private get hasUntriedNodes(): boolean {
