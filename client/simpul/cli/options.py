@@ -17,6 +17,8 @@ from simpul.common.seconds import duration_s
 from simpul.common.spelling import misspelt_variables
 
 if TYPE_CHECKING:
+    from ssl import SSLContext
+
     from simpul import Simpul
 
 Command = TypeVar("Command", bound=Callable[..., Any])
@@ -71,9 +73,24 @@ def client(url: str | None) -> Simpul:
     if sys.platform == "win32" and isinstance(sys.stdout, io.TextIOWrapper):
         sys.stdout.reconfigure(encoding="utf-8")  # a pipe would get a code page, which lacks most characters
     try:
-        return Simpul(url)
+        return Simpul(url, tls=_trust_in_nodes_ca())
     except ValueError as error:
         raise click.UsageError(str(error)) from error
+
+
+def _trust_in_nodes_ca() -> SSLContext | None:
+    """In the environment of a node, a context that also trusts the CA of the nodes, as the operator's commands do."""
+    path = os.environ.get("SIMPUL_TLS_NODES_CA", "").strip()
+    if not path:
+        return None
+    import ssl  # noqa: PLC0415 - slow to import
+
+    context = ssl.create_default_context()
+    try:
+        context.load_verify_locations(os.path.expanduser(path))
+    except OSError:
+        return None  # the command may not need this CA. If it does, the error of its connection says so
+    return context
 
 
 def _check_arguments() -> None:
