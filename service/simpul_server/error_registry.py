@@ -2193,7 +2193,7 @@ class RaftDiskReplaced(SimpulError):
         '{sender} has disk {disk}, but is registered with disk {known}: it may have lost Raft votes and log entries.'
     )
     action = (
-        'Restore its own SIMPUL_DATA folder. If that is permanently lost, follow docs/operate/nodes.md#a-lost-disk.'
+        "Mount its own SIMPUL_DATA folder again, but never a backup of it. If that folder is permanently lost, run the `simpul members replace-disk` command that the node's GET /readyz shows: docs/operate/nodes.md#a-lost-disk."
     )
     retry = "no"
 
