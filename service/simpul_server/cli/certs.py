@@ -19,7 +19,7 @@ _INIT_FOLDER = Path("simpul-cluster")
     show_default=True,
     help="Folder for the certificates. Without HOST, the folder of `simpul init`: simpul-cluster, or the current one.",
 )
-@click.option("--renew", is_flag=True, help="Issue a new certificate for each host of `simpul init`.")
+@click.option("--renew", is_flag=True, help="Issue a new certificate for each host in the folder.")
 @click.option("--new-ca", is_flag=True, help="Add a new authority to ca.pem. It signs all later certificates.")
 @click.option("--drop-old-ca", is_flag=True, help="Remove all authorities but the newest from ca.pem.")
 def certs(*, hosts: tuple[str, ...], out: Path, renew: bool, new_ca: bool, drop_old_ca: bool) -> None:
@@ -30,12 +30,13 @@ def certs(*, hosts: tuple[str, ...], out: Path, renew: bool, new_ca: bool, drop_
     later certificates.
 
     --renew, --new-ca and --drop-old-ca take no HOST. They change a folder of `simpul init`, and write a script for each
-    host that installs the result.
+    host that installs the result. --renew also renews the certificates that this command has made in --out.
 
     \b
     Examples:
       simpul certs n1.example.org n2.example.org n3.example.org
       simpul certs --renew
+      simpul certs --renew --out certs
     """
     if sum((bool(hosts), renew, new_ca, drop_old_ca)) != 1:
         raise click.UsageError("Give either HOST..., or one of --renew, --new-ca and --drop-old-ca.")

@@ -1,4 +1,4 @@
-"""Renews the certificates in a folder of `simpul init`, and writes the script that installs them on each host."""
+"""Renews certificates. In a folder of `simpul init`, it also writes the script that installs them on each host."""
 
 import shlex
 import shutil
@@ -84,6 +84,9 @@ main < /dev/null
 
 def renew(folder: Path) -> None:
     """Issues a new certificate with the same names for each host."""
+    if files := _plain_certificates(folder):
+        _renew_plain(folder, files)
+        return
     hosts = _host_folders(folder)
     authority, key = private_authority.authority_in(folder)
     if authority.not_valid_after_utc < datetime.now(UTC):
@@ -96,6 +99,26 @@ def renew(folder: Path) -> None:
             "then: docs/operate/secure.md#replace-the-ca"
         )
     _write_scripts(folder, hosts, "Each host has a new certificate.")
+
+
+def _plain_certificates(folder: Path) -> list[Path]:
+    """The certificates that `simpul certs HOST...` wrote, unless this is a folder of `simpul init`."""
+    if any(folder.glob("*/node.pem")) or not all((folder / name).exists() for name in ("ca.pem", "ca-key.pem")):
+        return []
+    with_key = (file for file in folder.glob("*.pem") if file.with_stem(f"{file.stem}-key").exists())
+    return sorted(file for file in with_key if file.stem != "ca")
+
+
+def _renew_plain(folder: Path, files: list[Path]) -> None:
+    authority, key = private_authority.authority_in(folder)
+    if authority.not_valid_after_utc < datetime.now(UTC):
+        raise Failure("the certificate authority has expired. Run `simpul certs HOST...` with a new folder in --out")
+    certificates = {file: x509.load_pem_x509_certificate(file.read_bytes()) for file in files}
+    if foreign := [file.name for file, certificate in certificates.items() if not is_issuer(authority, certificate)]:
+        raise Failure(f"another authority has signed {', '.join(foreign)}. Move its files out of {folder} first")
+    for file, certificate in certificates.items():
+        private_authority.make_for(private_authority.names_in(certificate), folder, authority, key, file.stem)
+    click.echo(f"Renewed {', '.join(map(str, files))}. Give each node its new certificate and its new key.")
 
 
 def add_authority(folder: Path) -> None:

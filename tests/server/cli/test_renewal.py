@@ -101,3 +101,26 @@ def test_expiry_of_a_ca_is_that_of_the_issuer_in_a_file_with_two() -> None:
 def test_misuse_writes_nothing(tmp_path: Path, words: tuple[str, ...], message: str) -> None:
     result = _run("certs", *words)
     assert (bool(result.exit_code), message in result.output, list(tmp_path.iterdir())) == (True, True, [])
+
+
+def test_renewal_in_a_folder_of_simpul_certs_keeps_the_names_and_the_ca() -> None:
+    _run("certs", "simpul,*.simpul-voters.default.svc", "n1.example.org")
+    files = [Path("certs", name) for name in ("simpul.pem", "n1.example.org.pem")]
+    (authority,), before = _read(Path("certs/ca.pem")), [_read(file)[0] for file in files]
+    assert _run("certs", "--renew", "--out", "certs").exit_code == 0
+    for file, old in zip(files, before, strict=True):
+        (new,) = _read(file)
+        assert new != old
+        assert is_issuer(authority, new)
+        assert private_authority.names_in(new) == private_authority.names_in(old)
+        Certificates(str(file), str(file.with_stem(f"{file.stem}-key")))  # which checks that they match
+
+
+def test_renewal_does_not_overwrite_a_certificate_of_another_ca() -> None:
+    _run("certs", "n1")
+    _run("certs", "--out", "other", "proxy")
+    for file in Path("other").glob("proxy*"):
+        file.rename(Path("certs", file.name))
+    before = {file: file.read_bytes() for file in Path("certs").iterdir()}
+    assert "another authority has signed proxy.pem" in _run("certs", "--renew", "--out", "certs").output
+    assert {file: file.read_bytes() for file in before} == before
