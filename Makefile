@@ -23,7 +23,7 @@ export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help run redis servers test test-slow test-newest-python test-all check check-rest lint types imports lua node bun js js-lint generate simulate-raft simulate mutants model job-programs fuzz chaos install-test upgrade-test hosts-test compose-test kubernetes-test version dist image celery-test django-test clients bench load clean
+.PHONY: help run redis servers test test-slow test-newest-python test-all check check-rest lint types imports lua node bun js js-lint generate simulate-raft simulate mutants model job-programs fuzz chaos install-test upgrade-test hosts-test compose-test kubernetes-test pods-test version dist image celery-test django-test clients bench load clean
 
 help:  ## Show this list
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | awk -F '\t' '{printf "  make %-19s %s\n", $$1, $$2}'
@@ -150,6 +150,9 @@ compose-test: $(VENV)/.test $(VENV)/.load  ## The Compose files on the engine th
 
 kubernetes-test: $(VENV)/.test build/kubernetes  ## Apply the manifests to a kube-apiserver of its own; needs micromamba
 	@PATH="$(CURDIR)/build/kubernetes/bin:$$PATH" $(BIN)/python -m pytest -q -p no:cacheprovider tests/containers/kubernetes.py $(ARGS)
+
+pods-test: $(VENV)/.test  ## The manual with real pods; needs KUBECONFIG and ARGS="--kube-context=NAME --image=NEW --previous-image=OLD"
+	@$(BIN)/python -m pytest -q -x -p no:cacheprovider tests/containers/pods.py $(ARGS)
 
 build/kubernetes:
 	@micromamba create -y -q -p $(CURDIR)/$@ --override-channels -c conda-forge etcd kubernetes-server kubernetes-client || { rm -rf $@; exit 1; }

@@ -55,6 +55,12 @@ spec:
               containerPort: 18001
             - name: metrics
               containerPort: 9001
+          # A start may take five minutes. The liveness probe begins once the port is open.
+          startupProbe:
+            tcpSocket:
+              port: http
+            periodSeconds: 2
+            failureThreshold: 150
           readinessProbe:
             httpGet:
               path: /readyz

@@ -1,4 +1,4 @@
-# One Redis for a trial. It is lost together with its machine, and only the overlay protects it: docs/operate/install.md#a-trial
+# One Redis for a trial. It is lost together with its machine, and only the overlay protects it: docs/operate/kubernetes.md#a-trial
 apiVersion: v1
 kind: Service
 metadata:

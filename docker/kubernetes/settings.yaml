@@ -1,4 +1,4 @@
-# What all nodes have in common. The secret values are in the Secret `simpul`, which docs/operate/install.md makes.
+# What all nodes have in common. The secret values are in the Secret `simpul`, which docs/operate/kubernetes.md makes.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -13,6 +13,14 @@ data:
   SIMPUL_TLS_BY_PROXY: "1"
   # Names by which clients in the same namespace and in others reach the service.
   SIMPUL_HOSTS: simpul,simpul.default,simpul.default.svc,simpul.default.svc.cluster.local
+---
+# The environment of clients, such as worker.yaml.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: simpul-clients
+data:
+  SIMPUL_URL: http://simpul:8001
 ---
 # For clients. Every node serves the whole API.
 apiVersion: v1

@@ -19,7 +19,7 @@ from tests.harness.support import free_ports, wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(HANG_S)]
 
-INSTALL = "docs/operate/install.md"
+MANUAL = "docs/operate/kubernetes.md"
 
 
 @pytest.fixture(scope="module")
@@ -117,7 +117,7 @@ def test_base_folder_applies_without_kustomize(checkout: Checkout) -> None:
 
 
 def test_trial_gives_redis_a_password_and_a_policy_that_only_nodes_pass(checkout: Checkout) -> None:
-    checkout.run(example(INSTALL, "apply -k docker/kubernetes-overlays/trial"))
+    checkout.run(example(MANUAL, "apply -k docker/kubernetes-overlays/trial"))
     pods = create_pods(checkout)
     redis = pods.pop("redis-0")
     assert set(pods) == {"simpul-0", "simpul-learners-0"}
@@ -132,13 +132,13 @@ def test_trial_gives_redis_a_password_and_a_policy_that_only_nodes_pass(checkout
 
 
 def test_production_has_tls_separate_voters_and_no_redis(checkout: Checkout) -> None:
-    checkout.run(example(INSTALL, "apply -k docker/kubernetes-overlays/production"))
+    checkout.run(example(MANUAL, "apply -k docker/kubernetes-overlays/production"))
     pods = create_pods(checkout)
     assert set(pods) == {"simpul-0", "simpul-learners-0"}
     assert set(get(checkout, "services")) == {"simpul", "simpul-voters"}
     for pod in pods.values():
         (container,), env = pod["spec"]["containers"], environment(checkout, pod)
-        assert container["image"] in example(INSTALL, "docker push")
+        assert container["image"] in example(MANUAL, "docker push")
         assert {url.partition(":")[0] for url in config.load(env).known_urls} == {"https"}
         assert {container[probe]["httpGet"]["scheme"] for probe in ("readinessProbe", "livenessProbe")} == {"HTTPS"}
         (volume,) = (volume for volume in pod["spec"]["volumes"] if "secret" in volume)
@@ -151,6 +151,35 @@ def test_production_has_tls_separate_voters_and_no_redis(checkout: Checkout) -> 
     ]
 
 
+def test_example_overlay_sets_a_storage_class_a_pull_secret_and_tolerations(checkout: Checkout) -> None:
+    checkout.run("kubectl apply --warnings-as-errors -k docker/kubernetes-overlays/example")
+    (claim,) = get(checkout, "statefulsets")["simpul"]["spec"]["volumeClaimTemplates"]
+    assert claim["spec"]["storageClassName"] == "fast-ssd"
+    pods = create_pods(checkout)
+    for name in ("simpul-0", "simpul-learners-0"):
+        assert pods[name]["spec"]["imagePullSecrets"] == [{"name": "registry-login"}]
+        assert pods[name]["spec"]["tolerations"][0]["key"] == "dedicated"
+
+
+@pytest.mark.parametrize(
+    ("overlay", "edited"),
+    [("trial", "kubernetes"), ("production", "kubernetes"), ("production", "kubernetes-overlays/production")],
+)
+def test_edited_settings_change_the_pod_templates_of_nodes(checkout: Checkout, overlay: str, edited: str) -> None:
+    def apply() -> dict[str, Any]:
+        checkout.run(f"kubectl apply -k docker/kubernetes-overlays/{overlay}")
+        return {name: found["spec"]["template"] for name, found in get(checkout, "statefulsets,deployments").items()}
+
+    before = apply()
+    assert apply() == before
+    settings = checkout.folder / "docker" / edited / "settings.yaml"
+    original = settings.read_text()
+    settings.write_text(original.replace("\ndata:\n", "\ndata:\n  TZ: UTC\n", 1))
+    after = apply()
+    settings.write_text(original)
+    assert {name for name in before if before[name] != after[name]} == {"simpul", "simpul-learners"}
+
+
 def mark_ready(checkout: Checkout, pod: str, since: str) -> None:
     """Reports a pod as ready, as a kubelet would."""
     status = {"phase": "Running", "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": since}]}
@@ -159,7 +188,7 @@ def mark_ready(checkout: Checkout, pod: str, since: str) -> None:
 
 def test_wait_between_drains_ends_only_after_min_ready_seconds(checkout: Checkout) -> None:
     long_ago, too_recent = "2020-01-01T00:00:00Z", "2100-01-01T00:00:00Z"
-    wait = example(INSTALL, "availableReplicas").strip()
+    wait = example(MANUAL, "kubectl uncordon").strip().splitlines()[-1]
     controller = "kube-controller-manager --kubeconfig $KUBECONFIG --controllers statefulset --secure-port 0"
     checkout.run("kubectl apply -f docker/kubernetes/voters.yaml")
     with (checkout.folder / "controller.log").open("w") as log, checkout.start(controller, log):

@@ -36,8 +36,8 @@ def test_each_manifest_is_valid(release: str) -> None:
 
 def test_the_manifests_set_only_what_exists() -> None:
     known = {setting.env for setting in SETTINGS}
-    (shared,) = (one["data"] for one in _manifests() if one["kind"] == "ConfigMap")
-    assert set(shared) <= known
+    config_maps = {found["metadata"]["name"]: found["data"] for found in _manifests() if found["kind"] == "ConfigMap"}
+    assert set(config_maps["simpul"]) <= known
     for node in _nodes():
         assert {one["name"] for one in node["env"]} - {"NAMESPACE", "POD_IP"} <= known
 
@@ -46,7 +46,7 @@ def test_every_pod_meets_the_restricted_pod_security_level() -> None:
     for manifest in _manifests():
         if pod := manifest.get("spec", {}).get("template", {}).get("spec"):
             assert not {"hostNetwork", "hostPID", "hostIPC"} & set(pod)
-            assert all(set(volume) == {"name", "emptyDir"} for volume in pod.get("volumes", ()))
+            assert all(set(volume) <= {"name", "emptyDir", "secret"} for volume in pod.get("volumes", ()))
             for container in pod["containers"]:
                 context = {**pod["securityContext"], **container["securityContext"]}
                 assert (context["runAsNonRoot"], context["allowPrivilegeEscalation"]) == (True, False)

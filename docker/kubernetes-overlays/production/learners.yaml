@@ -10,3 +10,9 @@
 - op: replace
   path: /spec/template/spec/containers/0/env/3/value
   value: https://simpul:8001
+# For `simpul queue`, `lock` and `cache` in this pod.
+- op: add
+  path: /spec/template/spec/containers/0/env/-
+  value:
+    name: SIMPUL_URL
+    value: $(SIMPUL_JOIN)

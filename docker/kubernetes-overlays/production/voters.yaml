@@ -25,3 +25,9 @@
 - op: replace
   path: /spec/template/spec/topologySpreadConstraints/0/topologyKey
   value: topology.kubernetes.io/zone
+# For `simpul queue`, `lock` and `cache` in this pod.
+- op: add
+  path: /spec/template/spec/containers/0/env/-
+  value:
+    name: SIMPUL_URL
+    value: $(SELF_URL)

@@ -1,4 +1,4 @@
-# Three voters and one Redis, which has a password and accepts only nodes: docs/operate/install.md#a-trial
+# Three voters and one Redis, which has a password and accepts only nodes: docs/operate/kubernetes.md#a-trial
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
