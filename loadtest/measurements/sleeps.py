@@ -6,7 +6,7 @@ from functools import partial
 from loadtest.measurements.cost import tree_of
 from loadtest.rounds import figure, ratio, table
 from loadtest.stage import BenchError, Stage, new_name
-from tests.harness.support import NodeProcess, RedisServer
+from tests.harness.support import ROOT, NodeProcess, RedisServer
 
 HOUR_MS = 3_600_000
 
@@ -40,7 +40,7 @@ def run_job(node: NodeProcess, redis: RedisServer, count: int) -> float:
 
 def measure(stage: Stage) -> Iterator[str]:
     against, servers, rows = stage.options.against, {}, []
-    for side, tree in {"here": None, **({"there": tree_of(stage, against)} if against else {})}.items():
+    for side, tree in {"here": ROOT, **({"there": tree_of(stage, against)} if against else {})}.items():
         redis = stage.redis()
         servers[side] = stage.node(redis, tree, SIMPUL_MOVABLE_TIME="1"), redis
     for count in (stage.size(100, 2), stage.size(900, 5)):
