@@ -191,7 +191,7 @@ def test_bad_input_is_refused_with_its_line(sp: Simpul, name: Name) -> None:
     for text, said in {
         "": "is empty",
         '{"to":"ada"}\n': "line 1 is not the beginning of an export",
-        '{"simpul_export":6}\n': "format 6, and this release reads up to 5",
+        '{"simpul_export":7}\n': "format 7, and this release reads up to 6",
         '{"simpul_export":1}\n' + line(): "line 2: a line with `queue` must come before",
         HEAD + line()[:30]: "line 4 is not a valid export line",
         HEAD + "{}\n": "line 4 must have exactly one",
