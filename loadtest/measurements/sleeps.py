@@ -1,4 +1,4 @@
-"""The CPU time of Redis for a job that gathers many sleeps, which end one by one. It sends a worker's requests."""
+"""The CPU time of Redis for a run of a job that gathers many sleeps, when half of them have ended."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -9,6 +9,7 @@ from loadtest.stage import BenchError, Stage, new_name
 from tests.harness.support import ROOT, NodeProcess, RedisServer
 
 HOUR_MS = 3_600_000
+RUNS = 10
 
 
 def cpu_ms(redis: RedisServer) -> float:
@@ -17,33 +18,36 @@ def cpu_ms(redis: RedisServer) -> float:
 
 
 def run_job(node: NodeProcess, redis: RedisServer, count: int) -> float:
-    """Returns the milliseconds for each sleep."""
-    topic, before_ms = new_name(), cpu_ms(redis)
-    sleeps = [
-        {"name": f"sleep {hours}", "kind": "sleep", "duration_ms": hours * HOUR_MS} for hours in range(1, count + 1)
-    ]
-    node.ok("/queue/publish", topic=topic, data=0)
-    for _ in range(count + 1):
+    """Returns the milliseconds for each run. A sleep of 0 ms stands for the one that has woken the job."""
+    topic, half = new_name(), range(count // 2)
+    ended = [{"name": f"ended {number}", "state": "slept", "at_ms": 1, "until_ms": 2} for number in half]
+    sleeps = [{"name": f"open {number}", "kind": "sleep", "duration_ms": HOUR_MS} for number in half]
+    job = {"id": "j", "state": "ready", "published_ms": 1, "data": 0}
+    node.ok("/queue/import", topic=topic, messages=[job | {"journal": {"steps": ended, "signals": [], "errors": []}}])
+
+    def run(number: int) -> None:
         delivery = {"topic": topic, "receipt": node.ok("/queue/consume", topic=topic)["receipt"]}
         takes_others = "concurrent_waits" in node.ok("/queue/steps", **delivery)
-        while sleeps:
-            request = sleeps[0] | ({"others": sleeps[1:]} if takes_others else {"duration_ms": HOUR_MS})
-            if node.ok("/queue/suspend", **delivery, **request)["suspended"]:
-                node.ok("/test/advance", ms=HOUR_MS)
-                break
-            del sleeps[0]
-    if sleeps:
-        raise BenchError(f"{len(sleeps)} of {count} sleeps have not ended")
-    node.ok("/queue/ack", **delivery)
-    return (cpu_ms(redis) - before_ms) / count
+        due = {"name": f"due {number}", "kind": "sleep", "duration_ms": 0}
+        for first, *others in ([due, *sleeps], sleeps):
+            request = first | ({"others": others} if takes_others else {})
+            if node.ok("/queue/suspend", **delivery, **request)["suspended"] == (first is due):
+                raise BenchError(f"the sleep {first['name']!r} had the wrong outcome")
+        node.ok("/queue/kick", topic=topic)
+
+    run(RUNS)  # stores the open sleeps
+    before_ms = cpu_ms(redis)
+    for number in range(RUNS):
+        run(number)
+    return (cpu_ms(redis) - before_ms) / RUNS
 
 
 def measure(stage: Stage) -> Iterator[str]:
     against, servers, rows = stage.options.against, {}, []
     for side, tree in {"here": ROOT, **({"there": tree_of(stage, against)} if against else {})}.items():
         redis = stage.redis()
-        servers[side] = stage.node(redis, tree, SIMPUL_MOVABLE_TIME="1"), redis
-    for count in (stage.size(100, 2), stage.size(900, 5)):
-        times = stage.turns({side: partial(run_job, *pair, count) for side, pair in servers.items()}, 3)
+        servers[side] = stage.node(redis, tree), redis
+    for count in (100, 900):
+        times = stage.turns({side: partial(run_job, *pair, count) for side, pair in servers.items()})
         rows.append([str(count), figure(times["here"]), *([ratio(*times.values())] if against else [])])
-    yield table(["gathered sleeps", "Redis ms for each", *([f"ratio to {against}"] if against else [])], rows)
+    yield table(["gathered sleeps", "Redis ms for a run", *([f"ratio to {against}"] if against else [])], rows)
