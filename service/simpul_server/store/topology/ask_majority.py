@@ -46,4 +46,4 @@ async def survey(servers: Sequence[Server], ask: Ask[Response], timeout_s: float
         for task in running:
             task.cancel()
         await asyncio.gather(*running, return_exceptions=True)
-    return responses, failures
+    return responses, sorted(failures)  # callers log them again whenever their text changes
