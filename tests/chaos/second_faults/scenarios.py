@@ -28,6 +28,11 @@ MINORITY = ("primary", "replica", "elector1")
 _STALLED = [RequestFailover(), Until("promoted"), Stall(CANDIDATE, for_s=3)]
 _SPLIT = [Cut(MAJORITY), Until("announced"), Continue(2)]
 _SPLIT_OF_REDIS = [Cut(MAJORITY, MINORITY), Until("announced"), Continue(2)]
+_LEADER_AT_OLD_PRIMARY = [
+    Cut(("primary", "elector1"), (*MAJORITY, "replica")),
+    Cut(("leader",), (*MAJORITY, "replica")),
+    Until("announced"),
+]
 _HUNG = [Stall(CANDIDATE), Until("removed")]
 _DEAD = [Kill(CANDIDATE), Until("removed")]
 _LOST_HOST = [Cut(("candidate", "elector2")), Until("removed")]
@@ -48,14 +53,8 @@ NAMED = {
     "cluster-split": Scenario(_SPLIT, CLUSTER),
     "cluster-split-of-redis": Scenario(_SPLIT_OF_REDIS, CLUSTER),
     # The healthy side serves, and errors say what may have happened.
-    "leader-at-old-primary": Scenario(
-        [
-            Cut(("primary", "elector1"), (*MAJORITY, "replica")),
-            Cut(("leader",), (*MAJORITY, "replica")),
-            Until("announced"),
-        ],
-        serves_before_repair=True,
-    ),
+    "leader-at-old-primary": Scenario(_LEADER_AT_OLD_PRIMARY, serves_before_repair=True),
+    "cluster-leader-at-old-primary": Scenario(_LEADER_AT_OLD_PRIMARY, CLUSTER, serves_before_repair=True),
     "node-cut-off": Scenario([Cut(("primary", "elector1", "leader")), Until("announced")], serves_before_repair=True),
     "redis-hangs": Scenario([Stall(("primary",), for_s=4)], serves_before_repair=True),
     # Nobody promotes the replica.

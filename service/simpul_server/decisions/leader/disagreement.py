@@ -30,6 +30,10 @@ class _Contact(NamedTuple):
     last_at: float
 
 
+def _is_accepted(run_id: str, state: State) -> bool:
+    return any(primary.run_id == run_id for primary in state.primaries)
+
+
 class Disagreement:
     def __init__(self, leader: NodeId, statuses: NodeStatuses, clock: Callable[[], float]) -> None:
         self._leader = leader
@@ -52,14 +56,16 @@ class Disagreement:
             contacts[run_id] = _Contact(report.lineages.get(run_id, Lineage()), first_at, now)
         self._contacts[report.node] = contacts
 
-    # The other nodes reach a Redis that is not accepted
+    # The other nodes reach a Redis that the leader does not
 
     def at_new_primary(self, state: State) -> list[NodeId]:
         """The nodes that reach a promoted replica of an accepted primary which the leader does not reach, if they are
-        most of the live nodes."""
+        most of the live nodes. Once that replica is accepted, it counts only if the leader is at its old primary."""
         accepted_data, live = self._accepted_replication_ids(state), self._statuses.live(state)
-        for contacts in self._unaccepted(state).values():
-            continues_data = any(contact.lineage.earlier_id in accepted_data for contact in contacts.values())
+        own_data = {contact.lineage.current_id for contact in self._contacts_of(self._leader).values()} - {"", UNKNOWN}
+        for run_id, contacts in self._unreached(state).items():
+            earlier_data = own_data if _is_accepted(run_id, state) else accepted_data
+            continues_data = any(contact.lineage.earlier_id in earlier_data for contact in contacts.values())
             lasted_s = self._clock() - min(contact.first_at for contact in contacts.values())
             if continues_data and lasted_s >= FOLLOW_S and 2 * len(contacts) > len(live):
                 return list(contacts)
@@ -69,7 +75,8 @@ class Disagreement:
         """The nodes that keep reporting a Redis which is neither accepted nor reached by the leader."""
         return {
             node
-            for contacts in self._unaccepted(state).values()
+            for run_id, contacts in self._unreached(state).items()
+            if not _is_accepted(run_id, state)
             for node, contact in contacts.items()
             if contact.last_at - contact.first_at >= WARN_AFTER_S
         }
@@ -78,12 +85,13 @@ class Disagreement:
         since = self._clock() - REMEMBER_S
         return {run_id: contact for run_id, contact in self._contacts.get(node, {}).items() if contact.last_at >= since}
 
-    def _unaccepted(self, state: State) -> dict[str, dict[NodeId, _Contact]]:
-        known = {primary.run_id for primary in state.primaries}.union(self._contacts_of(self._leader))
+    def _unreached(self, state: State) -> dict[str, dict[NodeId, _Contact]]:
+        """The contacts of live nodes with the Redis processes that the leader does not reach, by run id."""
+        own = self._contacts_of(self._leader)
         by_run_id: dict[str, dict[NodeId, _Contact]] = {}
         for node in self._statuses.live(state):
             for run_id, contact in self._contacts_of(node).items():
-                if run_id not in known:
+                if run_id not in own:
                     by_run_id.setdefault(run_id, {})[node] = contact
         return by_run_id
 
