@@ -15,6 +15,7 @@ import hiredis
 
 from simpul_server.errors import SimpulError
 from simpul_server.runtime import background, system_calls
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.settings.redis_url import Server
 from simpul_server.store.connection.dial import DialError, Line, dial
 from simpul_server.store.connection.link import BACKOFF_FIRST_S, BACKOFF_MOST_S, Locate
@@ -87,7 +88,12 @@ class Subscriber(background.Daemon, work="redis subscriber"):
         timeout_s: float,
         on_up: Callable[[], None],
         validate: Validate | None = None,
+        failures: FailureLog | None = None,
+        part: str | None = None,
     ) -> None:
+        """Subscribers that share `failures` share one warning, and each has its own `part` in it."""
+        self._failures = failures or FailureLog("subscribing to Redis")
+        self._part = part
         self._locate = locate
         self._client_name = client_name
         self._timeout_s = timeout_s
@@ -148,7 +154,7 @@ class Subscriber(background.Daemon, work="redis subscriber"):
                 backoff_s = BACKOFF_FIRST_S
                 log.warning("subscription at %s lost: %s", self._address, reason)
             except (DialError, SimpulError, TimeoutError, OSError) as error:
-                log.debug("cannot subscribe: %s", error)
+                self._failures.failed(error, self._part)
                 backoff_s = min(backoff_s * 2, BACKOFF_MOST_S)
             await asyncio.sleep(backoff_s * system_calls.rng.uniform(0.5, 1.0))
 
@@ -172,6 +178,7 @@ class Subscriber(background.Daemon, work="redis subscriber"):
             if lost.done():
                 raise ConnectionError(lost.result())
             self._transport, self.is_up = transport, True
+            self._failures.succeeded(self._part)
             for channel in self._handlers.keys() - subscribed_to.keys():
                 self._send(b"SUBSCRIBE", channel)
             for channel in subscribed_to.keys() - self._handlers.keys():

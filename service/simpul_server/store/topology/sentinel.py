@@ -11,6 +11,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import NamedTuple
 
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.settings.redis_url import RedisUrl, Server, join
 from simpul_server.store.connection.dial import DialError, dial
 from simpul_server.store.connection.subscriber import Subscriber
@@ -49,12 +50,15 @@ class Sentinels:
         self._redis_url = redis_url
         self._client_name = client_name
         self._timeout_s = min(timeout_s, SENTINEL_TIMEOUT_S)
+        failures = FailureLog("subscribing to sentinels")
         self._subscribers = [
             Subscriber(
                 partial(self._sentinel, seed),
                 client_name=f"{client_name}-sentinel",
                 timeout_s=timeout_s,
                 on_up=lambda: None,
+                failures=failures,
+                part=seed,
             )
             for seed in redis_url.seeds
         ]
