@@ -26,6 +26,7 @@ from simpul_server.lock.events.watcher import (
 )
 from simpul_server.lock.waiting.parked_requests import EVERY
 from simpul_server.runtime import background
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.runtime.time_slices import StepScheduler
 from simpul_server.store.scripts.scripts import Scripts
 
@@ -70,6 +71,7 @@ class Watching:
         read."""
         self._reading = StepScheduler(READERS_PER_ITERATION)
         self._sending = StepScheduler(STREAMS_PER_ITERATION)
+        self._failures = FailureLog("reading lock events")
 
     @property
     def watchers(self) -> int:
@@ -204,7 +206,9 @@ class Watching:
         self._users[partition] += 1
         reader = self._readers.get(partition)
         if reader is None:
-            reader = self._readers[partition] = EventReader(self._scripts, partition, self, self._reading)
+            reader = self._readers[partition] = EventReader(
+                self._scripts, partition, self, self._reading, self._failures
+            )
             self._subscriptions.subscribe(partition.lock_events, reader.on_message)
         return reader
 

@@ -85,9 +85,11 @@ class EventSink(Protocol):
 
 
 class EventReader:
-    def __init__(self, scripts: Scripts, partition: Partition, sink: EventSink, turns: StepScheduler) -> None:
+    def __init__(
+        self, scripts: Scripts, partition: Partition, sink: EventSink, turns: StepScheduler, failures: FailureLog
+    ) -> None:
         """`turns` are shared with the readers of other partitions, because Redis replies to all of them at the same
-        moment."""
+        moment. So are `failures`, for one warning."""
         self.partition = partition
         self._read_up_to = b""
         """Id of the last entry that was read; empty at the beginning of the stream."""
@@ -117,8 +119,7 @@ class EventReader:
         self._must_search = self._must_recheck = False
         self._search: asyncio.Task[None] | None = None
         self._task: asyncio.Task[None] | None = None
-        self._read_failures = FailureLog("reading lock events")
-        self._expiry_failures = FailureLog("recording expired leases")
+        self._failures = failures
 
     # Beginning and end
 
@@ -203,10 +204,10 @@ class EventReader:
                     await self._keep_recording()
                 await self.read()
             except SimpulError as error:
-                self._read_failures.failed(error, f"partition {self.partition.number}")
+                self._failures.failed(error, f"partition {self.partition.number}")
                 await asyncio.sleep(RETRY_DELAY_S)
             else:
-                self._read_failures.succeeded(f"partition {self.partition.number}")
+                self._failures.succeeded(f"partition {self.partition.number}")
 
     def _end_streams_later(self) -> None:
         """Restart the timer that ends the streams. It also fires while a read hangs, or waits for other reads."""
@@ -345,9 +346,9 @@ class EventReader:
                 await self.read()
                 left_ms = round(RETRY_DELAY_S * 1000)  # used if the end is not among the events just read
         except SimpulError as error:
-            self._expiry_failures.failed(error, hold.resource)
+            self._failures.failed(error, f"expiry of {hold.resource!r}")
             left_ms = round(RETRY_DELAY_S * 1000)
         else:
-            self._expiry_failures.succeeded(hold.resource)
+            self._failures.succeeded(f"expiry of {hold.resource!r}")
         if self._holds.get(hold.lock, hold.token) is not None:
             self._schedule_check(hold, left_ms / 1000)

@@ -20,6 +20,7 @@ from simpul_server.lock.events.stream import RETRY_DELAY_S, lock_events
 from simpul_server.lock.events.watcher import QueuedEvent, WatchedLocks, Watcher
 from simpul_server.lock.inspect import InspectRequest, inspect
 from simpul_server.runtime import background
+from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.runtime.time_slices import StepScheduler, TimeSlice
 from simpul_server.store.scripts.script_call import Script
 from tests.harness.virtual_time import turns_of, until
@@ -643,7 +644,9 @@ class TestYieldingToOtherRequests:
         monkeypatch.setattr(TimeSlice, "is_over", True)
         asked: list[bytes] = []
         audience: Any = SimpleNamespace(is_watched=asked.append, publish=lambda *_: None, interrupt=lambda *_: None)
-        reader = EventReader(one.scripts, redis.keys.partition_of(b"{g}"), audience, StepScheduler(1))
+        reader = EventReader(
+            one.scripts, redis.keys.partition_of(b"{g}"), audience, StepScheduler(1), FailureLog("test")
+        )
         await reader.read()
         for number in range(20):
             await take(one, f"{{g}}{number}")
