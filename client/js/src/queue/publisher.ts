@@ -7,6 +7,7 @@ import { SimpulError } from "../common/errors";
 import { toJson, withMembers } from "../common/json";
 import { newRequestId } from "../common/names";
 import { isInStep } from "../common/scope";
+import { withoutNoEffectClaim } from "../transport/earlier-attempts";
 import { noResponse } from "../transport/retry-policy";
 import type { Transport } from "../transport/transport";
 import type { Outgoing, Published } from "./outgoing";
@@ -236,7 +237,9 @@ function maySucceedInParts(error: unknown): boolean {
 
 function withProgress(error: unknown, index: number, count: number): unknown {
   if (!(error instanceof SimpulError)) return error;
-  const detail = `Message ${index + 1} of ${count} failed; all before it were published, and later ones may be. ${error.detail}`;
-  const { code, action, fields, isRepeat } = error;
+  const progress = `Message ${index + 1} of ${count} failed; all before it were published, and later ones may be.`;
+  const detail = `${progress} ${withoutNoEffectClaim(error.detail)}`;
+  const action = withoutNoEffectClaim(error.action);
+  const { code, fields, isRepeat } = error;
   return Object.assign(new SimpulError(code, detail, action, { ...fields, index }), { isRepeat });
 }
