@@ -21014,6 +21014,7 @@ components:
       - no_failover
       - no_worker
       - slow_replica
+      - topics_unchecked
       description: What an early warning is about.
     RaftRole:
       type: string

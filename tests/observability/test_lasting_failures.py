@@ -1,6 +1,14 @@
 """Checks and background tasks of three nodes that are slow or cannot run, on virtual time."""
 
+from unittest.mock import patch
+
+import pytest
+
+from simpul_server.cluster import early_warnings
+from simpul_server.runtime import failure_log
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
+
+pytestmark = pytest.mark.slow
 
 
 def scrape(node: TimedNode, metric: str) -> list[str]:
@@ -47,3 +55,25 @@ def test_redis_outage_causes_no_warnings_of_background_tasks(cluster: TimedClust
     scrape_for(cluster, 90)
     assert cluster.logged("is not in use")
     assert not cluster.logged("has been failing")
+
+
+@on_virtual_time
+def test_status_says_that_topics_are_unchecked_until_a_slow_check_has_ended(cluster: TimedCluster) -> None:
+    node = cluster.nodes[0]
+    node.ok("/queue/publish", topic="orders", data=1)
+    node.stop()  # so that it has no earlier result
+    node.start()
+    node.delay_redis_replies(50)
+    with patch.object(early_warnings, "TOPICS_WAIT_S", 0.01):
+        assert [warning["kind"] for warning in node.get("/cluster").json["early_warnings"]] == ["topics_unchecked"]
+        cluster.wait_until(lambda: not node.get("/cluster").json["early_warnings"], "the result of the check")
+
+
+@on_virtual_time
+def test_subscription_that_stays_refused_warns_once_on_each_node(cluster: TimedCluster) -> None:
+    with patch.object(failure_log, "WARN_AFTER_S", 3):
+        cluster.refuse_subscriptions()
+        cluster.pass_time(8)
+    assert cluster.logged("'subscribing to Redis' has been failing") == len(cluster.nodes)
+    cluster.redis.command("ACL SETUSER default +subscribe")
+    cluster.wait_until(lambda: cluster.logged("'subscribing to Redis' no longer fails"), "the recovery")

@@ -30,7 +30,15 @@ TOPICS_SHOWN = 5
 CLOCK_JUMP_SHOWN_S = 3_600
 
 WarningKind = Literal[
-    "memory", "no_failover", "slow_replica", "no_worker", "certificate", "lease_file", "backup", "clock_jump"
+    "memory",
+    "no_failover",
+    "slow_replica",
+    "no_worker",
+    "certificate",
+    "lease_file",
+    "backup",
+    "clock_jump",
+    "topics_unchecked",
 ]
 """What an early warning is about."""
 _STORE_KINDS: tuple[WarningKind, ...] = ("memory", "no_failover", "slow_replica", "clock_jump")
@@ -48,6 +56,7 @@ _GUIDANCE: dict[WarningKind, tuple[str, str]] = {
         "Start a worker, or pause its deliveries if the messages are meant to wait.",
         "simpultopicwithoutworker",
     ),
+    "topics_unchecked": ("Ask this node again in a few seconds.", "a-background-task-fails"),
     "certificate": ("Renew it.", "simpulcertificateexpiring"),
     "lease_file": ("Free or repair the disk, and check the permissions of SIMPUL_DATA.", "simpulleasefileunwritable"),
     "backup": ("Read `journalctl -u simpul-backup` there, then run `simpul host backup`.", "simpulbackupfailed"),
@@ -100,10 +109,13 @@ class EarlyWarnings:
     async def _current_of_topics(self, is_store_usable: bool) -> list[EarlyWarning]:
         if not is_store_usable:
             return []
-        if steady_s() - self._topics_checked_s >= TOPICS_CACHED_S:
+        if self._of_topics.value is None or steady_s() - self._topics_checked_s >= TOPICS_CACHED_S:
             await self._of_topics.refresh(TOPICS_WAIT_S)
             self._topics_checked_s = steady_s()
-        return self._of_topics.value or []
+        warnings = self._of_topics.value
+        if warnings is None:
+            return [_warning("topics_unchecked", "The check for topics without a worker is slow or has failed.")]
+        return warnings
 
     async def refresh(self) -> None:
         """Check Redis before the metrics are rendered. The metrics of topics come from their owners."""
