@@ -221,9 +221,11 @@ class InSyncControl:
             if copied >= due and (address in known or found.silent_s[address] <= 1)
         ]
         leaving = [member for member in members if member.address not in keeping_up]
+        disconnected = [member for member in leaving if member.address not in found.copied]
+        silent_since = watched.silent_since(now, found, members)
         probes, obstacles = await asyncio.gather(
             watched.prober.probe(keeping_up, found, replication_id),
-            watched.removal.obstacles(watched.silent_since(now, found, members), leaving, replication_id, minimum),
+            watched.removal.obstacles(silent_since, leaving, replication_id, minimum, disconnected=disconnected),
         )
         replicas, backups = list(obstacles), list[Replica]()
         for address, probe in probes.items():

@@ -24,6 +24,8 @@ log = logging.getLogger("simpul.decisions")
 
 NEXT_PING_S = 1.5
 """For this long after a replica went silent, the leader polls for the sentinels' next ping of the primary."""
+DISTANT_RESPONSE_S = 1.5
+"""For this long after a replica disconnected, the leader waits for servers in another region."""
 POLL_S = 0.1
 
 
@@ -45,7 +47,13 @@ class RemovalCheck:
         self._promoted_at: dict[Replica, float] = {}
 
     async def obstacles(
-        self, silent_since: Mapping[Replica, float], leaving: Collection[Replica], replication_id: str, minimum: int
+        self,
+        silent_since: Mapping[Replica, float],
+        leaving: Collection[Replica],
+        replication_id: str,
+        minimum: int,
+        *,
+        disconnected: Collection[Replica],
     ) -> dict[Replica, Obstacle]:
         """The members of `leaving` that must stay. `silent_since` also has those that may have to leave soon.
 
@@ -61,6 +69,9 @@ class RemovalCheck:
             return {}
         for task, began_s in self._running.values():
             await asyncio.wait([task], timeout=max(0, began_s + RESPONSE_S - steady_s()))
+        if minimum:
+            for member in disconnected:
+                await self._wait_for_distant_servers(member, silent_since[member] + DISTANT_RESPONSE_S)
         while True:
             now_s = steady_s()
             results = {member: self._obstacle(member, silent_since[member], minimum, now_s) for member in leaving}
@@ -69,6 +80,15 @@ class RemovalCheck:
             if all(now_s > silent_since[member] + NEXT_PING_S for member in unconfirmed):
                 return obstacles
             self._start_queries(leaving, electors, replication_id)
+            await asyncio.sleep(POLL_S)
+
+    async def _wait_for_distant_servers(self, member: Replica, until_s: float) -> None:
+        """Waits until the replica or all electors have responded. A promotion disconnects a replica without warning,
+        and the nearest sentinels may confirm the primary before the promoting one can object."""
+        while steady_s() < until_s:
+            pending = {server for server, running in self._running.items() if not running.task.done()}
+            if member not in pending or pending.isdisjoint(self._reports):
+                return
             await asyncio.sleep(POLL_S)
 
     def _obstacle(self, member: Replica, silent_since_s: float, minimum: int, now_s: float) -> Obstacle | None:

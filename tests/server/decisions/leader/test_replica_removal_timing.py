@@ -13,7 +13,7 @@ from simpul_server.decisions.replicated.commands import Replica
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.durability.barrier import PATIENCE_S
 from simpul_server.store.durability.removal_rule import ElectorReport
-from simpul_server.store.durability.replica_probe import CONNECT_S
+from simpul_server.store.durability.replica_probe import CONNECT_S, ReplicaState
 from simpul_server.store.durability.replication import Replication
 from tests.harness.virtual_time import VirtualTime
 
@@ -51,7 +51,8 @@ async def removal_delay_s(fault_phase: float, ping_phase: float, *, is_split: bo
         copied = int(min(now_s, last_confirmation_s) * 1000)
         found = Replication(int(now_s * 1000), {REPLICA.address: copied}, {}, frozenset())
         leaving = [REPLICA] if copied < watched.due_offset(now_s, found.offset) else []
-        obstacles = await watched.removal.obstacles(watched.silent_since(now_s, found, [REPLICA]), leaving, "id", 1)
+        silent_since = watched.silent_since(now_s, found, [REPLICA])
+        obstacles = await watched.removal.obstacles(silent_since, leaving, "id", 1, disconnected=())
         if leaving and not obstacles:
             return steady_s() - fault_s
         await asyncio.sleep(ceil(steady_s() + 0.05) - steady_s())
@@ -66,3 +67,38 @@ def test_a_replica_on_a_lost_host_leaves_before_requests_fail_but_stays_in_a_spl
         assert min(delays_s) == inf
     else:
         assert max(delays_s) < PATIENCE_S - 0.7
+
+
+async def disconnection(replica_s: float, promoter_s: float, *, is_promoted: bool) -> tuple[bool, float]:
+    """Whether a replica that has just disconnected stays, and how long the decision takes. Two sentinels confirm the
+    primary at once. The replica and the third sentinel respond after the given times."""
+
+    async def ask_sentinel(delay_s: float = 0, *, is_failing_over: bool = False) -> ElectorReport:
+        await asyncio.sleep(delay_s)
+        return ElectorReport(steady_s(), steady_s(), is_failing_over=is_failing_over)
+
+    prober = SilentProber()
+    state = ReplicaState.PROMOTED if is_promoted else ReplicaState.REFUSES_CONNECTIONS
+    prober.state_of = lambda *_: asyncio.sleep(replica_s, state)
+    promoter = partial(ask_sentinel, promoter_s, is_failing_over=is_promoted)
+    check = RemovalCheck(prober, partial(asyncio.sleep, 0, {"s1": ask_sentinel, "s2": ask_sentinel, "s3": promoter}))
+    began_s = steady_s()
+    obstacles = await check.obstacles({REPLICA: began_s}, [REPLICA], "id", 1, disconnected=[REPLICA])
+    return bool(obstacles), steady_s() - began_s
+
+
+@pytest.mark.parametrize("delays_s", [(0.7, 0.7), (1.4, CONNECT_S), (CONNECT_S, 1.4)])
+def test_a_replica_stays_when_it_is_promoted_in_a_distant_region(delays_s: tuple[float, float]) -> None:
+    with asyncio.Runner(loop_factory=VirtualTime) as runner:
+        stays, _ = runner.run(disconnection(*delays_s, is_promoted=True))
+    assert stays
+
+
+@pytest.mark.parametrize(
+    ("delays_s", "expected_s"), [((0, 0), 0), ((0, CONNECT_S), 0.5), ((CONNECT_S, 0), 0.5), ((CONNECT_S,) * 2, 1.5)]
+)
+def test_a_dead_replica_leaves_later_only_if_both_its_host_and_a_sentinel_are_silent(
+    delays_s: tuple[float, float], expected_s: float
+) -> None:
+    with asyncio.Runner(loop_factory=VirtualTime) as runner:
+        assert runner.run(disconnection(*delays_s, is_promoted=False)) == (False, pytest.approx(expected_s, abs=0.11))
