@@ -4,14 +4,21 @@ test_removal_rule.py has the rule, and tests/chaos/second_faults has whole failo
 """
 
 import signal
+from contextlib import suppress
+from math import inf
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
+from simpul_server.settings import redis_url
+from simpul_server.store.connection.dial import DialError
+from simpul_server.store.durability.removal_rule import ElectorReport
+from simpul_server.store.topology.electors import Electors
 from tests.cluster.raft_cluster import complete_replicas
 from tests.cluster.redis.test_replica_setups import PUBLISH, in_sync_ports
 from tests.harness.redis_servers import SERVICE, ask, redis_cluster, watched
-from tests.harness.support import DEFAULT_FLAVOUR, NodeProcess, RedisServer, cluster, wait_until
+from tests.harness.support import DEFAULT_FLAVOUR, NodeProcess, RedisServer, cluster, eventually, wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -20,6 +27,16 @@ def hang(*servers: RedisServer) -> None:
     """Unlike `pause`, this keeps the long timeouts of the other servers, so no failover begins."""
     for server in servers:
         server.process.send_signal(signal.SIGSTOP)
+
+
+def url_of(sentinel: RedisServer) -> str:
+    return f"redis+sentinel://127.0.0.1:{sentinel.port}/{SERVICE}"
+
+
+def refusal_code(node: NodeProcess) -> str:
+    response = node.post(*PUBLISH)
+    assert response.status != 200
+    return response.json["code"]
 
 
 def wait_for_fault(node: NodeProcess, text: str) -> dict:
@@ -38,31 +55,50 @@ def test_a_hung_replica_leaves_only_with_a_majority_of_sentinels_and_a_dead_one_
         wait_until(lambda: complete_replicas(node) == 3, "the replicas to be in sync")
         hang(*redis.sentinels[1:], hung)
         dead.process.kill()
-        assert node.post(*PUBLISH).status != 200
-        assert node.post(*PUBLISH).json["code"] == "store_too_few_replicas"
+        wait_until(lambda: refusal_code(node) == "store_too_few_replicas", "writes to be refused")
         assert "min-replicas-to-write" in wait_for_fault(node, f"{redis.sentinels[2].port} could promote it")["action"]
         wait_until(lambda: {*in_sync_ports(node)} == {healthy.port, hung.port}, "the dead replica to leave")
 
         redis.sentinels[1].resume()
         wait_until(lambda: node.post(*PUBLISH).status == 200, "writes")
-        assert in_sync_ports(node) == [healthy.port]
-        assert "in-sync set" not in str(node.get("/cluster").json["wrong"])
+        wait_until(lambda: in_sync_ports(node) == [healthy.port], "the hung replica to leave")
+        wait_until(lambda: "in-sync set" not in str(node.get("/cluster").json["wrong"]), "the fault to end")
 
 
 def test_a_silent_replica_stays_in_the_set_while_one_sentinel_promotes_it(tmp_path: Path) -> None:
+    """The URL lists only that sentinel, so the replica cannot leave merely because the objection is late."""
     with (
-        watched(tmp_path / "redis", DEFAULT_FLAVOUR) as redis,
-        cluster(tmp_path, redis.url, nodes=1) as (node,),
+        watched(tmp_path / "redis", DEFAULT_FLAVOUR, 2, ("--min-replicas-to-write", "1")) as redis,
+        cluster(tmp_path, url_of(redis.sentinels[2]), nodes=1) as (node,),
     ):
-        wait_until(lambda: complete_replicas(node), "the replica to be in sync")
+        wait_until(lambda: complete_replicas(node) == 2, "the replicas to be in sync")
         promoter = redis.sentinels[2]
         ask(promoter, "SENTINEL", "SET", SERVICE, "failover-timeout", 600_000)
-        # The failover cannot end, because the replica refuses its promotion.
-        ask(redis.replica, "ACL", "SETUSER", "default", "-slaveof", "-replicaof")
+        # The failover cannot end, because the replicas refuse their promotion.
+        for replica in redis.replicas:
+            ask(replica, "ACL", "SETUSER", "default", "-slaveof", "-replicaof")
         ask(promoter, "SENTINEL", "FAILOVER", SERVICE)
         hang(redis.replica)
         assert node.post(*PUBLISH).status != 200
         wait_for_fault(node, f"{promoter.port} reports a failover")
+
+
+async def test_a_sentinel_that_was_just_reset_does_not_confirm_a_primary_that_it_cannot_reach(tmp_path: Path) -> None:
+    with watched(tmp_path, DEFAULT_FLAVOUR) as redis:
+        sentinel = redis.sentinels[0]
+        electors = Electors(redis_url.parse(url_of(sentinel)), b"", client_name="test")
+        link = SimpleNamespace(address=f"127.0.0.1:{redis.primary.port}")
+        (query,) = (await electors.queries(link, "run id")).values()
+
+        async def report() -> ElectorReport | None:
+            with suppress(DialError, TimeoutError):
+                return await query()
+            return None
+
+        assert (await eventually(report, "a report")).last_contact_s > -inf
+        hang(redis.primary)
+        ask(sentinel, "SENTINEL", "RESET", SERVICE)
+        assert (await eventually(report, "a report")).last_contact_s == -inf
 
 
 def test_a_hung_replica_of_a_redis_cluster_leaves_once_the_other_primaries_confirm_the_primary(tmp_path: Path) -> None:

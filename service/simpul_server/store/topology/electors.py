@@ -52,9 +52,11 @@ class Electors:
             fields = {name.decode(): value.decode() for name, value in zip(flat[::2], flat[1::2], strict=True)}
             # This is negative after the sentinel's clock was set back.
             silent_s = int(fields["last-ok-ping-reply"]) / 1000
+            # A sentinel counts its own start or reset as a reply. It learns the run id only from the primary.
+            has_contact = bool(fields["runid"]) and silent_s >= 0 and "s_down" not in fields["flags"]
             return ElectorReport(
                 asked_s,
-                last_contact_s=-inf if silent_s < 0 or "s_down" in fields["flags"] else asked_s - silent_s,
+                last_contact_s=asked_s - silent_s if has_contact else -inf,
                 names_other_primary=fields["runid"] != run_id and join(fields["ip"], fields["port"]) != primary,
                 is_failing_over="failover_in_progress" in fields["flags"],
                 epoch=int(fields["config-epoch"]),
