@@ -263,9 +263,15 @@ def main(arguments: Sequence[str]) -> int:
     names = [*EVENTS, *SECOND_FAULTS]
     parser = argparse.ArgumentParser(prog="python -m tests.chaos.failovers", description=__doc__)
     parser.add_argument("events", nargs="*", help=f"some of {', '.join(names)}; all by default")
-    chosen = parser.parse_args(arguments).events or names
+    requested = parser.parse_args(arguments).events
+    chosen = requested or names
     if unknown := [name for name in chosen if name not in names]:
         parser.error(f"there is no event {unknown[0]}")
+    if SECOND_FAULTS.keys() & chosen and (reason := trial.why_unavailable()):
+        if requested:
+            parser.error(reason)
+        print(f"skipped: {reason}", file=sys.stderr)
+        chosen = list(EVENTS)
     print("| event | free locks are granted after | held locks lost | acknowledged publishes lost | status |")
     print("|---|--:|--:|--:|---|")
     missed = 0

@@ -8,7 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
 
-from tests.chaos.second_faults import network, trial
+from tests.chaos.second_faults import trial
 from tests.chaos.second_faults.scenarios import NAMED, scenario_of
 from tests.harness.support import DEFAULT_FLAVOUR, server_binaries
 
@@ -38,8 +38,8 @@ def main() -> int:
     options = parser.parse_args()
     if unknown := [name for name in options.scenarios if name not in NAMED and not name.isdecimal()]:
         parser.error(f"there is no scenario {unknown[0]}")
-    if reason := network.why_unavailable():
-        parser.error(f"these tests need Linux namespaces: {reason}")
+    if reason := trial.why_unavailable():
+        parser.error(reason)
     with ThreadPoolExecutor(options.jobs) as threads:
         passed = list(
             threads.map(partial(_passes, options), options.scenarios or [*NAMED, *map(str, range(options.seeds))])

@@ -2,14 +2,15 @@
 
 import json
 import logging
+import shutil
 import subprocess
 import sys
 import time
 from pathlib import Path
 from typing import NamedTuple
 
+from tests.chaos.second_faults import network
 from tests.chaos.second_faults.deployment import NODES, Deployment
-from tests.chaos.second_faults.network import ISOLATED
 from tests.chaos.second_faults.scenarios import Scenario, scenario_of
 from tests.chaos.second_faults.steps import STAGE_S_MAX
 from tests.chaos.second_faults.verdict import Verdict, judge
@@ -30,9 +31,18 @@ class Result(NamedTuple):
     is_loss_reported: bool = False
 
 
+def why_unavailable() -> str:
+    """Why this machine cannot run a scenario; empty if it can."""
+    if reason := network.why_unavailable():
+        return f"failovers with a second fault need Linux namespaces: {reason}"
+    if not shutil.which("node") or not (ROOT / "client" / "js" / "dist").is_dir():
+        return "failovers with a second fault need the TypeScript client: install Node, and run `make js`"
+    return ""
+
+
 def run(name: str, folder: Path, flavour: str = DEFAULT_FLAVOUR, release: str = "") -> Result:
     """`folder` gets the logs. With a `release`, the nodes are those of that commit."""
-    command = [*ISOLATED, sys.executable, "-m", __name__, name, str(folder), flavour, release]
+    command = [*network.ISOLATED, sys.executable, "-m", __name__, name, str(folder), flavour, release]
     trial_log = folder / "trial.log"
     with trial_log.open("w") as errors:
         ended = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, stderr=errors, check=False)
