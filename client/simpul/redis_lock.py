@@ -110,18 +110,25 @@ class Lock:
             self._holds = {hold.owner: hold}
         return hold is not None
 
+    @property
+    def _resource(self) -> str:
+        if not isinstance(self.name, (str, bytes)):
+            raise TypeError(f"{self.name!r} is not a lock name: it must be a string or bytes")
+        # For the member of an enumeration, str() would return its name instead of its value.
+        return _as_name(str.__str__(self.name) if isinstance(self.name, str) else self.name)
+
     def _request(self, owner: str, wait: float) -> Hold | None:
         try:
             if not self.timeout or self.timeout > _LEASE_S_MAX:
-                return self._client.lock(_as_name(self.name), wait=wait, owner=owner).acquire()
-            options = LockOptions((_as_name(self.name),), ttl=_lease_s(self.timeout), wait=wait, owner=owner)
+                return self._client.lock(self._resource, wait=wait, owner=owner).acquire()
+            options = LockOptions((self._resource,), ttl=_lease_s(self.timeout), wait=wait, owner=owner)
             return Hold(options, owner, self._client._run(options.acquire(owner, "", "thread", ())))
         except (LockHeld, LockQuarantine):
             return None
 
     def locked(self) -> bool:
         """Whether anybody holds the lock."""
-        return self._client.lock(_as_name(self.name)).locked()
+        return self._client.lock(self._resource).locked()
 
     def owned(self) -> bool:
         """Whether this object holds the lock."""
@@ -158,7 +165,7 @@ class Lock:
                 hold.release()
             else:
                 token = None if hold is None else hold.token
-                self._client._call(call(ReleaseRequest(resource=_as_name(self.name), owner=owner, token=token)))
+                self._client._call(call(ReleaseRequest(resource=self._resource, owner=owner, token=token)))
         except (LockLost, LockNotHeld, TokenStale) as error:
             if not error.is_repeat:  # otherwise the first attempt has released it
                 raise self._not_owned("release") from error
@@ -181,7 +188,7 @@ class Lock:
             raise self._not_owned("extend")
         left_s = holder.left if isinstance(holder, Hold) else holder.expires_in_ms / 1000
         ttl_ms = to_ms(_lease_s(to_seconds(additional_time) + (0 if replace_ttl else left_s)))
-        request = RenewRequest(resource=_as_name(self.name), owner=holder.owner, token=holder.token, ttl_ms=ttl_ms)
+        request = RenewRequest(resource=self._resource, owner=holder.owner, token=holder.token, ttl_ms=ttl_ms)
         try:
             reply = self._client._call(call(request))
         except LockLost as error:
@@ -200,7 +207,7 @@ class Lock:
     def _holder(self, token: str | bytes) -> Holder | None:
         """The hold that another object has acquired with this token."""
         try:
-            return self._client._run(find_holder(_as_name(self.name), _as_name(token)))
+            return self._client._run(find_holder(self._resource, _as_name(token)))
         except ScopeMissing as error:
             warn_once(None, "%s counts as not owned, because its holder cannot be read: %s", self.name, error)
             return None

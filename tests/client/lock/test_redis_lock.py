@@ -6,6 +6,7 @@ The calls avoid the differences that the Django guide lists.
 import random
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
+from enum import Enum
 
 import pytest
 from redis import Redis
@@ -74,3 +75,15 @@ def test_object_that_has_released_its_hold_can_release_a_later_one_by_the_same_t
     Lock(sp, first.name, 600).acquire(token="job")
     first.do_release("job")
     assert not first.locked()
+
+
+@pytest.mark.parametrize("timeout", [None, 600])
+def test_member_of_a_string_enumeration_locks_its_value(sp, name, timeout):
+    names = Enum("Names", {"REPORT": name()}, type=str)
+    with Lock(sp, names.REPORT, timeout):
+        assert sp.lock(names.REPORT.value).locked()
+
+
+def test_name_whose_text_differs_between_processes_is_refused(sp):
+    with pytest.raises(TypeError, match="not a lock name"):
+        Lock(sp, object()).acquire()
