@@ -127,3 +127,9 @@ async def test_task_whose_first_argument_would_become_self_warns_once(client, na
 
     assert [Shop().restock.call(2).args for _ in range(2)] == [[2], [2]]
     assert ["bound method" in message for message in caplog.messages] == [True]
+
+
+@pytest.mark.parametrize("attribute", [lambda self, _: type(self)(), lambda _, name: {}[name]], ids=["any", "raises"])
+def test_get_or_put_accepts_a_callable_with_dynamic_attributes(sp, name, attribute):
+    remote_method = type("RemoteMethod", (), {"__getattr__": attribute, "__call__": lambda _: 1})
+    assert sp.get_or_put(name(), remote_method()) == 1

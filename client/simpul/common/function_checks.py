@@ -61,7 +61,7 @@ def innermost(function: Any) -> Any:
 
 def _layers(function: Any) -> Iterator[Any]:
     yield function
-    if hasattr(function, "__wrapped__"):
+    if _is_wrapper(function):
         yield from _layers(function.__wrapped__)
     elif isinstance(function, partial):
         yield from _layers(function.func)
@@ -69,6 +69,14 @@ def _layers(function: Any) -> Iterator[Any]:
         yield from _layers(function.__func__)
     elif callable(function) and not isinstance(function, type) and inspect.isfunction(type(function).__call__):
         yield from _layers(type(function).__call__)
+
+
+def _is_wrapper(function: Any) -> bool:
+    """An object with `__getattr__`, such as the method of an RPC client, may invent any attribute or raise anything."""
+    try:
+        return inspect.unwrap(function) is not function
+    except Exception:
+        return False
 
 
 def finished(function: Callable[..., Any], value: Value) -> Value:
