@@ -5,10 +5,12 @@ import itertools
 from contextlib import AsyncExitStack, suppress
 
 import pytest
-from simpul import Simpul
+from simpul import AsyncSimpul, Simpul
+from simpul.aio.wire import Connection
 
 from tests.client.either_client import done, for_client
-from tests.harness.support import DEADLINE_S
+from tests.client.transport.scripted_server import ScriptedServer
+from tests.harness.support import DEADLINE_S, wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -107,24 +109,54 @@ async def test_interrupted_operation_leaves_no_lease(client, sp, name, operation
             break
         assert not sp.lock(resource).locked(), (point, call)
         assert not sp.topic(resource).status().inflight, (point, call)
-        # A blocking read ends with its caller, and only its response has the token. The cache guide says so.
-        if client is not sp or call.path != "/cache/get" or point % 2 == 0:
+        # Only a read's response has the token. Blocking code loses it; for async code, see the next test.
+        if call.path != "/cache/get" or point % 2 == 0:
             # A key is also listed while its value is being computed.
             assert sp.get(resource, strong=True) or not sp.list_keys(resource), (point, call)
     assert point >= 4
 
 
-async def test_close_waits_for_the_release_of_a_cancelled_lookup(asp, sp, name, monkeypatch):
-    monkeypatch.setattr("simpul.aio.base_client.RELEASE_TIMEOUT_S", DEADLINE_S)
-    key, send = name() + ".", asp._call
+@pytest.mark.parametrize("operation", ["cached", "get_or_put"])
+@pytest.mark.parametrize("moment", ["in flight", "on arrival", "within the response", "after the response"])
+async def test_cancelled_lookup_has_released_its_lease_when_the_client_is_closed(
+    asp, sp, name, monkeypatch, *, operation, moment
+):
+    monkeypatch.setattr("simpul.aio.fill_leases._GRACE_S", DEADLINE_S)
+    monkeypatch.setattr("simpul.aio.connections.RELEASE_TIMEOUT_S", DEADLINE_S)
+    key, receive, late = name() + ".", Connection.data_received, []
 
-    async def cancel_after_response(call, **_):
-        reply = await send(call)
+    def cancel_at_lease(connection, data):
+        if b"fill_token" not in data or lookup.cancelling():
+            receive(connection, data)
+            return
+        split = {"within the response": len(data) - 1, "after the response": len(data)}.get(moment, 0)
+        if split:
+            receive(connection, data[:split])
         lookup.cancel()
-        return reply
+        if moment == "in flight":
+            late.append((connection, data))
+        elif data[split:]:
+            receive(connection, data[split:])
 
-    asp._call = cancel_after_response
-    lookup = asyncio.create_task(cached(asp, key))
+    monkeypatch.setattr(Connection, "data_received", cancel_at_lease)
+    lookup = asyncio.create_task(OPERATIONS[operation](asp, key))
     await asyncio.wait([lookup])
+    for connection, data in late:
+        receive(connection, data)
     await asp.close()
     assert (lookup.cancelled(), sp.list_keys(key)) == (True, [])
+
+
+async def test_cancelled_lookups_at_a_silent_node_keep_a_bounded_number_of_connections_and_tasks():
+    with ScriptedServer(lambda _: b"") as server:
+        others = asyncio.all_tasks()
+        async with AsyncSimpul(server.url, max_connections=1, timeout=DEADLINE_S) as client:
+            for sent in range(4):
+                lookups = [asyncio.create_task(cached(client, "key")) for _ in range(10)]
+                await asyncio.to_thread(wait_until, lambda sent=sent: len(server.requests) > sent, "the request")
+                for lookup in lookups:
+                    lookup.cancel()
+                await asyncio.wait(lookups)
+                assert len(asyncio.all_tasks() - others) <= 2
+        assert (len(server.requests), asyncio.all_tasks() - others) == (4, set())
+        wait_until(lambda: len(server.closed) == 4, "closed connections")

@@ -13,7 +13,6 @@ from typing import TYPE_CHECKING, Any
 from weakref import WeakSet, ref
 
 from simpul.aio.connections import Connections
-from simpul.aio.fill_leases import LeaseGuard
 from simpul.aio.lanes import Lanes
 from simpul.aio.publisher import Publisher
 from simpul.aio.shared_reads import SharedReads
@@ -30,7 +29,7 @@ from simpul.queue.message import Source
 from simpul.queue.publishing import publisher_of
 from simpul.transport import tracing
 from simpul.transport.api_key import find_key
-from simpul.transport.call import LIST_NODES, RELEASE_TIMEOUT_S, Call, Flow, Reply, Result
+from simpul.transport.call import LIST_NODES, Call, Reply
 from simpul.transport.certificate_authority import Authority, context_of
 from simpul.transport.flow_driver import run_flow_async
 from simpul.transport.nodes import REFRESH_TIMEOUT_S, Headers, nodes_at
@@ -48,13 +47,11 @@ class _LoopState:
 
     def __init__(self, headers: Headers, tls: ssl.SSLContext | None, max_connections: int) -> None:
         self.lanes = Lanes(max_connections)
-        self.connections = Connections(headers, tls)
+        self.connections = Connections(headers, tls, max_connections)
         self.publishers: dict[bool, dict[str, Publisher]] = {False: {}, True: {}}
         """By `fail_fast` and topic: a call that fails fast must not share a request with one that retries."""
         self.sending_settings = asyncio.Lock()
         self.tasks: set[asyncio.Task[None]] = set()
-        self.cleanups: set[asyncio.Task[None]] = set()
-        """They release leases, so `close` gives them a moment."""
         self.start = partial(_start, self.tasks)
         self.reads = SharedReads(self.start)
         self.watching: asyncio.TimerHandle | None = None
@@ -67,11 +64,10 @@ class _LoopState:
     async def close(self) -> None:
         if self.watching is not None:
             self.watching.cancel()
-        tasks = self.tasks | self.cleanups
-        for task in tasks:
+        for task in self.tasks:
             task.cancel()
-        if tasks:
-            await asyncio.wait(tasks)
+        if self.tasks:
+            await asyncio.wait(self.tasks)
         await self._closing.aclose()
 
 
@@ -155,14 +151,10 @@ class AsyncBaseClient:
 
     async def close(self) -> None:
         """Close the connections of this event loop. You can use the client again afterwards."""
-        loop = asyncio.get_running_loop()
-        with shielded():
-            try:
-                if (state := self._loops.get(loop)) and state.cleanups:
-                    await asyncio.wait(state.cleanups, timeout=RELEASE_TIMEOUT_S)
-            finally:
-                if state := self._loops.pop(loop, None):
-                    await state.close()
+        state = self._loops.pop(asyncio.get_running_loop(), None)
+        if state is not None:
+            with shielded():
+                await state.close()
 
     async def __aenter__(self) -> Self:
         return self
@@ -191,10 +183,6 @@ class AsyncBaseClient:
         return await reads.read(self, key, strong=bool(strong))
 
     _run = run_flow_async
-
-    def _look_up(self, key: str, flow: Flow[Result]) -> Coroutine[Any, Any, Result]:
-        """Runs a flow that may be granted the fill lease of `key`."""
-        return run_flow_async(LeaseGuard(self, key, self._loop_state().cleanups), flow)
 
     def _call(self, call: Call, *, timeout_s: float | None = None) -> Coroutine[Any, Any, Reply]:
         timeout_s = self._timeout_s if timeout_s is None else timeout_s

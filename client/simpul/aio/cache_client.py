@@ -100,9 +100,7 @@ class AsyncCacheClient(AsyncBaseClient):
         Unlike `cached`, it never replaces a value, and raises the errors of the cache. `evictable` is as for `put`.
         """
         require_ttl(ttl, evictable=evictable)
-        lookup = filling.value_or_lease(self._cache_reader, key, to_seconds(compute), strong=strong)
-        read = await self._look_up(key, lookup)  # async only
-        # blocking only: read = self._run(lookup)
+        read = await self._run(filling.value_or_lease(self._cache_reader, key, to_seconds(compute), strong=strong))
         if read.found:
             return decode(read.value, type)
         try:

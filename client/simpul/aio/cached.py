@@ -43,8 +43,7 @@ class AsyncCached(Generic[Arguments, Result]):
         key = self._rules.key(all_args, kwargs)
         if key is None:
             return await self._function(*args, **kwargs)
-        found = await self._client._look_up(key, self._rules.lookup(key))  # async only
-        # blocking only: found = self._client._run(self._rules.lookup(key))
+        found = await self._client._run(self._rules.lookup(key))
         if found.entry is not None and found.is_usable_as_is:
             return found.entry.value  # type: ignore[no-any-return] # read as what the function returns
         try:

@@ -6,6 +6,7 @@ import asyncio
 import socket
 import ssl
 from collections.abc import Mapping
+from functools import partial
 from time import monotonic
 from typing import NamedTuple
 from urllib.parse import urljoin, urlsplit
@@ -13,9 +14,10 @@ from weakref import WeakSet
 
 import msgspec
 
+from simpul.aio.fill_leases import CancelledLookups
 from simpul.aio.silent_nodes import SilentNodes
 from simpul.aio.wire import Connection, Connector
-from simpul.transport.call import Call
+from simpul.transport.call import RELEASE_TIMEOUT_S, Call
 from simpul.transport.host_addresses import FAILED_STATUSES
 from simpul.transport.lost_waits import CHECK_TIMEOUT_S, FIRST_CHECK_S, WaitCheck, WaitLost
 from simpul.transport.nodes import Headers
@@ -60,7 +62,7 @@ class _Redirect(NamedTuple):
 
 
 class Connections:
-    def __init__(self, headers: Headers, tls: ssl.SSLContext | None) -> None:
+    def __init__(self, headers: Headers, tls: ssl.SSLContext | None, max_connections: int) -> None:
         self._headers = headers
         self._tls = tls
         self._pools: dict[tuple[str, str], _Pool] = {}
@@ -69,6 +71,7 @@ class Connections:
         self._sockets: WeakSet[socket.socket] = WeakSet()
         self._silent_nodes = SilentNodes(self._is_alive)
         self._may_check = asyncio.Semaphore(_CHECKS_AT_ONCE)
+        self._cancelled_lookups = CancelledLookups(max_connections)
 
     async def send(
         self,
@@ -100,6 +103,7 @@ class Connections:
             deadline = max(deadline, monotonic() + response_timeout_s - connect_timeout_s)
         if is_long_poll := is_watched(call):
             self._silent_nodes.watch(connection, url)
+        pending = None
         try:
             pending = connection.request(data, deadline)
             response = await (self._checked(url, call, connection, pending) if call.may_get_lost else pending)
@@ -109,9 +113,8 @@ class Connections:
             pool.clear()
             was_reused = is_reused and isinstance(error, ConnectionError)
             raise ConnectionFailed(error, was_reused=was_reused, was_sent=True) from error
-        except BaseException:
-            # The response to an aborted request must not be read as the response to the next one.
-            connection.close()
+        except BaseException as error:
+            self._abort(url, call, connection, pending, error)
             raise
         finally:
             if is_long_poll:
@@ -139,6 +142,7 @@ class Connections:
         self._is_closed = True
         for pool in self._pools.values():
             pool.clear()
+        await self._cancelled_lookups.close()
         await asyncio.sleep(0)  # the loop closes the sockets
 
     def abandon(self) -> None:
@@ -193,6 +197,18 @@ class Connections:
         except ConnectionFailed:
             return False
         return True
+
+    def _abort(
+        self, url: str, call: Call, connection: Connection, pending: asyncio.Future[Response] | None, cause: object
+    ) -> None:
+        """The connection is not reused, because its response must not be read as the response to the next request."""
+        if pending and isinstance(cause, asyncio.CancelledError) and self._cancelled_lookups.accepts(call):
+            self._cancelled_lookups.adopt(call, connection, pending, partial(self._send_release, url))
+        else:
+            connection.close()
+
+    async def _send_release(self, url: str, call: Call) -> None:
+        await self.send(url, call, {}, RELEASE_TIMEOUT_S, RELEASE_TIMEOUT_S)
 
     async def _is_alive(self, url: str) -> bool:
         try:

@@ -1,53 +1,64 @@
-"""Releases a fill lease that is granted to a caller that was cancelled meanwhile."""
+"""Releases the fill leases that are granted to cancelled lookups.
+
+Only the response has the lease's token, so the lookup's connection stays open until that arrives.
+"""
 
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Awaitable, Callable
 from contextlib import suppress
+from contextvars import Context
+from time import monotonic
 
 import msgspec
 
-from simpul.cache import filling
-from simpul.cache.cache_calls import Read
-from simpul.error import SimpulError
-from simpul.transport.call import Call, Reply
-from simpul.transport.flow_driver import AsyncCaller, run_flow_async
+from simpul.aio.wire import Connection
+from simpul.cache.cache_calls import Read, release_lease
+from simpul.transport.call import Call
+from simpul.transport.response_errors import ConnectionFailed
+from simpul.transport.wire import Response
+
+_GRACE_S = 0.25
+"""For how long after a cancel `close` waits for the release."""
+
+Send = Callable[[Call], Awaitable[object]]
 
 
-class LeaseGuard:
-    """Sends the requests of one lookup. They outlive a cancel, because only a response has the lease's token.
+class CancelledLookups:
+    def __init__(self, max_connections: int) -> None:
+        self._max_connections = max_connections
+        self._tasks: set[asyncio.Task[None]] = set()
+        self._grace_ends_at = 0.0
 
-    `cleanups` holds the tasks that wait for such responses.
-    """
+    def accepts(self, call: Call) -> bool:
+        """These connections occupy no lane, so they have a limit of their own. Long polls may use half of it."""
+        limit = self._max_connections if call.waits_s else 2 * self._max_connections
+        return call.path.endswith("/cache/get") and b'"fill_ms":' in call.body and len(self._tasks) < limit
 
-    def __init__(self, client: AsyncCaller, key: str, cleanups: set[asyncio.Task[None]]) -> None:
-        self._client = client
-        self._key = key
-        self._cleanups = cleanups
+    def adopt(self, call: Call, connection: Connection, pending: asyncio.Future[Response], send: Send) -> None:
+        """Takes over the connection. `send` reaches the same node."""
+        releasing = _release(call, connection, pending, send)
+        task = asyncio.create_task(releasing, name="simpul fill lease", context=Context())
+        self._tasks.add(task)
+        task.add_done_callback(self._tasks.discard)
+        task.add_done_callback(lambda _: connection.close())
+        self._grace_ends_at = monotonic() + _GRACE_S
 
-    async def _call(self, call: Call, *, timeout_s: float | None = None) -> Reply:
-        ended = asyncio.Event()
-
-        async def send() -> Reply:
-            try:
-                return await self._client._call(call, timeout_s=timeout_s)
-            finally:
-                ended.set()  # one event-loop iteration before a callback
-
-        sending = asyncio.create_task(send())
-        sending.add_done_callback(lambda _: ended.set())  # it may be cancelled before it starts
+    async def close(self) -> None:
+        if not self._tasks:
+            return
+        tasks = list(self._tasks)
         try:
-            await ended.wait()
-        except asyncio.CancelledError:
-            cleanup = asyncio.create_task(self._release(call, sending), name="simpul fill lease")
-            self._cleanups.add(cleanup)
-            cleanup.add_done_callback(self._cleanups.discard)
-            raise
-        return sending.result()
+            await asyncio.wait(tasks, timeout=max(self._grace_ends_at - monotonic(), 0))
+        finally:
+            for task in tasks:
+                task.cancel()
+        await asyncio.wait(tasks)
 
-    async def _release(self, call: Call, sending: asyncio.Task[Reply]) -> None:
-        with suppress(SimpulError):
-            reply = await sending
-            if call.path == "/cache/get":
-                read = msgspec.json.decode(reply.body, type=Read)
-                await run_flow_async(self._client, filling.release_lease(self._key, read))
+
+async def _release(call: Call, connection: Connection, pending: asyncio.Future[Response], send: Send) -> None:
+    with suppress(OSError, ConnectionFailed, msgspec.DecodeError):  # then the lease expires
+        response = await (connection.resume() if pending.cancelled() else pending)
+        if token := msgspec.json.decode(response.content, type=Read).fill_token:
+            await send(release_lease(msgspec.json.decode(call.body)["key"], token))

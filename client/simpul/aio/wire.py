@@ -38,6 +38,8 @@ class Connection(asyncio.Protocol):
     _response: asyncio.Future[Response] | None = None
     _is_spent = False
     """Whether it must not carry another request."""
+    _unread = b""
+    """What has arrived since the request was cancelled."""
     _is_open = False
     _deadline = math.inf
     _timer: asyncio.TimerHandle | None = None
@@ -61,6 +63,16 @@ class Connection(asyncio.Protocol):
         else:
             self._transport.write(data)
             self.expire_at(deadline)
+        return response
+
+    def resume(self) -> asyncio.Future[Response]:
+        """A new future for the response to a cancelled request. Its deadline stays."""
+        response: asyncio.Future[Response] = self._loop.create_future()
+        self._response = response
+        if self._unread:
+            self.data_received(self._unread)
+        if self._is_spent:
+            self._fail(ConnectionResetError())
         return response
 
     def expire_at(self, deadline: float) -> None:
@@ -98,7 +110,10 @@ class Connection(asyncio.Protocol):
 
     def data_received(self, data: bytes) -> None:
         if self._response is None or self._response.done():
-            self._is_spent = True  # these bytes belong to no request
+            if self._response is not None and self._response.cancelled():
+                self._unread += data
+            else:
+                self._is_spent = True  # these bytes belong to no request
             return
         try:
             response = self._parser.feed(bytes(data))  # the event loop of Windows passes a bytearray

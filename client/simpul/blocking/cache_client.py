@@ -100,8 +100,7 @@ class CacheClient(BaseClient):
         Unlike `cached`, it never replaces a value, and raises the errors of the cache. `evictable` is as for `put`.
         """
         require_ttl(ttl, evictable=evictable)
-        lookup = filling.value_or_lease(self._cache_reader, key, to_seconds(compute), strong=strong)
-        read = self._run(lookup)
+        read = self._run(filling.value_or_lease(self._cache_reader, key, to_seconds(compute), strong=strong))
         if read.found:
             return decode(read.value, type)
         try:
