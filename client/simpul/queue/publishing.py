@@ -51,6 +51,9 @@ class FinishedDuplicate(Published):
     def __repr__(self) -> str:
         return repr(Published(*self))
 
+    def __reduce__(self) -> tuple[type[Published], tuple[object, ...]]:
+        return Published, tuple(self)  # older clients lack this class
+
 
 class Publishing(Protocol):
     """A message, and the caller that waits for its result."""
