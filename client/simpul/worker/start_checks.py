@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import logging
 import os
 import sys
@@ -29,19 +30,26 @@ def warn_of_disabled_logger() -> None:
 
 
 def warn_of_other_clients(worker: RegisteredWorker) -> None:
+    if _differing_functions(worker):
+        gc.collect()  # a client that the program has dropped is part of a reference cycle
+    if differing := _differing_functions(worker):
+        warn_once(
+            (worker.topic.name, worker.topic.subscription),
+            "Two clients of this program have different functions for %s: %s. Either may get any job, and then runs "
+            "its own function of that name or fails the job as unknown. Import one client in both modules, or give "
+            "each a topic of its own.",
+            *(worker.topic.name, ", ".join(sorted(differing)[:4])),
+        )
+
+
+def _differing_functions(worker: RegisteredWorker) -> set[str]:
     queue, urls = (worker.topic.name, worker.topic.subscription), set(worker.client._nodes.urls)
+    differing: set[str] = set()
     for client in list(clients_with_workers):
         for other in client._workers:
-            if (other.topic.name, other.topic.subscription) != queue or urls.isdisjoint(client._nodes.urls):
-                continue
-            if differing := _functions_of(worker) ^ _functions_of(other):
-                warn_once(
-                    queue,
-                    "Two clients of this program have different functions for %s: %s. Either may get any job, and "
-                    "then runs its own function of that name or fails the job as unknown. Import one client in both "
-                    "modules, or give each a topic of its own.",
-                    *(worker.topic.name, ", ".join(sorted(differing)[:4])),
-                )
+            if (other.topic.name, other.topic.subscription) == queue and not urls.isdisjoint(client._nodes.urls):
+                differing |= _functions_of(worker) ^ _functions_of(other)
+    return differing
 
 
 def _functions_of(worker: RegisteredWorker) -> set[str]:

@@ -2,11 +2,13 @@
 
 import asyncio
 import logging
+import pickle
 import time
 from contextlib import AsyncExitStack
 
 import pytest
 from simpul import Retry, Simpul, current_job
+from simpul.queue.publishing import FinishedDuplicate
 from simpul.worker import start_checks
 from sqlalchemy import make_url
 
@@ -126,3 +128,16 @@ def test_outbox_warns_of_a_cancelled_id_only_in_the_caller(sp, name, tmp_path, c
         with sp.running_workers():
             wait_until(lambda: not orm.ids(), "an empty outbox")
     assert caplog.text.count("purge(ids=") == (publisher == "caller")
+
+
+def test_client_that_the_program_has_dropped_causes_no_warning(name, caplog):
+    topic, url = name(), f"http://127.0.0.1:{free_port()}"
+    for function in (first, second):
+        client = Simpul(url)
+        client.task(topic)(function)
+        start_checks.warn_of_other_clients(client._workers[0])
+    assert not caplog.messages
+
+
+def test_duplicate_of_a_finished_job_is_pickled_as_published():
+    assert b"FinishedDuplicate" not in pickle.dumps(FinishedDuplicate("id", True))
