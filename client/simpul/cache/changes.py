@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any
 
 import msgspec
@@ -34,6 +34,10 @@ def changes(versions: Mapping[str, int], wait: Seconds | None, kind: Any) -> Flo
 
 class _UnfitEntry(Entry):
     value = raising_item(0)
+
+    def __iter__(self) -> Iterator[Any]:
+        """Unpacking reads the value, too."""
+        return iter((self.value, self.version))
 
 
 def _entry(raw: msgspec.Raw, version: int, kind: Any) -> Entry:

@@ -263,6 +263,8 @@ async def test_value_that_does_not_fit_is_listed_and_only_its_data_raises(client
     changed = await done(client.changes(dict.fromkeys(values, 0), type=kind))
     bad_key, good_key = values
     assert (changed[good_key].value, changed[bad_key].version > 0) == (value, True)
+    with pytest.raises(ValueError, match=r".+"):
+        _value, _version = changed[bad_key]
     with pytest.raises(ValueError, match=bad_key):
         await done(client.get_many(values, type=kind))
 
