@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import time
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, closing, contextmanager
@@ -20,6 +21,9 @@ Connect = Callable[[Engine], AbstractContextManager[Connection]]
 
 _SINGLE_CONNECTION_POOLS = StaticPool, SingletonThreadPool, AssertionPool
 _IDLE_WAIT_S = 1.0
+_AVOIDANCE_FACTOR = 20
+"""After a cancelled query, the pool is avoided for this many times the query's duration: minutes after a timeout, and
+a moment after workers were stopped."""
 _IN_USE = "the program is using the only connection of its engine"
 
 
@@ -43,22 +47,26 @@ class _PooledUnlessStuck:
     """
 
     def __init__(self) -> None:
-        self._is_unfinished = False
+        self._avoided_until = 0.0
 
     @contextmanager
     def connect(self, engine: Engine) -> Iterator[Connection]:
-        if self._is_unfinished:
+        began_at = time.monotonic()
+        if began_at < self._avoided_until:
             with connect_unpooled(engine) as connection:
                 yield connection
             return
-        self._is_unfinished = True
+        self._avoided_until = math.inf
         try:
             with engine.connect() as connection:
                 yield connection
         except Exception:  # not a cancel
-            self._is_unfinished = False
+            self._avoided_until = 0.0
             raise
-        self._is_unfinished = False
+        except BaseException:
+            self._avoided_until = began_at + _AVOIDANCE_FACTOR * (time.monotonic() - began_at)
+            raise
+        self._avoided_until = 0.0
 
 
 @contextmanager

@@ -7,7 +7,7 @@ from unittest import mock
 
 import pytest
 from simpul.outbox import relay
-from simpul.sqlalchemy import Outbox, first_connect
+from simpul.sqlalchemy import Outbox, connections, first_connect
 from sqlalchemy import MetaData, StaticPool, create_engine, event
 
 from tests.client.outbox.orms import AsyncSqlAlchemy, Django, SqlAlchemy, opened
@@ -120,3 +120,16 @@ def test_child_that_is_forked_while_the_relay_uses_the_engine_can_connect(
     child.kill()
     engine.dispose()
     assert child.exitcode == 0
+
+
+def test_relay_returns_to_the_pool_some_time_after_a_cancelled_query(tmp_path, monkeypatch):
+    engine = create_engine(f"sqlite:///{tmp_path}/shop.db")
+    first_connect.share_first_connect_lock(engine)
+    connect = connections.connect_for_relay(engine, has_own_loop=False)
+    monkeypatch.setattr(connections, "time", mock.Mock(monotonic=iter([0, 15, 16, 600]).__next__))
+    with pytest.raises(asyncio.CancelledError), connect(engine):
+        raise asyncio.CancelledError
+    for pooled in (0, 1):
+        with connect(engine):
+            assert engine.pool.checkedout() == pooled
+    engine.dispose()
