@@ -8,7 +8,6 @@ from __future__ import annotations
 import json
 import re
 import secrets
-import threading
 import time
 import types
 from bisect import bisect_right
@@ -42,6 +41,7 @@ from simpul import (
     current_job,
 )
 from simpul.common.function_checks import signature_of
+from simpul.common.process_lock import ProcessLock
 from simpul.django.connection import client_at, options_of, parse_setting
 from simpul.django.database import JobConnections
 from simpul.django.outbox.store import Outbox, outbox_of
@@ -77,7 +77,7 @@ _STATUS_OF = {
 
 _served: set[tuple[Simpul, str]] = set()
 """The topics for which a client has a function."""
-_serving = threading.Lock()
+_serving = ProcessLock()
 
 
 class SimpulBackend:
@@ -118,7 +118,7 @@ class SimpulBackend:
         topic = self.topic_of(queue)
         if self.outbox is not None:
             self.outbox.store.queue_of[topic] = queue
-        with _serving:
+        with _serving.get():
             around_every_job(JobConnections)  # also without the app in INSTALLED_APPS
             if (self.client, topic) not in _served:
                 self.client.fallback_task(topic, time_limit=self.options["time_limit"])(

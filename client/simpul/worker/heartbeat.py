@@ -7,7 +7,6 @@ import itertools
 import logging
 import os
 import socket
-import threading
 from collections.abc import AsyncIterator, Callable, Collection, Iterator, Sequence
 from contextlib import asynccontextmanager, contextmanager, suppress
 from functools import partial
@@ -18,6 +17,7 @@ import msgspec
 
 from simpul.api_types import HEARTBEAT_TOPICS_MAX, DeclaredSetting, HeartbeatRequest
 from simpul.common.owner import process_owner
+from simpul.common.process_lock import ProcessLock
 from simpul.common.seconds import to_ms
 from simpul.error import NoAnswer, SimpulError
 from simpul.transport.call import RELEASE_TIMEOUT_S, Call, Reply, call
@@ -35,7 +35,7 @@ _REFUSED_PAUSE_S = 10.0
 """The pause after a persistent error, such as that from nodes which are not upgraded yet."""
 _log = logging.getLogger("simpul")
 _names: set[str] = set()
-_naming = threading.Lock()
+_naming = ProcessLock()
 
 OnCancel = Callable[[str, Collection[str]], None]
 """Called with a topic and the ids of its cancelled messages."""
@@ -59,7 +59,7 @@ class Heartbeat:
     def named(self) -> Iterator[str]:
         """The name under which the workers consume. Further heartbeats of a process get a number."""
         numbered = (f"{process_owner()}/{number}" for number in itertools.count(2))
-        with _naming:
+        with _naming.get():
             name = next(
                 candidate for candidate in itertools.chain([process_owner()], numbered) if candidate not in _names
             )

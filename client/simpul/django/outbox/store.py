@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import logging
-import threading
 from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import partial
 from typing import Any
@@ -14,6 +13,7 @@ from django.db import DatabaseError, connections, transaction
 from django.db.models import Case, When
 
 from simpul import JobOptions, Simpul, TaskCall
+from simpul.common.process_lock import ProcessLock
 from simpul.django.outbox.models import APP_NAME, model_at, outbox_model
 from simpul.outbox import in_tests
 from simpul.outbox.location import SCHEMA_QUERIES, LocationCheck
@@ -32,7 +32,7 @@ _NAME_LENGTH_MAX = 100
 
 _log = logging.getLogger("simpul")
 _outboxes: dict[tuple[object, ...], Outbox] = {}
-_creating = threading.Lock()
+_creating = ProcessLock()
 
 
 class DjangoStore:
@@ -231,7 +231,7 @@ def outbox_of(backend: str, client: Simpul, options: Mapping[str, Any]) -> Outbo
     except ValueError as error:
         raise ImproperlyConfigured(f'TASKS["{backend}"]: {error}') from None
     key = backend, database, client, keep, least_keep, options["prefix"], options["outbox_schema"]
-    with _creating:
+    with _creating.get():
         if key not in _outboxes:
             _outboxes[key] = Outbox(
                 backend, database, client, keep, schema=options["outbox_schema"], least_keep=least_keep
