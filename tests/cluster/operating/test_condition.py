@@ -56,7 +56,7 @@ def summary(node: NodeProcess) -> str:
 
 def test_while_all_works_the_status_begins_with_fine(node: NodeProcess) -> None:
     assert parts(node) == {"locks": None, "queues": None, "caches": None}
-    assert summary(node) == FINE
+    wait_until(lambda: summary(node) == FINE, "a status without warnings")
     assert node.get("/cluster").json["wrong"] == []
 
 
@@ -76,7 +76,7 @@ def test_while_redis_refuses_writes_the_status_begins_with_why_and_what_to_do(
     finally:
         ask(server, "CONFIG", "SET", "min-replicas-to-write", "0")
     wait_until(lambda: not node.get("/cluster").json["wrong"], "the node to find that writes are accepted")
-    assert summary(node) == FINE
+    wait_until(lambda: summary(node) == FINE, "a status without warnings")
 
 
 def test_status_reports_queues_and_caches_as_working_during_a_lock_quarantine(

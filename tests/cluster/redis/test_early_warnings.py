@@ -113,6 +113,7 @@ def test_backlog_without_worker_is_warned_of_once_it_is_old(
     tmp_path: Path, server: RedisServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(early_warnings, "TOPICS_CACHED_S", 0)
+    monkeypatch.setattr(early_warnings, "TOPICS_WAIT_S", 600)
     node = LoopNode(tmp_path / "n1", server.url).start()
     try:
         for topic in ("abandoned", "paused", "busy", "busy"):
