@@ -16,6 +16,7 @@ from simpul.api_types import BODY_BYTES_MAX, PUBLISH_BATCH_MAX, OutgoingMessage,
 from simpul.error import SimpulError
 from simpul.errors import BatchTooLarge, BodyTooLarge, FieldUnknown, ScopeMissing, TopicFull
 from simpul.transport.call import Call, Flow, Reply, call
+from simpul.transport.earlier_attempts import allow_for_published_part
 from simpul.transport.request_id import new_request_id
 
 _BATCH_BYTES_MAX = BODY_BYTES_MAX // 4
@@ -244,6 +245,16 @@ def publish_all(topic: str, messages: Iterable[OutgoingMessage], job: FamilyJob 
     items = [_Collected(message) for message in messages]
     for item in items:
         batcher.add(item)
+    try:
+        yield from _send_all(batcher, job)
+    except SimpulError as error:
+        stored = [item.message for item in items if item.published is not None]
+        allow_for_published_part(error, len(stored), len(items), has_ids=all(message.id for message in stored))
+        raise
+    return [item.published for item in items if item.published is not None]
+
+
+def _send_all(batcher: Batcher[_Collected], job: FamilyJob | None) -> Flow[None]:
     while batch := batcher.next():
         try:
             reply = yield from _send(batcher, batch, job)
@@ -254,4 +265,3 @@ def publish_all(topic: str, messages: Iterable[OutgoingMessage], job: FamilyJob 
             batcher.refused(batch, error)
         else:
             batcher.stored(batch, reply.body)
-    return [item.published for item in items if item.published is not None]

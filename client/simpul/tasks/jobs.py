@@ -30,6 +30,7 @@ from simpul.queue.topic_admin import batch_state, cancel_state
 from simpul.tasks.functions import TaskCall
 from simpul.tasks.worker_check import WorkerCheck
 from simpul.transport.call import Call, Flow, call
+from simpul.transport.earlier_attempts import allow_for_published_part
 from simpul.transport.request_id import new_request_id
 
 _ENDED = ("done", "cancelled", "expired", "dead")
@@ -219,7 +220,11 @@ def create_batch(
             then=then if part is parts[-1] else None,
             request_id=new_request_id(),
         )
-        response = yield from _add_to_batch(request)
+        try:
+            response = yield from _add_to_batch(request)
+        except SimpulError as error:
+            allow_for_published_part(error, len(sent), len(messages), has_ids=id is not None)
+            raise
         batch, differs, duplicates = response.batch, differs or bool(response.differs), set(response.duplicates)
         sent += part
         for position, name in enumerate(response.ids):

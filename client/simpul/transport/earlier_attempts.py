@@ -1,4 +1,4 @@
-"""Makes an error describe the whole call. `earlier-attempts.ts` has the same rules.
+"""Makes an error describe the whole call. `earlier-attempts.ts` has the same rules for attempts.
 
 A node's refusal describes one attempt. An earlier attempt whose response was lost may still have been executed.
 """
@@ -26,7 +26,21 @@ def allow_for_earlier_attempt(call: Call, error: SimpulError) -> None:
         return
     if error.retry == "later":
         error.retry = "same-id"
-    detail = f"{without_no_effect_claim(error.detail)} {_MAY_HAVE_RUN}".strip()
+    _state_effect(error, _MAY_HAVE_RUN)
+
+
+def allow_for_published_part(error: SimpulError, published: int, total: int, *, has_ids: bool) -> None:
+    """Corrects the error of a call whose earlier requests have published messages. Without ids, a caller that
+    repeats the call would publish those twice."""
+    if not published:
+        return
+    if error.retry == "later" and not has_ids:
+        error.retry = "same-id"
+    _state_effect(error, f"Earlier requests of this call have published {published} of the {total} messages.")
+
+
+def _state_effect(error: SimpulError, effect: str) -> None:
+    detail = f"{without_no_effect_claim(error.detail)} {effect}".strip()
     action = without_no_effect_claim(error.action)
     corrected = {"detail": detail, "action": action, "retry": error.retry}
     fields = {name: corrected.get(name, value) for name, value in error.fields.items()}
