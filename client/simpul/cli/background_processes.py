@@ -10,10 +10,12 @@ import fcntl
 import os
 import signal
 import sys
-from collections.abc import Iterable
+from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
+
+from simpul.cli.command_processes import Process
 
 assert sys.platform != "win32"  # noqa: S101 - for mypy
 
@@ -41,19 +43,23 @@ class BackgroundDetector:
                 os.dup2(flagged, 0)
                 os.close(flagged)
 
-    def foreground_ids(self, process_ids: Iterable[int]) -> set[int]:
-        """Those processes that are known to lack the marks."""
+    def foreground_ids(self, processes: Sequence[Process]) -> set[int]:
+        """Those processes that are known to lack the marks, and do not descend from one that `&` has started."""
         marks_by_id = {}
-        for process_id in process_ids:
+        for process in processes:
             with suppress(OSError, KeyError):  # it has ended, or the system does not show its signals
-                marks_by_id[process_id] = self._marks(Path(f"/proc/{process_id}"))
+                marks_by_id[process.id] = self._marks(Path(f"/proc/{process.id}"))
         # A foreground process can read from /dev/null, too. So the input counts only if the signals prove nothing.
         input_counts = any(marks.has_null_input and marks.may_have_lost_signals for marks in marks_by_id.values())
-        return {
+        # Ignored signals alone say nothing about descendants: `time` and system() ignore SIGQUIT while they wait.
+        background_ids = {
             process_id
             for process_id, marks in marks_by_id.items()
-            if not marks.ignores_signal and not (input_counts and marks.has_null_input)
+            if marks.has_null_input and (input_counts or marks.ignores_signal)
         }
+        while child_ids := {process.id for process in processes if process.parent in background_ids} - background_ids:
+            background_ids |= child_ids
+        return {process_id for process_id, marks in marks_by_id.items() if not marks.ignores_signal} - background_ids
 
     def _marks(self, process: Path) -> _Marks:
         status = _fields(process / "status")

@@ -155,7 +155,7 @@ class ProcessGroup:
                 )
 
     def _foreground(self, processes: list[Process], awaited_ids: set[int]) -> list[Process]:
-        ids = awaited_ids | self._background.foreground_ids(process.id for process in processes)
+        ids = awaited_ids | self._background.foreground_ids(processes)
         return [process for process in processes if process.id in ids]
 
     def _wait_for_remaining_processes(self) -> None:
