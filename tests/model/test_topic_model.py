@@ -1,5 +1,6 @@
 """Random operations on a topic that uses everything: priorities, ordering keys, TTLs, dead letters, limits."""
 
+import math
 from typing import Any, NamedTuple
 
 import pytest
@@ -455,7 +456,7 @@ class TopicMachine(World):
         reply = self.run.configure(**as_sent(name, value))
         if name == "key_concurrency" and (value or 1) != (topic.settings.key_concurrency or 1) and topic.key_slots_used:
             assert reply == ("topic_in_use", [b"key_concurrency"])
-        elif name == "max_length" and value is not None and value < topic.length():
+        elif name == "max_length" and value and value < min(topic.length(), topic.settings.max_length or math.inf):
             assert reply == ("topic_in_use", [b"max_length"])
         else:
             assert reply.code == "ok"

@@ -21,7 +21,8 @@ if changes.key_concurrency and (tonumber(changes.key_concurrency) or 1) ~= (conf
   end
 end
 local max_length = tonumber(changes.max_length or "")
-if max_length and max_length < queue_length(queue) then
+-- Lent places and imports can exceed the current limit. Keeping or raising it harms no message.
+if max_length and max_length < math.min(queue_length(queue), config.max_length or math.huge) then
   return { TOPIC_IN_USE, "max_length" }
 end
 for name, value in pairs(changes) do

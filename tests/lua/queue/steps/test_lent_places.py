@@ -79,3 +79,10 @@ async def test_no_place_is_lent_in_a_topic_without_an_ancestor(job: Parent) -> N
     await job.ask("/queue/settings", topic="other", max_length=1)
     cleanup = await start_cleanup(job)
     assert [await is_admitted(cleanup, "other") for _ in range(2)] == [True, False]
+
+
+async def test_max_length_can_be_declared_again_while_a_place_is_lent(job: Parent) -> None:
+    await job.ask("/queue/settings", topic="t", max_length=1)
+    assert await is_admitted(await start_cleanup(job))
+    changed = await job.ask("/queue/settings", topic="t", max_length=1, saga_wait="never")
+    assert changed["settings"]["saga_wait"] == "never"
