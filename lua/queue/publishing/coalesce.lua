@@ -6,7 +6,7 @@
 --   batch: id, delay_ms and data of each message, packed, as in queue.publish
 --   options: as in queue.publish; a message that coalesces also has its group and max_delay_ms, 0 = it postpones nothing
 --   reserves?: as in queue.publish
---   lender?: as in queue.publish
+--   lender?: as in queue.fan_out
 -- Replies:
 --   OK messages[id:text stored]: for each message the id under which it is stored; stored = 2 when it has replaced the content
 --     of that message, else as in queue.publish

@@ -1,4 +1,4 @@
---- queue.fan_out: publish messages to every subscription of a topic.
+--- queue.fan_out: publish messages to every subscription of a topic, or to the topic itself if it has none.
 -- Promises: either all messages are stored for all subscriptions, in the order given, or none is stored. If a subscription
 --   still has a message with the same id, it does not get a second one. Payloads are stored once. Waiting consumers of each
 --   subscription are woken. A temporary subscription that is full or paused misses the messages, and refuses nothing.
@@ -12,7 +12,7 @@
 --   is_fresh?: 1 = the subscriptions were read after the publish began, so later ones need not get it and removed ones are left
 --     out; empty = they must be the current ones
 --   reserves?: as in queue.publish
---   lender?: as in queue.publish
+--   lender?: id of a job that waits for the publisher (see queue/lib/publishing/lent_places)
 -- Replies:
 --   OK stored[]: for each message 1; 0 when it was stored for no subscription; -1 when it is a dead letter of a subscription
 -- Complexity: O(n s log m) with n messages, s subscriptions, and m messages of one; n s is at most 16000, and 2000 if s > 16

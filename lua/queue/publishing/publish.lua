@@ -10,14 +10,13 @@
 --   options?: for each message nil or priority, ttl_ms, key, headers and, if it has one, keep_finished_ms, packed; empty =
 --     no message has any
 --   reserves?: 1 = messages of a backlog reserve memory for their end (see queue/lib/storage/memory_reserve), empty = they do not
---   lender?: id of a job that waits for the publisher (see queue/lib/publishing/lent_places)
 -- Replies:
 --   OK stored[]: for each message 1; 0 when its id is in the topic already; -1 when the message with that id is a dead letter;
 --     -2 when it is kept as finished
 -- Complexity: O(n) with n messages, at most 1000; O(log m) each with m messages that are delayed or have attributes
 --- @use lib/clock, lib/fence, lib/idempotency, queue/lib/delivery/waiting_consumers, queue/lib/publishing/fan_out
---- @use queue/lib/publishing/lent_places, queue/lib/publishing/options, queue/lib/publishing/store
---- @use queue/lib/storage/memory_reserve, queue/lib/storage/message, queue/lib/storage/queue, queue/lib/storage/record
+--- @use queue/lib/publishing/options, queue/lib/publishing/store, queue/lib/storage/memory_reserve, queue/lib/storage/message
+--- @use queue/lib/storage/queue, queue/lib/storage/record
 local fence, packed_settings = redis.call("GET", KEYS.fence), redis.call("GET", KEYS.settings)
 if fence ~= ARGV.fence then
   return refuse_fence(fence, ARGV.fence)
@@ -86,9 +85,6 @@ local queue, present = with_settings(KEYS.queue, packed_settings, now_ms + 0), {
 queue.now_digits, queue.reserves = now_ms, ARGV.reserves == "1"
 if queue.config.subscriptions then
   return refuse_subscribed(queue.config)
-end
-if ARGV.lender ~= "" then
-  allow_borrowing(queue, ARGV.lender)
 end
 local refusal, excess = admit(queue, #messages / 3, function(number)
   return messages[3 * number - 2]

@@ -14,7 +14,7 @@
 --   options?: as in queue.publish
 --   reserves?: as in queue.publish
 --   in_saga?: 1 = the parent is in a saga
---   lender?: as in queue.publish
+--   lender?: as in queue.fan_out
 -- Replies:
 --   OK published pending stored: how many children have been published, are unfinished, and were stored by this call
 --   FIELD_INVALID field:text: children_topic: it has subscriptions

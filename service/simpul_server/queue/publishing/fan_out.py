@@ -30,7 +30,8 @@ class FanOut:
         def send() -> Awaitable[Reply]:
             nonlocal is_retry
             is_fresh, is_retry = is_retry and self._scripts.accepts(FAN_OUT, "is_fresh"), True
-            if not topic.subscriptions:
+            # queue.publish takes no lender, because every publish would pay for that argument.
+            if not topic.subscriptions and "lender" not in arguments:
                 return self._topics.call(PUBLISH, topic, request, **arguments)
             keys = self.queue_keys(topic)
             return self._scripts.call(FAN_OUT, topic, request, keys=keys, is_fresh=1 if is_fresh else b"", **arguments)

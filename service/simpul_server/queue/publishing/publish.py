@@ -184,7 +184,8 @@ async def _store(
         queues.require_fields_of(messages)
     common = {"reserves": queues.memory.reserves(topic.partition, len(ids) * (len(topic.subscriptions) or 1))}
     if request.publisher_topic is not UNSET or request.publisher_id is not UNSET:
-        arguments["lender"] = await _lender(queues, request)
+        if lender := await _lender(queues, request):
+            arguments["lender"] = lender
     elif (
         may_share and (result := await queues.publishes.serve(topic, identity, arguments.values(), common)) is not None
     ):
