@@ -153,7 +153,7 @@ def test_long_ids_and_errors_are_escaped_and_fit_the_page(page: Page, node: Node
 
 
 def test_settings_form_accepts_units_and_keeps_input_after_an_error(page: Page, node: NodeProcess) -> None:
-    before = node.post("/queue/settings", {"topic": "tuned", "max_length": 5}).json["settings"]
+    before = node.ok("/queue/settings", topic="tuned", max_length=5, overflow="drop_oldest")["settings"]
     node.post("/queue/publish", {"topic": "tuned", "data": 1})
     open_page(page, "topics", "tuned")
     expect(page.get_by_role("img", name="Messages over time; now 1")).to_be_visible()
@@ -165,9 +165,10 @@ def test_settings_form_accepts_units_and_keeps_input_after_an_error(page: Page, 
     dialog.get_by_role("button", name="Change settings").click()
     expect(dialog.get_by_role("alert")).to_contain_text("keep_finished_ms: soon is not a duration")
     dialog.locator("[name=keep_finished_ms]").fill("1h30m")
+    dialog.locator("[name=saga_wait]").select_option("never")
     dialog.get_by_role("button", name="Change settings").click()
     expect(dialog.get_by_role("status")).to_be_visible()
-    changed = {"rate": 1000, "per_ms": 90_000, "max_length": None, "keep_finished_ms": 5_400_000}
+    changed = {"rate": 1000, "per_ms": 90_000, "max_length": None, "keep_finished_ms": 5_400_000, "saga_wait": "never"}
     assert node.get("/queue/tuned").json["settings"] == before | changed
 
 

@@ -61,7 +61,7 @@ export function Settings({ about, settings, onDone }) {
     return `${changed.map((name) => `${name} is ${textOf(name, now.settings[name]) || "not set"}`).join(", ")}. A program that names other settings for the topic sets them again when it starts.`;
   };
   const input = (name) => (name in CHOICES
-    ? html`<select name=${name}>${CHOICES[name].map((item) => html`<option defaultSelected=${item === settings[name]}>${item}</option>`)}</select>`
+    ? html`<select name=${name}>${CHOICES[name].map((item) => html`<option value=${item} defaultSelected=${item === settings[name]}>${item}</option>`)}</select>`
     : html`<input name=${name} defaultValue=${textOf(name, settings[name])} autocomplete="off" />`);
   return html`<${Action} label="Change settings" question=${`Settings of ${titleOf(about)}. An empty field means the default. Write times as 30 s, 5 min or 7 d.`} run=${save} onDone=${onDone}>
     <div class="settings">${names.map((name) => html`<label key=${name}><code>${name}</code>${input(name)}<small>${HINTS[name]}</small></label>`)}</div>
