@@ -103,8 +103,9 @@ async def redis(primaries: Primaries, machine: DecisionMachine, durability: str)
 
     `durability` is the setting of this node.
     """
-    views = await asyncio.gather(*(_view(link, primaries, machine, durability) for link in primaries.links))
-    return {link.address: view for link, view in zip(primaries.links, views, strict=True)}
+    links = tuple(primaries.links)  # a failover may change them meanwhile
+    views = await asyncio.gather(*(_view(link, primaries, machine, durability) for link in links))
+    return {link.address: view for link, view in zip(links, views, strict=True)}
 
 
 async def _view(link: Link, primaries: Primaries, machine: DecisionMachine, durability: str) -> RedisView | None:

@@ -1,5 +1,9 @@
 """The warnings about Redis that operators see."""
 
+import asyncio
+from types import SimpleNamespace
+from typing import Any
+
 import pytest
 
 from simpul_server.decisions.replicated import commands
@@ -69,3 +73,10 @@ def test_only_a_cluster_without_quarantine_is_warned_of_locks() -> None:
     assert inspection.warnings({"r:2": None}, machine) == []
     machine.apply(1, commands.encode(Request("off", ChangeSetting("quarantine", 0))))
     assert [one.partition(":")[0] for one in inspection.warnings({}, machine)] == ["quarantine is off"]
+
+
+async def test_redis_views_survive_a_primary_that_is_removed_during_the_inspection() -> None:
+    links = [SimpleNamespace(address=address, incarnation=None) for address in ("old:1", "new:1")]
+    primaries: Any = SimpleNamespace(links=links)
+    asyncio.get_running_loop().call_soon(links.pop, 0)
+    assert await inspection.redis(primaries, DecisionMachine(), "primary") == {"old:1": None, "new:1": None}
