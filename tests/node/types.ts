@@ -63,7 +63,10 @@ export async function job(sp: Simpul) {
 }
 
 export class CardDeclined extends Reject {
-  override name = "CardDeclined";
+  constructor(cause: Error) {
+    super("declined", { cause });
+    this.name = "CardDeclined";
+  }
 }
 export class BankBusy extends Retry {
   constructor() {
@@ -71,6 +74,12 @@ export class BankBusy extends Retry {
     this.name = "BankBusy";
   }
 }
+export class Refused extends Reject {
+  override readonly name = "Reject";
+}
+export const delayOf = (error: Reject | Retry | JobFailed) => (error.name === "Retry" ? error.delayMs : 0);
+const isReject = (error: Error): error is Reject => error instanceof Reject;
+export const messageOf = (error: Error) => (isReject(error) ? "rejected" : error.message);
 export const reasonOf = (error: Error) => (error instanceof Reject ? "rejected" : error.message);
 
 export async function administer(sp: Simpul, rows: Record<string, Row>) {

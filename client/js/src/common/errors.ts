@@ -1,5 +1,7 @@
 /** The errors that the client throws, and the two that a worker's function throws. */
 
+/* eslint-disable @typescript-eslint/no-unsafe-declaration-merging -- the constructors define the merged `name` */
+
 import type { Schemas } from "./api";
 import { checkOptions } from "./options";
 
@@ -74,13 +76,13 @@ export class JobFailed extends SimpulError {
 
 /** Thrown by a worker's function to retry the message. Without `delayMs`, it waits as after any other error. */
 export class Retry extends Error {
-  override name = "Retry";
   readonly delayMs: number | undefined;
   /** False if this attempt does not count, so that the message is retried without a limit. */
   readonly countAttempt: boolean;
 
   constructor(message = "the function requested a retry", options: { delayMs?: number; countAttempt?: boolean } = {}) {
     super(message);
+    defineName(this, "Retry");
     checkOptions(options, ["delayMs", "countAttempt"]);
     if (typeof message !== "string") throw new TypeError('Retry takes a message first: new Retry("busy", { delayMs })');
     this.delayMs = options.delayMs;
@@ -90,8 +92,29 @@ export class Retry extends Error {
 
 /** Thrown by a worker's function to stop retrying the message. It becomes a dead letter with this reason. */
 export class Reject extends Error {
-  /** A subclass may set its own, which becomes the `errorType` of a failed step. */
-  override name = "Reject";
+  constructor(message?: string, options?: { cause?: unknown }) {
+    super(message, options);
+    defineName(this, "Reject");
+  }
+}
+
+// Reading `name` has a narrow type, because programs tell errors apart by it. Only an interface can give a plain
+// property a wider type for writing.
+export interface Retry {
+  get name(): "Retry";
+  /** The constructor of a subclass may set its own, which becomes the `errorType` of a failed step. */
+  set name(name: string);
+}
+
+export interface Reject {
+  get name(): "Reject";
+  /** The constructor of a subclass may set its own, which becomes the `errorType` of a failed step. */
+  set name(name: string);
+}
+
+/** Works like a class field. An assignment would throw if a subclass has a getter. */
+function defineName(error: Error, value: string): void {
+  Object.defineProperty(error, "name", { value, writable: true, enumerable: true, configurable: true });
 }
 
 // A program may load two copies of this package. `instanceof` recognizes the errors of either.
