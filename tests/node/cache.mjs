@@ -32,6 +32,17 @@ test("concurrent reads share requests of 100 keys and one consistency, and a lon
   assert.equal(sent().at(-1), "a");
 });
 
+test("a sequential caller's reads are sent at once, until reads are concurrent again", async (t) => {
+  const { sp, getAll, sent } = await mocked(t, undefined, { maxConnections: 1 });
+  for (const key of range(16)) await sp.cache.get(String(key));
+  const reads = t.mock.method(sp.cacheContext.reader, "read").mock;
+  const burst = getAll("abc");
+  assert.equal(reads.callCount(), 1);
+  await burst;
+  await getAll("def");
+  assert.deepEqual(sent().slice(16).map(String), ["a", "b,c", "d,e,f"]);
+});
+
 test("reads of one key from separate callbacks share a request, but no object", async (t) => {
   const { cache, sent } = await mocked(t, undefined, { localCache: 10 });
   const read = () => new Promise((resolve) => setImmediate(() => resolve(cache.get("a"))));

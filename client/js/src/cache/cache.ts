@@ -4,6 +4,7 @@ import { hide } from "../common/hide";
 import { newRequestId } from "../common/names";
 import { checkOptions, wholeMs } from "../common/options";
 import type { CacheContext } from "./context";
+import type { Read } from "./reader";
 
 const INVALIDATE_BATCH_MAX = 1000;
 
@@ -41,16 +42,14 @@ export class Cache {
   }
 
   /** The value, or undefined if there is none. Concurrent calls share requests. */
-  async get<Value = unknown>(key: string, options: GetOptions = {}): Promise<Value | undefined> {
-    return (await this.entry<Value>(key, options))?.value;
+  async get<Value = unknown>(key: string, options?: GetOptions): Promise<Value | undefined> {
+    const { value, version } = await read(this.context, key, options);
+    return version === undefined ? undefined : (value as Value);
   }
 
   /** The value with its version, or undefined if there is none. */
-  async entry<Value = unknown>(key: string, options: GetOptions = {}): Promise<CacheEntry<Value> | undefined> {
-    const { reader, sharedReads } = this.context;
-    checkOptions(options, ["strong"]);
-    const strong = Boolean(options.strong);
-    const { value, version } = reader.copyOf(key, strong) ?? (await sharedReads.read(key, strong));
+  async entry<Value = unknown>(key: string, options?: GetOptions): Promise<CacheEntry<Value> | undefined> {
+    const { value, version } = await read(this.context, key, options);
     return version === undefined ? undefined : { value: value as Value, version };
   }
 
@@ -123,6 +122,12 @@ export class Cache {
       if (!more) return removed;
     }
   }
+}
+
+function read({ reader, sharedReads }: CacheContext, key: string, options?: GetOptions): Read | Promise<Read> {
+  if (options !== undefined) checkOptions(options, ["strong"]);
+  const strong = Boolean(options?.strong);
+  return reader.copyOf(key, strong) ?? sharedReads.read(key, strong);
 }
 
 function isCollection(value: unknown): value is Iterable<unknown> {

@@ -17,6 +17,8 @@ import { type CacheReader, GET_MANY_MAX, type Read } from "./reader";
 export const SHARED_MS = 1_000;
 /** For how long no reads are combined after a shared request found a node or a shard unavailable. */
 const PAUSE_MS = 10_000;
+/** After so many reads in a row without a concurrent one, the next does not wait for others to join it. */
+const LONE_READS_MIN = 16;
 
 type Caller = (read: Read | Promise<Read>) => void;
 
@@ -31,7 +33,11 @@ export class SharedReads {
   /** The groups that are not sent yet, by `strong`. */
   private readonly open = new Map<boolean, Group>();
   private readonly inFlight = new Set<Promise<void>>();
+  /** A controller that an earlier request did not abort. Creating a signal is slow in Node 20. */
+  private spareLimit: AbortController | undefined;
   private pausedUntil = 0;
+  private loneReadsInARow = 0;
+  private loneReadsInFlight = 0;
 
   constructor(
     private readonly transport: Transport,
@@ -40,6 +46,8 @@ export class SharedReads {
 
   read(key: string, strong: boolean): Promise<Read> {
     if (this.isPaused || typeof key !== "string") return this.reader.read({ key }, strong);
+    if (this.loneReadsInFlight + this.open.size + this.inFlight.size > 0) this.loneReadsInARow = 0;
+    else if (++this.loneReadsInARow > LONE_READS_MIN) return this.sendLone(key, strong);
     return new Promise((caller) => {
       const group = this.open.get(strong) ?? this.openGroup(strong);
       const callers = group.callers.get(key);
@@ -77,12 +85,20 @@ export class SharedReads {
 
   private send(group: Group): void {
     this.open.delete(group.strong);
-    if (group.size === 1) return this.sendSeparately(group);
+    if (group.size === 1) return group.callers.forEach(([caller], key) => caller!(this.sendLone(key, group.strong)));
     const request = this.sendShared(group).finally(() => this.inFlight.delete(request));
     this.inFlight.add(request);
   }
 
-  private sendSeparately({ callers, strong }: Group, timeoutMs?: number): void {
+  private sendLone(key: string, strong: boolean): Promise<Read> {
+    const read = this.reader.read({ key }, strong);
+    const onEnd = () => this.loneReadsInFlight--;
+    this.loneReadsInFlight++;
+    read.then(onEnd, onEnd);
+    return read;
+  }
+
+  private sendSeparately({ callers, strong }: Group, timeoutMs: number): void {
     for (const [key, ofKey] of callers) {
       for (const caller of ofKey) caller(this.reader.read({ key }, strong, { timeoutMs }));
     }
@@ -93,8 +109,13 @@ export class SharedReads {
     const limitMs = Math.min(SHARED_MS, timeoutMs / 3);
     const beganAt = now();
     // An abort, because a timeout would count against the node. After a blocked event loop, responses are read first.
-    const limit = new AbortController();
-    const timer = after(limitMs, () => setImmediate(() => limit.abort()));
+    const limit = this.spareLimit ?? new AbortController();
+    this.spareLimit = undefined;
+    let isLate = false;
+    const timer = after(limitMs, () => {
+      isLate = true;
+      setImmediate(() => limit.abort());
+    });
     try {
       const keys = [...group.callers.keys()];
       const reads = await this.reader.readBatch(keys, group.strong, { failFast: true, signal: limit.signal });
@@ -104,6 +125,7 @@ export class SharedReads {
       this.sendSeparately(group, timeoutMs - Math.min(now() - beganAt, limitMs));
     } finally {
       clearTimeout(timer);
+      if (!isLate) this.spareLimit = limit;
     }
   }
 }

@@ -64,6 +64,7 @@ export class SocketConnection implements Connection {
   #listener: ResponseListener | undefined;
   readonly #parser = new HTTPParser("RESPONSE");
   #head: { statusCode: number; headers: string[]; shouldKeepAlive: boolean } | undefined;
+  /** The body so far. The chunks of the current read are still views of the shared buffer. */
   readonly #chunks: Buffer[] = [];
 
   constructor({ url, basePath, authorization, ca, lookup }: Endpoint) {
@@ -87,7 +88,7 @@ export class SocketConnection implements Connection {
     this.#socket.on("error", (error) => this.#fail(error));
     this.#socket.on("end", () => this.#onEnd()).on("close", () => this.#onEnd());
     this.#parser[HTTPParser.kOnHeadersComplete] = (head) => void (this.#head = head);
-    this.#parser[HTTPParser.kOnBody] = (chunk) => void this.#chunks.push(Buffer.from(chunk));
+    this.#parser[HTTPParser.kOnBody] = (chunk) => void this.#chunks.push(chunk);
     this.#parser[HTTPParser.kOnMessageComplete] = () => this.#onMessageComplete();
   }
 
@@ -127,10 +128,13 @@ export class SocketConnection implements Connection {
 
   #onRead(data: Buffer, bytes: number): boolean {
     this.#listener?.onData();
+    const chunks = this.#chunks;
+    const copied = chunks.length;
     // Without a listener, the bytes arrived on an idle connection.
     if (!this.#listener || typeof this.#parser.execute(data, 0, bytes) !== "number") {
       this.#fail(Object.assign(new Error("invalid HTTP response"), { code: "HPE_INVALID" }));
     }
+    for (let at = copied; at < chunks.length; at++) chunks[at] = Buffer.from(chunks[at]!);
     return true;
   }
 
