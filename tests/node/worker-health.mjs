@@ -49,6 +49,17 @@ test("a second worker with other tasks on the same topic gets a warning, also in
   }
 });
 
+test("two workers start with a module whose exports are not initialized yet", (t) => {
+  const uninitialized = () => {
+    throw new ReferenceError("send is not defined");
+  };
+  const loading = new Proxy({ send() {} }, { get: uninitialized, getOwnPropertyDescriptor: uninitialized });
+  const { sp, log } = client(t);
+  sp.tasks("loading").worker(loading);
+  sp.tasks("loading").worker(loading);
+  assert.deepEqual(log.warnings, []);
+});
+
 test("equal tasks, another topic, another cluster and a replaced worker get no warning", async (t) => {
   class Mails {
     sender = "shop";

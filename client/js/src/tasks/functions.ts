@@ -33,11 +33,19 @@ export function runTask(functions: object, { data }: Message): unknown {
   return found.call(functions, ...(args as unknown[]), ...(Object.keys(kwargs).length > 0 ? [kwargs] : []));
 }
 
-/** An own getter counts without being called, because its module may still be loading. */
 export function taskNames(functions: object): string[] {
   const names = new Set(prototypeChain(functions).flatMap((holder) => Object.getOwnPropertyNames(holder)));
-  const isGetter = (name: string) => Object.getOwnPropertyDescriptor(functions, name)?.get !== undefined;
-  return [...names].filter((name) => isGetter(name) || findTask(functions, name));
+  return [...names].filter((name) => mayBeTask(functions, name));
+}
+
+/** The object may be a module that is still loading, so an own getter counts without being called. */
+function mayBeTask(functions: object, name: string): boolean {
+  try {
+    const isGetter = Object.getOwnPropertyDescriptor(functions, name)?.get !== undefined;
+    return isGetter || findTask(functions, name) !== undefined;
+  } catch {
+    return true; // an export of an ES module that is not initialized yet
+  }
 }
 
 /** An own function or a method of the object's classes. Constructors and inherited getters are not tasks. */
