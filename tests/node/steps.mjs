@@ -457,6 +457,18 @@ test("Promise.all of waits gets every signal, and a deferred timeout logs one wa
   assert.match(log.warnings[0], /starts the timeout of its wait "b" only when.*Promise.race/);
 });
 
+test("a loop of races calls the losing wait again", async (t) => {
+  const { job, log, steps } = await durable(t, async ({ waitFor, sleep }) => {
+    let round = 0;
+    while (!(await Promise.race([waitFor("paid"), sleep(`pause ${round}`, round < 2 ? 1 : 600_000)]))) round++;
+    await sleep("transit", 1);
+    return round;
+  });
+  await until(async () => (await steps())["pause 2"] === "sleeping");
+  await job.signal("paid", true);
+  assert.deepEqual([await job.result(), log.warnings], [2, []]);
+});
+
 test("the work after each gathered sleep has its own time limit", async (t) => {
   shorten(t, "steps/concurrent-waits", "TIME_LIMIT_SHARE", 1e-12);
   const tasks = client(t).sp.tasks(`gathered sleeps ${process.pid}`, KEEP);

@@ -71,6 +71,8 @@ class Journal:
         self._orders: dict[object, StepOrder] = defaultdict(lambda: StepOrder(run))
         """By event loop."""
         self._used_names: dict[str, object] = {}
+        self._pending_waits: dict[str, tuple[str, list[str] | None]] = {}
+        """The kind and signals of each wait that has not returned. A loop of races calls such a wait again."""
         self._returned_signals: dict[str, str] = {}
         """For each signal that this run has received, the first wait that returned it."""
         self.delivery = settling.delivery_of(run.attempt.message)
@@ -220,6 +222,8 @@ class Journal:
         """Returns the signal that has ended a wait. Raises Suspended until the step is over, and TimeoutError."""
         duration_ms = None if seconds is None and pause.kind != "sleep" else _duration_ms(seconds)
         step = yield from self._reserve(pause, signals)
+        if pause.kind != "sleep":
+            self._pending_waits[pause.name] = pause.kind, signals
         if step is None or is_open_pause(step):
             open_call = OpenCall(
                 name=pause.name,
@@ -232,6 +236,7 @@ class Journal:
             may_have_peers = self._concurrent.is_marked or self.replay_check.has_other_threads
             step = yield from self._pauses.pause(pause, suspend, open_call, may_have_peers=may_have_peers)
         yield from self._in_order(pause)
+        self._pending_waits.pop(pause.name, None)
         if step.state == "timed_out":
             names = " or ".join(map(repr, signals or [pause.name]))
             raise TimeoutError(f"The job received no signal {names} before its timeout.")
@@ -283,7 +288,8 @@ class Journal:
                 problem = f"{name!r} is stored as a {stored_kind} of this job. Give the {kind} another name."
                 self.misfits.on_entry_error(activity, ValueError(problem))
                 raise ValueError(problem)
-        if self._used_names.setdefault(name, claim := object()) is not claim:
+        is_pending_wait = self._pending_waits.get(name) == (kind, signals)
+        if not is_pending_wait and self._used_names.setdefault(name, claim := object()) is not claim:
             raise ValueError(f"The step {name!r} is used twice in this job. {_advice_for_loop(activity, signals)}")
         return None if step is None or is_open(step) else step
 

@@ -39,9 +39,13 @@ class Pauses:
         """That of a pause which has ended and not yet returned. No request is sent meanwhile."""
 
     def open_calls(self) -> list[OpenCall]:
-        """The sleeps and waits in call order."""
+        """The sleeps and waits in call order. Several calls of one wait count as the first."""
+        calls: dict[str, OpenCall] = {}
         with self._lock:
-            return [self._calls[pause] for pause in self._pauses if not self._run.is_leftover(pause)]
+            for pause in self._pauses:
+                if not self._run.is_leftover(pause):
+                    calls.setdefault(pause.name, self._calls[pause])
+        return list(calls.values())
 
     def pause(
         self,

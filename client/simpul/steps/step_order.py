@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import heapq
 from contextvars import Context, ContextVar, copy_context
+from itertools import count
 from typing import Any
 
 from simpul.steps.waits import LOOP_ITERATIONS, LetOthersRun, Pending
@@ -27,8 +28,9 @@ class StepOrder:
         """Whether a task without the job's context runs steps, so that any callback may be the job's."""
         self.loading = 0
         """How many steps wait for the journal, and so do not know their position yet."""
-        self._waiting: list[tuple[int, int, Pending[None]]] = []
-        """A heap of positions, each with the id of its task."""
+        self._waiting: list[tuple[int, int, int, Pending[None]]] = []
+        """A heap of positions, each with its arrival and the id of its task. The calls of one wait share a position."""
+        self._arrivals = count()
         self._last: tuple[int, int | None] = -1, None
         self._iterations = 0
         """How often the event loop has run since a step has returned."""
@@ -42,7 +44,7 @@ class StepOrder:
         if not self._waiting:
             task.get_loop().call_soon(self._release_next, task.get_loop())
         released: Pending[None] = Pending()
-        heapq.heappush(self._waiting, (position, id(task), released))
+        heapq.heappush(self._waiting, (position, next(self._arrivals), id(task), released))
         yield released
 
     def until_quiet(self) -> Flow[None]:
@@ -66,7 +68,7 @@ class StepOrder:
         self._iterations += 1
         is_due = self._waiting[0][0] == self._last[0] + 1 and self._is_job_idle(loop)
         if not self.loading and (is_due or self._iterations > LOOP_ITERATIONS):
-            position, task_id, released = heapq.heappop(self._waiting)
+            position, _, task_id, released = heapq.heappop(self._waiting)
             self._last, self._iterations = (position, task_id), 0
             released.set(None)
         if self._waiting:

@@ -20,10 +20,10 @@ movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp
 HOUR_S = 3600
 
 
-async def race(*branches: Any) -> Any:
+async def race(*branches: Any, cancels: bool = True) -> Any:
     tasks = [asyncio.create_task(branch) for branch in branches]
     done, losers = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
-    for loser in losers:
+    for loser in losers if cancels else ():
         loser.cancel()
     return done.pop().result()
 
@@ -96,6 +96,28 @@ def test_losers_of_a_loop_of_races_do_not_count_as_steps(sp: SimpulFixture, asp:
     job = start(sp, asp, poll)
     pass_hour(sp)
     assert job.result(0) == "done"
+
+
+@pytest.mark.parametrize("cancels", [True, False])
+def test_loop_of_races_calls_the_losing_wait_again(
+    sp: SimpulFixture, asp: AsyncSimpul, caplog: Log, cancels: bool
+) -> None:
+    async def remind() -> int:
+        job, reminders = current_job(), 0
+        while not await race(job.await_signal("paid"), job.asleep(f"pause {reminders}", HOUR_S), cancels=cancels):
+            reminders += await job.astep(f"remind {reminders}", asyncio.sleep, 0, 1)
+        with pytest.raises(ValueError, match="used twice"):
+            await job.await_signal("paid")
+        await job.asleep("transit", HOUR_S)
+        return reminders
+
+    job = start(sp, asp, remind)
+    pass_hour(sp)
+    pass_hour(sp)
+    job.signal("paid", True)
+    sp.drain()
+    pass_hour(sp)
+    assert (job.result(0), caplog.messages) == (2, [])
 
 
 def test_deferred_timeout_warns_once(sp: SimpulFixture, asp: AsyncSimpul, caplog: Log) -> None:

@@ -68,6 +68,8 @@ export class Steps {
   private readonly concurrent: ConcurrentWaits;
   /** That request. New steps wait for it, because it may end the delivery. It never rejects. */
   private suspending: Promise<unknown> | undefined;
+  /** The waits that have not returned, by name and signals. A loop of races calls such a wait again. */
+  private readonly pendingWaits = new Map<string, Promise<Step>>();
   /** For each signal, the first wait of this run that returned it. */
   private readonly receivedBy = new Map<string, string>();
 
@@ -220,13 +222,22 @@ export class Steps {
 
   private async receive(name: string, signals: string[] | undefined, timeoutMs = Infinity): Promise<ReceivedSignal> {
     const duration_ms = timeoutMs === Infinity ? undefined : durationMs(timeoutMs);
-    const { state, signal = name } = await this.pause({ name, kind: "wait", signals, duration_ms });
+    const { state, signal = name } = await this.joinWait({ name, kind: "wait", signals, duration_ms });
     if (state === "received") {
       this.warnIfReceivedBefore(name, signal);
       return { name: signal, data: this.journal.signalData(signal) };
     }
     const expected = (signals ?? [name]).map((signal) => `"${signal}"`).join(" or ");
     throw new SimpulError("signal_timeout", `The job received no signal ${expected} before its timeout.`, "");
+  }
+
+  private joinWait(wait: OpenCall): Promise<Step> {
+    const key = JSON.stringify([wait.name, wait.signals]);
+    const pending = this.pendingWaits.get(key);
+    if (pending) return pending.finally(this.run.callerScope.block());
+    const started = this.pause(wait).finally(() => this.pendingWaits.delete(key));
+    this.pendingWaits.set(key, started);
+    return started;
   }
 
   private pause(pause: OpenCall): Promise<Step> {
@@ -351,7 +362,7 @@ export class Steps {
 
   private warnIfReceivedBefore(wait: string, signal: string): void {
     const earlier = this.receivedBy.get(signal);
-    if (earlier === undefined) return void this.receivedBy.set(signal, wait);
+    if (earlier === undefined || earlier === wait) return void this.receivedBy.set(signal, wait);
     const { label, message } = this.run.owner;
     this.log.warnOnce(
       `${label}: the wait "${wait}" returned the signal "${signal}", which the wait "${earlier}" has already returned. ` +
