@@ -469,6 +469,14 @@ test("a loop of races calls the losing wait again", async (t) => {
   assert.deepEqual([await job.result(), log.warnings], [2, []]);
 });
 
+test("the loser of a race inside a step delays neither that step nor a later timeout", async (t) => {
+  const { job, log } = await durable(t, async ({ step, waitFor, sleep }) => {
+    await step("offer", () => Promise.race([waitFor("taken"), sleep("expiry", 1)]));
+    return waitFor("feedback", { timeoutMs: 1 }).catch(({ code }) => code);
+  });
+  assert.deepEqual([await job.result(), log.warnings], ["signal_timeout", []]);
+});
+
 test("the work after each gathered sleep has its own time limit", async (t) => {
   shorten(t, "steps/concurrent-waits", "TIME_LIMIT_SHARE", 1e-12);
   const tasks = client(t).sp.tasks(`gathered sleeps ${process.pid}`, KEEP);

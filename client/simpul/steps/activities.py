@@ -77,7 +77,7 @@ class RunningSteps(dict[Activity, int]):
             yield
         finally:
             for step in waiter.parents:
-                step.blocked_by.remove(waiter)
+                step.blocked_by.discard(waiter)
             self._waiters.notify()
 
     def _is_awaited(self, step: Activity, waiter: Activity | None) -> bool:

@@ -128,6 +128,7 @@ class Journal:
             self.run.fail(step, error)
             raise
         finally:
+            step.blocked_by.clear()  # the loser of a race inside the step must not suspend the job before it is stored
             with suppress(ValueError):  # the garbage collector closes a coroutine in another context
                 enclosing_steps.reset(enclosing)
                 in_step.reset(was_in_step)

@@ -120,6 +120,19 @@ def test_loop_of_races_calls_the_losing_wait_again(
     assert (job.result(0), caplog.messages) == (2, [])
 
 
+def test_uncancelled_loser_does_not_delay_the_step_around_its_race(sp: SimpulFixture, asp: AsyncSimpul) -> None:
+    async def offer() -> str:
+        await race(current_job().await_signal("taken"), current_job().asleep("expiry", HOUR_S), cancels=False)
+        return "expired"
+
+    async def function() -> str:
+        return await current_job().astep("offer", offer)
+
+    job = start(sp, asp, function)
+    pass_hour(sp)
+    assert job.result(0) == "expired"
+
+
 def test_deferred_timeout_warns_once(sp: SimpulFixture, asp: AsyncSimpul, caplog: Log) -> None:
     async def function() -> Any:
         return await asyncio.gather(current_job().await_signal("paid"), current_job().await_signal("packed", 600))

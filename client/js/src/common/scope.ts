@@ -32,6 +32,8 @@ export class Scope {
   hasNestedSteps = false;
   /** The run has stopped waiting for it. */
   isAbandoned = false;
+  /** A step that is being stored does not wait for the calls in it, such as the loser of a race. */
+  isStoring = false;
   /** For a lock that is held: releases it without waiting for its function. */
   release: (() => Promise<void>) | undefined;
   /** For a phase whose function has ended. */
@@ -75,7 +77,7 @@ export class Scope {
 
   /** Whether a call in it cannot return before the run has ended or was suspended. Waiting for it would deadlock. */
   get isBlocked(): boolean {
-    return this.blockedCalls > 0;
+    return this.blockedCalls > 0 && !this.isStoring;
   }
 
   enter<Result>(work: () => Result): Result {

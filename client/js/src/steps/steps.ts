@@ -210,6 +210,7 @@ export class Steps {
   private async stored<Response>(scope: Scope, write: () => Promise<Response>): Promise<Response> {
     const { run } = this;
     if (run.suspension || (run.misfit && scope.isBlocked)) return run.park(scope);
+    scope.isStoring = true;
     try {
       return await write();
     } catch (error) {
@@ -217,6 +218,8 @@ export class Steps {
       if (run.suspension || (run.isOver && !run.owner.interruption)) return run.park(scope);
       if (error instanceof MissingCalls) return this.misfits.onEntryError(scope, error);
       throw error;
+    } finally {
+      scope.isStoring = false;
     }
   }
 
@@ -252,8 +255,7 @@ export class Steps {
     this.pauses.push(open);
     let step: Step | undefined;
     try {
-      const first = () => this.pauses.find((other) => isSleepOrWait(other.pause)) ?? this.pauses[0];
-      const isNext = () => !this.suspending && this.outcomes.size === 0 && open === first();
+      const isNext = () => !this.suspending && this.outcomes.size === 0 && pause === this.firstPause();
       const isOver = () => this.outcomes.has(pause);
       const untilIdle = async () => {
         while ((await this.run.waitUntilIdle(scope, isNext, isOver, dueAt)) && !isNext());
@@ -280,6 +282,15 @@ export class Steps {
       scope.changed.notify();
     }
     return step ? this.journal.inOrder(step) : this.run.park(scope);
+  }
+
+  /** A call that has outlived its step must not defer a timeout, because no replay makes that call. */
+  private firstPause(): Pause | undefined {
+    const first =
+      this.pauses.find(({ pause, scope }) => isSleepOrWait(pause) && !hasOutlivedStep(scope)) ??
+      this.pauses.find(({ pause }) => isSleepOrWait(pause)) ??
+      this.pauses[0];
+    return first?.pause;
   }
 
   /** Gets the outcome of one of the pauses, or suspends the run. */
@@ -370,6 +381,10 @@ export class Steps {
       `repeated signal of ${message.task} in ${message.topic}`,
     );
   }
+}
+
+function hasOutlivedStep(call: Scope): boolean {
+  return call.path.some(({ kind, isClosed }) => kind === "step" && isClosed);
 }
 
 /** The names of the other open steps. For a redrive, they do not count as having followed a failure of this one. */
