@@ -184,6 +184,11 @@ class Journal:
                 yield from self.writer.store_marker(step, invalid_result_marker(step))
             raise
 
+    def until_replayed(self, step: Activity) -> Flow[None]:
+        """Waits until the other tasks have got their stored outcomes."""
+        if step.task is not None:
+            yield from self._orders[step.task.get_loop()].until_quiet()
+
     def backoff_left_s(self, step: Activity) -> float:
         """Of a backoff that an earlier run has begun."""
         stored = self._steps.get(step.name)

@@ -83,6 +83,8 @@ def run_with_retries(journal: Journal, step: Activity, policy: RetryPolicy, step
         return journal.replay(step, stored, step_call.function)
     with journal.running(step):
         stored = journal.open_steps.get(step.name)
+        if stored is not None:  # it may have lost a race, whose replay cancels it
+            yield from journal.until_replayed(step)
         if (left_s := journal.backoff_left_s(step)) > 0:
             yield from journal.back_off(step, left_s, is_long=True)
         while True:

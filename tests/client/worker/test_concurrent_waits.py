@@ -133,6 +133,24 @@ def test_uncancelled_loser_does_not_delay_the_step_around_its_race(sp: SimpulFix
     assert job.result(0) == "expired"
 
 
+def test_step_that_lost_a_race_in_its_backoff_has_no_further_attempt(sp: SimpulFixture, asp: AsyncSimpul) -> None:
+    async def charge() -> None:
+        attempts.append("charge")
+        raise ConnectionError
+
+    async def function() -> str:
+        job = current_job()
+        await race(job.retrying(backoff=2 * HOUR_S).astep("charge", charge), job.asleep("deadline", HOUR_S))
+        await job.asleep("cool-off", HOUR_S)
+        return "expired"
+
+    attempts: list[str] = []
+    job = start(sp, asp, function)
+    pass_hour(sp)
+    pass_hour(sp)
+    assert (job.result(0), attempts) == ("expired", ["charge"])
+
+
 def test_deferred_timeout_warns_once(sp: SimpulFixture, asp: AsyncSimpul, caplog: Log) -> None:
     async def function() -> Any:
         return await asyncio.gather(current_job().await_signal("paid"), current_job().await_signal("packed", 600))
