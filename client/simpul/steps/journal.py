@@ -218,7 +218,7 @@ class Journal:
         if step.task is not None:
             yield from self._orders[step.task.get_loop()].wait(self._positions[step.name], step.task)
         self.replay_check.on_return(step.name)
-        self.run.pitfalls.outcomes += not step.parents
+        self.run.pitfalls.on_outcome(step, is_replayed=step.name in self._steps)
 
     def on_job_returned(self) -> None:
         earlier = [step for step in self._steps.values() if not (self._concurrent.is_marked and is_open_pause(step))]

@@ -4,8 +4,10 @@ tasks that the journal does not store.
 
 from __future__ import annotations
 
+import asyncio
 import sys
 from contextvars import ContextVar
+from typing import Any
 
 from simpul.common.error_chain import error_chain
 from simpul.error import JobCancelled
@@ -36,12 +38,21 @@ class Pitfalls:
         """How many stored outcomes the run has got, without those of nested steps."""
         self._cancelled_children: str | None = None
         self._cancelled_step: str | None = None
+        self._replaying_task: asyncio.Task[Any] | None = None
+        """The task that got the last outcome, if that was a replayed step."""
+
+    def on_outcome(self, step: Activity, *, is_replayed: bool) -> None:
+        if not step.parents:
+            self.outcomes += 1
+            self._replaying_task = step.task if is_replayed and step.kind == "step" else None
 
     def on_step_cancelled(self, step: Activity) -> None:
         """The job's own code has cancelled its task. A replay repeats that only if a stored outcome was the cause."""
+        # In a replay, the winner of a race can return before the loser has started.
+        has_replayed_winner = self._replaying_task is not None and self._replaying_task.done()
         if step.kind == CHILDREN:
             self._cancelled_children = step.name
-        elif step.outcomes_before == self.outcomes and not step.parents:
+        elif step.outcomes_before == self.outcomes and not step.parents and not has_replayed_winner:
             self._cancelled_step = step.name
 
     def on_suspended(self) -> None:
@@ -101,6 +112,7 @@ class Pitfalls:
                     *(handler, failed, failed, handler),
                 )
         self._errors.clear()
+        self._replaying_task = None
 
     def _steps_behind(self, error: BaseException | None) -> list[str]:
         chain = set(map(id, error_chain(error)))

@@ -204,9 +204,12 @@ def test_cancelled_child_warns_if_the_job_continues(
 def test_step_that_a_timeout_cancels_warns_at_the_next_suspension(
     sp: SimpulFixture, asp: AsyncSimpul, caplog: Log, by: str, warnings: int
 ) -> None:
+    @asp.task("jobs")
+    async def unpack() -> None: ...
+
     async def ship() -> None:
         job = current_job()
-        await job.astep("pack", asyncio.sleep, 0)
+        await job.aon_failure("unpack", unpack.call())  # loads the journal, so the first step is replayed at once
         if by == "race":
             await race(job.astep("air", asyncio.sleep, 0), job.astep("road", asyncio.Event().wait))
         else:
