@@ -51,7 +51,8 @@ export class ConcurrentWaits {
     this.warn(
       "deferred timeout",
       `starts the timeout of its wait "${deferred.name}" only when the sleeps and waits that it called before have ` +
-        `ended, such as "${first.name}". For a common deadline, use Promise.race([Promise.all(waits), job.sleep(…)]).`,
+        `ended, such as "${first.name}". For a common deadline, use Promise.race([Promise.all(waits), job.sleep(…)]). ` +
+        "The loser of an earlier race may never end: write that race as one waitForAny().",
     );
   }
 
