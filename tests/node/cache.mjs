@@ -27,7 +27,7 @@ test("concurrent reads share requests of 100 keys and one consistency, and a lon
   const [values] = await Promise.all([getAll(keys), getAll("ab", { strong: true })]);
   assert.deepEqual(values.flat(), keys);
   const shapes = requests.map(({ body }) => `${body.keys.length} ${body.consistency ?? "local"}`);
-  assert.deepEqual(shapes.sort(), ["100 local", "100 local", "2 strong", "50 local"]);
+  assert.deepEqual(shapes.sort(), ["100 local", "100 local", "16 local", "2 strong", "34 local"]);
   await getAll("a");
   assert.equal(sent().at(-1), "a");
 });

@@ -1,5 +1,5 @@
 /**
- * Combines the cache reads that begin in the same iteration of the event loop into one `mget`.
+ * Combines the cache reads that begin in the same iteration of the event loop into `mget` requests.
  *
  * The shared request is only a shortcut. If it fails in any way, each caller sends its own request, and so gets its own
  * retries and errors. `shared_reads.py` has the same rules.
@@ -19,6 +19,8 @@ export const SHARED_MS = 1_000;
 const PAUSE_MS = 10_000;
 /** After so many reads in a row without a concurrent one, the next does not wait for others to join it. */
 const LONE_READS_MIN = 16;
+/** With no shared request in flight, so many keys are sent at once. The node then works while this program does. */
+const FIRST_GROUP_KEYS = 16;
 
 type Caller = (read: Read | Promise<Read>) => void;
 
@@ -54,7 +56,8 @@ export class SharedReads {
       if (callers) callers.push(caller);
       else group.callers.set(key, [caller]);
       group.size++;
-      if (group.callers.size === GET_MANY_MAX) this.send(group);
+      const keysMax = this.inFlight.size === 0 ? FIRST_GROUP_KEYS : GET_MANY_MAX;
+      if (group.callers.size >= keysMax) this.send(group);
     });
   }
 
