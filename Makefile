@@ -164,7 +164,7 @@ django-test: $(VENV)/.test redis  ## Django's own tests of caches and sessions, 
 	@$(BIN)/python -m tests.django $(ARGS)
 
 clients: $(VENV)/.test redis  ## Clients made from the API document by others' tools, each with a program against a cluster; needs node
-	@$(BIN)/python -m tests.clients
+	@$(BIN)/python -m tests.generated_clients
 
 bench: $(VENV)/.test $(VENV)/.load redis  ## The measurements of docs/performance.md; ARGS="peers jobs" chooses some, ARGS="--against main" compares
 	@$(BIN)/python -m loadtest $(ARGS)

@@ -20,7 +20,7 @@ from tests.cluster.releases import STEP_OF_TWO, release, upgrade
 from tests.docs.pages import Block, Page, all_pages, steps
 from tests.docs.shell import COMMAND_S, INTERRUPT, Shell, fill, matches, run_until_interrupted
 from tests.harness.support import ROOT, NodeProcess, RedisServer, cluster, free_port, redis_server
-from tests.node import package
+from tests.typescript import package
 
 PAGES = [one for one in all_pages() if one.blocks]
 OWN_CLUSTER_PAGE = "docs/operate/change-script.md"

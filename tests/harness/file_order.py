@@ -7,7 +7,7 @@ _LONG = (
     "observability/test_prometheus",
     "measuring/test_bench",
     "console/test_console",
-    "node/test_faults",
+    "typescript/test_faults",
     "cluster/operating/test_up",
     "cluster/raft/test_raft_processes",
     "server/raft/test_simulator",

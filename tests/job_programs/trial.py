@@ -22,7 +22,7 @@ from tests.job_programs.driver import TASK, Driver
 from tests.job_programs.history import Event, History
 from tests.job_programs.proxy import Proxy
 from tests.job_programs.scenario import Fault, Scenario, Worker
-from tests.node.package import built
+from tests.typescript.package import built
 from tests.upgrade.releases import Release
 
 HANG_S = 120.0

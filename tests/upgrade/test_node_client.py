@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from tests.harness.support import NodeProcess, redis_server, running
-from tests.node.package import install, run
+from tests.typescript.package import install, run
 from tests.upgrade.releases import Release
 
 

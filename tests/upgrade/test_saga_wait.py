@@ -10,7 +10,7 @@ import pytest
 from simpul import Simpul, TopicFull
 
 from tests.harness.support import DEADLINE_S, NodeProcess, redis_server, running
-from tests.node.package import install, run
+from tests.typescript.package import install, run
 from tests.upgrade.releases import Release
 
 pytestmark = pytest.mark.slow

@@ -11,7 +11,7 @@ from simpul import AsyncSimpul, RateVerdict, Simpul
 from simpul.errors import FieldInvalid
 
 from tests.harness.support import DEADLINE_S
-from tests.node import package
+from tests.typescript import package
 
 DAY_S = 86400
 ODD_KEYS = [

@@ -1,4 +1,4 @@
-"""Families that wait for each other's ordering keys. tests/node/sagas.mjs has the warning of TypeScript."""
+"""Families that wait for each other's ordering keys. tests/typescript/sagas.mjs has the warning of TypeScript."""
 
 import pytest
 from simpul import current_job

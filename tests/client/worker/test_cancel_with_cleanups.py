@@ -1,4 +1,4 @@
-"""A job with cleanups whose function returns after a cancel. tests/node/cancel.mjs has the same for TypeScript."""
+"""A job with cleanups whose function returns after a cancel. tests/typescript/cancel.mjs has the same cases."""
 
 import asyncio
 import threading

@@ -1,4 +1,4 @@
-"""The worker of a saga waits for threads beyond the time limit. tests/node/time-limit.mjs is the TypeScript twin."""
+"""The worker of a saga waits for threads beyond the time limit. tests/typescript/time-limit.mjs has the same cases."""
 
 import threading
 from collections.abc import Callable

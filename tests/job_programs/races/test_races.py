@@ -11,7 +11,7 @@ from tests.harness.support import NodeProcess, RedisServer, running
 from tests.job_programs.races.oracle import expected_of
 from tests.job_programs.races.program import Program, child, gather, generate, race, sleep, step, wait
 from tests.job_programs.races.trial import COMMANDS, Trial
-from tests.node.package import built
+from tests.typescript.package import built
 from tests.upgrade.releases import Release
 
 pytestmark = pytest.mark.timeout(600)

@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from tests.harness.client_clock import LEASE_S
 from tests.harness.support import DEADLINE_S, ROOT, wait_until
-from tests.node.package import built
+from tests.typescript.package import built
 
 
 def command_of(client: str, *arguments: str) -> list[str]:

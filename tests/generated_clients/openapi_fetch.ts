@@ -1,4 +1,4 @@
-// A program of somebody who made the types with openapi-typescript. It is run by tests/clients/__main__.py.
+// A program of somebody who made the types with openapi-typescript. It is run by tests/generated_clients/__main__.py.
 import assert from "node:assert/strict";
 import createClient from "openapi-fetch";
 import type { paths } from "./schema";

@@ -1,4 +1,4 @@
-// A program of somebody who made a client with openapi-generator. It is run by tests/clients/__main__.py.
+// A program of somebody who made a client with openapi-generator. It is run by tests/generated_clients/__main__.py.
 package main
 
 import (

@@ -9,7 +9,7 @@ from queue import SimpleQueue
 
 from simpul import Simpul, SimpulError, current_job
 
-from tests.node.driver_setup import advance, describing_errors, end_job, raise_error, report, set_up, sized
+from tests.typescript.driver_setup import advance, describing_errors, end_job, raise_error, report, set_up, sized
 
 sp = Simpul(timeout=60)
 set_up(sp)

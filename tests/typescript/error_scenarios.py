@@ -3,8 +3,8 @@
 from unittest.mock import ANY
 
 from tests.client.transport.scripted_server import response
-from tests.node.programs import Program
-from tests.node.stage import LONG_MS, UNSAFE_MS, Stage
+from tests.typescript.programs import Program
+from tests.typescript.stage import LONG_MS, UNSAFE_MS, Stage
 
 _TYPESCRIPT_CLASSES = ("JobFailed", "StepFailed")
 """Its other errors are a SimpulError with their code."""

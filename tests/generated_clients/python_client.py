@@ -1,4 +1,4 @@
-"""A program of somebody who made a client with openapi-python-client. It is run by tests/clients/__main__.py."""
+"""A program of somebody who made a client with openapi-python-client. It is run by __main__.py."""
 
 import sys
 

@@ -8,7 +8,7 @@ from collections import defaultdict
 
 from simpul import AsyncSimpul, SimpulError, current_job
 
-from tests.node.driver_setup import advance, describing_errors, end_job, raise_error, report, set_up, sized
+from tests.typescript.driver_setup import advance, describing_errors, end_job, raise_error, report, set_up, sized
 
 sp = AsyncSimpul(timeout=60)
 set_up(sp)

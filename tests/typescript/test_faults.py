@@ -19,10 +19,10 @@ from tests.harness.support import (
     shared_cluster,
     wait_until,
 )
-from tests.node import error_scenarios, rule_scenarios
-from tests.node.package import built
-from tests.node.programs import COMMANDS
-from tests.node.stage import LONG_MS, RENEWAL_DUE_MS, UNSAFE_MS, Stage
+from tests.typescript import error_scenarios, rule_scenarios
+from tests.typescript.package import built
+from tests.typescript.programs import COMMANDS
+from tests.typescript.stage import LONG_MS, RENEWAL_DUE_MS, UNSAFE_MS, Stage
 
 
 def a_request_whose_response_is_lost_is_repeated_and_executed_once(stage: Stage) -> None:

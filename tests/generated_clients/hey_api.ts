@@ -1,4 +1,4 @@
-// A program of somebody who made a client with @hey-api/openapi-ts. It is run by tests/clients/__main__.py.
+// A program of somebody who made a client with @hey-api/openapi-ts. It is run by tests/generated_clients/__main__.py.
 import assert from "node:assert/strict";
 import { ackMessages, acquireLock, consumeMessages, getValue, publishMessages, putValue, releaseLock } from "./hey";
 import { client } from "./hey/client.gen";

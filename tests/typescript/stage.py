@@ -9,8 +9,8 @@ from tests.harness.support import (
     RedisServer,
     wait_until,
 )
-from tests.node.programs import Program, program
-from tests.node.ways import Ways
+from tests.typescript.programs import Program, program
+from tests.typescript.ways import Ways
 
 LONG_MS = 600_000
 """Each lease and visibility timeout. A scenario moves the clock of the client, or ends a delivery in Redis."""

@@ -26,7 +26,7 @@ from tests.harness.support import (
     shared_cluster,
     wait_until,
 )
-from tests.node.package import SOURCES, built, compile_strictly, install, run
+from tests.typescript.package import SOURCES, built, compile_strictly, install, run
 
 PATH = os.pathsep.join((str(Path(sys.executable).parent), os.environ["PATH"]))
 """It has the program `simpul`."""

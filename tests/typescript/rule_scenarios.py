@@ -1,6 +1,6 @@
 """Rows of test_faults.py: the rules for steps, fills and size limits that each client implements by itself."""
 
-from tests.node.stage import Stage
+from tests.typescript.stage import Stage
 
 STEP_BYTES_MAX = 256 * 1024
 VALUE_BYTES_MAX = 1024 * 1024
