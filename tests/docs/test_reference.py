@@ -56,6 +56,8 @@ OTHER_WORDS = {
     *("election_ticks", "snapshot_retry_ticks", "trailing_entries", "promotion_lag_entries"),
     # names in Django, Pydantic and PostgreSQL
     *("REVERSE_KEY_FUNCTION", "serialization_alias", "synchronous_commit"),
+    # names in Temporal, in the lock of redis-py, and in the logging of Python
+    *("wait_condition", "register_scripts", "disable_existing_loggers"),
     # names in Alembic and in the example application
     *("target_metadata", "DATABASE_URL"),
     # the environment of a command under `simpul lock`
@@ -244,7 +246,7 @@ def test_every_name_in_backticks_exists(one: Page, known: set[str]) -> None:
     upper = {word for word in quoted if re.fullmatch(r"[A-Z]+(_[A-Z]+)+", word)}
     if one.name == "docs/reference/data.md":
         lower -= {word for path in sources_dir().rglob("*.lua") for word in re.findall(r"\w+", path.read_text())}
-    assert not lower - known
+    assert lower - known == set()
     assert not upper - known - {word.upper() for word in BY_CODE} - LIMITS - {one.env for one in SETTINGS}
 
 

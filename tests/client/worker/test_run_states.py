@@ -72,5 +72,5 @@ def test_response_decides_whether_further_steps_start(run: Run, error: type[Base
 
     with run:
         with pytest.raises(error):
-            run.client._run(Pauses(run, {}).pause(run.start("nap", "sleep", None), request()))
+            run.client._run(Pauses(run, {}).pause(run.start("nap", "sleep", None), request))
         assert (run.suspension.status, admits_step(run)) == (status, status is Status.OPEN)

@@ -212,9 +212,9 @@ def test_a_promoted_replica_reports_its_former_primary(valkey: DeterministicValk
 def test_data_can_be_rolled_back_in_a_running_server(valkey: DeterministicValkey) -> None:
     valkey.exchange("a", call("SET", "key", "old") + call("SET", "short", "", "PX", 10))
     copy = valkey.copy()
+    valkey.set_time_ms(NOW_MS + 20)
     before = valkey.exchange("a", call("INFO", "server"))
     valkey.exchange("a", call("SET", "key", "new"))
-    valkey.set_time_ms(NOW_MS + 20)
     valkey.go_back(copy)
     assert _replies(valkey.exchange("a", call("GET", "key") + call("EXISTS", "short"))) == [b"old", 0]
     assert valkey.exchange("a", call("INFO", "server")) == before
