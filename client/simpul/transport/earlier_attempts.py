@@ -31,10 +31,10 @@ def allow_for_earlier_attempt(call: Call, error: SimpulError) -> None:
 
 def allow_for_published_part(error: SimpulError, published: int, total: int, *, has_ids: bool) -> None:
     """Corrects the error of a call whose earlier requests have published messages. Without ids, a caller that
-    repeats the call would publish those twice."""
+    repeats the call would publish those twice. A script's verdict keeps its `retry`, because programs rely on it."""
     if not published:
         return
-    if error.retry == "later" and not has_ids:
+    if error.retry == "later" and not has_ids and not _is_script_verdict(error):
         error.retry = "same-id"
     _state_effect(error, f"Earlier requests of this call have published {published} of the {total} messages.")
 
@@ -50,6 +50,9 @@ def _state_effect(error: SimpulError, effect: str) -> None:
 def _leaves_outcome_open(error: SimpulError) -> bool:
     """A script looks up the request id before it refuses, so its verdict covers all attempts."""
     if error.retry == "later":
-        is_script_verdict = error.status == 409 or error.code == "topic_full"
-        return not is_script_verdict
+        return not _is_script_verdict(error)
     return error.retry == "no" and error.status == 503
+
+
+def _is_script_verdict(error: SimpulError) -> bool:
+    return error.status == 409 or error.code == "topic_full"
