@@ -14,14 +14,6 @@ data:
   # Names by which clients in the same namespace and in others reach the service.
   SIMPUL_HOSTS: simpul,simpul.default,simpul.default.svc,simpul.default.svc.cluster.local
 ---
-# The environment of clients, such as worker.yaml.
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: simpul-clients
-data:
-  SIMPUL_URL: http://simpul:8001
----
 # For clients. Every node serves the whole API.
 apiVersion: v1
 kind: Service

@@ -28,10 +28,9 @@ spec:
         - name: worker
           image: registry.example.org/shop:1
           command: [simpul, worker, shop, --processes, "4", --health, "0.0.0.0:8080"]
-          envFrom:
-            - configMapRef:
-                name: simpul-clients
           env:
+            - name: SIMPUL_URL
+              value: http://simpul:8001
             - name: SIMPUL_KEY
               valueFrom:
                 secretKeyRef:
@@ -68,16 +67,3 @@ spec:
             allowPrivilegeEscalation: false
             capabilities:
               drop: [ALL]
-          volumeMounts:
-            - name: simpul-ca
-              mountPath: /etc/simpul
-              readOnly: true
-      volumes:
-        # Only the CA's certificate, and not the nodes' private key. The Secret exists if the nodes have TLS.
-        - name: simpul-ca
-          secret:
-            secretName: simpul-tls
-            optional: true
-            items:
-              - key: ca.crt
-                path: ca.crt

@@ -151,6 +151,19 @@ def test_production_has_tls_separate_voters_and_no_redis(checkout: Checkout) -> 
     ]
 
 
+@pytest.mark.parametrize(
+    ("page", "expected"),
+    [
+        ("docs/operate/workers.md", {"SIMPUL_URL": "http://simpul:8001"}),
+        (MANUAL, {"SIMPUL_URL": "https://simpul:8001", "SSL_CERT_FILE": "/etc/simpul/ca.crt"}),
+    ],
+    ids=["plain", "tls"],
+)
+def test_worker_needs_no_config_map_of_the_nodes(checkout: Checkout, page: str, expected: dict[str, str]) -> None:
+    checkout.run(f"WORKER_KEY=simpul_key\n{example(page, 'secret generic shop-worker')}")
+    assert environment(checkout, create_pods(checkout)["shop-worker-0"]) == {"SIMPUL_KEY": "simpul_key", **expected}
+
+
 def test_example_overlay_sets_a_storage_class_a_pull_secret_and_tolerations(checkout: Checkout) -> None:
     checkout.run("kubectl apply --warnings-as-errors -k docker/kubernetes-overlays/example")
     (claim,) = get(checkout, "statefulsets")["simpul"]["spec"]["volumeClaimTemplates"]

@@ -73,8 +73,8 @@ class Namespace(Checkout):
         kustomization["replicas"][0]["count"] = learners
         file.write_text(yaml.safe_dump(kustomization))
 
-    def start_worker(self, image: str) -> None:
-        """Runs one worker. Simpul's image and a mounted module stand in for the user's image."""
+    def start_worker(self, image: str, page: str = MANUAL) -> None:
+        """Runs one worker as `page` says. Simpul's image and a mounted module stand in for the user's image."""
         file = self.folder / "docker/kubernetes/worker.yaml"
         worker = yaml.safe_load(file.read_text())
         worker["spec"]["replicas"] = 1
@@ -89,7 +89,7 @@ class Namespace(Checkout):
         self.run(f"""
             kubectl create configmap shop --from-file={SHOP}
             WORKER_KEY=$(kubectl exec simpul-0 -- simpul keys create shop {allowed})
-            {self.manual("kubectl apply", "docs/operate/workers.md")}
+            {self.manual("secret generic shop-worker", page)}
             kubectl rollout status deployment/shop-worker
         """)
 

@@ -43,7 +43,7 @@ def trial(namespace: Namespace, image: str) -> Namespace:
     namespace.configure(namespace.folder, "trial", image)
     namespace.follow("apply -k docker/kubernetes-overlays/trial")
     assert '"order"' in namespace.follow("keys create billing")
-    namespace.start_worker(image)
+    namespace.start_worker(image, "docs/operate/workers.md")
     return namespace
 
 
@@ -207,8 +207,6 @@ class TestUpgrade:
         namespace.configure(previous, "production", previous_image, learners=1)
         namespace.run(f"cd {previous}\n{production_commands(namespace)}")
         namespace.wait_for_voters()
-        # The worker has the old client, and the manifest of this checkout, which needs this ConfigMap.
-        namespace.run("kubectl apply -f docker/kubernetes-overlays/production/clients.yaml")
         namespace.start_worker(previous_image)
         namespace.configure(namespace.folder, "production", image, learners=1)
         with namespace.load():

@@ -46,7 +46,7 @@ def test_every_pod_meets_the_restricted_pod_security_level() -> None:
     for manifest in _manifests():
         if pod := manifest.get("spec", {}).get("template", {}).get("spec"):
             assert not {"hostNetwork", "hostPID", "hostIPC"} & set(pod)
-            assert all(set(volume) <= {"name", "emptyDir", "secret"} for volume in pod.get("volumes", ()))
+            assert all(set(volume) <= {"name", "emptyDir"} for volume in pod.get("volumes", ()))
             for container in pod["containers"]:
                 context = {**pod["securityContext"], **container["securityContext"]}
                 assert (context["runAsNonRoot"], context["allowPrivilegeEscalation"]) == (True, False)

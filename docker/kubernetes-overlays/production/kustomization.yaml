@@ -20,7 +20,6 @@ patches:
   - path: no-redis.yaml
     target: {name: redis}
   - path: settings.yaml
-  - path: clients.yaml
   - path: tls.yaml
     target: {group: apps, name: simpul|simpul-learners}
   # JSON patches keep the order of `env`, in which $(NAME) can refer only to an earlier variable.
