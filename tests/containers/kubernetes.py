@@ -191,6 +191,16 @@ def test_edited_settings_change_the_pod_templates_of_nodes(checkout: Checkout, o
     after = apply()
     settings.write_text(original)
     assert {name for name in before if before[name] != after[name]} == {"simpul", "simpul-learners"}
+    assert set(get(checkout, "configmaps")) == {"simpul"}
+
+
+def test_own_overlay_can_patch_the_tls_volume_by_its_index(checkout: Checkout) -> None:
+    rename = {"op": "replace", "path": "/spec/template/spec/volumes/1/secret/secretName", "value": "own-tls"}
+    patch = {"target": {"kind": "StatefulSet"}, "patch": json.dumps([rename])}
+    overlay = checkout.folder / "docker/kubernetes-overlays/own"
+    overlay.mkdir()
+    (overlay / "kustomization.yaml").write_text(json.dumps({"resources": ["../production"], "patches": [patch]}))
+    assert "secretName: own-tls" in checkout.run(f"kubectl kustomize {overlay}")
 
 
 def mark_ready(checkout: Checkout, pod: str, since: str) -> None:
