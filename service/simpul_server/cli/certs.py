@@ -41,7 +41,9 @@ def certs(*, hosts: tuple[str, ...], out: Path, renew: bool, new_ca: bool, drop_
     if sum((bool(hosts), renew, new_ca, drop_old_ca)) != 1:
         raise click.UsageError("Give either HOST..., or one of --renew, --new-ca and --drop-old-ca.")
     if not hosts and click.get_current_context().get_parameter_source("out") is ParameterSource.DEFAULT:
-        out = Path() if Path("operator.env").exists() else _INIT_FOLDER
+        init_folder = Path() if Path("operator.env").exists() else _INIT_FOLDER
+        if init_folder.exists() or not (out / "ca.pem").exists():
+            out = init_folder
     from simpul_server.cli import renewal  # noqa: PLC0415
 
     try:

@@ -103,7 +103,7 @@ def renew(folder: Path) -> None:
 
 def _plain_certificates(folder: Path) -> list[Path]:
     """The certificates that `simpul certs HOST...` wrote, unless this is a folder of `simpul init`."""
-    if any(folder.glob("*/node.pem")) or not all((folder / name).exists() for name in ("ca.pem", "ca-key.pem")):
+    if any(folder.glob("*/node.pem")) or not (folder / "ca.pem").exists():
         return []
     with_key = (file for file in folder.glob("*.pem") if file.with_stem(f"{file.stem}-key").exists())
     return sorted(file for file in with_key if file.stem != "ca")

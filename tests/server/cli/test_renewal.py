@@ -124,3 +124,18 @@ def test_renewal_does_not_overwrite_a_certificate_of_another_ca() -> None:
     before = {file: file.read_bytes() for file in Path("certs").iterdir()}
     assert "another authority has signed proxy.pem" in _run("certs", "--renew", "--out", "certs").output
     assert {file: file.read_bytes() for file in before} == before
+
+
+def test_renewal_without_out_finds_the_default_folder_of_simpul_certs() -> None:
+    _run("certs", "n1")
+    before = _read(Path("certs/n1.pem"))
+    assert _run("certs", "--renew").exit_code == 0
+    assert _read(Path("certs/n1.pem")) != before
+
+
+def test_renewal_in_a_folder_of_simpul_certs_names_the_missing_ca_key() -> None:
+    _run("certs", "n1")
+    Path("certs/ca-key.pem").unlink()
+    result = _run("certs", "--renew", "--out", "certs")
+    assert result.exit_code != 0
+    assert "ca-key.pem" in result.output
