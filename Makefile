@@ -25,8 +25,7 @@ export PYTHONDONTWRITEBYTECODE :=
 .NOTPARALLEL:
 .PHONY: help run redis servers test test-slow test-newest-python test-all check check-rest lint types imports lua node bun js js-lint generate simulate-raft simulate mutants model job-programs fuzz chaos install-test upgrade-test hosts-test compose-test kubernetes-test pods-test version dist image celery-test django-test clients bench load clean
 
-help:  ## Show this list
-	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | awk -F '\t' '{printf "  make %-19s %s\n", $$1, $$2}'
+##@ Start here
 
 run: $(VENV)/.run $(if $(findstring --redis-url,$(ARGS)),,redis)  ## Start Redis and three nodes on 8001-8003 and follow their logs; ARGS="--nodes 1" goes to simpul up
 	@$(BIN)/simpul up $(ARGS)
@@ -35,38 +34,16 @@ PYTEST := $(BIN)/python -m pytest -q --dist loadfile --no-loadscope-reorder
 test: $(VENV)/.test redis js  ## The quick tests of every capability; ARGS="tests/lua -k fence" chooses some
 	@$(PYTEST) -n 3 -m "not slow" $(ARGS)
 
-test-slow: $(VENV)/.test $(VENV)/.load redis js  ## The other tests: long ones, and repeats on other versions of Redis; takes ARGS, too
-	@$(PYTEST) -n 4 -m slow $(ARGS)
+check: test test-newest-python check-rest  ## All linters, type checkers and tests that CI runs
 
-NEWEST := 3.14
-test-newest-python:  ## All of make test on Python 3.14, with Django 6; needs micromamba
-	@if command -v micromamba > /dev/null; then echo "test-newest-python"; $(MAKE) -s build/python-$(NEWEST) \
-	&& $(MAKE) -s test PYTHON="$(CURDIR)/build/python-$(NEWEST)/bin/python3" VENV=build/venv-$(NEWEST); \
-	else echo "$@: SKIPPED, there is no micromamba"; fi
+##@ While you change the code
 
-test-all: test test-slow test-newest-python install-test  ## All tests
+generate: $(VENV)/.test  ## Regenerate the derived files: errors, reference pages, OpenAPI, the blocking client
+	@$(BIN)/python -m tools.generate
 
-redis: | $(BIN)/python
-	@tools/get-redis $(VENV)
-
-SERVERS := redis-6.2 redis-8 valkey-9
-servers: $(SERVERS:%=build/servers/%)  ## Install the oldest and the newest Redis and Valkey for the tests; needs micromamba
-
-build/python: PYTHON_VERSION := 3.11
-build/python-$(NEWEST): PYTHON_VERSION := $(NEWEST)
-build/python build/python-$(NEWEST):
-	@echo "installing python"; mkdir -p build
-	@micromamba create -y -q -p $(CURDIR)/$@ --override-channels -c conda-forge python=$(PYTHON_VERSION) > build/python.log 2>&1 \
-	|| { cat build/python.log; rm -rf $@; exit 1; }
-
-build/servers/%:
-	@echo "installing $*"; mkdir -p build
-	@micromamba create -y -q -p $@ --override-channels -c conda-forge $(subst -,-server=,$*) > build/servers.log 2>&1 \
-	|| { cat build/servers.log; rm -rf $@; exit 1; }
-
-check: test test-newest-python check-rest  ## What CI runs
-
-check-rest: lint imports lua types js-lint test-slow install-test  ## All of that but the two runs of make test
+with_node = if tools/has-node; then $(1); else echo "$@: SKIPPED, there is no Node 20 with npm (make node)"; fi
+js:  ## Build the TypeScript client with tsc --strict; its types are made from docs/api_spec.yaml
+	@$(call with_node,$(MAKE) -s $(JS)/dist/index.js)
 
 lint: $(VENV)/.test  ## ruff check and ruff format --check
 	@echo "lint"; $(BIN)/ruff check --quiet --output-format concise . && $(BIN)/ruff format --check --quiet .
@@ -83,16 +60,6 @@ lua: $(VENV)/.run  ## luacheck over the scripts
 	@if command -v luacheck > /dev/null; then echo "lua"; luacheck --quiet --no-color $(LUA_DUMP); \
 	else echo "lua: SKIPPED, luacheck is not installed (Debian: apt-get install lua-check)"; fi
 
-node:  ## Install Node 20 for the TypeScript client, where the machine has none; needs micromamba
-	@mkdir -p build; tools/has-node || micromamba create -y -q -p $(CURDIR)/build/node --override-channels -c conda-forge nodejs=20
-
-bun:  ## Install Bun for a test of the TypeScript client; needs micromamba
-	@mkdir -p build; command -v bun > /dev/null || micromamba create -y -q -p $(CURDIR)/build/bun --override-channels -c conda-forge bun
-
-with_node = if tools/has-node; then $(1); else echo "$@: SKIPPED, there is no Node 20 with npm (make node)"; fi
-js:  ## Build the TypeScript client with tsc --strict; its types are made from docs/api_spec.yaml
-	@$(call with_node,$(MAKE) -s $(JS)/dist/index.js)
-
 VIEWER := service/simpul_server/console/static/manual
 js-lint: js  ## eslint, prettier and a check for import cycles over the TypeScript client; lints the manual's viewer too
 	@$(call with_node,echo "js-lint"; cd $(JS) && npm run --silent lint)
@@ -105,15 +72,38 @@ $(JS)/dist/index.js: $(JS)/node_modules/.package-lock.json $(wildcard $(JS)/src/
 $(JS)/node_modules/.package-lock.json: $(JS)/package-lock.json
 	@echo "installing the tools of the TypeScript client"; cd $(JS) && npm ci --loglevel error --no-audit --no-fund --ignore-scripts > /dev/null
 
-generate: $(VENV)/.test  ## Make the files that repeat what others say (errors, reference pages, OpenAPI)
-	@$(BIN)/python -m tools.generate
+clean:  ## Remove the virtual environment and caches; the data in .simpul stays
+	@rm -rf $(VENV) build dist .mypy_cache .pytest_cache .ruff_cache .import_linter_cache .hypothesis
+	@rm -rf $(JS)/node_modules $(JS)/dist $(JS)/src/openapi.ts
+	@find . -name __pycache__ -not -path './.git/*' -prune -exec rm -rf {} +
+
+# Lists each target that has a description, under the heading that precedes it in this file.
+help:  ## Show this list
+	@awk -F ':.*## ' '/^##@ / {printf "\n%s\n", substr($$0, 5)} /^[a-z-]+:.*## / {printf "  make %-19s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+
+##@ More of the test suite (see tests/README.md)
+
+test-slow: $(VENV)/.test $(VENV)/.load redis js  ## The tests that make test leaves out: long ones, and repeats on other versions of Redis; takes ARGS
+	@$(PYTEST) -n 4 -m slow $(ARGS)
+
+NEWEST := 3.14
+test-newest-python:  ## All of make test on Python 3.14, with Django 6; needs micromamba
+	@if command -v micromamba > /dev/null; then echo "test-newest-python"; $(MAKE) -s build/python-$(NEWEST) \
+	&& $(MAKE) -s test PYTHON="$(CURDIR)/build/python-$(NEWEST)/bin/python3" VENV=build/venv-$(NEWEST); \
+	else echo "$@: SKIPPED, there is no micromamba"; fi
+
+test-all: test test-slow test-newest-python install-test  ## All tests
+
+check-rest: lint imports lua types js-lint test-slow install-test  ## All of make check except the two runs of make test
+
+##@ Generated tests and fault injection
 
 SEEDS ?= 10000
 simulate-raft: $(VENV)/.test  ## The Raft simulator over SEEDS=10000 seeds; a failure prints the command that replays it
 	@$(BIN)/python -m tests.server.raft.simulator --seeds $(SEEDS) $(ARGS)
 
 simulate: SEEDS := 1000
-simulate: $(VENV)/.test redis  ## The whole service in a simulator, SEEDS=1000 runs with clients and faults; a failure tells its story
+simulate: $(VENV)/.test redis  ## The whole service in a simulator, SEEDS=1000 runs with clients and faults; a failure prints its timeline
 	@$(BIN)/python -m tests.simulator --seeds $(SEEDS) $(ARGS)
 
 mutants: $(VENV)/.test redis  ## Mutation testing: check that a test kills each mutant of the source; ARGS="lua/lock" chooses some
@@ -126,13 +116,15 @@ job-programs: SEEDS := 100
 job-programs: $(VENV)/.test redis js  ## Generated durable jobs on real workers under faults, SEEDS=100; a failure prints the command that replays it
 	@$(BIN)/python -m tests.job_programs --seeds $(SEEDS) $(ARGS)
 
-fuzz: $(VENV)/.test redis  ## Bytes to a node in two ways, until their answers differ; ARGS="--seed 7" repeats one
+fuzz: $(VENV)/.test redis  ## Compare the responses of the HTTP fast path and of ASGI to random requests; ARGS="--seed 7" repeats one
 	@$(BIN)/python -m tests.server.http.protocol.fuzz $(ARGS)
 
 chaos: SEEDS := 60
 chaos: $(VENV)/.test redis js  ## Real clusters under faults, SEEDS=60 runs; ARGS="--nemesis flushall" chooses some
 	@$(if $(ARGS),,$(BIN)/python -m pytest -q tests/chaos/self_tests/test_nemeses.py &&) $(BIN)/python -m tests.chaos --seeds $(SEEDS) --history build/chaos $(ARGS)
 	@$(if $(ARGS),,$(BIN)/python -m tests.chaos.second_faults --seeds $(SEEDS))
+
+##@ Tests of installation and deployment
 
 install-test: $(VENV)/.test redis  ## Install with pip in each way, at the lowest versions allowed; needs a package index
 	@echo "install-test"; $(BIN)/python -m pytest -q -p no:cacheprovider tests/install/with_pip.py $(ARGS)
@@ -157,20 +149,52 @@ pods-test: $(VENV)/.test  ## The manual with real pods; needs KUBECONFIG and ARG
 build/kubernetes:
 	@micromamba create -y -q -p $(CURDIR)/$@ --override-channels -c conda-forge etcd kubernetes-server kubernetes-client || { rm -rf $@; exit 1; }
 
+##@ Tests of integrations
+
 celery-test: $(VENV)/.test redis  ## Celery under faults, then its own tests from the package index; ARGS="canvas --on-redis" chooses
 	@$(if $(ARGS),,$(BIN)/python -m pytest -q tests/celery/scenarios.py &&) $(BIN)/python -m tests.celery $(ARGS)
 
 django-test: $(VENV)/.test redis  ## Django's own tests of caches and sessions, from the package index; ARGS="-k touch" chooses
 	@$(BIN)/python -m tests.django $(ARGS)
 
-clients: $(VENV)/.test redis  ## Clients made from the API document by others' tools, each with a program against a cluster; needs node
+clients: $(VENV)/.test redis  ## Generate clients from the OpenAPI document, and run each against a cluster; needs Node.js
 	@$(BIN)/python -m tests.generated_clients
+
+##@ Benchmarks and load
 
 bench: $(VENV)/.test $(VENV)/.load redis  ## The measurements of docs/performance.md; ARGS="peers jobs" chooses some, ARGS="--against main" compares
 	@$(BIN)/python -m loadtest $(ARGS)
 
 load: $(VENV)/.load  ## locust against a running cluster; ARGS="--headless -u 50 -r 50 -t 1m"
 	@$(BIN)/locust -f loadtest/locustfile.py --host http://127.0.0.1:8001 $(ARGS)
+
+##@ Optional programs for the tests
+
+redis: | $(BIN)/python
+	@tools/get-redis $(VENV)
+
+SERVERS := redis-6.2 redis-8 valkey-9
+servers: $(SERVERS:%=build/servers/%)  ## Install the oldest and the newest Redis and Valkey for the tests; needs micromamba
+
+build/python: PYTHON_VERSION := 3.11
+build/python-$(NEWEST): PYTHON_VERSION := $(NEWEST)
+build/python build/python-$(NEWEST):
+	@echo "installing python"; mkdir -p build
+	@micromamba create -y -q -p $(CURDIR)/$@ --override-channels -c conda-forge python=$(PYTHON_VERSION) > build/python.log 2>&1 \
+	|| { cat build/python.log; rm -rf $@; exit 1; }
+
+build/servers/%:
+	@echo "installing $*"; mkdir -p build
+	@micromamba create -y -q -p $@ --override-channels -c conda-forge $(subst -,-server=,$*) > build/servers.log 2>&1 \
+	|| { cat build/servers.log; rm -rf $@; exit 1; }
+
+node:  ## Install Node.js 20 for the TypeScript client, where the machine has none; needs micromamba
+	@mkdir -p build; tools/has-node || micromamba create -y -q -p $(CURDIR)/build/node --override-channels -c conda-forge nodejs=20
+
+bun:  ## Install Bun for a test of the TypeScript client; needs micromamba
+	@mkdir -p build; command -v bun > /dev/null || micromamba create -y -q -p $(CURDIR)/build/bun --override-channels -c conda-forge bun
+
+##@ Releases
 
 version: $(VENV)/.test  ## Set the version everywhere: make version VERSION=1.2.3
 	@$(BIN)/python -m tools.set_version $(VERSION) && $(BIN)/python -m tools.generate
@@ -182,11 +206,6 @@ dist: | $(BIN)/python  ## Build both wheels and the npm package into dist/
 
 image:  ## Build the image simpul:local; SIMPUL_IMAGE gives it another name
 	@docker compose -f docker/docker-compose.yml build
-
-clean:  ## Remove the virtual environment and caches; the data in .simpul stays
-	@rm -rf $(VENV) build dist .mypy_cache .pytest_cache .ruff_cache .import_linter_cache .hypothesis
-	@rm -rf $(JS)/node_modules $(JS)/dist $(JS)/src/openapi.ts
-	@find . -name __pycache__ -not -path './.git/*' -prune -exec rm -rf {} +
 
 # A stamp is newer than the files that decide what is installed, so nothing is installed twice.
 $(VENV)/bin/python:
