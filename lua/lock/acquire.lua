@@ -21,7 +21,7 @@
 --- @use lock/lib/events, lock/lib/grant, lock/lib/hold, lock/lib/lease, lock/lib/multi_lock
 
 local fence = redis.call("GET", KEYS.fence)
-local counted = redis.call("GET", KEYS.tokens)
+local counter = redis.call("GET", KEYS.tokens)
 if fence ~= ARGV.fence then
   return refuse_fence(fence, ARGV.fence)
 end
@@ -34,30 +34,39 @@ if ARGV.fingerprint ~= "" then
 end
 
 -- The fast paths grant plain locks that are free, and refuse a lock that has a plain hold. They precede the functions that the
--- other cases need, because defining those costs more than a whole fast path. Numbers with equally many digits are compared
--- as strings, which is cheaper.
+-- other cases need, because defining those costs more than a whole fast path.
 local highest, ttl_ms = ARGV.highest_token, ARGV.ttl_ms
-local may_grant = counted and #counted == #highest and counted > highest
+-- Numbers with equally many digits are compared as strings, which is cheaper.
+local may_grant = counter and #counter == #highest and counter > highest
 local is_plain = may_grant and not first_outcome and ARGV.mode == "" and ARGV.detail == "" and ARGV.guard == "0"
 local is_free = is_plain and redis.call("EXISTS", KEYS.hold, KEYS.waiters, KEYS.lock_events) == 0
-for at = FIRST.other_hold, is_free and #KEYS or 0, 5 do
-  is_free = is_free and redis.call("EXISTS", KEYS[at], KEYS[at + 3]) == 0
+if is_free then
+  for at = FIRST.other_hold, #KEYS, keys_per_lock do
+    if redis.call("EXISTS", KEYS[at], KEYS[at + waiters_offset]) ~= 0 then
+      is_free = false
+      break
+    end
+  end
 end
 local hold = is_plain and not is_free and redis.call("GET", KEYS.hold)
 -- The EXISTS above also counts the stream of events. A single lock without a hold or waiters is free, and its grant is recorded.
-local is_recorded = is_plain and not (is_free or hold or KEYS[FIRST.other_hold]) and redis.call("EXISTS", KEYS.waiters) == 0
-if is_free or is_recorded then
-  local next_counted = redis.pcall("INCR", KEYS.tokens)
-  if type(next_counted) == "table" then
+local is_free_with_events = is_plain
+  and not (is_free or hold or KEYS[FIRST.other_hold])
+  and redis.call("EXISTS", KEYS.waiters) == 0
+if is_free or is_free_with_events then
+  local next_counter = redis.pcall("INCR", KEYS.tokens)
+  if type(next_counter) == "table" then
     -- Redis may be above maxmemory. Any other error is raised by the second attempt.
     ignore_maxmemory_if_short(KEYS.tokens, ttl_ms)
-    next_counted = redis.call("INCR", KEYS.tokens)
+    next_counter = redis.call("INCR", KEYS.tokens)
   end
-  local token, expires_in_ms = next_counted - 1, math.ceil(ttl_ms * fast / slow)
-  local rest = " " .. ttl_ms .. " 0 " .. ARGV.owner
-  redis.call("PSETEX", KEYS.hold, expires_in_ms, "x" .. counted .. rest)
-  if is_recorded then
-    record_event(KEYS.lock_events, "granted", KEYS.hold, ARGV.owner, counted, "exclusive", "ttl_ms", ttl_ms)
+  local token = next_counter - 1
+  -- This inlines redis_ms of lock/lib/lease, and the format of a plain hold of lock/lib/hold.
+  local expires_in_ms = math.ceil(ttl_ms * fast / slow)
+  local hold_suffix = " " .. ttl_ms .. " 0 " .. ARGV.owner
+  redis.call("PSETEX", KEYS.hold, expires_in_ms, "x" .. counter .. hold_suffix)
+  if is_free_with_events then
+    record_event(KEYS.lock_events, "granted", KEYS.hold, ARGV.owner, counter, "exclusive", "ttl_ms", ttl_ms)
   end
   if not KEYS[FIRST.other_hold] then
     if ARGV.fingerprint ~= "" then
@@ -65,10 +74,11 @@ if is_free or is_recorded then
     end
     return token
   end
-  local reply, others = { OK, token, ttl_ms + 0, "" }, (#KEYS - FIRST.other_hold + 1) / 5
-  token = redis.call("INCRBY", KEYS.tokens, others) - others
-  for at = FIRST.other_hold, #KEYS, 5 do
-    redis.call("PSETEX", KEYS[at], expires_in_ms, string.format("x%.0f%s", token, rest))
+  local reply = { OK, token, ttl_ms + 0, "" }
+  local other_count = (#KEYS - FIRST.other_hold + 1) / keys_per_lock
+  token = redis.call("INCRBY", KEYS.tokens, other_count) - other_count
+  for at = FIRST.other_hold, #KEYS, keys_per_lock do
+    redis.call("PSETEX", KEYS[at], expires_in_ms, string.format("x%.0f%s", token, hold_suffix))
     reply[#reply + 1], reply[#reply + 2], reply[#reply + 3] = token, ttl_ms + 0, ""
     token = token + 1
   end
@@ -81,21 +91,26 @@ if hold then
   end
 end
 
+-- The general path: any mode and options, repeated requests, and quarantines.
 local begins_in_ms = 0
 if not may_grant then
-  begins_in_ms = grants_begin_in_ms(counted, highest)
+  begins_in_ms = grants_begin_in_ms(counter, highest)
   if not begins_in_ms then
     return { FENCE_MISSING }
   end
 end
-local locks, now_ms = locks_from(KEYS.wait_queue, KEYS, FIRST.other_hold, ARGV.guard), redis_now_ms()
-local owner, mode = ARGV.owner, ARGV.mode == "" and "exclusive" or ARGV.mode
+local locks = locks_from(KEYS.wait_queue, KEYS, FIRST.other_hold, ARGV.guard)
+local now_ms = redis_now_ms()
+local owner = ARGV.owner
+local mode = ARGV.mode == "" and "exclusive" or ARGV.mode
 if first_outcome then
   ignore_maxmemory(KEYS.tokens)
   return repeat_grant(locks, first_outcome, owner, ARGV.fence, KEYS.outcome, ARGV.caller, now_ms, is_proven(ARGV.proven, fence))
 end
 
-local options, entered, held_at = parse_options(ARGV.detail), {}, nil
+local options = parse_options(ARGV.detail)
+local reentered = {} -- the owner's re-entrant holds that are taken again, by the number of the lock
+local blocked_number -- the number of the first lock that cannot be granted
 for number, lock in ipairs(locks) do
   local state = state_of(lock, now_ms)
   if state.evicted_until then
@@ -105,32 +120,36 @@ for number, lock in ipairs(locks) do
     return { LIMIT_MISMATCH, state.limit }
   end
   local own = options.is_reentrant and state.mode == mode and find_hold(lock, owner)
-  local has_enough = own and (own.details and own.details.permits or 0) >= options.permits
+  local has_enough_permits = own and (own.details and own.details.permits or 0) >= options.permits
   -- A restored semaphore may exceed its limit. Then some of its holds had ended, and it is not known which.
-  entered[number] = has_enough and reclaim_permits(lock, state, 0, now_ms) and own or nil
-  -- Its maximum hold time is over, or it was restored only to keep others out.
-  if entered[number] and hold_left(own.details, now_ms) <= 1 then
-    entered[number] = nil
+  reentered[number] = has_enough_permits and reclaim_permits(lock, state, 0, now_ms) and own or nil
+  -- A hold is not taken again if its maximum hold time is over, or if it was restored only to keep others out.
+  if reentered[number] and hold_left(own.details, now_ms) <= 1 then
+    reentered[number] = nil
   end
-  if not entered[number] and not has_room_for(lock, state, mode, options.permits, owner, now_ms) then
+  if not reentered[number] and not has_room_for(lock, state, mode, options.permits, owner, now_ms) then
     if mode == "shared" and state.mode == mode and state.live >= lock_holders_max then
       return { LOCK_HOLDERS_FULL, number }
     end
-    held_at = number
+    blocked_number = number
     break
   end
 end
-if not held_at and begins_in_ms > 0 and not (is_proven(ARGV.proven, fence) and #entered == #locks) then
+if not blocked_number and begins_in_ms > 0 and not (is_proven(ARGV.proven, fence) and #reentered == #locks) then
   return { LOCK_QUARANTINE, begins_in_ms }
 end
-for number, lock in ipairs(locks) do
-  -- A re-entrant acquire skips the wait queue: the requests in it wait for this owner.
-  local is_awaited = not held_at and not entered[number] and redis.call("EXISTS", lock.waiters) == 1
-  held_at = held_at or is_awaited and number
+if not blocked_number then
+  for number, lock in ipairs(locks) do
+    -- A re-entrant acquire skips the wait queue: the requests in it wait for this owner.
+    if not reentered[number] and redis.call("EXISTS", lock.waiters) == 1 then
+      blocked_number = number
+      break
+    end
+  end
 end
-if held_at then
-  return refuse_with_holders(locks[held_at], held_at, now_ms)
+if blocked_number then
+  return refuse_with_holders(locks[blocked_number], blocked_number, now_ms)
 end
 ignore_maxmemory_if_short(KEYS.tokens, ttl_ms)
-local reply = grant(locks, owner, mode, ttl_ms, options, now_ms, KEYS.lock_events, entered)
+local reply = grant(locks, owner, mode, ttl_ms, options, now_ms, KEYS.lock_events, reentered)
 return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply, ARGV.caller)

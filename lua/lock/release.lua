@@ -19,7 +19,9 @@
 --- @use lib/clock, lib/counter_loss, lib/fence, lib/idempotency, lib/memory, limits, lock/lib/hold, lock/lib/multi_lock
 --- @use lock/lib/plain_turns, lock/lib/release_hold, lock/lib/turns
 
-local fence, hold, owner = redis.call("GET", KEYS.fence), redis.call("GET", KEYS.hold), ARGV.owner
+local fence = redis.call("GET", KEYS.fence)
+local hold = redis.call("GET", KEYS.hold)
+local owner = ARGV.owner
 if fence ~= ARGV.fence then
   return refuse_fence(fence, ARGV.fence)
 end
@@ -30,7 +32,10 @@ if ARGV.fingerprint ~= "" then
   end
   if first_outcome then
     -- A stored outcome has the endings from its third value on. Layout 2 kept only the count of a re-entrant hold there.
-    return #first_outcome == 3 and { OK, 0, 1, 0, OK, first_outcome[3], "" } or { OK, 0, 1, 0, unpack(first_outcome, 3) }
+    if #first_outcome == 3 then
+      return { OK, 0, 1, 0, OK, first_outcome[3], "" }
+    end
+    return { OK, 0, 1, 0, unpack(first_outcome, 3) }
   end
 end
 if not hold and not KEYS[FIRST.other_hold] then
@@ -55,28 +60,34 @@ if is_single and (is_plain or redis.call("EXISTS", KEYS.lock_events, KEYS.ended_
   if ARGV.fingerprint ~= "" then
     keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, 0, unpack({ "ok", -1, is_long and token or "" }) })
   end
-  return is_long and { OK, token + 0, 0, 1, OK, -1, token } or token + 0
+  if is_long then
+    return { OK, token + 0, 0, 1, OK, -1, token }
+  end
+  return token + 0
 end
 if is_plain and KEYS[FIRST.other_hold] then
-  local held, found, endings = { KEYS.hold }, token, { "ok", -1, is_long and token or "" }
-  for at = FIRST.other_hold, #KEYS, 5 do
+  local hold_keys = { KEYS.hold }
+  local found_tokens = token -- separated by spaces; false if a lock needs the general path
+  local endings = { "ok", -1, is_long and token or "" }
+  for at = FIRST.other_hold, #KEYS, keys_per_lock do
     token, ttl_ms, holder = string.match(redis.call("GET", KEYS[at]) or "", "^x(%d+) (%d+) 0 (.*)$")
-    if holder ~= owner or redis.call("EXISTS", KEYS[at + 3]) == 1 then
-      found = false
+    if holder ~= owner or redis.call("EXISTS", KEYS[at + waiters_offset]) == 1 then
+      found_tokens = false
       break
     end
-    held[#held + 1], found = KEYS[at], found .. " " .. token
+    hold_keys[#hold_keys + 1] = KEYS[at]
+    found_tokens = found_tokens .. " " .. token
     endings[#endings + 1], endings[#endings + 2], endings[#endings + 3] =
       OK, -1, ttl_ms - lease_ms_short > 0 and token or ""
   end
-  if found and (ARGV.tokens == "" or ARGV.tokens == found) then
-    redis.call("DEL", unpack(held))
+  if found_tokens and (ARGV.tokens == "" or ARGV.tokens == found_tokens) then
+    redis.call("DEL", unpack(hold_keys))
     keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, 0, unpack(endings) })
-    return { OK, tonumber(string.match(found, "%d+")), 0, 1, unpack(endings) }
+    return { OK, tonumber(string.match(found_tokens, "%d+")), 0, 1, unpack(endings) }
   end
 end
 
--- A restored hold knows its last release, although the outcome of that request may be lost.
+-- The general path. A restored hold records its last release, although the outcome of that request may be lost.
 local locks = locks_from(KEYS.wait_queue, KEYS, FIRST.other_hold)
 local own = not holder and ARGV.fingerprint ~= "" and find_hold(locks[1], owner)
 if own and own.last_release == ARGV.fingerprint then
@@ -84,15 +95,21 @@ if own and own.last_release == ARGV.fingerprint then
 end
 
 ignore_maxmemory(KEYS.tokens)
-local endings, ended, tokens, first = {}, false, tokens_from(ARGV.tokens), nil
+local endings = {}
+local has_released = false
+local tokens = tokens_from(ARGV.tokens)
+local first_release
 for number, lock in ipairs(locks) do
   local code, holds, long_token, released = release_hold(
     lock, owner, tokens[number], ARGV.all == "1", ARGV.fence, ARGV.wake_channel, KEYS.lock_events, ARGV.fingerprint
   )
-  ended, first = ended or code == OK, first or released or { token = 0, exits = 0 }
+  if code == OK then
+    has_released = true
+  end
+  first_release = first_release or released or { token = 0, exits = 0 }
   endings[#endings + 1], endings[#endings + 2], endings[#endings + 3] = code, holds, long_token
 end
-if ended then
+if has_released then
   keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, 0, unpack(endings) })
 end
-return { OK, tonumber(first.token), 0, first.exits, unpack(endings) }
+return { OK, tonumber(first_release.token), 0, first_release.exits, unpack(endings) }

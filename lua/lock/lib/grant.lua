@@ -56,10 +56,11 @@ local function has_room_for(lock, state, mode, permits, owner, now_ms)
 end
 
 -- The reply that describes an owner's holds; each is a table as for write_hold.
-local function reply_of_holds(owns, now_ms)
+local function reply_of_holds(own_holds, now_ms)
   local values = {}
-  for _, own in ipairs(owns) do
-    local details, about = own.details, own.mode == "exclusive" and "" or own.mode .. " 0 0 0 0 0,0,"
+  for _, own in ipairs(own_holds) do
+    local details = own.details
+    local about = own.mode == "exclusive" and "" or own.mode .. " 0 0 0 0 0,0,"
     if details or own.first_token then
       about = string.format(
         "%s %d %d %d %.0f %s,%d,%s", own.mode, details and details.holds or 0, details and details.permits or 0, own.limit or 0,
@@ -73,25 +74,26 @@ local function reply_of_holds(owns, now_ms)
   return { OK, unpack(values) }
 end
 
--- Gives free locks to one owner and returns the reply. `entered`: by number, re-entrant holds of this owner that are taken
+-- Gives free locks to one owner and returns the reply. `reentered`: by number, re-entrant holds of this owner that are taken
 -- again.
-local function grant(locks, owner, mode, ttl_ms, options, now_ms, events, entered)
-  local owns = {}
+local function grant(locks, owner, mode, ttl_ms, options, now_ms, events, reentered)
+  local own_holds = {}
   for number, lock in ipairs(locks) do
-    local own = entered[number]
+    local own = reentered[number]
     if own then
       own.details = own.details or { holds = 0, permits = 0, granted_at = now_ms, max_hold_ms = 0, metadata = "" }
       own.details.holds = math.max(own.details.holds, 1) + 1
       extend_lease(lock, own, ttl_ms, now_ms)
     else
       own = { mode = mode, ttl_ms = ttl_ms, expires_in_ms = redis_ms(ttl_ms), now_ms = now_ms, limit = options.limit }
-      own.token, own.details = next_token(lock.tokens), new_details(options, now_ms)
+      own.token = next_token(lock.tokens)
+      own.details = new_details(options, now_ms)
       record_event(events, "granted", lock.hold, owner, own.token, mode, "ttl_ms", ttl_ms)
     end
     write_hold(lock, owner, own)
-    owns[number] = own
+    own_holds[number] = own
   end
-  return reply_of_holds(owns, now_ms)
+  return reply_of_holds(own_holds, now_ms)
 end
 
 -- The reply to a repeated request whose locks were granted before: its holds as they are now, if it still has all of them. An
@@ -102,15 +104,16 @@ local function repeat_grant(locks, granted, owner, fence, outcome, caller, now_m
   if refusal then
     return refusal
   end
-  local owns = {}
+  local own_holds = {}
   for number, lock in ipairs(locks) do
-    local own, token = find_hold(lock, owner), string.format("%.0f", granted[3 * number - 1])
+    local own = find_hold(lock, owner)
+    local token = string.format("%.0f", granted[3 * number - 1]) -- after OK, each lock has token, ttl_ms and about
     if not own or not has_token(own, token) then
       return { LOCK_RELEASED, token, number }
     end
     own.expires_in_ms = lease_left(lock, own)
-    owns[number] = own
+    own_holds[number] = own
   end
   record_caller(outcome, caller)
-  return reply_of_holds(owns, now_ms)
+  return reply_of_holds(own_holds, now_ms)
 end

@@ -2,6 +2,9 @@
 -- in a script's header as those of a single lock.
 --- @use limits
 
+-- Each further lock has this many keys (the group `locks` in keys.toml). Its `waiters` key is at this offset from its `hold` key.
+local keys_per_lock, waiters_offset = 5, 3
+
 -- Reads tokens of holds, one for each lock, from a text with spaces between them. An unknown token is 0 in the text and becomes
 -- false. An empty text has no tokens.
 local function tokens_from(text)
@@ -17,12 +20,12 @@ end
 local function locks_from(first, keys, from, guard)
   first.is_guarded = guard == "1"
   local locks = { first }
-  for at = from, math.min(#keys, from + 5 * (lock_resources_max - 1) - 1), 5 do
+  for at = from, math.min(#keys, from + keys_per_lock * (lock_resources_max - 1) - 1), keys_per_lock do
     locks[#locks + 1] = {
       hold = keys[at],
       readers = keys[at + 1],
       reader_holds = keys[at + 2],
-      waiters = keys[at + 3],
+      waiters = keys[at + waiters_offset],
       waiter_info = keys[at + 4],
       tokens = first.tokens,
       sessions = first.sessions,

@@ -28,10 +28,11 @@ end
 
 -- The fast path for one message of a topic without settings, for which the time of the next due work is known. It comes before
 -- the functions that the other cases need, because creating those costs more than the whole fast path.
-local consumer_id, has_empty_settings = ARGV.consumer_id, packed_settings == empty_settings and KEYS.flow and not KEYS.shared
-local is_alone = ARGV.max == "1" and (packed_settings == "" and consumer_id == "" or has_empty_settings)
-local is_new = is_alone and (ARGV.fingerprint == "" or redis.call("EXISTS", KEYS.outcome) == 0)
-local due_at = is_new and redis.call("ZSCORE", KEYS.due, KEYS.ready)
+local consumer_id = ARGV.consumer_id
+local has_empty_settings = packed_settings == empty_settings and KEYS.flow and not KEYS.shared
+local wants_one_plain = ARGV.max == "1" and (packed_settings == "" and consumer_id == "" or has_empty_settings)
+local is_new_request = wants_one_plain and (ARGV.fingerprint == "" or redis.call("EXISTS", KEYS.outcome) == 0)
+local due_at = is_new_request and redis.call("ZSCORE", KEYS.due, KEYS.ready)
 if due_at and due_at ~= "inf" then
   local now_ms, us = redis_now()
   local ends_at = now_ms + ARGV.visibility_ms
@@ -44,18 +45,19 @@ if due_at and due_at ~= "inf" then
   if may_take and not id and consumer_id == "" then
     return { OK }
   end
+  -- stored[1] is the record of the message, and stored[2] that of its previous delivery.
   -- An id without a record is left over from a partial loss of data: there is nothing to deliver.
-  local known = id and redis.call("HMGET", KEYS.messages, id, delivery_field .. id)
+  local stored = id and redis.call("HMGET", KEYS.messages, id, delivery_field .. id)
   local priority, expires_at, key
-  if has_empty_settings and known and known[1] then
-    priority, expires_at, key = attributes_of(known[1])
+  if has_empty_settings and stored and stored[1] then
+    priority, expires_at, key = attributes_of(stored[1])
   end
-  if has_empty_settings and known and (known[2] or expires_at and expires_at > 0) then
-    -- It may have expired, or have to be delivered alone.
+  if has_empty_settings and stored and (stored[2] or expires_at and expires_at > 0) then
+    -- The message may have expired, or have to be delivered alone. The general path decides.
     redis.call("LPUSH", KEYS.ready, id)
-  elseif known and known[1] then
+  elseif stored and stored[1] then
     local generation = generation_of(ARGV.fence)
-    local delivered, delivery, attempt = begin_delivery(known[2], now_ms, us, ARGV.consumer, generation, priority, 0, key)
+    local delivered, delivery, attempt = begin_delivery(stored[2], now_ms, us, ARGV.consumer, generation, priority, 0, key)
     if consumer_id ~= "" then
       redis.call("ZREM", KEYS.waiting_consumers, consumer_id)
     end
@@ -64,7 +66,7 @@ if due_at and due_at ~= "inf" then
     if ARGV.fingerprint ~= "" then
       keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, outcome_of_one(id, delivery))
     end
-    return { OK, id, receipt_of(generation, delivery, id), attempt, known[1] }
+    return { OK, id, receipt_of(generation, delivery, id), attempt, stored[1] }
   end
 end
 local has_settings = packed_settings and packed_settings ~= ""
@@ -74,7 +76,9 @@ if has_settings or KEYS.shared then
     return refusal
   end
 end
-local generation, reply, outcome = generation_of(ARGV.fence), { OK }, nil
+local generation = generation_of(ARGV.fence)
+local reply = { OK }
+local outcome -- what is kept for a retry; nil without a request id
 local request = new_request(ARGV.max, ARGV.visibility_ms, ARGV.overrides, ARGV.consumer, generation)
 if ARGV.fingerprint ~= "" then
   local first_outcome, is_refused = find_outcome(KEYS.outcome, ARGV.fingerprint)
@@ -95,7 +99,7 @@ if ARGV.fingerprint ~= "" then
   outcome = { OK }
 end
 
--- The fast path is for a plain list for which the time of the next due work is known.
+-- The second fast path: any number of messages of a plain list for which the time of the next due work is known.
 due_at = redis.call("ZSCORE", KEYS.due, KEYS.ready)
 local is_plain = not has_settings and consumer_id == "" and due_at
 if is_plain and due_at - request.now_ms > 0 and due_at - request.ends_at <= 0 then
@@ -106,10 +110,11 @@ if is_plain and due_at - request.now_ms > 0 and due_at - request.ends_at <= 0 th
   end
   return reply
 end
+
+-- The general path needs all keys of the queue. A call with only the common keys lacks `flow`.
 if not KEYS.flow then
   return { TOPIC_KEYS_WANTED, 0 }
 end
-
 local queue = with_settings(KEYS.queue, packed_settings, request.now_ms + 0)
 due_at = process_if_due(queue, tonumber(due_at or nil))
 local taken = take(queue, request, consumer_id, due_at, reply, outcome)

@@ -59,6 +59,8 @@ if is_plain and ARGV.batch == "" and ARGV.delay_ms == "0" then
     return stored
   end
 end
+
+-- A flat list with three values for each message: id, delay_ms and data.
 local messages = ARGV.batch ~= "" and cmsgpack.unpack(ARGV.batch) or { ARGV.id, ARGV.delay_ms, ARGV.data }
 for at = 2, #messages, 3 do
   is_plain = is_plain and messages[at] == "0"
@@ -78,11 +80,14 @@ if is_plain then
   end
 end
 
+-- The general path needs all keys of the queue. A call with only the common keys lacks `flow`.
 if not KEYS.flow then
   return { TOPIC_KEYS_WANTED, 0 }
 end
-local queue, present = with_settings(KEYS.queue, packed_settings, now_ms + 0), {}
-queue.now_digits, queue.reserves = now_ms, ARGV.reserves == "1"
+local queue = with_settings(KEYS.queue, packed_settings, now_ms + 0)
+local present = {} -- the ids that `admit` finds in the topic
+queue.now_digits = now_ms
+queue.reserves = ARGV.reserves == "1"
 if queue.config.subscriptions then
   return refuse_subscribed(queue.config)
 end
@@ -99,11 +104,14 @@ end
 if excess > 0 then
   drop_oldest(queue, excess)
 end
-local reply, options = { OK }, unpack_options(ARGV.options)
+local reply = { OK }
+local options = unpack_options(ARGV.options)
 for at = 1, #messages, 3 do
-  local id, own = messages[at], named_options(options[#reply])
-  local is_stored = not present[id] and store(queue, id, messages[at + 1], messages[at + 2], own, at) == 1
-  reply[#reply + 1] = is_stored and 1 or present_as(KEYS.messages, KEYS.delayed, id)
+  local id = messages[at]
+  local number = #reply -- the reply has OK, and a value for each earlier message
+  local message_options = named_options(options[number])
+  local is_stored = not present[id] and store(queue, id, messages[at + 1], messages[at + 2], message_options, at) == 1
+  reply[number + 1] = is_stored and 1 or present_as(KEYS.messages, KEYS.delayed, id)
 end
 wake_consumers(queue)
 return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)

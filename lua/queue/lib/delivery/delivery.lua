@@ -3,24 +3,26 @@
 --- @use queue/lib/delivery/subscription, queue/lib/delivery/waiting_consumers, queue/lib/storage/read_budget
 --- @use queue/lib/storage/record
 
--- Removes the messages in the list `named` whose delivery is current. The list has id, delivery and generation of each,
+-- Removes the messages in the list `receipts` whose delivery is current. The list has id, delivery and generation of each,
 -- starting at `first`. Adds a code for each message to `codes`, and returns the number of acknowledged messages.
 --
 -- A queue that is more than a list needs `end_acked` from ack_ender. Then only the first messages may get a code: the call stops at
 -- the read budget, and in a queue with jobs after jobs_at_once_max. Records of jobs are left to `end_acked`, which may keep them.
-local function acknowledge(queue, named, first, current, codes, end_acked)
-  local deletes = not (end_acked and queue.config.has_jobs)
-  if #named == first + 2 then
-    local id = named[first]
+local function acknowledge(queue, receipts, first, current_generation, codes, end_acked)
+  local deletes_records = not (end_acked and queue.config.has_jobs)
+  -- The fast path for a single message.
+  if #receipts == first + 2 then
+    local id = receipts[first]
     local field = delivery_field .. id
-    local delivered, visible_at = redis.call("HGET", queue.messages, field), redis.call("ZSCORE", queue.inflight, id)
-    local code = check_receipt(queue, id, delivered, visible_at, named[first + 1], named[first + 2], current)
+    local delivered = redis.call("HGET", queue.messages, field)
+    local visible_at = redis.call("ZSCORE", queue.inflight, id)
+    local code = check_receipt(queue, id, delivered, visible_at, receipts[first + 1], receipts[first + 2], current_generation)
     codes[#codes + 1] = code
     if code ~= OK then
       return 0
     end
     redis.call("ZREM", queue.inflight, id)
-    if deletes then
+    if deletes_records then
       redis.call("HDEL", queue.messages, id, field, reserve_field .. id)
     end
     if end_acked then
@@ -32,26 +34,32 @@ local function acknowledge(queue, named, first, current, codes, end_acked)
     ignore_maxmemory(queue.messages)
   end
   -- One command for many messages is cheaper than one for each. A command may have a thousand arguments.
-  local is_acked, count, has_budget = {}, 0, true
-  local last = deletes and #named or math.min(#named, first + 3 * jobs_at_once_max - 1)
+  local is_acked = {}
+  local count = 0
+  local has_budget = true
+  local last = deletes_records and #receipts or math.min(#receipts, first + 3 * jobs_at_once_max - 1)
   for from = first, last, 750 do
     local ids, delivery_fields, acked, fields = {}, {}, {}, {}
     for at = from, math.min(from + 749, last), 3 do
-      ids[#ids + 1] = named[at]
-      delivery_fields[#ids] = delivery_field .. named[at]
+      ids[#ids + 1] = receipts[at]
+      delivery_fields[#ids] = delivery_field .. receipts[at]
     end
     local deliveries = redis.call("HMGET", queue.messages, unpack(delivery_fields))
-    local ends = redis.call("ZMSCORE", queue.inflight, unpack(ids))
+    local timeouts = redis.call("ZMSCORE", queue.inflight, unpack(ids))
     for place, id in ipairs(ids) do
-      local code, at = ALREADY_ACKED, from + 3 * place - 2
+      local code = ALREADY_ACKED
+      local at = from + 3 * place - 2 -- the position of this message's delivery in `receipts`
       if not is_acked[id] then
-        code = check_receipt(queue, id, deliveries[place], ends[place], named[at], named[at + 1], current)
+        code = check_receipt(queue, id, deliveries[place], timeouts[place], receipts[at], receipts[at + 1], current_generation)
       end
       codes[#codes + 1] = code
       if code == OK then
         local to = #fields
-        is_acked[id], acked[#acked + 1] = true, id
-        fields[to + 1], fields[to + 2], fields[to + 3] = id, delivery_fields[place], reserve_field .. id
+        is_acked[id] = true
+        acked[#acked + 1] = id
+        fields[to + 1] = id
+        fields[to + 2] = delivery_fields[place]
+        fields[to + 3] = reserve_field .. id
         has_budget = not end_acked or end_acked(id, deliveries[place], (from - first) / 3 + place)
         if not has_budget then
           break
@@ -61,7 +69,7 @@ local function acknowledge(queue, named, first, current, codes, end_acked)
     if acked[1] then
       count = count + #acked
       redis.call("ZREM", queue.inflight, unpack(acked))
-      if deletes then
+      if deletes_records then
         redis.call("HDEL", queue.messages, unpack(fields))
       end
     end
@@ -92,8 +100,10 @@ end
 -- Adds a delivery to a reply. The attempt is negative if the message should be handled alone.
 local function describe(reply, id, delivery, attempt, record, generation, handle_alone)
   local to = #reply
-  reply[to + 1], reply[to + 2] = id, receipt_of(generation, delivery, id)
-  reply[to + 3], reply[to + 4] = handle_alone and -attempt or attempt, record
+  reply[to + 1] = id
+  reply[to + 2] = receipt_of(generation, delivery, id)
+  reply[to + 3] = handle_alone and -attempt or attempt
+  reply[to + 4] = record
 end
 
 -- Adds the deliveries of a first outcome, starting at `from`, to the reply to a retry of the request. The stored outcome has

@@ -48,11 +48,13 @@ end
 -- Delivers from a queue that is only a list, while nothing is due in it. Creating all functions that `take` needs would cost
 -- more than this. `queue` has only messages, ready and inflight.
 local function take_plainly(queue, request, reply, outcome)
-  local left, bytes, taken, deliveries, ends = math.min(request.max, consume_batch_max), 0, 0, {}, {}
+  local left = math.min(request.max, consume_batch_max)
+  local bytes, taken = 0, 0
+  local deliveries, timeouts = {}, {} -- the arguments of HSET and of ZADD
   local generation, ends_at = request.generation, request.ends_at
   -- All first deliveries of a call have the same record.
   local first_delivered, first_delivery = begin_delivery(nil, request.now_ms, request.us, request.consumer, generation)
-  local first_receipt = receipt_of(generation, first_delivery, "")
+  local first_receipt_prefix = receipt_of(generation, first_delivery, "")
   while left > 0 and bytes <= script_read_bytes_max do
     local ids = redis.call("LPOP", queue.ready, math.min(left, read_group_max))
     if not ids then
@@ -74,31 +76,37 @@ local function take_plainly(queue, request, reply, outcome)
       -- An id without a record is left over from a partial loss of data: there is nothing to deliver.
       elseif record then
         taken = taken + 1
-        local delivered, delivery, attempt, receipt = first_delivered, first_delivery, 1, first_receipt
-        local before = found[2 * at]
-        if before then
-          delivered, delivery, attempt = begin_delivery(before, request.now_ms, request.us, request.consumer, generation)
-          receipt = receipt_of(generation, delivery, "")
+        local delivered, delivery = first_delivered, first_delivery
+        local attempt = 1
+        local receipt_prefix = first_receipt_prefix
+        local previous_delivery = found[2 * at]
+        if previous_delivery then
+          delivered, delivery, attempt = begin_delivery(previous_delivery, request.now_ms, request.us, request.consumer, generation)
+          receipt_prefix = receipt_of(generation, delivery, "")
         end
         deliveries[#deliveries + 1] = fields[2 * at]
         deliveries[#deliveries + 1] = delivered
         -- Fractions of a millisecond keep the order of messages of a batch when they time out together.
-        ends[#ends + 1] = ends_at + taken / timeout_positions_per_ms
-        ends[#ends + 1] = id
+        timeouts[#timeouts + 1] = ends_at + taken / timeout_positions_per_ms
+        timeouts[#timeouts + 1] = id
         local to = #reply
-        reply[to + 1], reply[to + 2], reply[to + 3], reply[to + 4] = id, receipt .. id, attempt, record
+        reply[to + 1] = id
+        reply[to + 2] = receipt_prefix .. id
+        reply[to + 3] = attempt
+        reply[to + 4] = record
         if outcome then
           outcome[#outcome + 1] = id
           outcome[#outcome + 1] = delivery
         end
-        bytes, left = bytes + #record, left - 1
+        bytes = bytes + #record
+        left = left - 1
       end
     end
   end
-  for from = 1, #ends, 1000 do
-    local to = math.min(from + 999, #ends)
+  for from = 1, #timeouts, 1000 do
+    local to = math.min(from + 999, #timeouts)
     redis.call("HSET", queue.messages, unpack(deliveries, from, to))
-    redis.call("ZADD", queue.inflight, unpack(ends, from, to))
+    redis.call("ZADD", queue.inflight, unpack(timeouts, from, to))
   end
   return taken
 end
@@ -161,13 +169,14 @@ local function fields_of(ids)
 end
 
 -- Delivers from any queue. `consumer_id`: the calling consumer if it waits, else empty. `due_at`: the queue's value in `due`.
--- With `asked.consumers`, each delivery goes to the next of these.
+-- With `request.consumers`, each delivery goes to the next of these.
 local function take(queue, request, consumer_id, due_at, reply, outcome)
   local now_ms, config, ends_at = queue.now_ms, queue.config, request.ends_at
   if not request.overrides and config.visibility_ms then
     ends_at = now_ms + config.visibility_ms
   end
-  local left, skipped, taken = share_of(queue, consumer_id, request.max), 0, 0
+  local left = share_of(queue, consumer_id, request.max)
+  local skipped, taken = 0, 0
   -- Whatever this call has read before, there is budget for one message.
   queue.bytes_read = math.min(queue.bytes_read or 0, script_read_bytes_max)
   if left == 0 then
@@ -183,12 +192,13 @@ local function take(queue, request, consumer_id, due_at, reply, outcome)
       break
     end
     local found = #ids > 0 and read_messages(queue.messages, fields_of(ids)) or {}
-    local deliveries, ends = {}, {}
+    local deliveries, timeouts = {}, {}
     for at, id in ipairs(ids) do
       local has_budget = queue.bytes_read <= script_read_bytes_max
-      local record, before = has_budget and found[2 * at - 1], found[2 * at]
+      local record = has_budget and found[2 * at - 1]
+      local previous_delivery = found[2 * at]
       local priority, expires_at, key = 0, 0, ""
-      local handle_alone = before and has_vanished(before)
+      local handle_alone = previous_delivery and has_vanished(previous_delivery)
       if record and queue.packed_settings then
         priority, expires_at, key = attributes_of(record)
       end
@@ -196,12 +206,12 @@ local function take(queue, request, consumer_id, due_at, reply, outcome)
       queue.bytes_read = queue.bytes_read + #(record or "") + #(payload or "")
       local is_lost = record and queue.shared and not payload -- there is nothing to deliver
       local has_expired = expires_at > 0 and expires_at <= now_ms
-      local is_last = not has_budget or left == 0 or (handle_alone and taken > 0)
+      local must_stop = not has_budget or left == 0 or (handle_alone and taken > 0)
       local is_held = false
-      if config.key_rate and key ~= "" and not (is_last or is_lost or has_expired) then -- rare
+      if config.key_rate and key ~= "" and not (must_stop or is_lost or has_expired) then -- rare
         is_held = is_held_back(queue, id, key)
       end
-      if is_last then
+      if must_stop then
         put_back(queue, ids, scores, at)
         left = 0
         break
@@ -210,32 +220,35 @@ local function take(queue, request, consumer_id, due_at, reply, outcome)
         skipped = skipped + 1
       elseif is_lost or has_expired then -- rare
         end_message(queue, id, is_lost and "dropped" or "expired", key)
-        skipped, may_be_earlier = skipped + 1, true
+        skipped = skipped + 1
+        may_be_earlier = true
       elseif is_held then
         skipped = skipped + hold_back_skips
       else
         -- Deliveries to several consumers get places of their own, because each may be requeued separately.
         local consumer = request.consumers and request.consumers[taken + 1] or request.consumer
         local later_us = request.consumers and taken
-        local delivered, delivery, attempt =
-          begin_delivery(before, request.now_ms, request.us, consumer, request.generation, priority, expires_at, key, later_us)
+        local delivered, delivery, attempt = begin_delivery(
+          previous_delivery, request.now_ms, request.us, consumer, request.generation, priority, expires_at, key, later_us
+        )
         record = payload and record .. payload or record
         deliveries[#deliveries + 1] = delivery_field .. id
         deliveries[#deliveries + 1] = delivered
         -- Fractions of a millisecond keep the order of messages of a batch when they time out together.
-        ends[#ends + 1] = ends_at + taken / timeout_positions_per_ms
-        ends[#ends + 1] = id
+        timeouts[#timeouts + 1] = ends_at + taken / timeout_positions_per_ms
+        timeouts[#timeouts + 1] = id
         describe(reply, id, delivery, attempt, record, request.generation, handle_alone)
         if outcome then
           outcome[#outcome + 1] = id
           outcome[#outcome + 1] = delivery
         end
-        taken, left = taken + 1, handle_alone and 0 or left - 1
+        taken = taken + 1
+        left = handle_alone and 0 or left - 1
       end
     end
-    if #ends > 0 then
+    if #timeouts > 0 then
       redis.call("HSET", queue.messages, unpack(deliveries))
-      redis.call("ZADD", queue.inflight, unpack(ends))
+      redis.call("ZADD", queue.inflight, unpack(timeouts))
     end
   end
   record_use(queue)

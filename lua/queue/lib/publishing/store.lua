@@ -16,13 +16,17 @@ local extra_drops_max = 100
 -- data of a message at `first`, `first + step`, and so on. Returns false, and stores nothing, if one of the ids exists.
 -- `reserves`: see queue/lib/storage/memory_reserve.
 local function store_plainly(messages, ready, now_ms, list, first, step, reserves)
-  local published, ids, records, is_named = plain_record(now_ms, ""), {}, {}, {}
+  local record_prefix = plain_record(now_ms, "")
+  local ids, records, is_seen = {}, {}, {}
   for at = first, #list, step do
     local id, count = list[at], #ids + 1
-    if is_named[id] then
+    if is_seen[id] then
       return false
     end
-    is_named[id], ids[count], records[2 * count - 1], records[2 * count] = true, id, id, published .. list[at + 2]
+    is_seen[id] = true
+    ids[count] = id
+    records[2 * count - 1] = id
+    records[2 * count] = record_prefix .. list[at + 2]
   end
   -- Ids are looked up in groups of this size, because the look-up also reads the payloads of existing messages.
   for from = 1, #ids, 25 do
@@ -152,7 +156,9 @@ end
 
 -- The record of a new message, and when it expires; 0 = never.
 local function record_with(queue, options, data)
-  local ttl_ms, retention_ms, now_ms = options.ttl_ms, queue.config.retention_ms or 0, queue.now_ms
+  local ttl_ms = options.ttl_ms
+  local retention_ms = queue.config.retention_ms or 0
+  local now_ms = queue.now_ms
   if ttl_ms == 0 or retention_ms > 0 and retention_ms < ttl_ms then
     ttl_ms = retention_ms
   end
@@ -189,6 +195,7 @@ local function store(queue, id, delay_ms, data, options, at, is_held)
   end
   local is_delayed = not is_held and delay_ms ~= "0" and delay(queue, id, delay_ms, at)
   local acquire = options.acquire or options.key == "" and acquire_slots or acquire_key_slot
+  -- The message becomes ready unless it is held, is delayed, or must wait for a slot.
   local length = not (is_held or is_delayed) and acquire(queue, id, options.key) and make_ready(queue, id, options.priority)
   if queue.reserves and not (length and length <= backlog_min) then -- rare
     reserve_memory(queue.messages, id, options.keep_ms or queue.config.keep_finished_ms)

@@ -72,11 +72,11 @@ KNOWN_OTHERWISE = (
 
 UNPACKED_WHOLE = {
     *("redis.call", "option"),  # a fixed number of values
-    *("fields_of", "deliveries", "ends", "fields"),  # two for each of a chunk of 500, or three for each of 250
+    *("fields_of", "deliveries", "timeouts", "fields"),  # two for each of a chunk of 500, or three for each of 250
     *("delivery_fields", "acked"),  # one for each of a chunk of 250
     *("asked", "marks", "ids"),  # one for each of a chunk, of 500 at the most
     *("forgotten", "late", "running", "topics", "ended"),  # read with a LIMIT of 100 at the most
-    *("values", "tokens", "codes", "held", "endings"),  # three for each of 16 locks at the most
+    *("values", "tokens", "codes", "hold_keys", "endings"),  # three for each of 16 locks at the most
     "holders",  # four for each of 100
     "changed",  # two for each of the 100 holds that are ended at the most
 }
