@@ -59,7 +59,7 @@ class _LoopState:
         destroyed by a loop that is only closed."""
         # A loop signals its end only by closing the async generators that have started.
         self._closing = _close_at_end(self.connections)
-        next(self._closing.asend(None).__await__(), None)
+        next(self._closing.asend(None).__await__(), None)  # runs the generator up to its `yield`, without awaiting
 
     async def close(self) -> None:
         if self.watching is not None:
@@ -200,8 +200,9 @@ class AsyncBaseClient:
             _watch_later(ref(self), state)
         exchange = Exchange(self._nodes, call, timeout_s, fail_fast=self._fail_fast)
         headers = exchange.headers_with(headers)
-        lanes, is_retry = state.lanes, False
+        lanes = state.lanes
         lane = lanes.of(call)
+        is_retry = False
         while True:
             try:
                 if is_retry and lane is lanes.default:

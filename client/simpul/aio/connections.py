@@ -59,6 +59,7 @@ class _Pool:
 class _Redirect(NamedTuple):
     address: str
     number: int
+    """How many redirects the request has followed, including this one."""
 
 
 class Connections:
@@ -88,9 +89,12 @@ class Connections:
         After a failure or a 502, 503 or 504, no idle connection to this address is used again. They may all lead to
         one useless node behind a balancer, or the balancer may have forgotten them.
         """
-        now, address = monotonic(), url if redirect is None else redirect.address
+        now = monotonic()
+        deadline = now + response_timeout_s
+        address = url if redirect is None else redirect.address
         pool = self._pools.get((url, address)) or self._open(url, address)
-        data, idle, deadline = pool.endpoint.encode(call, headers), pool.idle, now + response_timeout_s
+        data = pool.endpoint.encode(call, headers)
+        idle = pool.idle  # if the pool has another list afterwards, it was cleared during the request
         connection = pool.take(now)
         is_reused = connection is not None
         if connection is None:
@@ -106,7 +110,8 @@ class Connections:
         pending = None
         try:
             pending = connection.request(data, deadline)
-            response = await (self._checked(url, call, connection, pending) if call.may_get_lost else pending)
+            receiving = self._await_unless_lost(url, call, connection, pending) if call.may_get_lost else pending
+            response = await receiving
         except OSError as error:
             connection.close()
             pool.connector.host.failed(connection.address)
@@ -127,14 +132,34 @@ class Connections:
         else:
             connection.expire_at(monotonic() + IDLE_S)
             idle.append(connection)
-        number = redirect.number + 1 if redirect else 1
-        may_follow = response.redirects_to is not None and number <= _REDIRECTS_MAX
-        if may_follow and (redirected := _redirected(address, call, response)):
-            redirect, left_s = _Redirect(redirected[0], number), deadline - monotonic()
-            connect_timeout_s = min(connect_timeout_s, left_s)
-            result = await self.send(url, redirected[1], headers, connect_timeout_s, left_s, redirect=redirect)
-            if not _has_missed_operation(call, redirected[1], result[0], result[2]):
-                return result
+        if response.redirects_to is None:
+            return response.status, response.retry_after, response.content
+        return await self._follow_redirect(
+            url, call, headers, response, previous=redirect, connect_timeout_s=connect_timeout_s, deadline=deadline
+        )
+
+    async def _follow_redirect(
+        self,
+        url: str,
+        call: Call,
+        headers: Mapping[str, str],
+        response: Response,
+        *,
+        previous: _Redirect | None,
+        connect_timeout_s: float,
+        deadline: float,
+    ) -> tuple[int, str | None, bytes]:
+        """Sends the request to the location that `response` names. If that is of no use, `response` is the result."""
+        previous = previous or _Redirect(url, 0)
+        if previous.number < _REDIRECTS_MAX and (target := _redirected(previous.address, call, response)):
+            address, next_call = target
+            redirect = _Redirect(address, previous.number + 1)
+            left_s = deadline - monotonic()
+            status, retry_after, body = await self.send(
+                url, next_call, headers, min(connect_timeout_s, left_s), left_s, redirect=redirect
+            )
+            if not _has_missed_operation(call, next_call, status, body):
+                return status, retry_after, body
         return response.status, response.retry_after, response.content
 
     async def close(self) -> None:
@@ -162,7 +187,7 @@ class Connections:
         pool = self._pools[node, address] = _Pool(endpoint, Connector(endpoint, self._tls, self._sockets))
         return pool
 
-    async def _checked(
+    async def _await_unless_lost(
         self, url: str, call: Call, connection: Connection, pending: asyncio.Future[Response]
     ) -> Response:
         """Raises WaitLost if no node has the request. Most waits end before the first check, and start no task."""

@@ -53,7 +53,7 @@ class AsyncHeld(Hold):
         """
         if self._is_of_parent:
             return
-        self._end()
+        self._stop_renewal()
         request, timeout_s = self._begin_release(self._client._timeout_s)
         try:
             await self._client._call(request, timeout_s=timeout_s)
@@ -67,11 +67,11 @@ class AsyncHeld(Hold):
             except SimpulError as error:
                 self._apply_failed_release(request, error)
             raise
-        self._require_kept()
+        self._raise_if_lost()
 
     # -- the task that works under the lock
 
-    def _guard(self) -> None:
+    def _cancel_task_on_loss(self) -> None:
         self._body = current_task()
         self._cancels_before = self._body.cancelling()
 
@@ -93,7 +93,7 @@ class AsyncHeld(Hold):
 
     # -- renewal
 
-    def _end(self) -> None:
+    def _stop_renewal(self) -> None:
         self._timer.cancel()
         if self._renewal_task is not None:
             self._renewal_task.cancel()
@@ -127,7 +127,8 @@ class AsyncHeld(Hold):
                 self._cancel_body_if_lost()
                 await asyncio.sleep(self._renewal_pause_s)
             else:
-                self._renewal_task, self._renews_at = None, self._renew_at()
+                self._renewal_task = None
+                self._renews_at = self._renew_at()
                 self._timer.cancel()
                 self._schedule_check(self._renews_at)
                 return

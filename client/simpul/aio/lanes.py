@@ -53,7 +53,10 @@ class Lane:
         if self.try_acquire(exchange):
             return
         waiter = _Waiter(exchange, steady_s(), exchange.patience_s, asyncio.get_running_loop().create_future())
-        (self._waiters.appendleft if first else self._waiters.append)(waiter)
+        if first:
+            self._waiters.appendleft(waiter)
+        else:
+            self._waiters.append(waiter)
         self._schedule_tick()
         if not await waiter.has_slot:
             raise exchange.timed_out_in_queue()
@@ -77,9 +80,11 @@ class Lane:
             asyncio.get_running_loop().call_later(_TICK_S, self._tick, context=Context())
 
     def _tick(self) -> None:
-        now, self._is_ticking = steady_s(), False
+        now = steady_s()
+        self._is_ticking = False
         if self._frees_parked:
-            for exchange in [exchange for exchange, at in self._holders.items() if now - at >= _PARKED_AFTER_S]:
+            parked = [exchange for exchange, since in self._holders.items() if now - since >= _PARKED_AFTER_S]
+            for exchange in parked:
                 self.release(exchange)
         if now - self._responded_at >= _TICK_S:
             for _, since, patience_s, has_slot in self._waiters:

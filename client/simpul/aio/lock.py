@@ -50,7 +50,7 @@ class AsyncLock:
     async def _acquire_for(self, caller: Caller, generator: Block | None) -> AsyncHeld:
         if self._options.once is not None:
             raise TypeError("`once` needs a block, whose end says that the work is done: use `async with`")
-        self._acquired.ask(caller)
+        self._acquired.begin_acquire(caller)
         runner = task_owner()
         held = await self._acquire(runner, generator)
         self._acquired.add(held, caller, runner)
@@ -100,9 +100,10 @@ class AsyncLock:
         return held
 
     async def __aenter__(self) -> AsyncHeld:
-        runner, frame = task_owner(), sys._getframe(1)
+        runner = task_owner()
+        frame = sys._getframe(1)  # of the caller's `with`, which identifies the block
         held = await self._acquire(runner, reentry.generator_at(frame))
-        held._guard()  # async only
+        held._cancel_task_on_loss()  # async only
         blocks.enter(held, self._entered, frame, runner)
         return held
 
@@ -112,7 +113,7 @@ class AsyncLock:
         held = blocks.leave(self._entered, sys._getframe(1), task_owner)
         if held._is_of_parent:
             return
-        is_ours = held._is_our_cancel(kind)  # async only
+        is_cancelled_by_loss = held._is_our_cancel(kind)  # async only
         try:
             try:
                 if held._once is not None and has_succeeded(kind, error):
@@ -122,7 +123,7 @@ class AsyncLock:
                 await held.release()
         # blocking only: except LockLost:
         except LockLost as lost:  # async only
-            if is_ours:  # async only
+            if is_cancelled_by_loss:  # async only
                 raise lost from error  # async only
             # The error of the block is more informative.
             if kind is None:

@@ -66,7 +66,7 @@ class Held(Hold):
             except SimpulError as error:
                 self._apply_failed_release(request, error)
             raise
-        self._require_kept()
+        self._raise_if_lost()
 
     # -- renewal, in the threads of the client
 

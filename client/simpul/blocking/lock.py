@@ -49,7 +49,7 @@ class Lock:
     def _acquire_for(self, caller: Caller, generator: Block | None) -> Held:
         if self._options.once is not None:
             raise TypeError("`once` needs a block, whose end says that the work is done: use `with`")
-        self._acquired.ask(caller)
+        self._acquired.begin_acquire(caller)
         runner = thread_owner()
         held = self._acquire(runner, generator)
         self._acquired.add(held, caller, runner)
@@ -83,9 +83,7 @@ class Lock:
     def _acquire(self, runner: str, generator: Block | None) -> Held:
         place = reentry.here(runner, generator)
         owner = self._options.owner or reentry.owner_at(place, self._options.names, reentrant=self._options.reentrant)
-        reply = self._client._run(
-            self._options.acquire(owner, place.caller, "thread", blocks.running(place.caller))
-        )
+        reply = self._client._run(self._options.acquire(owner, place.caller, "thread", blocks.running(place.caller)))
         held = Held(self._client, self._options, owner, reply)
         if not self._options.owner:
             reentry.note(held, place)
@@ -98,7 +96,8 @@ class Lock:
         return held
 
     def __enter__(self) -> Held:
-        runner, frame = thread_owner(), sys._getframe(1)
+        runner = thread_owner()
+        frame = sys._getframe(1)  # of the caller's `with`, which identifies the block
         held = self._acquire(runner, reentry.generator_at(frame))
         blocks.enter(held, self._entered, frame, runner)
         return held

@@ -1,8 +1,8 @@
 """Publishes messages for the threads of a client, which share requests.
 
 A thread that is alone sends its message itself. The messages of all others are sent by a thread of the client. So no
-caller waits for another caller. That one could be interrupted, killed as a greenlet, or paused by the signal handler
-that now publishes.
+caller waits for another caller. The other caller could be interrupted, killed as a greenlet, or paused by the signal
+handler that now publishes.
 """
 
 from __future__ import annotations
@@ -25,27 +25,27 @@ class _Client(Protocol):
 class _Publishing:
     """A message, and the caller that waits for its result."""
 
-    __slots__ = ("_asleep", "_result", "is_in_step", "message")
+    __slots__ = ("_pending", "_result", "is_in_step", "message")
 
     _result: Published | Exception
 
     def __init__(self, message: OutgoingMessage) -> None:
         self.message = message
         self.is_in_step = in_step.get()
-        # An event would also work here, but costs several times as much.
-        self._asleep = threading.Lock()
-        self._asleep.acquire()
+        # Locked until there is a result. An event would also work here, but costs several times as much.
+        self._pending = threading.Lock()
+        self._pending.acquire()
 
     def stored(self, published: Published) -> None:
         self._result = published
-        self._asleep.release()
+        self._pending.release()
 
     def refused(self, error: Exception) -> None:
         self._result = error
-        self._asleep.release()
+        self._pending.release()
 
     def result(self) -> Published:
-        self._asleep.acquire()
+        self._pending.acquire()
         if isinstance(self._result, Exception):
             raise self._result
         return self._result

@@ -31,10 +31,11 @@ _caller: ContextVar[Caller | None] = ContextVar("simpul_asker", default=None)
 
 def current_caller(name: str) -> Caller:
     """The caller, which has this name as a thread or task."""
-    known = _caller.get()
-    if known is None or known.name != name:
-        _caller.set(known := Caller(name))
-    return known
+    caller = _caller.get()
+    if caller is None or caller.name != name:
+        caller = Caller(name)
+        _caller.set(caller)
+    return caller
 
 
 class Acquired(Generic[AnyHold]):
@@ -46,7 +47,8 @@ class Acquired(Generic[AnyHold]):
         self._former_holders: WeakSet[Caller] = WeakSet()
         self._has_warned = False
 
-    def ask(self, caller: Caller) -> None:
+    def begin_acquire(self, caller: Caller) -> None:
+        """Counts the caller as without a hold until `add`. Forgets the oldest lost holds, and a parent process's."""
         self._without_hold.add(caller)
         lost = [held for held in self._unreleased() if not held.left]
         for held in [*self._holds]:
@@ -54,7 +56,7 @@ class Acquired(Generic[AnyHold]):
                 self._holds.pop(held, None)
 
     def add(self, held: AnyHold, caller: Caller, runner: str) -> None:
-        """`runner`: the name of the task that did the work for the caller."""
+        """Records a granted hold. `runner` names the task that has acquired it for the caller."""
         for earlier in [*self._holds]:
             if earlier._is_released:  # kept until now, because its release may need a repeat
                 self._holds.pop(earlier, None)
@@ -63,7 +65,10 @@ class Acquired(Generic[AnyHold]):
         self._without_hold.discard(caller)
 
     def to_release(self, caller: Caller, runner: str, *, has_blocks: bool) -> AnyHold | None:
-        """`has_blocks`: whether the lock object also has holds of `with` blocks. Only their ends release those."""
+        """The hold that this caller's `release()` ends, if any.
+
+        `has_blocks`: whether the lock object also has holds of `with` blocks. Only their ends release those.
+        """
         holds = self._unreleased()
         for held in reversed(holds):
             if self._holds.get(held, set()) & {caller.name, runner} or held._is_of_parent:
@@ -72,9 +77,11 @@ class Acquired(Generic[AnyHold]):
             self._without_hold.discard(caller)
             return None
         if not holds:
-            # Beside another hold, a repeat could take the place of its only release, and leave it renewed forever.
+            # A failed release is repeated only if no hold is open. Otherwise the repeat could use up the only
+            # `release()` of the open hold, which would then be renewed forever.
             return next((held for held in reversed([*self._holds]) if held._may_repeat_release), None)
-        # This may be the release of a lost hold. If it is not, that one is still to come, and ends the current hold.
+        # A lost hold comes first. If this call was meant for the current hold, the `release()` for the lost hold is
+        # still to come, and ends the current one.
         lost = next((held for held in holds if not held.left), None)
         if lost or len(holds) > 1 or has_blocks:
             return lost
@@ -91,7 +98,8 @@ class Acquired(Generic[AnyHold]):
                 "%s: release() ends the hold of %s, because its caller's own hold has already ended. If that was a "
                 "second release, the other's work is now unprotected. Use `held = lock.acquire()` and "
                 "`held.release()`, which ends only that hold. This is logged once.",
-                *(" and ".join(held.names), held.owner),
+                " and ".join(held.names),
+                held.owner,
             )
 
     def _unreleased(self) -> list[AnyHold]:

@@ -32,8 +32,10 @@ def enter(held: AnyHold, entered: dict[Hold, AnyHold], frame: FrameType, caller:
     held._exit_stack = None
     if stack is not None and isinstance(stack, (ExitStack, AsyncExitStack)) and frame.f_back is not None:
         # The stack holds the lock for the function that called it.
-        held._exit_stack, frame = ref(stack), frame.f_back
-    held._block, held._caller = block_of(frame), caller
+        held._exit_stack = ref(stack)
+        frame = frame.f_back
+    held._block = block_of(frame)
+    held._caller = caller
     entered[held] = held
     _callers[caller] = _callers.get(caller, 0) + 1
     _holds.setdefault(held._block, []).append(held)
@@ -42,8 +44,10 @@ def enter(held: AnyHold, entered: dict[Hold, AnyHold], frame: FrameType, caller:
 def leave(entered: dict[Hold, AnyHold], frame: FrameType, caller: Callable[[], str]) -> AnyHold:
     """End a block, and return its hold."""
     candidates = _candidates(entered, block_of(frame), caller)
+    # Removes the first candidate that this lock object has entered.
     held = next(found for hold in candidates if (found := entered.pop(hold, None)))
-    if (still_open := _callers.get(held._caller, 0) - 1) > 0:
+    still_open = _callers.get(held._caller, 0) - 1
+    if still_open > 0:
         _callers[held._caller] = still_open
     else:
         _callers.pop(held._caller, None)
@@ -76,7 +80,7 @@ def running(caller: str) -> Iterator[Hold]:
 
 def _is_on(stack: Any, held: Hold, frame: FrameType) -> bool:
     """Whether this function still has the exit stack, and the stack has not handed on the lock with `pop_all`."""
-    if all(hold is not stack for hold in frame.f_locals.values()):
+    if all(variable is not stack for variable in frame.f_locals.values()):
         return False
     locks = (getattr(callback, "__self__", None) for _, callback in getattr(stack, "_exit_callbacks", ()))
     return any(held in getattr(lock, "_entered", ()) for lock in locks)

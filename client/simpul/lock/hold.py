@@ -103,12 +103,15 @@ class LockOptions(msgspec.Struct, frozen=True):
         return msgspec.structs.replace(self, names=names)
 
     def acquire(self, owner: str, caller: str, kind: str, enclosing: Iterable[Hold]) -> Flow[Reply]:
-        """Requests the lock until it is granted or the time to wait is over. `caller` names a thread or a task, as
-        `kind` says. It does not wait for the end of an `enclosing` hold, whose block it is in itself.
+        """Requests the lock until it is granted or the time to wait is over.
+
+        `caller` is the name of a thread or a task, and `kind` is "thread" or "task". `enclosing` has the holds whose
+        blocks the caller is in. The request does not wait for those, because that would be a deadlock.
         """
         would_deadlock = any(self._would_deadlock_on(held, owner, caller) for held in enclosing)
         left_s = 0.0 if would_deadlock else seconds_to_wait(self.wait)
-        ends_at, was_late = steady_s() + left_s, False
+        ends_at = steady_s() + left_s
+        was_late = False
         while True:
             wait_s = min(left_s, LOCK_WAIT_S_MAX)
             left_s -= wait_s
@@ -118,8 +121,9 @@ class LockOptions(msgspec.Struct, frozen=True):
                 reply = yield request
                 if was_late or not self._is_late(reply):
                     return reply
-                # The program was suspended, and the lease is nearly over.
-                was_late, left_s = True, max(ends_at - steady_s(), 0.0)
+                # The program was suspended, and the lease is nearly over. Release it, and try once more.
+                was_late = True
+                left_s = max(ends_at - steady_s(), 0.0)
                 with suppress(SimpulError):
                     yield self.release(owner, _read_grant(self.names, reply).tokens)
             except LockReleased:
@@ -128,16 +132,20 @@ class LockOptions(msgspec.Struct, frozen=True):
             except (LockHeld, LockQuarantine) as error:
                 if left_s > 0:
                     continue
-                message = about_own_hold(error.fields, owner, "" if self.owner else kind, caller)
-                if message is not None:  # the owner waits for itself
-                    detail, advice = message
-                    SimpulError.__init__(error, detail, PERMIT_ADVICE if self.limit else advice, error.fields)
+                self._explain_own_hold(error, owner, caller, kind)
                 raise
             except (SimpulError, GeneratorExit):
                 raise
             except BaseException:
                 yield from self._release_if_granted(owner, request_id)
                 raise
+
+    def _explain_own_hold(self, error: SimpulError, owner: str, caller: str, kind: str) -> None:
+        """Rewrites the message of a refusal if the owner has waited for its own hold."""
+        message = about_own_hold(error.fields, owner, "" if self.owner else kind, caller)
+        if message is not None:
+            detail, advice = message
+            SimpulError.__init__(error, detail, PERMIT_ADVICE if self.limit else advice, error.fields)
 
     def _is_late(self, reply: Reply) -> bool:
         """Whether a granted lock is already so near its end that nobody may begin to work under it."""
@@ -286,7 +294,7 @@ class Hold:
         self._require_unreleased()
         if self._lost is None and steady_s() >= self._stop_at:
             self._lose_by_time()
-        self._require_kept()
+        self._raise_if_lost()
 
     # -- the process that holds it
 
@@ -400,7 +408,7 @@ class Hold:
         known = {"resource": self.names[0], "owner": self.owner, "token": self.tokens[self.names[0]]}
         return LockLost(detail, action, known | (fields or {}))
 
-    def _require_kept(self) -> None:
+    def _raise_if_lost(self) -> None:
         if self._lost is not None:
             raise self._lost.with_traceback(None)
 
@@ -412,7 +420,9 @@ class Hold:
 
     @property
     def _may_repeat_release(self) -> bool:
-        """Once nodes have forgotten its id, a repeat could end the hold of an outer block."""
+        """Whether a failed release may be sent again. Once nodes have forgotten its request id, a repeat could end the
+        hold of an outer block.
+        """
         return self._is_release_unconfirmed and steady_s() < self._release_id_expires_at
 
     def _begin_release(self, timeout_s: float) -> tuple[Call, float]:
@@ -421,7 +431,8 @@ class Hold:
         """
         left_s = self._ends_at - steady_s()
         if self._is_released and self._may_repeat_release:
-            self._is_release_unconfirmed, self._is_release_repeated = False, True
+            self._is_release_unconfirmed = False
+            self._is_release_repeated = True
             return self._failed_release, min(max(left_s, RELEASE_TIMEOUT_S), timeout_s)
         self._require_unreleased()
         self._is_released = True
@@ -431,13 +442,14 @@ class Hold:
             # The program was suspended, so that nothing in the background has noticed the end of the lease.
             self._lose_by_time()
         if left_s <= 0 or not self._is_refused or len(self.names) == 1:
-            self._require_kept()
+            self._raise_if_lost()
         # If only one of several locks has ended, the others are released.
         return self._release_request(), min(left_s, timeout_s)
 
     def _apply_failed_release(self, request: Call, error: SimpulError) -> None:
         if not isinstance(error, (LockNotHeld, TokenStale)):
-            self._failed_release, self._is_release_unconfirmed = request, True
+            self._failed_release = request
+            self._is_release_unconfirmed = True
             left_s = max(self._ends_at - steady_s(), 0)
             _log.warning("%s stays locked for up to %.0f s: %s", " and ".join(self.names), left_s, error)
         elif not error.is_repeat and not self._is_release_repeated:

@@ -57,6 +57,7 @@ def _is_context_manager(frame: FrameType) -> bool:
 
 
 def here(caller: str, generator: Block | None) -> Place:
+    """The place at which the caller takes a lock."""
     owner = context_owner(caller)
     if owner == caller:  # the caller is a task; the job of a thread pool matters only for threads
         return Place(caller, owner, caller, None, generator)
@@ -68,7 +69,10 @@ def here(caller: str, generator: Block | None) -> Place:
 
 def owner_at(place: Place, names: Sequence[str], *, reentrant: bool) -> str:
     """The owner of a hold of these locks that encloses the place. Without one, an owner that holds none of them."""
-    own = [held for name in names if (taken := _taken.get((place.caller, name))) for held in _unended(taken)]
+    own: list[Hold] = []
+    for name in names:
+        if taken := _taken.get((place.caller, name)):
+            own.extend(_unended(taken))
     if not own:
         return place.owner
     for held in own:
@@ -77,7 +81,9 @@ def owner_at(place: Place, names: Sequence[str], *, reentrant: bool) -> str:
                 text = "This thread or task already holds the semaphore %s, so it gets one permit at a time. %s"
                 warn_once(held.names, text, held.names[0], PERMIT_ADVICE)
             return held.owner
-    return place.owner if all(held.owner != place.owner for held in own) else f"{place.owner}+{next(_numbers)}"
+    if any(held.owner == place.owner for held in own):
+        return f"{place.owner}+{next(_numbers)}"
+    return place.owner
 
 
 def note(held: Hold, place: Place) -> None:

@@ -117,8 +117,11 @@ def _due(delay: float, at: datetime | float | None, ttl: float | None) -> tuple[
         raise TypeError("Give `delay` or `at`, not both")
     at_ms = None if at is None else math.ceil(moment("at", at).timestamp() * 1000)
     delay_ms = to_ms(delay)
-    if ttl is not None and 0 != to_ms(ttl) <= delay_ms:
+    ttl_ms = 0 if ttl is None else to_ms(ttl)
+    if ttl_ms != 0 and ttl_ms <= delay_ms:
         raise ValueError(f"ttl: the message would be removed after {ttl:g} s, before its delay of {delay:g} s is over")
     if ttl is not None and at_ms is not None and time.time() + ttl <= at_ms / 1000:
         raise ValueError(f"ttl: the message would be removed after {ttl:g} s, before the moment `at` has come")
-    return delay_ms or None, None if at_ms is None or at_ms < _MOMENT_MS_MIN else at_ms
+    if at_ms is not None and at_ms < _MOMENT_MS_MIN:
+        at_ms = None
+    return delay_ms or None, at_ms

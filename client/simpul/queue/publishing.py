@@ -127,22 +127,24 @@ class Batcher(Generic[Waiting]):
 
     def stored(self, batch: list[Waiting], body: bytes) -> None:
         if len(batch) == 1:
-            lone = _decode_one(body)
-            dead = [lone.id] if lone.dead else []
-            result = FinishedDuplicate if lone.finished else Published
-            batch[0].stored(result(lone.id, bool(lone.duplicate), bool(dead)))
+            single = _decode_one(body)
+            dead = [single.id] if single.dead else []
+            result_type = FinishedDuplicate if single.finished else Published
+            batch[0].stored(result_type(single.id, bool(single.duplicate), bool(dead)))
         else:
             response = _decode_batch(body)
-            duplicates, dead = set(response.duplicates), response.dead or []
+            duplicates = set(response.duplicates)
+            dead = response.dead or []
             finished = set(response.finished or ())
-            for item, name in zip(batch, response.ids, strict=True):
-                result = FinishedDuplicate if name in finished else Published
-                item.stored(result(name, name in duplicates, name in dead))
+            for item, message_id in zip(batch, response.ids, strict=True):
+                result_type = FinishedDuplicate if message_id in finished else Published
+                item.stored(result_type(message_id, message_id in duplicates, message_id in dead))
         if dead:
             _log.warning(
                 "Not published: %s has dead letters with the ids %s. Try those again with redrive(ids=...) "
                 "or remove them with purge(ids=...) and publish again.",
-                *(self._topic, ", ".join(dead)),
+                self._topic,
+                ", ".join(dead),
             )
 
     def refused(self, batch: list[Waiting], error: SimpulError) -> None:
@@ -158,12 +160,14 @@ class Batcher(Generic[Waiting]):
             self._refuse([batch[index]], error)
             self._resend.appendleft(batch[:index] + batch[index + 1 :])
         elif error.code == "batch_too_large":
-            most = self._batch_max = int(error.fields["limit"])
-            self._resend.extendleft(batch[at : at + most] for at in reversed(range(0, len(batch), most)))
+            self._batch_max = int(error.fields["limit"])
+            parts = [batch[start : start + self._batch_max] for start in range(0, len(batch), self._batch_max)]
+            self._resend_first(parts)
         elif error.code == "topic_full" or _is_body_too_large(error):
             # There may be room for some messages: the first half is tried. After a message that found no room, no later
             # one is tried.
-            self._resend.extendleft([batch[len(batch) // 2 :], batch[: len(batch) // 2]])
+            middle = len(batch) // 2
+            self._resend_first([batch[:middle], batch[middle:]])
             return
         else:
             self._refuse(batch, error)
@@ -171,13 +175,17 @@ class Batcher(Generic[Waiting]):
             while self._resend:
                 self._refuse(self._resend.popleft(), error)
 
+    def _resend_first(self, parts: list[list[Waiting]]) -> None:
+        """Queues the parts of a batch in their order, ahead of all others."""
+        self._resend.extendleft(reversed(parts))
+
     def _refuse(self, batch: list[Waiting], error: SimpulError) -> None:
         for item in batch:
             item.refused(error)
 
 
 def _is_body_too_large(error: SimpulError) -> bool:
-    """For a node, or for a proxy, whose errors have no code."""
+    """Whether a node or a proxy has refused the size of the body. The errors of a proxy have no code."""
     return isinstance(error, BodyTooLarge) or (error.status == 413 and not error.code)
 
 

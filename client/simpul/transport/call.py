@@ -16,10 +16,21 @@ from simpul.common.payload import to_json
 RELEASE_TIMEOUT_S = 1.0
 """How many seconds an interrupted caller spends releasing the locks or messages that it may have received."""
 UPKEEP = {
-    **dict.fromkeys(("/lock/renew", "/queue/extend"), "renewals"),
-    **dict.fromkeys(("/lock/downgrade", "/lock/release"), "locks"),
-    **{f"/queue/{name}": "deliveries" for name in ("ack", "bury", "heartbeat", "nack", "undeliver")},
-    **{f"/queue/{name}": "deliveries" for name in ("children", "fail-step", "on-failure", "step", "steps", "suspend")},
+    "/lock/renew": "renewals",
+    "/queue/extend": "renewals",
+    "/lock/downgrade": "locks",
+    "/lock/release": "locks",
+    "/queue/ack": "deliveries",
+    "/queue/bury": "deliveries",
+    "/queue/heartbeat": "deliveries",
+    "/queue/nack": "deliveries",
+    "/queue/undeliver": "deliveries",
+    "/queue/children": "deliveries",
+    "/queue/fail-step": "deliveries",
+    "/queue/on-failure": "deliveries",
+    "/queue/step": "deliveries",
+    "/queue/steps": "deliveries",
+    "/queue/suspend": "deliveries",
 }
 """The requests that keep or end a lease, and their lanes."""
 in_step: ContextVar[bool] = ContextVar("simpul_in_step", default=False)
@@ -46,8 +57,8 @@ class Call(msgspec.Struct, frozen=True):
     is_background: bool = False
     """Whether the client sends it periodically in the background. It contains no names, and is not traced."""
     id_needed_s: float = math.inf
-    """For how many seconds the outcome of its request id is needed, if this call ends sooner. Nodes may then forget
-    it. With infinity, they decide."""
+    """For how many seconds nodes must keep the outcome of its request id. With 0, they keep it for as long as this call
+    may retry. With infinity, they decide."""
     is_in_step: bool = False
     """Whether it was made inside a step of a job."""
     spent_s: float = 0.0
@@ -89,8 +100,9 @@ def call(
     with_wait: Callable[[float], Call] | None = None,
     lane: str = "",
 ) -> Call:
+    """A POST request."""
     path = request.path
-    has_one_call_id = getattr(request, "request_id", None) is not None and not path.startswith("/lock/")
+    id_ends_with_call = getattr(request, "request_id", None) is not None and not path.startswith("/lock/")
     return Call(
         path,
         to_json(request),
@@ -98,7 +110,7 @@ def call(
         is_optional,
         published_in,
         with_wait,
-        id_needed_s=0.0 if has_one_call_id else math.inf,
+        id_needed_s=0.0 if id_ends_with_call else math.inf,
         is_in_step=in_step.get(),
         lane=lane,
     )

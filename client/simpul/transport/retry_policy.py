@@ -65,7 +65,7 @@ lead to another node."""
 
 
 class Exchange:
-    """One request, with all attempts to send it. Most requests have one attempt, which changes few of the defaults."""
+    """One request, with all attempts to send it. Most requests keep the defaults of these class attributes."""
 
     sent_at = 0.0
     is_repeat = False
@@ -74,6 +74,7 @@ class Exchange:
     pause_s = 0.0
     """How many seconds to wait before the next attempt."""
     _node = ""
+    """The node of the latest attempt; empty before the first."""
     _ends_at: float
     _tried: tuple[str, ...] = ()
     """Nodes that were tried since the last pause."""
@@ -138,7 +139,8 @@ class Exchange:
         if self._node:
             self._prepare_retry(now)
         else:
-            self._began_at, self._ends_at = now, now + self._left_s
+            self._began_at = now
+            self._ends_at = now + self._left_s
             if self._stalled_s:
                 self._shorten_wait(self.call.waits_s - self._stalled_s)
         if self.call.waits_s > FIRST_CHECK_S and self.call.path in CHECKED_PATHS and len(self._nodes.urls) == 1:
@@ -148,7 +150,8 @@ class Exchange:
         return self._node, min(_CONNECT_S, timeout_s * _CONNECT_SHARE), timeout_s
 
     def _prepare_retry(self, now: float) -> None:
-        self.is_repeat, self.was_served = self._may_have_executed, False
+        self.is_repeat = self._may_have_executed
+        self.was_served = False
         if self.is_repeat and self.call.id_needed_s == 0 and now > self._ends_at + _ID_MARGIN_S / 2:
             # The nodes may have forgotten the request id, and would execute the request again.
             raise NoAnswer(
@@ -217,7 +220,8 @@ class Exchange:
             self.pause_s = 0.0
             return
         if was_reused and not self._has_resent:
-            self._has_resent, self.pause_s = True, 0.0
+            self._has_resent = True
+            self.pause_s = 0.0
             return
         why = why_failed(reason, self._node)
         if why == TIMED_OUT:
@@ -288,11 +292,13 @@ class Exchange:
             raise self._final(error) from None
         if not self._was_refused:
             self._nodes.try_silent_again()
-        self._tried, self._was_refused = (), False
+        self._tried = ()
+        self._was_refused = False
         back_off_s = min(_PAUSE_S * 2**self._pauses, _PAUSE_S_MAX)
         self._pauses += 1
         # Jitter, so that clients that were rejected together do not all retry together.
-        self._pause_or_raise(error, max(least_s, back_off_s / 2) + random.uniform(0, max(least_s, back_off_s) / 2))  # noqa: S311
+        jitter_s = random.uniform(0, max(least_s, back_off_s) / 2)  # noqa: S311
+        self._pause_or_raise(error, max(least_s, back_off_s / 2) + jitter_s)
 
     def _pause_or_raise(self, error: SimpulError, pause_s: float) -> None:
         now = steady_s()
@@ -302,7 +308,8 @@ class Exchange:
             raise self._final(error) from None
         if self._is_failing_fast and now - self._began_at >= _FAIL_FAST_S:
             raise self._final(error) from None
-        self.pause_s, self._last_error = pause_s, error
+        self.pause_s = pause_s
+        self._last_error = error
 
     @property
     def _is_failing_fast(self) -> bool:
@@ -310,7 +317,8 @@ class Exchange:
 
     def _end_outage(self) -> None:
         if not self.call.is_background:  # nodes serve those without Redis
-            self._nodes.outage_s, self.was_served = 0.0, True
+            self.was_served = True
+            self._nodes.outage_s = 0.0
             self._nodes.last_fault = None
 
 

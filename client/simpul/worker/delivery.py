@@ -76,11 +76,13 @@ class Deliveries:
             self.worker.on_ended(finished)
 
     def _count_runs(self, deliveries: Sequence[Delivery]) -> None:
-        topic, has_tasks, add = self.worker.topic.name, isinstance(self.worker.handler, TaskTable), self._reports.add
+        topic = self.worker.topic.name
+        has_tasks = isinstance(self.worker.handler, TaskTable)
+        report_run = self._reports.add
         for delivery in deliveries:
             if delivery.run_s is not None:
                 task = (delivery.task or task_name_of(delivery.message)) if has_tasks else None
-                add(topic, task or "", delivery.ending, delivery.run_s)
+                report_run(topic, task or "", delivery.ending, delivery.run_s)
 
     async def until(self, condition: Callable[[], object]) -> None:
         while not condition():
@@ -89,7 +91,8 @@ class Deliveries:
 
     def spawn(self, work: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
         """Starts a task that ends with the worker at the latest."""
-        self.tasks.add(task := asyncio.create_task(work))
+        task = asyncio.create_task(work)
+        self.tasks.add(task)
         task.add_done_callback(self._on_done)
         return task
 
@@ -99,7 +102,10 @@ class Deliveries:
             _log.error("A request of the worker of %s has failed", self.worker.topic.name, exc_info=error)
 
     def report(self, problem: str, error: SimpulError | None) -> None:
-        """Logs a problem once while it lasts. None ends it. `Nodes` logs that no node responds, for all requests."""
+        """Logs a problem once while it lasts. An `error` of None means that the problem is over.
+
+        NoAnswer is not logged here, because `Nodes` logs it for all requests.
+        """
         if error is None:
             self._problems.pop(problem, None)
         elif not isinstance(error, NoAnswer) and self._problems.get(problem) != error.code:

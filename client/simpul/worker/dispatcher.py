@@ -52,45 +52,52 @@ class Dispatcher:
         """How many messages run, or wait for a slot."""
         return self._deliveries.counts["dispatched"]
 
-    def _room(self) -> int:
+    def _fetch_count(self) -> int:
         """How many messages to fetch now: a few more than can be handled at once if the function is fast."""
         concurrency = self.handlers.concurrency
-        ahead = int(concurrency * FETCHED_AHEAD_S * self._pace.per_s)
-        wanted = concurrency + min(ahead, CONSUME_BATCH_MAX)
-        return 0 if ahead and self.dispatched > wanted // 2 else wanted - self.dispatched
+        prefetch_count = int(concurrency * FETCHED_AHEAD_S * self._pace.per_s)
+        wanted = concurrency + min(prefetch_count, CONSUME_BATCH_MAX)
+        if prefetch_count and self.dispatched > wanted // 2:
+            return 0  # refill only when half are done, so that each request fetches many
+        return wanted - self.dispatched
 
-    def _ahead_s(self) -> float:
+    def _prefetched_s(self) -> float:
         """For about how many seconds the prefetched messages last."""
         concurrency = self.handlers.concurrency
         return (self.dispatched - concurrency) / max(concurrency * self._pace.per_s, 1)
 
     def ack_delay_s(self) -> float:
         """How long an acknowledgement may wait for others, because prefetched messages keep the function busy."""
-        return min(_ACKS_GATHER_S, self._ahead_s() / 4) if self.dispatched > 2 * self.handlers.concurrency else 0
+        if self.dispatched <= 2 * self.handlers.concurrency:
+            return 0
+        return min(_ACKS_GATHER_S, self._prefetched_s() / 4)
 
     async def dispatch(self, fetcher: Fetcher) -> None:
-        """Runs until `stop`."""
+        """Fetches messages and passes them to the handler pool, until `stop` is called."""
         until = self._deliveries.until
         while True:
-            await until(lambda: self._is_stopping or self._room() > 0)
+            await until(lambda: self._is_stopping or self._fetch_count() > 0)
             if self._is_stopping:
                 return
-            fetched = await fetcher.fetch(max(self._room(), 1))
-            if is_alone := any(delivery.message.handle_alone for delivery in fetched):
-                await until(partial(self._needs_no_wait, fetched[0]))
-            # Longer work may have begun since, or the message was cancelled while it waited.
-            if self._is_stopping or self._room() <= 0 or (is_alone and fetched[0].interruption is not None):
+            fetched = await fetcher.fetch(max(self._fetch_count(), 1))
+            must_run_alone = any(delivery.message.handle_alone for delivery in fetched)
+            if must_run_alone:
+                await until(partial(self._is_idle_or_interrupted, fetched[0]))
+            was_cancelled = must_run_alone and fetched[0].interruption is not None
+            # The function may have become slower during the fetch, so that the messages are no longer wanted.
+            if self._is_stopping or self._fetch_count() <= 0 or was_cancelled:
                 self._settler.requeue(fetched)
             elif fetched:
                 self._last_activity_at = steady_s()
                 self._deliveries.move(fetched, "dispatched")
                 for delivery in fetched:
                     self.handlers.begin(delivery)
-                if is_alone:
+                if must_run_alone:
                     await until(lambda: self._is_stopping or not self.dispatched)
 
-    def _needs_no_wait(self, alone: Delivery) -> bool:
-        return self._is_stopping or not self.dispatched or alone.interruption is not None
+    def _is_idle_or_interrupted(self, delivery: Delivery) -> bool:
+        """Whether a delivery that must run alone can stop waiting for the others."""
+        return self._is_stopping or not self.dispatched or delivery.interruption is not None
 
     def stop(self) -> None:
         self._is_stopping = True
@@ -136,11 +143,13 @@ class Dispatcher:
         while True:
             await self._deliveries.until(lambda: self.dispatched)
             await asyncio.sleep(_CHECK_EVERY_S)
-            now, is_stalled = steady_s(), self.handlers.is_stalled()
+            now = steady_s()
+            is_stalled = self.handlers.is_stalled()
             for delivery in self.handlers.running():
                 if is_stalled:
                     delivery.warn_once(NO_SLOT)
-                if (limit_s := delivery.time_limit_s) is not None and now >= delivery.began_at + limit_s:
+                limit_s = delivery.time_limit_s
+                if limit_s is not None and now >= delivery.began_at + limit_s:
                     delivery.time_limit_s = None
                     delivery.interruption = TimeLimitExceeded(f"The function has run for more than {limit_s:g} s.")
                     self.handlers.interrupt(delivery)
@@ -154,6 +163,6 @@ class Dispatcher:
             stuck_s = steady_s() - self._last_activity_at
             if stuck_s >= STUCK_S and self.dispatched > self.handlers.concurrency:
                 self._pace.add(stuck_s)
-            elif self._ahead_s() <= STUCK_S:
+            elif self._prefetched_s() <= STUCK_S:
                 continue
             self._settler.requeue(list(self.handlers.withdraw_waiting()))

@@ -45,7 +45,9 @@ def run(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
     AlreadyDone counts as success, because every further attempt would raise it, too. For the hooks, a job that
     is suspended has returned, so a transaction keeps the effects of its stored steps.
     """
-    return copy_context().run(_run_logged if job_log.isEnabledFor(logging.DEBUG) else _run, worker, attempt)
+    if job_log.isEnabledFor(logging.DEBUG):
+        return copy_context().run(_run_logged, worker, attempt)
+    return copy_context().run(_run, worker, attempt)
 
 
 def _run_logged(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
@@ -54,7 +56,9 @@ def _run_logged(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
 
 
 def _run(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
-    job, hooks, result = _begin(worker, attempt), worker.hooks.around_job, None
+    job = _begin(worker, attempt)
+    hooks = worker.hooks.around_job
+    result = None
     with tracing.handling(attempt.message):
         try:
             if not hooks:  # an empty exit stack would be a large part of the cost of a quick job
@@ -79,7 +83,8 @@ def _run(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
 
 
 def _call(worker: RegisteredWorker, job: RunningJob) -> bytes | None:
-    run, function = job._run, None
+    run = job._run
+    function = None  # stays None if the message cannot be turned into a call
     try:
         with run:
             try:
@@ -121,7 +126,9 @@ async def _run_task(worker: RegisteredWorker, attempt: Attempt) -> Returned:
 
 
 async def _run_async(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
-    job, hooks, result = _begin(worker, attempt), worker.hooks.around_job, None
+    job = _begin(worker, attempt)
+    hooks = worker.hooks.around_job
+    result = None
     with tracing.handling(attempt.message):
         try:
             if not hooks:
@@ -130,7 +137,8 @@ async def _run_async(worker: RegisteredWorker, attempt: Attempt) -> bytes | None
                 async with job._run, AsyncExitStack() as stack:
                     try:
                         for hook in hooks:
-                            if isinstance(manager := hook(job), AbstractAsyncContextManager):
+                            manager = hook(job)
+                            if isinstance(manager, AbstractAsyncContextManager):
                                 await stack.enter_async_context(PassingFrozenErrors(manager))
                             else:
                                 stack.enter_context(PassingFrozenErrors(manager))
@@ -149,7 +157,8 @@ async def _run_async(worker: RegisteredWorker, attempt: Attempt) -> bytes | None
 
 
 async def _call_async(worker: RegisteredWorker, job: RunningJob) -> bytes | None:
-    run, function = job._run, None
+    run = job._run
+    function = None  # stays None if the message cannot be turned into a call
     try:
         async with run:
             try:
@@ -179,7 +188,7 @@ def _invocation(worker: RegisteredWorker, attempt: Attempt) -> Invocation:
 
 
 def _conclude(job: RunningJob) -> None:
-    """Follows a run that has returned or was suspended, outside the hooks."""
+    """Completes a run that has returned or was suspended, after the hooks have exited."""
     run = job._run
     if run.misfit is not None and not job.message.is_settled:
         raise MisfitRetry(run.misfit)
@@ -219,7 +228,8 @@ def logged_failure(attempt: Attempt, error: BaseException) -> Failure:
 
 
 def _logged_failure(attempt: Attempt, error: BaseException) -> Failure:
-    failure, number = failure_of(error), attempt.message.attempt
+    failure = failure_of(error)
+    number = attempt.message.attempt
     if isinstance(attempt.interruption, JobCancelled):
         _log.info("%s is cancelled, and its function has stopped", attempt)
     elif attempt.message.is_settled:
@@ -229,7 +239,8 @@ def _logged_failure(attempt: Attempt, error: BaseException) -> Failure:
     elif isinstance(error, Retry):
         delay = "" if error.delay is None else f" after {error.delay} s"
         why = why_to_retry(error)
-        log_failed(attempt, f"Retry{delay}{f': {why}' if why else ''}", logging.INFO)
+        reason = f": {why}" if why else ""
+        log_failed(attempt, f"Retry{delay}{reason}", logging.INFO)
     elif isinstance(error, UnknownTask) and number <= len(UNKNOWN_TASK_DELAYS_S):
         log_failed(attempt, failure.error)
         return msgspec.structs.replace(failure, is_rejected=False, delay=UNKNOWN_TASK_DELAYS_S[number - 1])

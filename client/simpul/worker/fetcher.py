@@ -27,7 +27,7 @@ _log = logging.getLogger("simpul")
 class _PendingFetch(NamedTuple):
     """A request for messages whose response is not known yet. If it is repeated, the response has the same messages."""
 
-    most: int
+    max_messages: int
     request_id: str
     sent_at: float
     """When the request was first sent, by `steady_s`. The messages are hidden from then on."""
@@ -35,18 +35,20 @@ class _PendingFetch(NamedTuple):
 
 class Fetcher:
     def __init__(self, deliveries: Deliveries, consumer: str, health: Health) -> None:
-        self._deliveries, self._client, self._topic = deliveries, deliveries.client, deliveries.worker.topic
+        self._deliveries = deliveries
+        self._client = deliveries.client
+        self._topic = deliveries.worker.topic
         self._consumer = consumer
         self._health = health
         self._pending: _PendingFetch | None = None
         self._had_messages = True
         health.on_start(self)
 
-    async def fetch(self, most: int) -> list[Delivery]:
+    async def fetch(self, max_messages: int) -> list[Delivery]:
         """The next messages. After an error it pauses, and returns none."""
         try:
             await self._client._send_settings(self._topic)
-            self._pending = self._pending or _PendingFetch(most, new_request_id(), steady_s())
+            self._pending = self._pending or _PendingFetch(max_messages, new_request_id(), steady_s())
             fetched = await self._request(self._pending, WAIT_S if self._health.is_ok(self) else _FIRST_WAIT_S)
         except SimpulError as error:
             self._health.on_error(self, error)
@@ -68,9 +70,11 @@ class Fetcher:
             return []
 
     async def _request(self, pending: _PendingFetch, wait_s: float) -> list[Delivery]:
-        worker, (most, request_id, sent_at) = self._deliveries.worker, pending
+        worker = self._deliveries.worker
         visibility = worker.options.visibility
-        request = message.consuming(self._topic, self._consumer, most, wait_s, visibility, request_id=request_id)
+        request = message.consuming(
+            self._topic, self._consumer, pending.max_messages, wait_s, visibility, request_id=pending.request_id
+        )
         request = request.with_reused_id(visibility)
         try:
             reply = await self._client._call(request if wait_s else request.as_optional())
@@ -81,16 +85,19 @@ class Fetcher:
         self._pending = None
         fetched = [Delivery(worker.message_of(fields), self._consumer) for fields in message.deliveries(reply.body)]
         for delivery in fetched:
-            delivery.time_limit_s, delivery.hidden_until = worker.time_limit_of(delivery), sent_at + visibility
+            delivery.time_limit_s = worker.time_limit_of(delivery)
+            delivery.hidden_until = pending.sent_at + visibility
         self._deliveries.add(fetched)
         return fetched
 
     async def _warn_of_subscriptions(self) -> None:
         """Warns if no messages come because somebody has added a subscription to the topic."""
         with suppress(SimpulError):
-            if subscriptions := status_of((await self._client._call(read_topic(self._topic.name))).body).subscriptions:
+            reply = await self._client._call(read_topic(self._topic.name))
+            if subscriptions := status_of(reply.body).subscriptions:
                 _log.warning(
                     "%s has no new messages for this worker, because it has subscriptions: %s. Name the one to "
                     "work on with topic(..., subscription=...).",
-                    *(self._topic.name, ", ".join(subscriptions)),
+                    self._topic.name,
+                    ", ".join(subscriptions),
                 )

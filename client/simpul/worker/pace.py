@@ -11,12 +11,15 @@ class Pace:
     def __init__(self) -> None:
         self.per_s = 0.0
         """Calls a second, one after the other; 0 until one has ended."""
-        self._known_s = 0.0
+        self._window_s = 0.0
+        """How many seconds of work `per_s` covers."""
 
     def add(self, took_s: float) -> None:
         took_s = took_s or 1e-6  # a coarse clock may measure 0
-        before_s = _PACE_S - took_s
-        if not 0 <= before_s <= self._known_s:
-            before_s = 0.0 if before_s < 0 else self._known_s
-        self._known_s = before_s + took_s
-        self.per_s = (self.per_s * before_s + 1) / self._known_s
+        earlier_s = _PACE_S - took_s  # how much of the earlier work stays in the window
+        if earlier_s < 0:
+            earlier_s = 0.0
+        elif earlier_s > self._window_s:
+            earlier_s = self._window_s
+        self._window_s = earlier_s + took_s
+        self.per_s = (self.per_s * earlier_s + 1) / self._window_s

@@ -26,12 +26,14 @@ _log = logging.getLogger("simpul")
 
 class Settler:
     def __init__(self, deliveries: Deliveries) -> None:
-        self._deliveries, self._client, self._topic = deliveries, deliveries.client, deliveries.worker.topic
+        self._deliveries = deliveries
+        self._client = deliveries.client
+        self._topic = deliveries.worker.topic
         self._acks: deque[Delivery] = deque()
         self._may_ack_alone = asyncio.Semaphore(_SINGLE_ACKS_AT_ONCE)
 
     def settle(self, delivery: Delivery, outcome: Outcome) -> None:
-        """Takes every delivery whose function has run."""
+        """Schedules the ack or the nack of a delivery whose function has run."""
         self._deliveries.move((delivery,), "settling")
         if type(outcome) is Failure and not delivery.message.is_settled:
             self._deliveries.spawn(self._nack(delivery, outcome))
@@ -46,7 +48,7 @@ class Settler:
             self._acks.append(delivery)
 
     async def _ack_after_progress(self, delivery: Delivery) -> None:
-        """A batch would store the progress of one message after the other."""
+        """Stores the last progress, then queues the ack. A batch would store each message's progress sequentially."""
         await self._client._run(settling.flush_progress(delivery))
         self._acks.append(delivery)
         self._deliveries.changed.set()
@@ -89,7 +91,8 @@ class Settler:
 
     def _next_acks(self) -> dict[Delivery, bytes | None]:
         """Removes as many as one request can acknowledge, and returns them with their results."""
-        batch, size_bytes = dict[Delivery, bytes | None](), 0
+        batch: dict[Delivery, bytes | None] = {}
+        size_bytes = 0
         while self._acks and len(batch) < ACK_BATCH_MAX:
             if result := self._acks[0].result:
                 size_bytes += len(result)
@@ -99,12 +102,14 @@ class Settler:
         return batch
 
     async def _ack(self, batch: dict[Delivery, bytes | None]) -> None:
-        messages, results = [delivery.message for delivery in batch], list(batch.values())
+        messages = [delivery.message for delivery in batch]
+        results = list(batch.values())
         try:
             acking = settling.ack_batch(self._topic, messages, results)
             response = await self._client._run(settling.settle(messages, acking))
         except SimpulError as error:
-            if any(results) and (_is_unfit(error) or (isinstance(error, NoAnswer) and 400 <= error.status < 500)):
+            is_refused_by_proxy = isinstance(error, NoAnswer) and 400 <= error.status < 500
+            if any(results) and (_is_result_refused(error) or is_refused_by_proxy):
                 for delivery, result in batch.items():
                     self._deliveries.spawn(self._ack_alone(delivery, result))
                 return
@@ -125,14 +130,14 @@ class Settler:
         self._deliveries.end(list(batch))
 
     async def _ack_alone(self, delivery: Delivery, result: bytes | None) -> None:
-        """After a node or a firewall has refused some result of a batch: only its own job is affected."""
+        """Acknowledges one delivery of a refused batch, so that a refused result affects only its own job."""
         timeout_s = max(self._deliveries.worker.options.visibility, LAST_ACK_S)
         try:
             async with self._may_ack_alone:
                 await self._client._call(settling.ack(delivery.message, result), timeout_s=timeout_s)
             delivery.is_finished = True
         except SimpulError as error:
-            if _is_unfit(error):
+            if _is_result_refused(error):
                 reason = f"result of this job cannot be kept: {error.detail}"
                 await self._nack(delivery, Failure(reason, is_rejected=True, exception=error))
                 return
@@ -140,6 +145,6 @@ class Settler:
         self._deliveries.end((delivery,))
 
 
-def _is_unfit(error: SimpulError) -> bool:
+def _is_result_refused(error: SimpulError) -> bool:
     """Whether a result is invalid, or too large for a node or for a proxy."""
     return isinstance(error, FieldInvalid) or (error.status == 413 and error.retry == "no")

@@ -47,19 +47,21 @@ class Worker:
 
     async def run(self, stop: asyncio.Event) -> None:
         """Works until `stop` is set. Then finishes the messages that are being handled, and requeues the others."""
-        loops = (
-            self._dispatcher.dispatch(self._fetcher),
-            self._dispatcher.watch_running(self.leases),
-            self._dispatcher.requeue_stuck(),
-            self._settler.acknowledge(self._dispatcher.ack_delay_s),
-            self.leases.renew(),
-        )
-        tasks = [asyncio.create_task(work) for work in (*loops, stop.wait())]
+        dispatching = asyncio.create_task(self._dispatcher.dispatch(self._fetcher))
+        tasks: list[asyncio.Task[object]] = [
+            dispatching,
+            asyncio.create_task(self._dispatcher.watch_running(self.leases)),
+            asyncio.create_task(self._dispatcher.requeue_stuck()),
+            asyncio.create_task(self._settler.acknowledge(self._dispatcher.ack_delay_s)),
+            asyncio.create_task(self.leases.renew()),
+            asyncio.create_task(stop.wait()),
+        ]
         running[self] = asyncio.get_running_loop()
         try:
-            for task in (await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED))[0]:
+            done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+            for task in done:
                 task.result()  # a loop ends only by an error
-            await self._stop(tasks[0])
+            await self._stop(dispatching)
         finally:
             del running[self]
             self._dispatcher.handlers.end()
@@ -76,7 +78,8 @@ class Worker:
         await asyncio.wait([dispatching])
         recovering = deliveries.spawn(self._requeue_if_response_lost())
         handling = deliveries.spawn(deliveries.until(lambda: not dispatcher.dispatched))
-        if (await asyncio.wait([handling], timeout=_LOG_STOPPING_AFTER_S))[1]:
+        _, pending = await asyncio.wait([handling], timeout=_LOG_STOPPING_AFTER_S)
+        if pending:
             _log.warning("Stopping, but still handling: %s", ", ".join(map(str, dispatcher.handlers.running())))
             await handling
         with suppress(TimeoutError):

@@ -104,7 +104,7 @@ def _hold_in_a_thread(sp: Simpul, trial: Trial, begun: threading.Semaphore, over
 
 async def _follow(sp: AsyncSimpul, trial: Trial, server: redis.Redis) -> None:
     held = await sp.lock(trial.lock, ttl=NEXT_TTL_S, wait=END_MOST_S).acquire()
-    held._end()  # A renewal would begin the lease anew.
+    held._stop_renewal()  # A renewal would begin the lease anew.
     key = Keys("simpul").partition_of(trial.lock.encode()).lock + trial.lock.encode()
     left_ms = await asyncio.to_thread(server.pttl, key)
     now = steady_s()
