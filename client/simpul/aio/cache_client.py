@@ -130,8 +130,7 @@ class AsyncCacheClient(AsyncBaseClient):
         """Count `cost` towards a limit, if no window of `per` seconds then has more than `limit`, over all nodes.
 
         A refusal is a result, not an error, and counts nothing. Each pair of `key` and `per` has its own count, and a
-        changed `limit` applies at once. An allowed call that you repeat with the same `request_id` counts once. This
-        needs nodes of release 0.6.0.
+        changed `limit` applies at once. An allowed call that you repeat with the same `request_id` counts once.
 
         `key` may be any text. `cost=0` counts nothing and is always allowed, so check its `remaining`.
         """
@@ -167,7 +166,7 @@ class AsyncCacheClient(AsyncBaseClient):
 
     async def list_keys(self, prefix: str = "") -> list[str]:
         """The keys in the cache that begin with `prefix`, sorted. They include keys whose value is stale or being
-        computed. This scans all keys of Redis, and needs nodes of release 0.5.0.
+        computed. This scans all keys of Redis.
         """
         return await self._run(listing.list_keys(prefix))
 

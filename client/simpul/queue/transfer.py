@@ -105,9 +105,7 @@ class Exported:
     was_paused: bool = True
     """Whether publishing and all deliveries were paused. If not, messages that moved meanwhile may be missing."""
     format: int = FORMAT
-    """2 with durable jobs or coalescing schedules, which releases before 0.5.0 cannot import. 3 if a job has a wait for
-    one of several signals, which needs 0.6.0. 4 with cleanups, failed steps or child jobs, which need 0.7.0.
-    Otherwise 1."""
+    """The version of the export format, which depends on the features that the topic uses."""
 
 
 @dataclass
