@@ -52,6 +52,7 @@ from simpul_server.queue.records import RESULT_DROPPED
 from simpul_server.queue.refusals import refusal
 from simpul_server.runtime.time_slices import TimeSlice
 from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 
@@ -156,7 +157,7 @@ async def _drop_results_without_room(queues: QueueContext, plan: Plan, operation
 def _are_proven(services: AtomicContext, of: Partition, operations: list[GroupOperation]) -> bool:
     """Whether Redis has the latest state of each checked hold although a quarantine runs, as a renewal requires."""
     scripts = services.queues.scripts
-    return scripts.accepts(APPLY, "proven") and all(
+    return scripts.supports(capabilities.PROVEN_HOLDS, APPLY) and all(
         item.owner is not None
         and services.leases.is_proven(of.lock + item.resource.encode(), item.owner.encode(), scripts.generation)
         for item in operations

@@ -13,6 +13,7 @@ from simpul_server.error_registry import ScriptAbsent, StoreRefused
 from simpul_server.keys import Partition
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.scripts import Scripts
 
@@ -32,7 +33,8 @@ class CrossPartitionReader:
     async def read(self, keys: Sequence[tuple[Partition, bytes]]) -> list[Entry | None] | None:
         """The latest values, without their lifetimes. None if the caller must read each partition instead. Raises store
         errors."""
-        if not self._scripts.has(GET_ACROSS) or steady_s() < self._refused_until:
+        is_possible = self._scripts.may_span_partitions and self._scripts.supports(capabilities.CROSS_PARTITION_READS)
+        if not is_possible or steady_s() < self._refused_until:
             return None
         near, pairs, held_bytes = self._near, list[bytes](), 0
         for partition, key in keys:

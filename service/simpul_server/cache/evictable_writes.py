@@ -9,6 +9,7 @@ from simpul_server.api.memory_classes import NEW_WORK, REFUSED_FROM
 from simpul_server.cache.context import CacheContext
 from simpul_server.error_registry import StoreOutOfMemory
 from simpul_server.keys import Partition
+from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 
@@ -32,7 +33,7 @@ async def write_or_skip(
     """Write evictable values of this total `stored_size`. `call(script, **arguments)` calls the script that
     stores them. With `skip`, it need not send the values.
     """
-    if not caches.scripts.accepts(script, "evictable"):
+    if not caches.scripts.supports(capabilities.EVICTABLE_WRITES, script):
         REFUSED_FROM.set(NEW_WORK.refused_from)  # the scripts of 0.4.0 are active, and store ordinary values
         return await call(script)
     budget = caches.scripts.memory_limit(partition).eviction

@@ -30,6 +30,7 @@ from simpul_server.runtime.clock import steady_s
 from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.connection.link import Link
+from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.multi_call_requests import all_at_once
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.scripts import Scripts
@@ -96,7 +97,7 @@ class Evictor:
 
     def wrote(self, partition: Partition) -> None:
         """Count an evictable value that this node has written."""
-        if self._scripts.has(EVICT):
+        if self._scripts.supports(capabilities.CACHE_EVICTION):
             self._sweep_debt[partition.number] += 2 * MEMBERS_PER_WRITE
             if self._sweep_at[partition.number] == math.inf:
                 self._sweep_at[partition.number] = steady_s() + SWEEP_EVERY_S
@@ -121,7 +122,7 @@ class Evictor:
     def _on_memory_update(self, link: Link) -> None:
         if link in self._tasks:
             return
-        if not (self._is_running and link.is_up and self._scripts.has(EVICT)):
+        if not (self._is_running and link.is_up and self._scripts.supports(capabilities.CACHE_EVICTION)):
             _give_up(link)
             return
         partitions = self._primaries.partitions_of(link)
@@ -183,7 +184,7 @@ class Evictor:
 
     async def _weigh(self, link: Link, partitions: Sequence[Partition]) -> int:
         """Estimate the size of a primary's cache. Returns the page size with which one round should free enough."""
-        if not self._scripts.has(WEIGH_EVICTABLE):
+        if not self._scripts.supports(capabilities.CACHE_SIZE_ESTIMATE):
             return PAGE_MIN
         replies = await all_at_once(self._call(WEIGH_EVICTABLE, partition) for partition in partitions)
         link.memory.eviction.update_cache_size(size_bytes := sum(reply.size_bytes for reply in replies))

@@ -14,6 +14,7 @@ from simpul_server.errors import SimpulError
 from simpul_server.keys import Keys
 from simpul_server.lock.lock_keys import Group
 from simpul_server.lock.waiting.parked_requests import Waiting
+from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.scripts import Scripts
 
@@ -36,7 +37,7 @@ class LockContext:
         """Whether the script may work on these holds of an older generation although a quarantine runs."""
         generation = self.scripts.generation
         is_proven = all(self.leases.is_proven(keys.lock, owner, generation) for keys in locks)
-        return is_proven and self.scripts.accepts(script, "proven")
+        return is_proven and self.scripts.supports(capabilities.PROVEN_HOLDS, script)
 
     def refuse_if_forced(self, lock: bytes, resource: str, owner: str, token: int) -> None:
         """Raise LockLost if an operator has ended the hold. Redis may still have it: see ForcedReleases."""

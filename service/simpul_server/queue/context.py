@@ -25,11 +25,11 @@ from simpul_server.queue.topics import Topics
 from simpul_server.runtime import system_calls
 from simpul_server.runtime.time_slices import StepScheduler
 from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 from simpul_server.store.scripts.scripts import Scripts
 
-_JOB_SCRIPT = Script("queue.cancel")
 _PUBLISH_EACH = Script("queue.publish_each", needs_memory=True, rank=Rank.BEGINNING, is_sent_at_once=True)
 _CONSUME_EACH = Script("queue.consume_each", rank=Rank.BEGINNING, is_sent_at_once=True)
 _ACK_EACH = Script("queue.ack_each", rank=Rank.ENDING, is_sent_at_once=True)
@@ -68,21 +68,11 @@ class QueueContext:
         self._id_prefix = b32encode(system_calls.random_bytes(10)).decode().lower()
         self._id_numbers = count(1)
 
-    @property
-    def supports_jobs(self) -> bool:
-        """Whether the active scripts support jobs. During an upgrade they may be those of release 0.2.0."""
-        return self.scripts.has(_JOB_SCRIPT)
-
-    def require_job_support(self, field: str) -> None:
-        """Refuse a field that the scripts of release 0.2.0 would ignore or misread. Raises ScriptAbsent, or the reason
-        why the cluster has no scripts yet."""
-        self.scripts.require(_JOB_SCRIPT, field)
-
     def require_fields_of(self, messages: Sequence[OutgoingMessage]) -> None:
-        """The same for the fields of messages."""
+        """Refuse the fields that scripts without jobs would ignore or misread. Raises as `Scripts.require` does."""
         for field in ("keep_finished_ms", "deliver_at_ms"):
             if any(isinstance(getattr(message, field), int) for message in messages):
-                self.require_job_support(field)
+                self.scripts.require(capabilities.JOBS, field)
 
     async def call(
         self, script: Script, request: Any, identity: RequestIdentity | None = None, /, **arguments: Any

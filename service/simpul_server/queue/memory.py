@@ -15,7 +15,7 @@ from simpul_server.keys import Partition
 from simpul_server.limits import STEP_BYTES_MAX
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.connection.memory_limit import MemoryLimit
-from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.scripts import Scripts
 
 log = logging.getLogger("simpul.queue")
@@ -30,7 +30,6 @@ _OUTCOME_SHARE = 0.1
 _RESERVE_BYTES = 450
 """About how much memory a message reserves, at most."""
 _ELLIPSIS = b"..."
-_PUBLISH = Script("queue.publish")
 
 
 class _ByteRate:
@@ -58,7 +57,7 @@ class QueueMemory:
         """The argument `reserves` for a script that publishes this many messages, whose reserves are counted. Without
         `maxmemory` there is no limit to keep."""
         limit = self._scripts.memory_limit(partition)
-        if limit.points_above is None or not self._scripts.accepts(_PUBLISH, "reserves"):
+        if limit.points_above is None or not self._scripts.supports(capabilities.MESSAGE_RESERVES):
             return b""
         if not self._scripts.is_nearly_full(partition):
             limit.meter.count(messages * _RESERVE_BYTES)

@@ -11,6 +11,7 @@ from simpul_server.cache.near.near_cache import Entry, NearCache
 from simpul_server.keys import Partition, Place
 from simpul_server.runtime import system_calls
 from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Record, Reply
 from simpul_server.store.scripts.scripts import Scripts
@@ -76,12 +77,12 @@ class Reader:
         stamp = near.stamp_request(number)
         try:
             known = [b"" if entry is None else entry.version for entry in held]
-            if bytes_max and self._scripts.accepts(GET_WITHIN_BUDGET, "bytes_max"):
+            if bytes_max and self._scripts.supports(capabilities.READ_SIZE_LIMIT):
                 script = GET_WITHIN_BUDGET._replace(is_relied_on=is_strong)
                 reply = await self._scripts.call(script, partition, keys=keys, items=known, bytes_max=bytes_max)
                 if any(sent.entry == _LEFT_OUT for sent in reply.entries):
                     raise ValuesTooLarge(sum(map(_value_bytes, reply.entries, held)))
-            elif len(keys) > UNSPLIT_KEYS_MAX and self._scripts.has(GET_WITHIN_BUDGET):
+            elif len(keys) > UNSPLIT_KEYS_MAX and self._scripts.supports(capabilities.READS_IN_PARTS):
                 reply = await self._read_in_parts(partition, keys, known, is_strong=is_strong)
             else:
                 reply = await self._scripts.call(STRONG_GET if is_strong else GET, partition, keys=keys, items=known)

@@ -27,16 +27,13 @@ from simpul_server.queue.admin.saga_header import SAGA_HEADER, restore_saga, tak
 from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT
-from simpul_server.queue.jobs.on_failure import ON_FAILURE
 from simpul_server.queue.publishing.outgoing import HEADERS_OF_DEAD_LETTERS
 from simpul_server.queue.records import RESULT_DROPPED
-from simpul_server.queue.steps.child_batch import PUBLISH_CHILDREN
 from simpul_server.queue.steps.journal import ImportedJournal, encode_journal
-from simpul_server.queue.steps.steps import STEPS
-from simpul_server.queue.steps.suspend import SUSPEND
 from simpul_server.runtime.clock import wall_s
 from simpul_server.runtime.time_slices import TimeSlice
 from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.multi_call_requests import Changes
 from simpul_server.store.scripts.script_call import Script
 
@@ -138,20 +135,20 @@ def _prepare(queues: QueueContext, access: Access, topic: str, prefix: str, mess
     headers, journal = message.headers or {}, message.journal
     if isinstance(journal, ImportedJournal):
         restore_from_header(prefix, headers, journal)
-        queues.scripts.require(STEPS, f"{prefix}journal")
+        queues.scripts.require(capabilities.DURABLE_STEPS, f"{prefix}journal")
         if any(step.signals for step in journal.steps):  # older scripts would not wake the job
-            queues.scripts.require_argument(SUSPEND, "signals")
+            queues.scripts.require(capabilities.WAIT_FOR_SEVERAL_SIGNALS)
         if journal.cleanups or any(step.failed_attempts or step.children for step in journal.steps):
-            queues.scripts.require(ON_FAILURE, f"{prefix}journal")  # all three came with layout 7
+            queues.scripts.require(capabilities.CLEANUPS, f"{prefix}journal")  # all three came in one release
         limit_access_to_children(access, topic, journal)
     saga_field = f"{prefix}headers.{SAGA_HEADER}"
     saga = take_saga(saga_field, headers)
     if isinstance(journal, ImportedJournal) and (journal.concurrent_waits or (saga and saga.concurrent_waits)):
-        queues.scripts.require_argument(SUSPEND, "others")  # it came with layout 9
+        queues.scripts.require(capabilities.CONCURRENT_WAITS)
         journal.concurrent_waits = True
     stored = _as_stored(prefix, message)
     if saga:
-        queues.scripts.require_argument(PUBLISH_CHILDREN, "in_saga")  # it came with layout 8
+        queues.scripts.require(capabilities.SAGA_MEMBERSHIP)
         restore_saga(saga_field, saga, topic, access, stored)
     if "dead-topic" in headers:  # whoever redrives such a letter publishes it there
         access.require("queue:publish", headers["dead-topic"])

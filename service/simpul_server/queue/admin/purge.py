@@ -16,6 +16,7 @@ from simpul_server.limits import QUEUE_MOVE_MAX
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.dead_letters.dead_groups import GroupName, ids_in_group
 from simpul_server.queue.fields import TOPIC_DEFAULT, Ids, checked_ids
+from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 
 PURGE = Script("queue.purge")
@@ -65,7 +66,7 @@ async def purge(queues: QueueContext, request: PurgeRequest) -> Purged:
             raise ChoiceMissing("state", "ids", "group")
         raise FieldInvalid(field="ids", reason="cannot be combined with state")
     if request.state == "finished":
-        queues.require_job_support("finished")
+        queues.scripts.require(capabilities.JOBS, "finished")
     reply = await queues.call(PURGE, request, items=checked_ids(request.ids), state=request.state or b"")
     return Purged(reply.removed, reply.more == 1, [message_id.decode() for message_id in reply.inflight or ()] or UNSET)
 

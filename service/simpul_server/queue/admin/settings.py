@@ -12,6 +12,7 @@ from simpul_server.limits import (
     VISIBILITY_MS_DEFAULT,
 )
 from simpul_server.queue.context import QueueContext
+from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 
 CONFIGURE = Script("queue.configure")
@@ -95,6 +96,6 @@ async def change(queues: QueueContext, request: Any, changes: dict[str, Any]) ->
     """Change settings of the topic that a request names. Raises TopicInUse, RequestIdReused, SubscriptionUnknown."""
     for name in _NEED_JOB_SUPPORT:
         if changes.get(name):
-            queues.require_job_support(name)
+            queues.scripts.require(capabilities.JOBS, name)
     reply = await queues.call(CONFIGURE, request, changes=_pack(changes))
     return Configured(request.topic, unpack(reply.settings))

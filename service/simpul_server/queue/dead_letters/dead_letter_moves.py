@@ -36,6 +36,7 @@ from simpul_server.queue.records import last_delivery, message_of
 from simpul_server.queue.refusals import refusal
 from simpul_server.queue.topics import Topic, Topics
 from simpul_server.runtime.clock import steady_s
+from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.multi_call_requests import Changes, promises_no_change
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Record, Reply
@@ -287,7 +288,7 @@ class DeadLetterMoves:
 
     async def _end_claim(self, source: Topic, claim: _Claim, letters: list[_Letter], *, has_moved: Any) -> None:
         ids = [letter.id for letter in letters]
-        restarted = 1 if claim.restarts and self._scripts.accepts(END_CLAIM, "restarted") else b""
+        restarted = 1 if claim.restarts and self._scripts.supports(capabilities.RESTARTED_CLAIMS) else b""
         await self._topics.call(
             END_CLAIM, source, items=ids, claimed_until=claim.until, has_moved=has_moved, restarted=restarted
         )

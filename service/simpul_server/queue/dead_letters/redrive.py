@@ -22,12 +22,13 @@ from simpul_server.error_registry import (
 )
 from simpul_server.limits import QUEUE_MOVE_MAX
 from simpul_server.queue.admin.inspect import state_of
-from simpul_server.queue.admin.kick import KICK, make_ready
+from simpul_server.queue.admin.kick import make_ready
 from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.dead_letters.dead_groups import GroupName, ids_in_group
 from simpul_server.queue.dead_letters.skipped_jobs import SKIPPED_MAX, SkippedJob, first_skipped
 from simpul_server.queue.fields import TOPIC_DEFAULT, Ids, MoveMax, checked_ids
+from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.multi_call_requests import Changes
 
 
@@ -79,7 +80,7 @@ async def redrive(queues: QueueContext, request: RedriveRequest, caller: Caller)
     """
     ids, run = checked_ids(request.ids), _Redrive(queues, request, caller)
     if request.restart:
-        queues.scripts.require_argument(KICK, "restart")
+        queues.scripts.require(capabilities.REDRIVE_RESTART)
     if request.group is UNSET:
         response = await run.redrive(ids, request.max if request.ids is None else len(request.ids))
     elif request.ids is None:

@@ -47,6 +47,7 @@ from simpul_server.queue.topics import Topic
 from simpul_server.runtime.time_slices import TimeSlice
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.lua_build.lua_header import OK
+from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.multi_call_requests import Changes, promises_no_change
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
@@ -161,7 +162,7 @@ async def _ack_and_consume(
     # An outcome without a change is needed only before a wait. It is left out even then if Redis is nearly full,
     # because acknowledgements are never refused for lack of memory.
     if request.request_id and (not request.wait_ms or queues.scripts.is_nearly_full(consume_call.topic.partition)):
-        arguments["keeps_only_changes"] = 1 if queues.scripts.accepts(ACK_CONSUME, "keeps_only_changes") else b""
+        arguments["keeps_only_changes"] = 1 if queues.scripts.supports(capabilities.ACK_KEEPS_ONLY_CHANGES) else b""
     reply, identity = await _acknowledge(queues, request, consume_call.topic, receipts, arguments)
     done = _count_acks(queues, consume_call.topic, _response_for(request, receipts, reply.codes))
     found = requeue_if_response_lost(queues, caller, consume_call.topic, identity, deliveries_of(reply.messages))
@@ -230,7 +231,7 @@ async def _call_with_results(
 ) -> Reply:
     """Results are optional data, because refusing the ack would keep consumers from emptying the topics. That of a
     child is kept like that of a step, because its parent cannot finish without it."""
-    if any(results) and queues.supports_jobs:  # older scripts keep no message
+    if any(results) and queues.scripts.supports(capabilities.JOBS):  # older scripts keep no message
         ids = arguments["items"][::3]
         kept = await queues.memory.optional(topic.partition, results, RESULT_DROPPED, lambda at: is_child_id(ids[at]))
         arguments["results"] = pack_texts(kept)

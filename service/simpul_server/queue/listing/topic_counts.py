@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from simpul_server.keys import Partition
+from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.multi_call_requests import few_at_a_time
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Record, Reply
@@ -80,7 +81,7 @@ async def count(
 
 
 async def _count_in(scripts: Scripts, partition: Partition, names: list[Name]) -> list[Counted]:
-    counts_finished = scripts.accepts(COUNT, "counts_finished")
+    counts_finished = scripts.supports(capabilities.FINISHED_COUNTS)
     kinds = (
         *(partition.messages, partition.ready, partition.delayed, partition.inflight, partition.urgent),
         *(partition.ordering_queue, partition.removed, partition.waiting_consumers, partition.dead, partition.settings),

@@ -40,6 +40,7 @@ from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.refusals import refusal
 from simpul_server.queue.steps.saga_waits import address_from_fields
 from simpul_server.queue.topics import Topic
+from simpul_server.store.scripts import capabilities
 
 _STORED, _DEAD, _FINISHED = 1, -1, -2
 """Results of the scripts for a message: it is stored, or its id belongs to a dead letter or to a finished message."""
@@ -207,7 +208,7 @@ async def _coalesce(
 ) -> tuple[list[str], list[int]]:
     """The same if at least one message coalesces. It may get the id of the message that it replaces."""
     arguments = await coalesce.arguments(messages, queues.ids_of(messages, request.request_id), _field_prefix(request))
-    queues.scripts.require(coalesce.COALESCE, "coalesce")
+    queues.scripts.require(capabilities.COALESCING, "coalesce")
     if request.publisher_topic is not UNSET or request.publisher_id is not UNSET:
         arguments["lender"] = await _lender(queues, request)
     reserves = queues.memory.reserves(topic.partition, len(messages))

@@ -33,13 +33,13 @@ from simpul_server.limits import (
 )
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, MissedTicks, Priority, TtlMs
-from simpul_server.queue.publishing.coalesce import COALESCE
 from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.publishing.outgoing import PublishOptions, options_of
 from simpul_server.queue.schedules.list_schedules import SCHEDULES
 from simpul_server.queue.schedules.schedule_spec import Spec, member_of
 from simpul_server.queue.schedules.schedule_times import Times, canonical_zone, closest_zone
 from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 
 SCHEDULE = Script("queue.schedule", needs_memory=True, rank=Rank.BEGINNING)
@@ -123,7 +123,7 @@ async def schedule(queues: QueueContext, request: ScheduleRequest) -> Scheduled:
         await queues.cron_throttle.next()
     times, spec = _times(request), _spec(request)
     if spec.coalesce:
-        queues.scripts.require(COALESCE, "coalesce")
+        queues.scripts.require(capabilities.COALESCING, "coalesce")
     # Redis decides by its own clock whether a tick is due, so the first tick is computed from that clock.
     clock = await queues.scripts.call(SCHEDULES, partition, topic="", after="", limit=1)
     if request.cron is not None:

@@ -15,6 +15,7 @@ from simpul_server.queue.steps.outcomes import ChildFailure, Children
 from simpul_server.queue.steps.saga_waits import address_in
 from simpul_server.queue.topics import Topic
 from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Record, Reply
 
@@ -121,7 +122,7 @@ class ChildBatch:
     async def find_blocked(self, *, at_once: bool) -> Reply | None:
         """The reply that names a blocked child. Without `at_once`, none is found in the first minute."""
         scripts, offset = self._queues.scripts, 0
-        while scripts.has(FIND_BLOCKED_CHILD):
+        while scripts.supports(capabilities.BLOCKED_CHILD_LOOKUP):
             page: Reply = await scripts.call(
                 FIND_BLOCKED_CHILD, self._topic, stem=self._stored.stem, offset=offset, at_once=1 if at_once else b""
             )

@@ -15,8 +15,8 @@ from simpul_server.queue.delivery.receipt_format import parse
 from simpul_server.queue.fields import TOPIC_DEFAULT, Receipt
 from simpul_server.queue.refusals import DELIVERY_ERRORS
 from simpul_server.queue.steps.journal import Journal, Step, decode_journal, wake_times
-from simpul_server.queue.steps.suspend import SUSPEND
 from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 
 STEPS = Script("queue.steps", rank=Rank.ENDING)
@@ -65,7 +65,7 @@ async def steps(queues: QueueContext, request: StepsRequest) -> RunJournal:
     is_retrying = any(step.failure and not step.failure.final for step in stored.steps)
     journal = RunJournal(**msgspec.structs.asdict(stored), now_ms=reply.now_ms if is_retrying else UNSET)
     journal.in_saga = bool(reply.in_saga or stored.cleanups) or UNSET
-    if queues.scripts.accepts(SUSPEND, "others"):
+    if queues.scripts.supports(capabilities.CONCURRENT_WAITS):
         journal.concurrent_waits = bool(stored.concurrent_waits)
     # A failed attempt may have used up a wake-up without storing the outcomes.
     if any(step.children for step in stored.steps) and parse("receipt", request.receipt).delivery.startswith("1."):

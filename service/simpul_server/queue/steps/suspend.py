@@ -15,10 +15,10 @@ from simpul_server.limits import OPEN_CALLS_MAX
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, DelayMs, Receipt
 from simpul_server.queue.refusals import DELIVERY_ERRORS
-from simpul_server.queue.steps.fail_step import FAIL_STEP
 from simpul_server.queue.steps.journal import SignalNames, Step, decode_journal, encode_signal_names
 from simpul_server.queue.steps.nesting import nested_argument
 from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 
 SUSPEND = Script("queue.suspend", rank=Rank.ENDING)
@@ -100,7 +100,7 @@ async def suspend(queues: QueueContext, request: SuspendRequest) -> Suspension:
     """
     _check_call("", request)
     if request.kind in ("retry", "children"):
-        queues.scripts.require(FAIL_STEP, "kind")
+        queues.scripts.require(capabilities.STEP_RETRIES_AND_CHILDREN, "kind")
     reply = await queues.call_on_delivery(
         SUSPEND,
         request,

@@ -29,6 +29,7 @@ from simpul_server.store.connection.link import Link
 from simpul_server.store.connection.memory_limit import LOCK_BYTES, MemoryLimit
 from simpul_server.store.connection.redis_error_texts import explain_error
 from simpul_server.store.lua_build.bundle import LuaScript, ScriptSet, shipped
+from simpul_server.store.scripts.capabilities import Capability
 from simpul_server.store.scripts.script_call import ClusterValues, Commands, Place, Request, Script, commands_of
 from simpul_server.store.scripts.script_errors import located_error
 from simpul_server.store.scripts.script_reply import Reply, Unfit
@@ -124,24 +125,30 @@ class Scripts:
         """Whether the partition's primary may evict keys."""
         return self._links[partition.number].may_evict
 
-    def has(self, script: Script) -> bool:
-        """Whether the active set has the script. During an upgrade, it may be the set of an earlier release. A Redis
-        Cluster has no script that spans partitions."""
-        return script.name in self._active and not (script.spans_partitions and self._primaries.is_cluster)
+    @property
+    def may_span_partitions(self) -> bool:
+        """Whether one call may have keys of several partitions. Redis Cluster refuses that."""
+        return not self._primaries.is_cluster
 
-    def accepts(self, script: Script, argument: str) -> bool:
-        """Whether the active script has this argument. During an upgrade, it may be that of an earlier release."""
-        return argument in self._arguments.get(script.name, ())
+    def supports(self, capability: Capability, script: Script | None = None) -> bool:
+        """Whether the active scripts have a capability. During an upgrade, they may be those of an earlier release.
 
-    def require(self, script: Script, feature: str) -> None:
-        """Check that the active set has the script with which a feature came. Raises the same errors as a call."""
-        self._active_script(script.name, feature)
+        If several scripts take the capability's argument, `script` is the one that will be called.
+        """
+        arguments = self._arguments.get(script.name if script else capability.script)
+        if arguments is None:
+            return False
+        return not capability.argument or capability.argument in arguments
 
-    def require_argument(self, script: Script, argument: str) -> None:
-        """Check that the active script has the argument with which a feature came. Raises the same errors as a call."""
-        self._active_script(script.name, argument)
-        if not self.accepts(script, argument):
-            raise ScriptAbsent(script=script.name, argument=argument, version=self._version)
+    def require(self, capability: Capability, field: str = "") -> None:
+        """Raise ScriptAbsent unless the active scripts have a capability, or the reason why there are no scripts yet.
+
+        The error names `field`, or else the capability's argument.
+        """
+        feature = field or capability.argument
+        self._active_script(capability.script, feature)
+        if not self.supports(capability):
+            raise ScriptAbsent(script=capability.script, argument=feature, version=self._version)
 
     def take_long_leases(self, partition: Partition, locks: int, text_bytes: int) -> None:
         """Check the memory before locks are taken with a lease longer than LEASE_MS_SHORT. Raises LongLeaseRefused.

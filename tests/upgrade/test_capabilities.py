@@ -1,0 +1,50 @@
+"""Compares the releases that store/scripts/capabilities.py names with the scripts of those releases."""
+
+import json
+from pathlib import Path
+
+import pytest
+
+from simpul_server.store.lua_build.bundle import shipped
+from simpul_server.store.scripts import capabilities
+from tests.upgrade.releases import LATEST, Release
+
+CAPABILITIES = {name: value for name, value in vars(capabilities).items() if isinstance(value, capabilities.Capability)}
+_PRINT_ARGUMENTS = """
+import json
+from PACKAGE import __version__
+from PACKAGE.{module} import shipped
+arguments = {{name: [arg.name for arg in script.args] for name, script in shipped().scripts.items()}}
+print(json.dumps([__version__, arguments]))
+"""
+
+
+def supported_by(arguments: dict[str, list[str]]) -> set[str]:
+    """The names of the capabilities of a script set, given the arguments of each of its scripts."""
+    return {
+        name
+        for name, (_, script, argument) in CAPABILITIES.items()
+        if script in arguments and (not argument or argument in arguments[script])
+    }
+
+
+def numbers(version: str) -> list[int]:
+    return [int(part) for part in version.split(".")]
+
+
+def test_shipped_scripts_have_every_capability() -> None:
+    arguments = {name: [arg.name for arg in script.args] for name, script in shipped().scripts.items()}
+    assert supported_by(arguments) == set(CAPABILITIES)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "commit", ["546abae0", "9a45cce3", "272d12dd", "b116ad40", "3c2a413c", "536836cf", "a41d4839", LATEST]
+)
+def test_release_has_exactly_the_capabilities_listed_up_to_it(commit: str, tmp_path: Path) -> None:
+    release = Release(commit, tmp_path)
+    (bundle,) = (release.tree / "service").rglob("bundle.py")
+    module = "store.bundle" if bundle.parent.name == "store" else f"store.{bundle.parent.name}.bundle"
+    version, arguments = json.loads(release.run(_PRINT_ARGUMENTS.format(module=module)))
+    listed = {name for name, capability in CAPABILITIES.items() if numbers(capability.since) <= numbers(version)}
+    assert supported_by(arguments) == listed
