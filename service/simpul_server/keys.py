@@ -13,7 +13,7 @@ import msgspec
 PARTITIONS = 64
 
 COUNTER_BITS = 36
-"""Tokens and versions are generation * 2^36 + a counter of the partition (design: token)."""
+"""Tokens and versions are generation * 2^36 + a counter of the partition."""
 NAMES_MARK = 1 << (COUNTER_BITS - 1)
 """The version counter of a partition rises by this number when its index of keys begins
 (lua/cache/lib/key_index.lua)."""

@@ -103,7 +103,8 @@ async def invoke(operation: BoundOperation, request: Request, caller: RemoteCall
     The request is decoded only when its key is accepted and the rate limit admits it, so a flood costs the node little.
     The current task must have its own copy of `operation.context`, or have set the same variables.
     """
-    traffic, memory, started_s = operation.traffic, operation.memory, 0.0
+    traffic, memory = operation.traffic, operation.memory
+    started_s = 0.0  # until the request is admitted
     try:
         access = caller.authenticate(operation.path, needs_key=operation.needs_key)
         if access.tenant and operation.path not in PROBES:
@@ -119,8 +120,9 @@ async def invoke(operation: BoundOperation, request: Request, caller: RemoteCall
                 # The job of a step holds memory, and frees that only after the write.
                 REFUSED_FROM.set(Level.OVERDRAWN if request.is_in_step else None)
             decoded = await request.decode()
-            if (case := memory.special_case) and case.applies and case.applies(decoded):
-                REFUSED_FROM.set(case.memory.refused_from)
+            special_case = memory.special_case
+            if special_case and special_case.applies and special_case.applies(decoded):
+                REFUSED_FROM.set(special_case.memory.refused_from)
             perform = operation.performs[type(decoded)]
             if access is not ANYBODY:
                 operation.checks[type(decoded)](access, decoded)

@@ -39,10 +39,10 @@ from simpul_server.settings.config import Config
 LONG_BYTES = 256 * 1024
 """A longer body may take too long to decode in one event-loop iteration. A longer response is encoded in one iteration
 and sent in the next."""
-_KEEP_THE_USUAL_TIME = ("simpul_server.lock", "simpul_server.atomic")
+_PACKAGES_WITH_FIXED_TTL = ("simpul_server.lock", "simpul_server.atomic")
 """Packages whose outcomes a client cannot shorten, because a late copy of a request must not grant or end a hold."""
 _REQUEST_ID_TTL_MS_MIN = 1_000
-_OF_FIELDS = (msgspec.ValidationError, RecursionError)
+_MAY_FIT_OTHER_FORM = (msgspec.ValidationError, RecursionError)
 """Errors of the decoder for a body that may fit the other form of an operation."""
 
 
@@ -102,7 +102,7 @@ class OperationEndpoint(Endpoint):
         self._encode = msgspec.json.Encoder().encode
         self._variant = _OtherForm(declared.variant) if declared.variant else None
         self._checks = TypeChecks(declared.requests, declared.replies)
-        takes_ttl = self.operation.takes_request_id and declared.package not in _KEEP_THE_USUAL_TIME
+        takes_ttl = self.operation.takes_request_id and declared.package not in _PACKAGES_WITH_FIXED_TTL
         self._request_id_ttl_ms_max: int = services[Config].outcome_keep_ms if takes_ttl else 0
         self.with_query = _QueryHandler(self, self._checks, self._body_bytes_max)
 
@@ -112,7 +112,7 @@ class OperationEndpoint(Endpoint):
             reply = self._encode(await invoke(self.operation, exchange, caller))
             if len(reply) < GZIP_BYTES_MIN:
                 return 200, None, reply
-            return await _long(reply, asks_gzip=takes_gzip and self._checks.may_be_long)
+            return await _long_response(reply, asks_gzip=takes_gzip and self._checks.may_be_long)
         except SimpulError as error:
             return problem(error, dict(self._declared.refusal) if error.status in (409, 412) else None)
         except CallerGone:
@@ -150,7 +150,7 @@ class OperationEndpoint(Endpoint):
         """Adds the headers that stand for fields to the request. Raises FieldInvalid."""
         given = dict(headers)
         if b"idempotency-key" in given and self.operation.takes_request_id:
-            _identify(headers, request)
+            _apply_idempotency_key(headers, request)
         if b"if-match" in given or b"if-none-match" in given:
             if not self._declared.takes_condition:
                 field = "If-Match" if b"if-match" in given else "If-None-Match"
@@ -162,7 +162,7 @@ class OperationEndpoint(Endpoint):
         try:
             return self._decoder.decode(body)
         except UNREADABLE as error:
-            if not (isinstance(error, _OF_FIELDS) and self._variant and self._variant.matches(body)):
+            if not (isinstance(error, _MAY_FIT_OTHER_FORM) and self._variant and self._variant.matches(body)):
                 raise refusal_of(error, body, self._declared.payload_field) from None
         return decode(self._variant.decoder, body, "body")
 
@@ -222,7 +222,9 @@ class _QueryHandler:
         if headers is not None:
             resized = dict(headers) | {b"content-length": b"%d" % len(reply)}
             return status, list(resized.items()), reply
-        return await _long(reply, asks_gzip=takes_gzip and len(reply) >= GZIP_BYTES_MIN and self._checks.may_be_long)
+        return await _long_response(
+            reply, asks_gzip=takes_gzip and len(reply) >= GZIP_BYTES_MIN and self._checks.may_be_long
+        )
 
     async def decode(self, exchange: Exchange) -> Any:
         if len(exchange.body) > self._body_bytes_max:
@@ -237,7 +239,7 @@ class _QueryHandler:
         return request
 
 
-def _identify(headers: Headers, request: Any) -> None:
+def _apply_idempotency_key(headers: Headers, request: Any) -> None:
     key = idempotency_key(headers)
     if request.request_id not in (None, key):
         raise FieldInvalid(field="request_id", reason="differs from the Idempotency-Key header")
@@ -250,7 +252,7 @@ async def _pause_after(body: bytes) -> None:
         await asyncio.sleep(0)
 
 
-async def _long(reply: bytes, *, asks_gzip: bool) -> HttpResponse:
+async def _long_response(reply: bytes, *, asks_gzip: bool) -> HttpResponse:
     if asks_gzip and (packed := await gzipped(reply)) is not None:
         return 200, [*headers_of(packed), *GZIPPED], packed
     if len(reply) > LONG_BYTES:

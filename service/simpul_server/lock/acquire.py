@@ -172,8 +172,9 @@ async def acquire(locks: LockContext, request: AcquireRequest, caller: Caller = 
     """
     detail = _encode_options(request)  # fills in the mode, which is part of the identity
     identity = identity_without_timeout("lock.acquire", request)
-    groups, mode = ((lock_keys(locks.keys, request.resource),),), cast("LockMode", request.mode)
-    claim = Claim(locks, groups, request, identity, mode, detail=detail, is_reentrant=request.reentrant is True)
+    group = (lock_keys(locks.keys, request.resource),)
+    mode = cast("LockMode", request.mode)
+    claim = Claim(locks, (group,), request, identity, mode, detail=detail, is_reentrant=request.reentrant is True)
     acquisition = Acquisition(claim, caller)
     (hold,) = await acquisition.run()
     granted = Granted(
@@ -240,13 +241,13 @@ def _encode_options(request: AcquireRequest) -> bytes:
     _check_semaphore(request)
     if request.max_hold_ms is not UNSET and request.max_hold_ms < request.ttl_ms:
         raise FieldInvalid(field="max_hold_ms", reason=f"must be at least ttl_ms, which is {request.ttl_ms}")
-    shown = b""
+    metadata_json = b""
     if metadata is not UNSET:
-        shown = check_payload("metadata", metadata, LOCK_METADATA_BYTES_MAX)
+        metadata_json = check_payload("metadata", metadata, LOCK_METADATA_BYTES_MAX)
         request.metadata = metadata.copy()  # the decoded value would keep the whole body in memory during a wait
     limit = request.limit or 0
-    permits = request.permits or 1 if limit else 0
-    return b"%d %d %d %d %b" % (request.reentrant is True, permits, limit, request.max_hold_ms or 0, shown)
+    permits = (request.permits or 1) if limit else 0
+    return b"%d %d %d %d %b" % (request.reentrant is True, permits, limit, request.max_hold_ms or 0, metadata_json)
 
 
 def _check_semaphore(request: AcquireRequest) -> None:

@@ -74,7 +74,9 @@ class RequestBatcher:
             open_calls[batch_key] = None
             if not topic.is_busy:
                 return None
-        call = open_calls[batch_key] = open_calls[batch_key] or _Call(topic, common)
+        call = open_calls[batch_key]
+        if call is None:
+            call = open_calls[batch_key] = _Call(topic, common)
         response = self._loop.create_future()
         call.responses.append(response)
         call.items += item
@@ -89,11 +91,16 @@ class RequestBatcher:
         return await response
 
     def _end_iteration(self) -> None:
-        before, self._open = self._open, {}
-        for batch_key, call in before.items():
-            if call is not None and call.has_grown:
-                self._open[batch_key], call.has_grown = call, False
-            elif call is not None:
+        """Send the calls that no request has joined in this event-loop iteration. The others stay open."""
+        calls = self._open
+        self._open = {}
+        for batch_key, call in calls.items():
+            if call is None:
+                continue
+            if call.has_grown:
+                call.has_grown = False
+                self._open[batch_key] = call
+            else:
                 background.finite(self._send(call), "serving several requests in one call")
         if self._open:
             self._loop.call_soon(self._end_iteration)

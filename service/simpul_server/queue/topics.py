@@ -10,8 +10,19 @@ from simpul_server.store.scripts.script_reply import Reply
 from simpul_server.store.scripts.scripts import Scripts
 
 QUEUE_KEYS = (
-    *("messages", "ready", "delayed", "inflight", "settings", "urgent", "expiring"),
-    *("ordering_queue", "keys_in_flight", "seen", "removed", "waiting_consumers", "flow"),
+    "messages",
+    "ready",
+    "delayed",
+    "inflight",
+    "settings",
+    "urgent",
+    "expiring",
+    "ordering_queue",
+    "keys_in_flight",
+    "seen",
+    "removed",
+    "waiting_consumers",
+    "flow",
 )
 """Keys of one queue, for scripts that work on several queues."""
 _KNOWN_MAX = 10_000

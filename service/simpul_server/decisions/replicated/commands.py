@@ -65,7 +65,7 @@ class ChangeSetting(msgspec.Struct, array_like=True, frozen=True, tag="change_se
 
 
 class Blessed(msgspec.Struct, array_like=True, frozen=True):
-    """The identity of a running Redis primary that the cluster has accepted (design: incarnation)."""
+    """The identity of a running Redis primary that the cluster has accepted."""
 
     run_id: Short
     replication_id: Short

@@ -75,7 +75,8 @@ class Acquisition:
             await claim.roll_back(error)
             raise
         if state == "refused":
-            lock = claim.next_group[getattr(self._refused, "number", 1) - 1]
+            lock_number = getattr(self._refused, "number", 1)  # counted from 1; not every refusal names a lock
+            lock = claim.next_group[lock_number - 1]
             await claim.roll_back()
             raise refusal(lock.resource, self._refused, claim.request.request_id, claim.positions.get(lock.lock))
         self._caller.on_response_lost(claim.roll_back_later)
@@ -86,7 +87,7 @@ class Acquisition:
         while state in TRANSITIONS and state != pause_at:
             match state:
                 case "trying":
-                    event = self._tried(await self._claim.try_next())
+                    event = self._event_after_try(await self._claim.try_next())
                 case "waiting":
                     event = await self._wait()
                 case "checking":
@@ -103,7 +104,7 @@ class Acquisition:
         self._claim.identify()
         return await self._advance("waiting")
 
-    def _tried(self, result: LeaseResult) -> Event:
+    def _event_after_try(self, result: LeaseResult) -> Event:
         if result.holds:
             return self._take(result)
         self._refused = result.reply
@@ -116,8 +117,10 @@ class Acquisition:
 
     async def _wait(self) -> Event:
         """Wait in the queues of the next group, and renew the earlier groups meanwhile."""
-        claim, deadline, now = self._claim, self._deadline, asyncio.get_running_loop().time
-        self._losses, result = 0, None
+        claim, deadline = self._claim, self._deadline
+        now = asyncio.get_running_loop().time
+        self._losses = 0
+        result = None
         with claim.queued(deadline, self._caller.access) as queued:
             while result is None and now() < deadline:
                 result = await queued.wait_for_result(min(deadline, now() + claim.renewal_in_s()))

@@ -57,8 +57,13 @@ class Claim:
         is_reentrant: bool = False,
     ) -> None:
         """`detail` has the options of a single lock (lua/lock/lib/grant). Raises FieldInvalid, LongLeaseRefused."""
-        self._context, self.groups, self.request, self._identity = context, groups, request, identity
-        self._mode, self._detail, self._is_reentrant = mode, detail, is_reentrant
+        self._context = context
+        self.groups = groups
+        self.request = request
+        self._identity = identity
+        self._mode = mode
+        self._detail = detail
+        self._is_reentrant = is_reentrant
         self._owner = encode_name("owner", request.owner)
         self._caller_id = system_calls.token().encode() if identity.fingerprint else b""
         """Identifies this attempt of the request. A repeat has the same request id but another caller id."""
@@ -123,7 +128,8 @@ class Claim:
                 reply = result.reply
                 if reply.code != "lock_held" or self.request.timeout > 0 or not reply.waiting:
                     break
-                is_blocked_by_holders = reply.mode and not reply.mode == self._mode == "shared"
+                can_share = reply.mode == "shared" and self._mode == "shared"
+                is_blocked_by_holders = reply.mode and not can_share
                 # If nobody waits after a hand-over, only waiters of dead nodes were in the way.
                 if is_blocked_by_holders or await waiting.hand_over(locks[reply.number - 1]):
                     break
@@ -173,7 +179,10 @@ class Claim:
             may_prove=self._is_reentrant,
             **more,
         )
-        if not self._caller_id or not result.holds or not (forced := self._ended_by_force(result.holds)):
+        if not self._caller_id or not result.holds:
+            return result
+        forced = self._ended_by_force(result.holds)
+        if not forced:
             return result
         for hold in forced:
             await release_holds(context, (hold.keys,), self._owner, (hold.token,), whole=True)
@@ -241,7 +250,8 @@ class Claim:
     async def _withdraw_all(self) -> bool:
         """Returns False if a grant may still be held. Its withdrawal is then repeated later, so the request must not
         ask for these locks again."""
-        to_withdraw, held = [_locks_and_tokens(result.holds) for result in self.taken], len(self.taken)
+        to_withdraw = [_locks_and_tokens(result.holds) for result in self.taken]
+        held_groups = len(self.taken)
         if self.is_pending and self._identity.fingerprint:
             to_withdraw.append((self.next_group, []))
         self.taken, self.is_pending = [], False
@@ -253,15 +263,22 @@ class Claim:
             )
         )
         # Nothing is held of a pending group, or the call that asked for it has already reported an unknown outcome.
-        return all(are_withdrawn[:held])
+        return all(are_withdrawn[:held_groups])
 
     async def _undo(self, holds: Sequence[Hold]) -> None:
         if (await self._withdraw(*_locks_and_tokens(holds))).hold_stays:
             raise OutcomeUnknown(reason="the owner has taken or released the hold since this request took it")
 
     async def _withdraw(self, locks: Group, tokens: Sequence[int]) -> Withdrawn:
-        known = {"owner": self._owner, "caller": self._caller_id, "waiter": self._waiter}
-        return await withdraw(self._context, locks, self._identity, tokens=tokens, **known)
+        return await withdraw(
+            self._context,
+            locks,
+            self._identity,
+            tokens=tokens,
+            owner=self._owner,
+            caller=self._caller_id,
+            waiter=self._waiter,
+        )
 
 
 def _locks_and_tokens(holds: Sequence[Hold]) -> tuple[Group, list[int]]:

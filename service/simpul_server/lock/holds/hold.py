@@ -120,7 +120,7 @@ async def call_and_record_leases(
 
 def read_holds(reply: Reply, locks: Group, requested_ms: int) -> list[Hold]:
     """The holds in a reply of lua/lock/lib/grant. `requested_ms` is the length of the requested lease."""
-    if not reply.ttl_ms:
+    if not reply.ttl_ms:  # the short reply, for one plain exclusive hold
         return [Hold(locks[0], reply.token, requested_ms)]
     return [_hold(lock, record) for lock, record in zip(locks, (reply, *reply.others), strict=True)]
 
@@ -131,8 +131,11 @@ def _hold(lock: LockKeys, record: Reply | Record) -> Hold:
         return Hold(lock, record.token, ttl_ms)
     mode, *numbers, last = record.about.split()
     holds, permits, limit, hold_left_ms = map(int, numbers)
-    # The scripts of release 0.1.0 have a flag at the end.
-    first_token, exits, last_release = last.split(b",") if b"," in last else (0, UNCOUNTED if holds else 0, b"")
+    if b"," in last:
+        first_token, exits, last_release = last.split(b",")
+    else:  # the scripts of release 0.1.0 have a flag there
+        first_token, last_release = 0, b""
+        exits = UNCOUNTED if holds else 0
     details = HoldDetails(holds, permits, limit, hold_left_ms, int(first_token), int(exits), last_release)
     return Hold(lock, record.token, ttl_ms, mode.decode(), details)
 
@@ -161,7 +164,8 @@ async def _renew_until_covered(
     Needed if a generation began before Redis replied, or if the delegation does not cover a lease.
     """
     holds, scripts = result.holds, context.scripts
-    locks, tokens = tuple(hold.keys for hold in holds), tokens_of([hold.token for hold in holds])
+    locks = tuple(hold.keys for hold in holds)
+    tokens = tokens_of([hold.token for hold in holds])
     keys = keys_of_others(locks)
     # A renewal shows that a new hold is still there. It does not show that Redis has kept the change of an older one.
     is_new = undo is not None and holds[0].details.holds <= 1

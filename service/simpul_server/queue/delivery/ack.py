@@ -143,7 +143,11 @@ async def ack(queues: QueueContext, request: AckRequest, caller: Caller = PRESEN
     code = None
     if len(receipts) == 1 and request.result is UNSET and not isinstance(request.results, list):
         code = await queues.acks.serve(topic, _identity(queues, topic, request), receipts[0])
-    codes = (await _acknowledge(queues, request, topic, receipts, {}))[0].codes if code is None else [code]
+    if code is None:
+        reply, _ = await _acknowledge(queues, request, topic, receipts, {})
+        codes = reply.codes
+    else:  # the request has shared a script call with others
+        codes = [code]
     if queues.scripts.is_nearly_full(topic.partition):
         await drop_journals(queues, topic, (receipt.id for receipt in receipts))
     return _count_acks(queues, topic, _response_for(request, receipts, codes))
@@ -192,28 +196,31 @@ async def _acknowledge(
     With jobs or large messages, one call handles only some deliveries. The others follow in parts, and only the
     last call consumes.
     """
-    script, identity = ACK_CONSUME if request.then else ACK, _identity(queues, topic, request)
-    results = [] if request.result is UNSET and not isinstance(request.results, list) else await _results_of(request)
+    script = ACK_CONSUME if request.then else ACK
+    identity = _identity(queues, topic, request)
+    has_results = request.result is not UNSET or isinstance(request.results, list)
+    results = await _results_of(request) if has_results else []
     call = partial(_call_with_results, queues, results) if results else queues.topics.call
     if queues.scripts.takes_calls(topic.partition):
         queues.waiting_consumers.job_notices.wake_early(topic, (receipt.id for receipt in receipts))
-    reply: Any = await call(script, topic, identity, items=[*chain(*receipts)], **arguments)
+    reply: Any = await call(script, topic, identity, items=list(chain.from_iterable(receipts)), **arguments)
     if not reply.is_ok:
         raise refusal(reply, request.topic, "", request.request_id)
     if len(reply.codes) == len(receipts):
         return reply, identity
-    codes, batch_size, identities = (
-        reply.codes,
-        len(reply.codes),
-        CallIdentities("queue.ack", request, request.request_id),
-    )
+    codes = reply.codes
+    batch_size = len(codes)
+    identities = CallIdentities("queue.ack", request, request.request_id)
     with Changes(are_made=True):
         while len(codes) < len(receipts):
             part = slice(len(codes), len(codes) + batch_size)
             identity = queues.memory.drain_identity(topic.partition, identities.next())
-            called, more = (script, arguments) if part.stop >= len(receipts) else (ACK, {})
-            items = [*chain(*receipts[part])]
-            reply = await _call_with_results(queues, results[part], called, topic, identity, items=items, **more)
+            items = list(chain.from_iterable(receipts[part]))
+            call_part = partial(_call_with_results, queues, results[part], items=items)
+            if part.stop < len(receipts):
+                reply = await call_part(ACK, topic, identity)
+            else:
+                reply = await call_part(script, topic, identity, **arguments)
             if not reply.is_ok:
                 raise refusal(reply, request.topic, "", request.request_id)
             codes += reply.codes
@@ -229,10 +236,13 @@ async def _call_with_results(
     identity: RequestIdentity,
     **arguments: Any,
 ) -> Reply:
-    """Results are optional data, because refusing the ack would keep consumers from emptying the topics. That of a
-    child is kept like that of a step, because its parent cannot finish without it."""
+    """Call a script that acknowledges, with the results for which Redis has room.
+
+    Results are optional data, because refusing the ack would keep consumers from emptying the topics. A child's result
+    is kept like a step's, because its parent cannot finish without it.
+    """
     if any(results) and queues.scripts.supports(capabilities.JOBS):  # older scripts keep no message
-        ids = arguments["items"][::3]
+        ids = arguments["items"][::3]  # each receipt has three parts, and the message id is the first
         kept = await queues.memory.optional(topic.partition, results, RESULT_DROPPED, lambda at: is_child_id(ids[at]))
         arguments["results"] = pack_texts(kept)
     reply: Reply = await queues.topics.call(script, topic, identity, **arguments)
@@ -251,11 +261,12 @@ async def _results_of(request: AckRequest) -> list[bytes]:
     if isinstance(request.results, list) and len(request.results) != len(request.receipts):
         reason = f"has {len(request.results)} items for {len(request.receipts)} receipts; send null for no result"
         raise FieldInvalid(field="results", reason=reason)
-    results, turn = [], TimeSlice()
+    results = []
+    time_slice = TimeSlice()
     for position, result in enumerate(request.results or ()):
         results.append(checked_result(f"results[{position}]", result))
-        if turn.is_over:
-            await turn.yield_to_loop()
+        if time_slice.is_over:
+            await time_slice.yield_to_loop()
     return results
 
 

@@ -102,18 +102,20 @@ async def consume(
 
     If the caller has disconnected, nothing is taken.
     """
-    taking = ConsumeCall(queues, request)
+    call = ConsumeCall(queues, request)
     found: list[Delivery] = []
     # A wait begins with a take of its own. That one costs more, so a topic with a backlog tries the plain one first.
-    if not (request.wait_ms and taking.topic.is_idle and queues.waiting_consumers.has_room and caller.may_park()):
-        served = None
+    waits_at_once = request.wait_ms and call.topic.is_idle and queues.waiting_consumers.has_room and caller.may_park()
+    if not waits_at_once:
+        batched = None
         if request.max == 1:
-            served = await queues.consumes.serve(taking.topic, taking.identity, (taking.consumer,), taking.visibility)
-        found = deliveries_of(await taking.take() if served is None else (served,))
+            batched = await queues.consumes.serve(call.topic, call.identity, (call.consumer,), call.visibility)
+        messages = await call.take() if batched is None else [batched]
+        found = deliveries_of(messages)
     if not found and request.wait_ms:
-        found = await taking.wait(caller)
+        found = await call.wait(caller)
     else:
-        requeue_if_response_lost(queues, caller, taking.topic, taking.identity, found)
+        requeue_if_response_lost(queues, caller, call.topic, call.identity, found)
     if request.max > 1:
         return Deliveries(found)
     return found[0] if found else NoMessage()
@@ -164,7 +166,8 @@ class ConsumeCall:
         try:
             while not waiting.is_closed:
                 messages = await self._take_waiting(waiter)
-                self.topic.is_idle = has_waited = has_waited or not messages
+                has_waited = has_waited or not messages
+                self.topic.is_idle = has_waited
                 if messages:
                     return messages
                 waiting.note_no_message(waiter)
@@ -206,7 +209,8 @@ def requeue_if_response_lost(
 
 
 async def _undeliver(queues: QueueContext, topic: Topic, identity: RequestIdentity, deliveries: list[Delivery]) -> None:
-    items = [*chain(*receipt_format.parse_all("receipts", [delivery.receipt for delivery in deliveries]))]
+    receipts = receipt_format.parse_all("receipts", [delivery.receipt for delivery in deliveries])
+    items = list(chain.from_iterable(receipts))
     needs_caller = identity.fingerprint and queues.scripts.supports(capabilities.UNDELIVER_BY_CALLER)
     caller = system_calls.token() if needs_caller else b""
     undeliver = partial(queues.scripts.call, UNDELIVER, topic, identity, items=items, caller=caller)

@@ -56,14 +56,14 @@ async def batch_arguments(
     make_options = make_options or options_of
     batch: list[bytes] = []
     options: list[PublishOptions | None] = []
-    turn = TimeSlice()
+    time_slice = TimeSlice()
     for position, message in enumerate(messages):
         prefix = field_prefix.format(position)
         delay = b"%d" % delay_of(prefix, message) if message.delay_ms or message.deliver_at_ms else b"0"
         batch += (ids[position].encode(), delay, check_payload(prefix + "data", message.data))
         options.append(make_options(prefix, message))
-        if turn.is_over:
-            await turn.yield_to_loop()
+        if time_slice.is_over:
+            await time_slice.yield_to_loop()
     return {"batch": pack_texts(batch), "options": _pack(options) if any(options) else b""}
 
 
@@ -79,9 +79,9 @@ def delay_of(prefix: str, message: OutgoingMessage) -> int:
 def pack_texts(values: Sequence[bytes]) -> bytes:
     """Pack texts as a MessagePack list, which scripts unpack. This costs Redis less time than as many single
     arguments."""
-    parts = [b"\xdd%b" % len(values).to_bytes(4, "big")]
+    parts = [b"\xdd%b" % len(values).to_bytes(4, "big")]  # the type "array 32"
     for value in values:
-        parts += (b"\xdb%b" % len(value).to_bytes(4, "big"), value)
+        parts += (b"\xdb%b" % len(value).to_bytes(4, "big"), value)  # the type "str 32"
     return b"".join(parts)
 
 

@@ -139,9 +139,8 @@ async def publish(queues: QueueContext, request: PublishRequest) -> Published | 
     topic = queues.topics.get(request.topic)
     identity = identity_of("queue.publish", request, request.request_id)
     store = _coalesce if request.coalesce else _store
-    (message_id,), (result,) = await store(
-        queues, request, topic, identity, [OutgoingMessage(*_message_fields(request))]
-    )
+    message = OutgoingMessage(*_message_fields(request))
+    (message_id,), (result,) = await store(queues, request, topic, identity, [message])
     queues.rates.published(topic, result == _STORED)
     return Published(ok=True, id=message_id) if result == _STORED else _published(message_id, result)
 
@@ -160,7 +159,8 @@ async def _publish_batch(
     identity = identity_of("queue.publish", request, request.request_id)
     store = _coalesce if any(map(_coalesces, messages)) else _store
     ids, results = await store(queues, request, topic, identity, messages)
-    queues.rates.published(topic, stored := results.count(_STORED))
+    stored = results.count(_STORED)
+    queues.rates.published(topic, stored)
     return PublishedBatch(ok=True, ids=ids, duplicates=[]) if stored == len(ids) else _published_batch(ids, results)
 
 
@@ -171,7 +171,8 @@ async def _store(
     identity: RequestIdentity,
     messages: list[OutgoingMessage],
 ) -> tuple[list[str], list[int]]:
-    """Returns the id and the result of each message. A small one that is alone may share its call with others."""
+    """Store messages, and return the id and the result of each. A request with one small message may share its
+    script call with other requests."""
     ids = queues.ids_of(messages, request.request_id)
     if len(messages) == 1:
         (message,) = messages
@@ -179,18 +180,20 @@ async def _store(
         may_share = not topic.subscriptions and len(message.data) <= request_batcher.PAYLOAD_BYTES_MAX
         is_delayed = arguments["delay_ms"] != 0
     else:
-        arguments, may_share = await outgoing.batch_arguments(messages, ids), False
+        arguments = await outgoing.batch_arguments(messages, ids)
+        may_share = False
         is_delayed = any(map(_delay_ms, messages)) or any(map(_deliver_at_ms, messages))
     if is_delayed or arguments["options"]:
         queues.require_fields_of(messages)
-    common = {"reserves": queues.memory.reserves(topic.partition, len(ids) * (len(topic.subscriptions) or 1))}
+    copies = len(ids) * (len(topic.subscriptions) or 1)
+    common = {"reserves": queues.memory.reserves(topic.partition, copies)}
     if request.publisher_topic is not UNSET or request.publisher_id is not UNSET:
         if lender := await _lender(queues, request):
             arguments["lender"] = lender
-    elif (
-        may_share and (result := await queues.publishes.serve(topic, identity, arguments.values(), common)) is not None
-    ):
-        return ids, [result]
+    elif may_share:
+        result = await queues.publishes.serve(topic, identity, arguments.values(), common)
+        if result is not None:
+            return ids, [result]
     if not is_delayed and queues.scripts.takes_calls(topic.partition):
         queues.waiting_consumers.wake_early(topic)
     reply = await queues.fan_out.publish(topic, identity, arguments | common)
@@ -206,7 +209,7 @@ async def _coalesce(
     identity: RequestIdentity,
     messages: list[OutgoingMessage],
 ) -> tuple[list[str], list[int]]:
-    """The same if at least one message coalesces. It may get the id of the message that it replaces."""
+    """Like `_store`, if at least one message coalesces. That one may get the id of the message that it replaces."""
     arguments = await coalesce.arguments(messages, queues.ids_of(messages, request.request_id), _field_prefix(request))
     queues.scripts.require(capabilities.COALESCING, "coalesce")
     if request.publisher_topic is not UNSET or request.publisher_id is not UNSET:

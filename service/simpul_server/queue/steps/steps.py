@@ -68,9 +68,13 @@ async def steps(queues: QueueContext, request: StepsRequest) -> RunJournal:
     if queues.scripts.supports(capabilities.CONCURRENT_WAITS):
         journal.concurrent_waits = bool(stored.concurrent_waits)
     # A failed attempt may have used up a wake-up without storing the outcomes.
-    if any(step.children for step in stored.steps) and parse("receipt", request.receipt).delivery.startswith("1."):
+    if any(step.children for step in stored.steps) and _is_first_attempt(request.receipt):
         journal.still_waiting = _still_waiting(stored, wake_times(reply.journal), reply.now_ms) or UNSET
     return journal
+
+
+def _is_first_attempt(receipt: str) -> bool:
+    return parse("receipt", receipt).delivery.startswith("1.")
 
 
 def _still_waiting(journal: Journal, woken_ms: dict[str, int], now_ms: int) -> list[str]:

@@ -172,14 +172,14 @@ class Scripts:
         """
         # If these were parameters, Python would compare every argument with each of them.
         keys, items = arguments.pop("keys", ()), arguments.pop("items", ())
-        name, of = script.name, place.partition
-        link = self._links[of.number]
+        name, partition = script.name, place.partition
+        link = self._links[partition.number]
         started = perf_counter()
         try:  # the same as `_packed`, but without the cost of calling it
             commands = self._commands.get(name) or self._commands_of(name)
             make = commands.with_all_keys
             packed = hiredis.pack_command(
-                make(of, place.name_in_keys, request, self._cluster, self._fence, keys, items, **arguments)
+                make(partition, place.name_in_keys, request, self._cluster, self._fence, keys, items, **arguments)
             )
         except Unfit as error:
             raise self._unfit(name, error) from None
