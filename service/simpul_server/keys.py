@@ -4,7 +4,7 @@ A key has the form `simpul:<cluster>:{pNN}:<kind>:<name>`. The braces are Redis 
 partition are in one slot, so one script can use any of them.
 """
 
-from enum import Enum
+from enum import Enum, auto
 from typing import NamedTuple
 from zlib import crc32
 
@@ -102,10 +102,10 @@ class Place(msgspec.Struct, frozen=True):
 class Belongs(Enum):
     """To what a key belongs."""
 
-    PARTITION = ""
-    REQUEST = " + _request.key_suffix"
-    NAME = " + _name"
-    TOPIC = " + _name.partition(_MARK)[0]"
+    PARTITION = auto()
+    REQUEST = auto()
+    NAME = auto()
+    TOPIC = auto()
     """To a topic, even if the name is that of one of its subscriptions."""
 
 
@@ -115,11 +115,6 @@ class KeyForm(NamedTuple):
     attribute: str
     """The attribute of a partition with the whole key, or with the part before the name."""
     belongs_to: Belongs
-
-    @property
-    def source(self) -> str:
-        """A Python expression for the key, with `_of` (a partition), `_name`, `_request` and `_MARK`."""
-        return f"_of.{self.attribute}{self.belongs_to.value}"
 
     def make(self, partition: Partition, name: bytes, request_id: bytes) -> bytes:
         whole: bytes = getattr(partition, self.attribute)

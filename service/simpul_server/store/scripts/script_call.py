@@ -4,25 +4,18 @@ Callers use the names in the scripts of their own release. The cluster may work 
 whose arguments are found by the same names.
 """
 
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Iterable
 from typing import Any, NamedTuple, Protocol
 
-from simpul_server.keys import SUBSCRIPTION_MARK, Keys, Partition, key_form
+from simpul_server.keys import Keys, Partition
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.lua_build.bundle import LuaScript
-from simpul_server.store.lua_build.lua_header import Argument, may_be_missing
-from simpul_server.store.scripts.migrating_slots import takes_absent_key
+from simpul_server.store.lua_build.lua_header import Argument
+from simpul_server.store.scripts.command_source import command_source
 from simpul_server.store.scripts.script_reply import ReadReply, Unfit, readers_of
 
 _NOT_USED = (b"", "", b"0", "0", 0)
 """Values that can be left out if a script has no such argument."""
-_IMPLICIT = {
-    "fence": "_fence",
-    "fingerprint": "_request.fingerprint",
-    "keep_ms": "(_request.keep_ms or _cluster.keep_ms)",
-    "channel": "_cluster.channel",
-    "wake_channel": "_cluster.wake_channel",
-}
 
 
 class Script(NamedTuple):
@@ -96,93 +89,31 @@ def commands_of(own: LuaScript, active: LuaScript) -> Commands:
     _check_items("key", own.keys, active.keys)
     _check_items("argument", own.args, active.args)
     return Commands(
-        _made(own, active, all_keys=True), _made(own, active, all_keys=False), readers_of(own, active), active.writes
+        with_all_keys=_compile(command_source(own, active, all_keys=True)),
+        with_plain_keys=_compile(command_source(own, active, all_keys=False)),
+        readers=readers_of(own, active),
+        writes=active.writes,
     )
 
 
-def _made(own: LuaScript, active: LuaScript, *, all_keys: bool) -> MakeCommand:
-    given = [arg for arg in own.args if not arg.repeats and not _is_implicit(arg, own)]
-    parameters = [arg.name if arg.default is None else f"{arg.name}={arg.default or repr(b'')}" for arg in given]
-    keys, count = _keys(active, all_keys=all_keys)
-    wanted = {arg.name for arg in active.args}
-    left_out = [f"*unused({arg.name!r}, {arg.name})" for arg in given if arg.name not in wanted]
-    arguments = _arguments(active, {arg.name for arg in given})
-    parts = ["'EVALSHA'", repr(active.sha), count, *keys, *arguments, *left_out, "*_items"]
-    head = "lambda _of, _name, _request, _cluster, _fence, _keys, _items, *" + "".join(f", {arg}" for arg in parameters)
-    source = f"{head if parameters else head.removesuffix(', *')}: ({', '.join(parts)})"
-    made: MakeCommand = eval(source, {"unused": _unused, "_MARK": SUBSCRIPTION_MARK})  # noqa: S307 - made of checked names
-    return made
+def _compile(source: str) -> MakeCommand:
+    namespace: dict[str, Any] = {"_require_unused": _require_unused}
+    exec(source, namespace)  # noqa: S102 - command_source.py says why, and what the source can contain
+    make_command: MakeCommand = namespace.pop("make_command")
+    return make_command
 
 
-def _keys(script: LuaScript, *, all_keys: bool) -> tuple[list[str], str]:
-    """Python source for the keys, and for their number."""
-    keys = [arg for arg in script.keys if not arg.repeats]
-    if not all_keys:
-        keys = [arg for arg in keys if not arg.is_optional or arg.name == "outcome"]
-    found, count, always = [], "len(_keys)", 0
-    for key in keys:
-        form = key_form(key.name)
-        if form is None:
-            raise Unfit(f"the key {key.name}")
-        condition = ""
-        if key.is_optional and key.name == "shared":
-            # Only subscriptions have shared payloads. Before further keys, it keeps their positions.
-            condition = f"({ord(SUBSCRIPTION_MARK)} in _name or _keys)"
-        elif key.is_optional and key is keys[-1] and key.name == "outcome":
-            condition = "(_request.fingerprint or _keys)"
-        found.append(f"*(({form.source},) if {condition} else ())" if condition else form.source)
-        count += f" + bool({condition})" if condition else ""
-        always += not condition
-    found.append("*_keys")
-    if takes_absent_key(script):
-        found.append("_of.absent")
-        always += 1
-    return found, f"{count} + {always}"
-
-
-def _arguments(script: LuaScript, given: Collection[str]) -> list[str]:
-    """Python source for the arguments that do not repeat. The last ones are not sent if they have no value."""
-    sources, conditions = [], []
-    for arg in script.args:
-        if arg.repeats:
-            continue
-        if arg.name in given:
-            sources.append(arg.name)
-            # For a text, 0 is a value.
-            conditions.append(arg.name if arg.default else f"({arg.name} or {arg.name} == 0)")
-        elif _is_implicit(arg, script):
-            sources.append(_IMPLICIT[arg.name])
-            conditions.append("_request.fingerprint")
-        else:
-            sources.append(repr((arg.default or "").encode()))
-            conditions.append("False")
-    first = len(sources) - may_be_missing(script.args)
-    cases = [
-        f"({', '.join(sources[first:end])},) if {conditions[end - 1]} else" for end in range(len(sources), first, -1)
-    ]
-    return [*sources[:first], f"*({' '.join(cases)} ())"] if cases else sources
-
-
-def _is_implicit(argument: Argument, script: LuaScript) -> bool:
-    """Whether an argument is sent independently of a request id. `keep_ms` belongs to the request if there is also a
-    fingerprint; elsewhere it is an ordinary argument.
-    """
-    is_of_request = argument.name != "keep_ms" or any(
-        arg.name in ("fingerprint", "fingerprints") for arg in script.args
-    )
-    return argument.name in _IMPLICIT and is_of_request
-
-
-def _unused(name: str, value: object) -> tuple[()]:
-    if value in _NOT_USED:
-        return ()
-    raise Unfit(f"the argument {name}")
+def _require_unused(name: str, value: object) -> None:
+    """Raise Unfit if an argument that the active script lacks has a value."""
+    if value not in _NOT_USED:
+        raise Unfit(f"the argument {name}")
 
 
 def _check_items(kind: str, sent: Iterable[Argument], wanted: Iterable[Argument]) -> None:
     """Checks that repeated arguments are the same in both scripts, because a call does not mark where one item ends.
     Raises Unfit.
     """
-    sends, repeats = ([arg.name for arg in side if arg.repeats] for side in (sent, wanted))
-    if sends != repeats:
-        raise Unfit(f"the repeated {kind} {', '.join(repeats or sends)}")
+    sent_names = [arg.name for arg in sent if arg.repeats]
+    wanted_names = [arg.name for arg in wanted if arg.repeats]
+    if sent_names != wanted_names:
+        raise Unfit(f"the repeated {kind} {', '.join(wanted_names or sent_names)}")

@@ -1,10 +1,10 @@
 """Reads the reply of a script by the names in its header.
 
-For each reply code of a script, a reader is generated once as Python source, because it runs with every call. Callers
-use the names in the scripts of their own release, even if the script of another release replies.
+Callers use the names in the scripts of their own release, even if the script of another release replies.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable
+from operator import itemgetter
 from typing import TYPE_CHECKING, Any, ClassVar
 
 import msgspec
@@ -37,8 +37,11 @@ class Record(msgspec.Struct, gc=False):
 
 
 ReadReply = Callable[[list[Any]], Reply]
-_READ = {"": "{}", "digits": "int({} or 0)", "text": "{}.decode()", "bytes": "{}", "array": "{}"}
-"""How a value is read, by its kind."""
+_Getter = Callable[[list[Any]], Any]
+"""Takes one value out of an array that Redis has sent."""
+
+_CONVERTERS: dict[str, Callable[[Any], Any]] = {"digits": lambda digits: int(digits or 0), "text": bytes.decode}
+"""By the kind of a value. Other kinds stay as Redis sends them."""
 
 
 def readers_of(own: LuaScript, active: LuaScript) -> dict[bytes, ReadReply]:
@@ -54,59 +57,89 @@ def readers_of(own: LuaScript, active: LuaScript) -> dict[bytes, ReadReply]:
 
 
 def _reader(code: str, wanted: tuple[Value, ...] | None, sent: tuple[Value, ...]) -> ReadReply:
+    """`wanted` are the values that callers read, if they know the code. `sent` are those of the active script."""
     wanted = sent if wanted is None else wanted
-    names: dict[str, Any] = {"made": _class(code, wanted, Reply, {"code": code, "is_ok": code == OK})}
-    sources = {value.name: f"reply[{at}]" for at, value in enumerate(sent, 1)}
-    if sent and sent[-1].is_list:
-        sources[sent[-1].name] = _REST  # its values are in the reply itself, one after the other
-    read: ReadReply = eval(f"lambda reply: {_call('made', wanted, sent, sources, names)}", names)  # noqa: S307 - made of checked names
-    absent = [0 if value.kind == "" else b"" for value in sent if value.is_optional]
-    if not absent:
-        return read
-    least = 1 + len(sent) - sent[-1].is_list - len(absent)
-    return lambda reply: read(reply + absent[len(reply) - least :])
+    reply_class = _class(code, wanted, Reply, {"code": code, "is_ok": code == OK})
+    getters = [_getter(value, sent) for value in wanted]
+    # A script may leave out optional values at the end.
+    padding = [0 if value.kind == "" else b"" for value in sent if value.is_optional]
+    ends_with_list = bool(sent) and sent[-1].is_list
+    shortest = 1 + len(sent) - len(padding) - int(ends_with_list)
+
+    def read(array: list[Any]) -> Reply:
+        if padding:
+            array = array + padding[len(array) - shortest :]
+        reply: Reply = reply_class(*[get(array) for get in getters])
+        return reply
+
+    return read
 
 
-_REST = "reply"
+def _getter(wanted: Value, sent: tuple[Value, ...]) -> _Getter:
+    """The function that takes one value out of a reply. Raises Unfit."""
+    index = _index_of(wanted, sent)
+    if index is None:
+        return lambda _: _empty(wanted)
+    value = sent[index]
+    position = index + 1  # the code comes first
+    if value.is_list:
+        # The elements of a list at the end are in the reply itself. Any other list is an array of its own.
+        return _list_getter(wanted, value, slice(position, None) if value is sent[-1] else position)
+    convert = _CONVERTERS.get(value.kind)
+    if convert is None:
+        return itemgetter(position)
+    return lambda array: convert(array[position])
 
 
-def _call(
-    made: str, wanted: tuple[Value, ...], sent: tuple[Value, ...], sources: Mapping[str, str], names: dict[str, Any]
-) -> str:
-    """Python source that makes an object of the sent values. `names` gets the classes of records."""
-    by_name = {value.name: value for value in sent}
-    arguments = []
-    for value in wanted:
-        found = by_name.get(value.name)
-        if found is None and value.is_optional:
-            arguments.append('""' if value.kind == "text" else "b''" if value.kind == "bytes" else "0")
-        elif found is None or found.is_list != value.is_list:
-            raise Unfit(f"the value {value.name} of its reply")
-        elif found.is_list:
-            source = sources[value.name]
-            arguments.append(_list(value, found, source, len(sent) if source == _REST else 0, names))
-        else:
-            arguments.append(_READ[found.kind].format(sources[value.name]))
-    return f"{made}({', '.join(arguments)})"
-
-
-def _list(wanted: Value, sent: Value, source: str, first: int, names: dict[str, Any]) -> str:
-    """Python source for a list whose values begin at `first`."""
-    record, size = wanted.name.capitalize(), len(sent.items) or 1
+def _list_getter(wanted: Value, sent: Value, position: int | slice) -> _Getter:
     if sent.items:
-        names[record] = _class(record, wanted.items, Record, {})
-    elif _READ[sent.kind] == "{}":
-        return f"{source}[{first}:]"
+        return _records_getter(wanted, sent, position)
+    convert = _CONVERTERS.get(sent.kind)
+    if convert is None:
+        return itemgetter(position)
+    return lambda array: list(map(convert, array[position]))
 
-    def element(at: str) -> str:
-        if not sent.items:
-            return _READ[sent.kind].format(f"{source}[{at}]")
-        places = {item.name: f"{source}[{at} + {number}]" for number, item in enumerate(sent.items)}
-        return _call(record, wanted.items, sent.items, places, names)
 
-    # Most lists have one element. For that, a loop would cost more than everything else here.
-    every = f"[{element('at')} for at in range({first}, len({source}), {size})]"
-    return f"[{element(str(first))}] if len({source}) == {first + size} else {every}"
+def _records_getter(wanted: Value, sent: Value, position: int | slice) -> _Getter:
+    """Records arrive as one flat list. They are read by column, so that a batch needs no Python code per record."""
+    record_class = _class(wanted.name.capitalize(), wanted.items, Record, {})
+    columns = [_column_getter(item, sent.items) for item in wanted.items]
+
+    def get_records(array: list[Any]) -> list[Record]:
+        values = array[position]
+        if not values:
+            return []
+        if len(values) % len(sent.items):
+            raise IndexError(f"the last record of {sent.name} is incomplete")
+        return list(map(record_class, *[get_column(values) for get_column in columns]))
+
+    return get_records
+
+
+def _column_getter(wanted: Value, sent: tuple[Value, ...]) -> Callable[[list[Any]], Iterable[Any]]:
+    """The function that takes one value of each record out of the flat list. Raises Unfit."""
+    index = _index_of(wanted, sent)
+    if index is None:
+        return lambda values: [_empty(wanted)] * (len(values) // len(sent))
+    column = slice(index, None, len(sent))
+    convert = _CONVERTERS.get(sent[index].kind)
+    if convert is None:
+        return itemgetter(column)
+    return lambda values: map(convert, values[column])
+
+
+def _index_of(wanted: Value, sent: tuple[Value, ...]) -> int | None:
+    """The index of a value among the sent ones; None if it is optional and not sent. Raises Unfit."""
+    index = {value.name: index for index, value in enumerate(sent)}.get(wanted.name)
+    if index is None and wanted.is_optional:
+        return None
+    if index is None or sent[index].is_list != wanted.is_list:
+        raise Unfit(f"the value {wanted.name} of its reply")
+    return index
+
+
+def _empty(value: Value) -> object:
+    return {"text": "", "bytes": b""}.get(value.kind, 0)
 
 
 def _class(name: str, values: tuple[Value, ...], base: type, namespace: dict[str, Any]) -> type:
