@@ -1,8 +1,8 @@
 """Writes the Python source of the function that builds a script's EVALSHA command.
 
-The function is generated because it runs for every request. One that walks the header at each call costs a node 11 to
-15 % more CPU time per single request (loadtest/measurements/cost.py). The source contains only names and numbers from
-headers, which lua_header.py has checked, and never data of a request.
+The function is generated because it runs for every request. With an ordinary one that walks the header, an acquire or a
+cache put costs a node about 8 % more CPU time. The source contains only names and numbers from headers, which
+lua_header.py has checked, and never data of a request.
 
 For a script with the keys `fence hold` and the arguments `fence owner ttl_ms=0`, the source is:
 

@@ -69,7 +69,10 @@ def _reader(code: str, wanted: tuple[Value, ...] | None, sent: tuple[Value, ...]
     def read(array: list[Any]) -> Reply:
         if padding:
             array = array + padding[len(array) - shortest :]
-        reply: Reply = reply_class(*[get(array) for get in getters])
+        values = []
+        for get in getters:  # a comprehension costs a call
+            values.append(get(array))
+        reply: Reply = reply_class(*values)
         return reply
 
     return read
@@ -104,12 +107,16 @@ def _records_getter(wanted: Value, sent: Value, position: int | slice) -> _Gette
     """Records arrive as one flat list. They are read by column, so that a batch needs no Python code per record."""
     record_class = _class(wanted.name.capitalize(), wanted.items, Record, {})
     columns = [_column_getter(item, sent.items) for item in wanted.items]
+    size = len(sent.items)
+    is_unchanged = wanted.items == sent.items and not any(item.kind in _CONVERTERS for item in sent.items)
 
     def get_records(array: list[Any]) -> list[Record]:
         values = array[position]
+        if is_unchanged and len(values) == size:  # such as the read of one cache key, for which columns cost too much
+            return [record_class(*values)]
         if not values:
             return []
-        if len(values) % len(sent.items):
+        if len(values) % size:
             raise IndexError(f"the last record of {sent.name} is incomplete")
         return list(map(record_class, *[get_column(values) for get_column in columns]))
 
