@@ -85,9 +85,8 @@ class AsyncLock:
     async def _acquire(self, runner: str, generator: Block | None) -> AsyncHeld:
         place = reentry.here(runner, generator)
         owner = self._options.owner or reentry.owner_at(place, self._options.names, reentrant=self._options.reentrant)
-        reply = await self._client._run(
-            self._options.acquire(owner, place.caller, "task", blocks.running(place.caller))
-        )
+        acquiring = self._options.acquire(owner, place.caller, "task", blocks.running(place.caller))
+        reply = await self._client._run(acquiring)
         held = AsyncHeld(self._client, self._options, owner, reply)
         if not self._options.owner:
             reentry.note(held, place)

@@ -83,7 +83,8 @@ class Lock:
     def _acquire(self, runner: str, generator: Block | None) -> Held:
         place = reentry.here(runner, generator)
         owner = self._options.owner or reentry.owner_at(place, self._options.names, reentrant=self._options.reentrant)
-        reply = self._client._run(self._options.acquire(owner, place.caller, "thread", blocks.running(place.caller)))
+        acquiring = self._options.acquire(owner, place.caller, "thread", blocks.running(place.caller))
+        reply = self._client._run(acquiring)
         held = Held(self._client, self._options, owner, reply)
         if not self._options.owner:
             reentry.note(held, place)
