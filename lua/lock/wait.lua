@@ -37,20 +37,25 @@ ignore_maxmemory_if_short(KEYS.tokens, ARGV.ttl_ms)
 -- The fast paths for one plain lock: the request takes it in its turn, or joins the queue. They precede the functions that the
 -- other cases need, because defining those costs more than a whole fast path. The counter is compared as in
 -- lock.acquire, as a string; in a quarantine it is longer.
-local counted, is_plain = found[2], not first_outcome and ARGV.mode == "" and ARGV.detail == "" and ARGV.guard == "0"
-is_plain = is_plain and counted and #counted == #ARGV.highest_token and counted > ARGV.highest_token
+local counter = found[2]
+local is_plain = not first_outcome and ARGV.mode == "" and ARGV.detail == "" and ARGV.guard == "0"
+is_plain = is_plain and counter and #counter == #ARGV.highest_token and counter > ARGV.highest_token
 if is_plain and not KEYS[FIRST.other_hold] and redis.call("EXISTS", KEYS.lock_events, KEYS.ended_holds) == 0 then
-  local lock, waiter, hold, now_ms = KEYS.wait_queue, ARGV.waiter, redis.call("GET", KEYS.hold), redis_now_ms()
+  local lock = KEYS.wait_queue
+  local waiter = ARGV.waiter
+  local hold = redis.call("GET", KEYS.hold)
+  local now_ms = redis_now_ms()
   local place = redis.call("HGET", lock.waiter_info, waiter)
-  local ahead = not place and redis.call("ZCARD", lock.waiters)
+  local waiters_ahead = not place and redis.call("ZCARD", lock.waiters)
   if place then
     local _, _, _, turn_ends_at, fingerprint = parse_waiter(place)
     if not hold and fingerprint == ARGV.fingerprint and turn_ends_at - now_ms > 0 then
-      take_plain_turn(lock, waiter, ARGV.owner, counted, ARGV.ttl_ms, now_ms, ARGV.wake_channel)
-      return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, counted + 0, ARGV.ttl_ms + 0, "" }, ARGV.caller)
+      take_plain_turn(lock, waiter, ARGV.owner, counter, ARGV.ttl_ms, now_ms, ARGV.wake_channel)
+      return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, counter + 0, ARGV.ttl_ms + 0, "" }, ARGV.caller)
     end
-  elseif ahead < lock_waiters_max then
+  elseif waiters_ahead < lock_waiters_max then
     keep_session(lock, ARGV.session, ARGV.session_ms, now_ms)
+    -- When the exclusive hold or the other request's turn ends. Any other state needs the general path.
     local ends_at = hold and string.sub(hold, 1, 1) == "x" and now_ms + math.max(redis.call("PTTL", lock.hold), 1)
     if not hold then
       ends_at = plain_turn(lock, now_ms, ARGV.wake_channel)
@@ -61,24 +66,30 @@ if is_plain and not KEYS[FIRST.other_hold] and redis.call("EXISTS", KEYS.lock_ev
       write_waiter(lock, waiter, ARGV.session, "exclusive", "0", not_notified, ARGV.fingerprint, ARGV.owner)
       keep_queue(lock, ARGV.session_ms + ARGV.wait_ms)
       record_next_check(lock, ends_at)
-      return { LOCK_HELD, ahead + 1, ends_at - now_ms, behind }
+      return { LOCK_HELD, waiters_ahead + 1, ends_at - now_ms, behind }
     end
   end
 end
 
-local begins_in_ms = grants_begin_in_ms(found[2], ARGV.highest_token)
+-- The general path: several locks, any mode and options, repeated requests, and quarantines.
+local begins_in_ms = grants_begin_in_ms(counter, ARGV.highest_token)
 if not begins_in_ms then
   return { FENCE_MISSING }
 end
-local locks, now_ms = locks_from(KEYS.wait_queue, KEYS, FIRST.other_hold, ARGV.guard), redis_now_ms()
-local owner, mode = ARGV.owner, ARGV.mode == "" and "exclusive" or ARGV.mode
+local locks = locks_from(KEYS.wait_queue, KEYS, FIRST.other_hold, ARGV.guard)
+local now_ms = redis_now_ms()
+local owner = ARGV.owner
+local mode = ARGV.mode == "" and "exclusive" or ARGV.mode
 local waiter, session, wake_channel = ARGV.waiter, ARGV.session, ARGV.wake_channel
 if first_outcome then
   return repeat_grant(locks, first_outcome, owner, ARGV.fence, KEYS.outcome, ARGV.caller, now_ms)
 end
 
 -- Reads the request's places in the queues, and whether it may take the locks because it is its turn in all of them.
-local options, places, full, is_turn = parse_options(ARGV.detail), 0, nil, begins_in_ms == 0
+local options = parse_options(ARGV.detail)
+local place_count = 0 -- in how many of the queues the request already waits
+local full_number -- the number of the first lock whose queue is full
+local is_turn = begins_in_ms == 0
 for number, lock in ipairs(locks) do
   local place = redis.call("HGET", lock.waiter_info, waiter)
   if place then
@@ -86,10 +97,13 @@ for number, lock in ipairs(locks) do
     if fingerprint ~= ARGV.fingerprint then
       return { REQUEST_ID_REUSED }
     end
-    places, is_turn = places + 1, is_turn and tonumber(turn_ends_at) > now_ms
+    place_count = place_count + 1
+    is_turn = is_turn and tonumber(turn_ends_at) > now_ms
   else
     is_turn = false
-    full = full or redis.call("ZCARD", lock.waiters) >= lock_waiters_max and number
+    if not full_number and redis.call("ZCARD", lock.waiters) >= lock_waiters_max then
+      full_number = number
+    end
     local limit = mode == "semaphore" and (state_of(lock, now_ms).limit or waiting_limit(lock))
     if limit and limit ~= options.limit then
       return { LIMIT_MISMATCH, limit }
@@ -97,12 +111,16 @@ for number, lock in ipairs(locks) do
   end
   is_turn = is_turn and has_room_for(lock, state_of(lock, now_ms), mode, options.permits, owner, now_ms)
 end
-if full then
-  return { LOCK_WAITERS_FULL, full }
+if full_number then
+  return { LOCK_WAITERS_FULL, full_number }
 end
 
+-- Joins the queues, or stays in them. The request waits, unless a hand-over now gives it the turn in every queue.
 if not is_turn then
-  local session_ms, turns, ends_at, behind = tonumber(ARGV.session_ms), 0, {}, {}
+  local session_ms = tonumber(ARGV.session_ms)
+  local turn_count = 0
+  local ends_at = {} -- by the number of the lock: until when it blocks the request; false if it is the request's turn
+  local behind = {} -- by the number of the lock, as in the reply
   local function write_place(lock, turn_ends_at)
     write_waiter(lock, waiter, session, mode, options.permits, turn_ends_at, ARGV.fingerprint, owner)
   end
@@ -111,10 +129,10 @@ if not is_turn then
     forget_notice(lock, waiter)
     -- A request that lost its place in one queue goes to the end of all its queues. Otherwise two requests could wait for each
     -- other.
-    behind[number] = places < #locks and join_queue(lock, waiter) or ""
-    if places == 0 and mode == "semaphore" then
+    behind[number] = place_count < #locks and join_queue(lock, waiter) or ""
+    if place_count == 0 and mode == "semaphore" then
       local _, waiting = waiting_limit(lock)
-      redis.call("HSET", lock.waiter_info, "limit", options.limit .. " " .. waiting + 1)
+      redis.call("HSET", lock.waiter_info, "limit", options.limit .. " " .. (waiting + 1))
     end
     write_place(lock, not_notified)
     keep_queue(lock, session_ms + ARGV.wait_ms)
@@ -124,10 +142,14 @@ if not is_turn then
     if begins_in_ms == 0 then
       _, sooner_at, is_next = hand_over(lock, now_ms, wake_channel, waiter)
     end
-    turns = turns + (is_next and 1 or 0)
-    ends_at[number] = not is_next and math.max(sooner_at or held_until(lock, now_ms), now_ms + math.max(begins_in_ms, 1))
+    if is_next then
+      turn_count = turn_count + 1
+      ends_at[number] = false
+    else
+      ends_at[number] = math.max(sooner_at or held_until(lock, now_ms), now_ms + math.max(begins_in_ms, 1))
+    end
   end
-  if turns < #locks then
+  if turn_count < #locks then
     local reply = { LOCK_HELD }
     for number, lock in ipairs(locks) do
       if ends_at[number] then
@@ -144,6 +166,7 @@ if not is_turn then
   end
 end
 
+-- It is the request's turn in every queue, so it takes the locks.
 for _, lock in ipairs(locks) do
   forget_notice(lock, waiter)
   leave_queue(lock, waiter, mode)

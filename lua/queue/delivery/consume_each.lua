@@ -13,15 +13,18 @@
 -- Complexity: the same as queue.consume, with n requests
 --- @use limits, queue/lib/delivery/each_request, queue/lib/delivery/process_due, queue/lib/delivery/receipt
 --- @use queue/lib/delivery/take
-local queue, reply = KEYS.queue, { OK }
+local queue = KEYS.queue
+local reply = { OK }
 local refusal, outcomes = open_for_each(KEYS.fence, ARGV.fence, queue, ARGV.fingerprints, KEYS, FIRST.outcome)
 if refusal then
   return refusal
 end
 local consumers = { unpack(ARGV, FIRST.consumer, math.min(#ARGV, FIRST.consumer + consume_batch_max - 1)) }
-local request, taken = new_request(#consumers, ARGV.visibility_ms, ARGV.overrides, "", generation_of(ARGV.fence)), {}
+local request = new_request(#consumers, ARGV.visibility_ms, ARGV.overrides, "", generation_of(ARGV.fence))
+local taken = {} -- two values for each message: id and delivery
 request.consumers = consumers
 local due_at = process_if_due(queue, tonumber(redis.call("ZSCORE", queue.due, queue.ready) or nil))
+-- `take` delivers the messages, and returns their number.
 for number = 1, take(queue, request, "", due_at, reply, taken) do
   keep_own_outcome(outcomes[number], ARGV.keep_ms, taken[2 * number - 1], taken[2 * number])
 end

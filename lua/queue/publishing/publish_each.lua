@@ -15,12 +15,17 @@
 -- Complexity: O(n log m) with n requests, at most 1000, and m messages that are delayed or have attributes
 --- @use queue/lib/delivery/each_request, queue/lib/delivery/waiting_consumers, queue/lib/publishing/options
 --- @use queue/lib/publishing/store, queue/lib/storage/message, queue/lib/storage/queue
-local queue, count, reply = KEYS.queue, (#ARGV - FIRST.id + 1) / 4, { OK }
+local queue = KEYS.queue
+-- Each request has four arguments: id, delay_ms, data and options.
+local count = (#ARGV - FIRST.id + 1) / 4
+local reply = { OK }
 local refusal, outcomes = open_for_each(KEYS.fence, ARGV.fence, queue, ARGV.fingerprints, KEYS, FIRST.outcome)
 if refusal then
   return refusal
 end
 queue.reserves = ARGV.reserves == "1"
+
+-- The fast path is for new messages without a delay or options, in a topic without settings.
 local is_plain = not next(queue.config)
 for at = FIRST.id, #ARGV, 4 do
   is_plain = is_plain and ARGV[at + 1] == "0" and ARGV[at + 3] == ""
@@ -35,6 +40,7 @@ else
   local _, excess = admit(queue, count, function(number)
     return ARGV[FIRST.id + 4 * number - 4]
   end, {})
+  -- `excess` is nil after a refusal. The reply has no items yet, so the node sends each request separately.
   if excess ~= 0 or queue.config.subscriptions then
     return reply
   end

@@ -13,13 +13,16 @@ local function open_for_each(fence_key, fence, queue, fingerprints, keys, at)
   if refusal then
     return refusal
   end
-  local outcomes, is_named = {}, {}
+  local outcomes, is_seen = {}, {}
   for number, fingerprint in string.gmatch(fingerprints, "(%d+):(%S+)") do
     local key = keys[at]
-    if is_named[key] or redis.call("EXISTS", key) == 1 then
+    -- A retry of a request in this call, or of one that was served earlier.
+    if is_seen[key] or redis.call("EXISTS", key) == 1 then
       return { OK }
     end
-    outcomes[number + 0], is_named[key], at = { key = key, fingerprint = fingerprint }, true, at + 1
+    outcomes[number + 0] = { key = key, fingerprint = fingerprint }
+    is_seen[key] = true
+    at = at + 1
   end
   return nil, outcomes
 end

@@ -5,14 +5,16 @@
 -- Writes a batch. If it is closed and its last member has ended, the message that follows it stops waiting. That happens once,
 -- because a closed batch gets no more members and each member is counted once.
 local function save_batch(queue, name, batch)
-  local messages, field, id = queue.messages, batch_field .. name, batch.then_id
+  local messages = queue.messages
+  local field = batch_field .. name
+  local id = batch.then_id -- the follow-up message
   redis.call("HSET", messages, field, cmsgpack.pack(batch))
   if not id or batch.pending > 0 then
     return
   end
   redis.call("ZADD", queue.expiring, queue.now_ms + batch_known_ms, field)
   wake_owner_by(queue, queue.now_ms + batch_known_ms)
-  -- It waits with the field of the batch as its ordering key. It may have been removed, and its id used again.
+  -- The follow-up waits with the field of the batch as its ordering key. It may have been removed, and its id used again.
   local place = ordering_member(field, 0, id)
   if redis.call("ZREM", queue.ordering_queue, place) == 1 then
     local record = with_batch_counts(read_record(queue, id), batch.total, batch.failed)
@@ -31,7 +33,8 @@ local function count_member(queue, member, failed)
   if not batch.pending or batch.stem ~= member.stem then
     return
   end
-  batch.pending, batch.failed = batch.pending - 1, batch.failed + failed
+  batch.pending = batch.pending - 1
+  batch.failed = batch.failed + failed
   if batch.check and batch.pending == 0 then
     batch.has_ended = true
     schedule_check(queue, batch.check, queue.now_ms)
@@ -39,8 +42,8 @@ local function count_member(queue, member, failed)
   save_batch(queue, member.batch, batch)
 end
 
--- Leaves the count of a child that has ended to count_if_settled. Returns false if one is left to it already. `check_in_ms`: when a
--- node first checks whether the parent is to wait (simpul_server/duties/child_waits.py).
+-- Defers the count of a child that has ended until count_if_settled. Returns false if the count was already deferred.
+-- `check_in_ms`: when a node first checks whether the parent is to wait (simpul_server/duties/child_waits.py).
 local function defer_count(queue, id, member, failed, check_in_ms)
   local earlier = read_packed(queue.messages, uncounted_field .. id)
   local deferred = { batch = member.batch, stem = member.stem, failed = failed, since_ms = earlier.since_ms or queue.now_ms }

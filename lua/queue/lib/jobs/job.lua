@@ -31,15 +31,18 @@ end
 -- Starts what waits for the end of a job. Returns whether its slot of the ordering key stays taken.
 local function start_followers(queue, id, how, key, job)
   local keeps_slot, is_deferred = false, false
-  local must_count, failed = job.batch and not job.is_counted, how == "done" and 0 or 1
+  local must_count = job.batch and not job.is_counted
+  local failed = how == "done" and 0 or 1
   -- A job that was removed or moved may be about to return, so its children are left to their periodic check.
   local has_ended = how ~= "removed" and how ~= "dead"
-  local may_release = job.has_cleanups and how ~= "done"
+  local may_release_cleanups = job.has_cleanups and how ~= "done"
   -- Without cleanups, a wind-down serves only a waiting parent, or passes a mark on.
   local may_be_awaited = job.children and (job.in_saga or job.is_superseded or job.has_cleanups and job.batch)
-  if has_ended and (may_release or may_be_awaited) then -- rare
-    keeps_slot = end_saga_run(queue, id, job, may_release and (how == "buried" and "dead" or how), key)
-    is_deferred = must_count and is_child_id(id) and is_unsettled(queue.messages, id) and defer_count(queue, id, job, failed, 0)
+  if has_ended and (may_release_cleanups or may_be_awaited) then -- rare
+    keeps_slot = end_saga_run(queue, id, job, may_release_cleanups and (how == "buried" and "dead" or how), key)
+    if must_count and is_child_id(id) and is_unsettled(queue.messages, id) then
+      is_deferred = defer_count(queue, id, job, failed, 0)
+    end
   elseif has_ended then
     check_children_of(queue, job)
   end
@@ -72,12 +75,16 @@ end
 local function end_job(queue, id, how, key, result)
   local messages, now_ms = queue.messages, queue.now_ms
   local job = read_job(messages, id)
+  -- A job with a state has finished before, and is not kept again.
   local keep_ms = not job.state and (job.keep_ms or queue.config.keep_finished_ms) or 0
   if job.group and read_packed(messages, coalesce_field .. job.group).id == id then
     redis.call("HDEL", messages, coalesce_field .. job.group)
   end
-  if job.has_cleanups and how ~= "done" or job.cleanup_of or job.children or job.batch and not job.is_counted then -- rare
-    key = start_followers(queue, id, how, key, job) and "" or key
+  if (job.has_cleanups and how ~= "done") or job.cleanup_of or job.children or (job.batch and not job.is_counted) then -- rare
+    local keeps_slot = start_followers(queue, id, how, key, job)
+    if keeps_slot then
+      key = ""
+    end
   end
   if keep_ms == 0 then
     return false, key
@@ -97,7 +104,8 @@ local function end_job(queue, id, how, key, result)
   -- Whole seconds, so that a busy queue removes many in one step and is not due all the time.
   local until_ms = math.ceil((now_ms + keep_ms) / 1000) * 1000
   if queue.kept_until ~= until_ms then
-    queue.kept_until, queue.kept_score = until_ms, string.format("%.0f", finished_band + until_ms)
+    queue.kept_until = until_ms
+    queue.kept_score = string.format("%.0f", finished_band + until_ms)
     wake_owner_by(queue, until_ms)
   end
   redis.call("ZADD", queue.expiring, queue.kept_score, id)

@@ -50,7 +50,8 @@ end
 
 -- Begins a wind-down and returns it; nothing if there are no children. One that is in progress begins again with the groups of both.
 local function begin_wind_down(queue, id, groups, undoes, supersedes)
-  local wind_down, is_listed = read_wind_down(queue, id) or { groups = {} }, {}
+  local wind_down = read_wind_down(queue, id) or { groups = {} }
+  local is_listed = {}
   for _, group in ipairs(wind_down.groups) do
     is_listed[group.stem] = true
   end
@@ -64,7 +65,8 @@ local function begin_wind_down(queue, id, groups, undoes, supersedes)
   end
   wind_down.undoes = wind_down.undoes or undoes or nil
   wind_down.supersedes = wind_down.supersedes or supersedes or nil
-  wind_down.since_ms, wind_down.progress = queue.now_ms, nil
+  wind_down.progress = nil
+  wind_down.since_ms = queue.now_ms
   wind_down.revision = redis.call("HINCRBY", queue.flow, "places", 1)
   save_wind_down(queue, id, wind_down)
   redis.call("HSETNX", queue.messages, chain_field .. id, "")
