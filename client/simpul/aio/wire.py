@@ -98,7 +98,9 @@ class Connection(asyncio.Protocol):
             self._transport.abort()
 
     def _on_timer(self) -> None:
-        is_due, self._timer, self._timer_at = self._deadline <= self._timer_at, None, math.inf
+        is_due = self._deadline <= self._timer_at
+        self._timer = None
+        self._timer_at = math.inf
         if is_due or self._is_spent:
             self.expire()
         else:

@@ -67,7 +67,7 @@ class Connection:
         return sock
 
     def write(self, call: Call, headers: Mapping[str, str], timeout_s: float) -> None:
-        """`timeout_s` applies to the response, too. Raises OSError."""
+        """Sends a request. `timeout_s` applies to the response, too. Raises OSError."""
         self._set_timeout(timeout_s)
         self.sock.sendall(self._endpoint.encode(call, headers))
 
@@ -80,7 +80,7 @@ class Connection:
             return None
 
     def read(self, received: bytes | None = None) -> Response:
-        """Raises OSError."""
+        """Reads a response. `received` has its first bytes, if `receive_within` has read them. Raises OSError."""
         parser = ResponseParser()
         response = None if received is None else parser.feed(received)
         while response is None:
@@ -96,7 +96,7 @@ class Connection:
         self.sock.close()
 
     def close_as_failed(self) -> None:
-        """The next connection prefers the other addresses of the host."""
+        """Closes the connection. The next one prefers the other addresses of the host."""
         self._addresses.failed(self._address)
         self.close()
 

@@ -19,6 +19,7 @@ from simpul.transport.call import Call
 _OTHER_HEADERS = (
     rb"(?:(?:(?!connection|transfer-encoding|content-length|retry-after)[\w-]+: [^\r\n]*|connection: keep-alive)\r\n)*+"
 )
+"""Any number of header lines that do not affect how the response is read."""
 _USUAL_HEAD = re.compile(
     rb"HTTP/1\.1 (200|4\d\d) [^\r\n]*\r\n%bcontent-length: (\d{1,9})\r\n%b\r\n" % (_OTHER_HEADERS, _OTHER_HEADERS),
     re.IGNORECASE,
@@ -59,7 +60,8 @@ class Endpoint:
         """The heads of operations by their paths, without the lines that differ between requests."""
 
     def encode(self, call: Call, headers: Mapping[str, str]) -> bytes:
-        body, lines = call.body, _lines(headers) if headers else b""
+        body = call.body
+        lines = _lines(headers) if headers else b""
         if not body:
             return b"%b%b\r\n" % (self._head_of(call), lines)
         head = self._post_heads.get(call.path)
@@ -83,7 +85,10 @@ def _lines(headers: Mapping[str, str]) -> bytes:
 
 @lru_cache(256)
 def _usual_head(head: bytes) -> tuple[int, int] | None:
-    """Its status and the length of its body. Heads repeat, because they differ only in that length and the date."""
+    """The status and the content length; None if the head needs the general parser.
+
+    Results are cached, because heads differ only in that length and the date.
+    """
     match = _USUAL_HEAD.fullmatch(head)
     return None if match is None else (int(match[1]), int(match[2]))
 
@@ -92,7 +97,7 @@ class ResponseParser:
     """Parses one response."""
 
     _missing_bytes = 0
-    """Of the body after a usual head."""
+    """How much of the body is still to come after a usual head."""
     _general: _GeneralParser | None = None
 
     def feed(self, data: bytes) -> Response | None:
@@ -106,15 +111,19 @@ class ResponseParser:
             raise ConnectionResetError
         if self._missing_bytes:
             return self._add_to_body(data)
+        # If the end of the head is not found, the slice has three bytes, which are no usual head.
         body_at = data.find(b"\r\n\r\n", 0, _USUAL_HEAD_BYTES_MAX) + 4
         head = _usual_head(data[:body_at])
         if head is None:
             self._general = _GeneralParser()
             return self._general.feed(data)
-        (status, length), content = head, data[body_at:]
+        status, length = head
+        content = data[body_at:]
         if len(content) == length:
-            return Response(status, None, content, False)
-        self._status, self._missing_bytes, self._chunks = status, length, list[bytes]()
+            return Response(status, None, content, will_close=False)
+        self._status = status
+        self._missing_bytes = length
+        self._chunks: list[bytes] = []
         return self._add_to_body(content)
 
     def _add_to_body(self, data: bytes) -> Response | None:
@@ -122,7 +131,8 @@ class ResponseParser:
         self._missing_bytes -= len(data)
         if self._missing_bytes > 0:
             return None
-        return Response(self._status, None, b"".join(self._chunks), self._missing_bytes < 0)
+        has_surplus = self._missing_bytes < 0
+        return Response(self._status, None, b"".join(self._chunks), will_close=has_surplus)
 
 
 class _GeneralParser:
@@ -150,7 +160,9 @@ class _GeneralParser:
                 elif isinstance(event, h11.EndOfMessage):
                     return self._response()
         except h11.RemoteProtocolError as error:
-            raise (NotHttp() if data else ConnectionResetError()) from error
+            if not data:  # the connection has ended within the response
+                raise ConnectionResetError from error
+            raise NotHttp from error
         return None
 
     def _response(self) -> Response:
