@@ -92,7 +92,7 @@ test-newest-python:  ## All of make test on Python 3.14, with Django 6; needs mi
 	&& $(MAKE) -s test PYTHON="$(CURDIR)/build/python-$(NEWEST)/bin/python3" VENV=build/venv-$(NEWEST); \
 	else echo "$@: SKIPPED, there is no micromamba"; fi
 
-test-all: test test-slow test-newest-python install-test  ## All tests
+test-all: test test-slow test-newest-python install-test  ## make test, test-slow, test-newest-python and install-test
 
 check-rest: lint imports lua types js-lint test-slow install-test  ## All of make check except the two runs of make test
 
