@@ -3,6 +3,7 @@
 A machine's speed drifts by tens of per cent within minutes. So a ratio is always taken within one round.
 """
 
+from collections import deque
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from statistics import median, quantiles
 from typing import TypeVar
@@ -13,11 +14,13 @@ Figure = TypeVar("Figure")
 def in_turns(
     sides: Mapping[str, Callable[[], Figure]], rounds: int, *, warm_up: bool = True
 ) -> dict[str, list[Figure]]:
-    """The figures of each side, one for each round. The order is reversed in every other round."""
+    """The figures of each side, one for each round. The order rotates, so each side takes each position."""
     found: dict[str, list[Figure]] = {name: [] for name in sides}
-    for number in range(warm_up + rounds):
-        for name in reversed(list(sides)) if number % 2 else sides:
+    order = deque(sides)
+    for _ in range(warm_up + rounds):
+        for name in order:
             found[name].append(sides[name]())
+        order.rotate()
     return {name: figures[warm_up:] for name, figures in found.items()}
 
 

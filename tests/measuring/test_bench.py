@@ -70,3 +70,9 @@ def test_a_machine_that_slows_down_favours_no_side() -> None:
     found = in_turns({"one": lambda: next(slower), "other": lambda: next(slower)}, rounds=10)
     assert [len(figures) for figures in found.values()] == [10, 10]
     assert ratio(found["one"], found["other"]).startswith("1.00 ")
+
+
+def test_each_of_three_sides_takes_each_position_in_a_round() -> None:
+    positions = iter([0, 1, 2] * 3)
+    found = in_turns(dict.fromkeys("abc", lambda: next(positions)), rounds=3, warm_up=False)
+    assert [sorted(taken) for taken in found.values()] == [[0, 1, 2]] * 3
