@@ -118,6 +118,7 @@ def simulated_cluster(seed: int | str, valkey: DeterministicValkey, **env: str) 
             logging.getLogger("uvicorn"),
         )
         log.addHandler(handler)
+        previous_level = log.level
         log.setLevel(logging.INFO)
         servers_log.addHandler(handler)
         # The garbage collector is off, because its timing depends on what the process did before.
@@ -126,5 +127,6 @@ def simulated_cluster(seed: int | str, valkey: DeterministicValkey, **env: str) 
             yield cluster
         finally:
             gc.enable()
+            log.setLevel(previous_level)
             log.removeHandler(handler)
             servers_log.removeHandler(handler)
