@@ -15,9 +15,7 @@ import time
 from collections.abc import Callable, Mapping, Sequence
 from types import FrameType
 
-from simpul.cli import command_processes, terminal
-from simpul.cli.background_processes import BackgroundDetector
-from simpul.cli.command_processes import Process
+from simpul.cli import background_processes, command_processes, terminal
 from simpul.cli.lock_exits import report
 from simpul.cli.lock_holding import OWNER_VARIABLE
 
@@ -54,7 +52,7 @@ class ProcessGroup:
         self._received_signals: set[int] = set()
         self._broadcast_at = -math.inf
         self._signalled_groups: set[int] = set()
-        self._background = BackgroundDetector()
+        self._background = background_processes.BackgroundDetector()
         if OWNER_VARIABLE in os.environ:
             _adopt_orphans()
         # Blocks signals until they can be forwarded to the command.
@@ -154,7 +152,9 @@ class ProcessGroup:
                     "Start a process with setsid if it should outlive the lock"
                 )
 
-    def _foreground(self, processes: list[Process], awaited_ids: set[int]) -> list[Process]:
+    def _foreground(
+        self, processes: list[command_processes.Process], awaited_ids: set[int]
+    ) -> list[command_processes.Process]:
         ids = awaited_ids | self._background.foreground_ids(processes)
         return [process for process in processes if process.id in ids]
 
@@ -197,7 +197,7 @@ class ProcessGroup:
                     command_processes.signal_groups([self.id], signal.SIGCONT)
 
 
-def _names(processes: list[Process]) -> str:
+def _names(processes: list[command_processes.Process]) -> str:
     return ", ".join(f"{process.id} ({process.name})" for process in processes)
 
 
