@@ -55,12 +55,6 @@ spec:
               containerPort: 18001
             - name: metrics
               containerPort: 9001
-          # A start may take five minutes. The liveness probe begins once the port is open.
-          startupProbe:
-            tcpSocket:
-              port: http
-            periodSeconds: 2
-            failureThreshold: 150
           readinessProbe:
             httpGet:
               path: /readyz
@@ -71,6 +65,9 @@ spec:
             httpGet:
               path: /livez
               port: http
+            # Time for a start on a busy machine. A startup probe here would conflict with one that an overlay adds,
+            # because Kubernetes refuses a merged probe with two handlers.
+            initialDelaySeconds: 120
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6

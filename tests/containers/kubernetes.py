@@ -222,3 +222,13 @@ def test_wait_between_drains_ends_only_after_min_ready_seconds(checkout: Checkou
         checkout.run(f"! {wait} --timeout=1s")
         mark_ready(checkout, "simpul-2", long_ago)
         checkout.run(wait)
+
+
+@pytest.mark.parametrize("handler", ["httpGet", "tcpSocket"])
+def test_own_patch_can_add_a_startup_probe(checkout: Checkout, handler: str) -> None:
+    checkout.run("kubectl apply -f docker/kubernetes")
+    (container,) = get(checkout, "statefulsets")["simpul"]["spec"]["template"]["spec"]["containers"]
+    with_probe = {"name": container["name"], "startupProbe": {handler: {"port": "http"}}}
+    patch = {"spec": {"template": {"spec": {"containers": [with_probe]}}}}
+    checkout.run(f"kubectl patch statefulset simpul --patch {shlex.quote(json.dumps(patch))}")
+    assert handler in create_pods(checkout)["simpul-0"]["spec"]["containers"][0]["startupProbe"]
