@@ -107,7 +107,7 @@ def _environment(folder: Path) -> dict[str, str]:
         path.chmod(0o755)
     (folder / ".curlrc").write_text("silent\nshow-error\n")
     return {
-        "PATH": f"{programs}:{os.environ['PATH']}",
+        "PATH": f"{programs}:{Path(sys.executable).parent}:{os.environ['PATH']}",
         "HOME": str(folder),
         "XDG_STATE_HOME": str(folder),  # where the nodes have their secret
         "LC_ALL": "C.UTF-8",
