@@ -9,7 +9,7 @@ from pathlib import Path
 
 from tests.harness.support import ROOT, NodeProcess
 
-LATEST = "6bc2e899"
+LATEST = "687f234a"
 """The release from which the checkout must be reached node by node."""
 
 
