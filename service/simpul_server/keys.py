@@ -52,7 +52,7 @@ class Partition:
         self.due = prefix + b"due"
         self.rates = prefix + b"rates:"
         self.summary = prefix + b"summary"
-        self.timetable = prefix + b"timetable"
+        self.timetable = prefix + b"timetable"  # an index of `schedules`, by the time of their next tick
         self.schedules = prefix + b"schedules"
         self.schedule_names = prefix + b"schedule_names"
         self.workers = prefix + b"workers"

@@ -16,10 +16,11 @@ local refusal = refuse_duty(duty, assignment, node)
 if refusal then
   return refusal
 end
-local timetable, schedules, schedule_names, now_ms = KEYS.timetable, KEYS.schedules, KEYS.schedule_names, redis_now_ms()
+local tick_index, schedules, schedule_names = KEYS.timetable, KEYS.schedules, KEYS.schedule_names
+local now_ms = redis_now_ms()
 local member, spec, expected, next_at, options = unpack(cmsgpack.unpack(ARGV.tick))
-local planned = redis.call("ZSCORE", timetable, member)
-local is_due = planned and tonumber(planned) == tonumber(expected) and tonumber(planned) <= now_ms
+local stored_tick = redis.call("ZSCORE", tick_index, member)
+local is_due = stored_tick and tonumber(stored_tick) == tonumber(expected) and tonumber(stored_tick) <= now_ms
 -- The schedule was changed meanwhile, so it has other messages or other times.
 if not is_due or redis.call("HGET", schedules, member) ~= spec then
   return { OK, 0 }
@@ -41,9 +42,9 @@ if refusal then
 end
 redis.call("SET", duty, assignment .. " " .. node)
 if next_at ~= "" then
-  set_next_tick(timetable, member, next_at)
+  set_next_tick(tick_index, member, next_at)
 else
-  redis.call("ZREM", timetable, member)
+  redis.call("ZREM", tick_index, member)
   redis.call("ZREM", schedule_names, member)
   redis.call("HDEL", schedules, member)
 end

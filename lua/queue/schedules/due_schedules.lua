@@ -14,20 +14,20 @@ local refusal = refuse_duty(duty, assignment, node)
 if refusal then
   return refusal
 end
-local timetable, now_ms = KEYS.timetable, redis_now_ms()
+local tick_index, now_ms = KEYS.timetable, redis_now_ms()
 redis.call("SET", duty, assignment .. " " .. node)
-redis.call("ZREM", timetable, "")
-local first = redis.call("ZRANGE", timetable, 0, 0, "WITHSCORES")[2]
+redis.call("ZREM", tick_index, "")
+local first = redis.call("ZRANGE", tick_index, 0, 0, "WITHSCORES")[2]
 if not first then
   return { OK, -1, string.format("%.0f", now_ms) }
 end
-local members = redis.call("ZRANGEBYSCORE", timetable, "-inf", now_ms, "LIMIT", ARGV.passed_over, 16)
-redis.call("ZADD", timetable, first, "")
+local members = redis.call("ZRANGEBYSCORE", tick_index, "-inf", now_ms, "LIMIT", ARGV.passed_over, 16)
+redis.call("ZADD", tick_index, first, "")
 local left_ms = first ~= "inf" and math.max(tonumber(first) - now_ms, 0) or -1
 local reply = { OK, left_ms, string.format("%.0f", now_ms) }
 for _, member in ipairs(members) do
   reply[#reply + 1] = member
-  reply[#reply + 1] = string.format("%.0f", redis.call("ZSCORE", timetable, member))
+  reply[#reply + 1] = string.format("%.0f", redis.call("ZSCORE", tick_index, member))
   reply[#reply + 1] = redis.call("HGET", KEYS.schedules, member) or ""
 end
 return reply

@@ -17,7 +17,7 @@ local early_reply = find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
   return early_reply
 end
-local timetable, schedules, schedule_names = KEYS.timetable, KEYS.schedules, KEYS.schedule_names
+local tick_index, schedules, schedule_names = KEYS.timetable, KEYS.schedules, KEYS.schedule_names
 local member, times, next_at = ARGV.member, ARGV.times, ARGV.next_at
 local before = redis.call("HGET", schedules, member)
 if not before then
@@ -27,13 +27,13 @@ if not before then
     return { SCHEDULES_FULL }
   end
 end
-local planned = redis.call("ZSCORE", timetable, member)
-if next_at ~= "" and before and planned and planned ~= "inf" and string.match(before, "^[^\n]*") == times then
+local stored_tick = redis.call("ZSCORE", tick_index, member)
+if next_at ~= "" and before and stored_tick and stored_tick ~= "inf" and string.match(before, "^[^\n]*") == times then
   -- The next tick comes after another one that is still to come only if the clock was set back.
-  local was_set_back = tonumber(planned) > tonumber(next_at) and tonumber(next_at) > redis_now_ms()
-  next_at = was_set_back and next_at or string.format("%.0f", planned)
+  local was_set_back = tonumber(stored_tick) > tonumber(next_at) and tonumber(next_at) > redis_now_ms()
+  next_at = was_set_back and next_at or string.format("%.0f", stored_tick)
 end
 redis.call("HSET", schedules, member, times .. "\n" .. ARGV.spec)
 redis.call("ZADD", schedule_names, 0, member)
-set_next_tick(timetable, member, next_at ~= "" and next_at or "+inf")
+set_next_tick(tick_index, member, next_at ~= "" and next_at or "+inf")
 return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, next_at })

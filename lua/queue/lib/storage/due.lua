@@ -27,10 +27,10 @@ local function wake_owner_by(queue, at)
   set_due_time(queue, at, redis.call("ZSCORE", queue.due, queue.ready))
 end
 
--- Sets when a schedule publishes next, +inf for a paused one. `member`: topic<nul>name.
-local function set_next_tick(timetable, member, at)
-  redis.call("ZADD", timetable, at, member)
+-- Sets when a schedule publishes next, +inf for a paused one. `tick_index`: the key `timetable`. `member`: topic<nul>name.
+local function set_next_tick(tick_index, member, at)
+  redis.call("ZADD", tick_index, at, member)
   if at ~= "+inf" then
-    notify_owner(timetable, at)
+    notify_owner(tick_index, at)
   end
 end
