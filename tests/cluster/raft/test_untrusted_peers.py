@@ -11,7 +11,13 @@ from simpul_server.decisions.decide import PATH as PROPOSE
 from simpul_server.decisions.node.reports import PATH as REPORT
 from simpul_server.decisions.node.reports import Report
 from simpul_server.decisions.replicated import commands
-from simpul_server.decisions.replicated.commands import Command, CoverLeases, RaiseGeneration, RegisterNode, Request
+from simpul_server.decisions.replicated.commands import (
+    AnnounceLongestLease,
+    Command,
+    RaiseGeneration,
+    RegisterNode,
+    Request,
+)
 from simpul_server.keys import GENERATION_MAX
 from simpul_server.lock.deadlock import wait_reports
 from simpul_server.lock.deadlock.wait_reports import ReportedWait, WaitReport
@@ -99,7 +105,7 @@ def test_only_the_leader_raises_generations_and_no_node_can_impersonate_another(
         last_generation(known),
         proposal(RegisterNode(other.url, "x", "y")),
         proposal(RegisterNode("http://stranger", "x", "y")),
-        proposal(CoverLeases(other.url, 0, 60_000)),
+        proposal(AnnounceLongestLease(other.url, 0, 60_000)),
     ):
         assert say(leader, follower, PROPOSE, body).refusal == "raft_message_invalid"
 

@@ -14,9 +14,9 @@ from simpul_server.decisions.decide import FORWARD_BATCH_MAX, REQUEST_BYTES_MAX,
 from simpul_server.decisions.replicated import commands
 from simpul_server.decisions.replicated.commands import (
     ActivateScripts,
+    AnnounceLongestLease,
     ChangeSetting,
     Command,
-    CoverLeases,
     EnforceKeys,
     Request,
     StageScripts,
@@ -206,7 +206,7 @@ class TestReceiving:
             (b"?", "not a valid batch"),
             (decide._encoder.encode([b"?"]), "not a valid batch"),
             (proposed(ActivateScripts("v", "")), "ActivateScripts is not for http://b to propose"),
-            (proposed(CoverLeases(A, 0, 1_000)), "CoverLeases is not for http://b to propose"),
+            (proposed(AnnounceLongestLease(A, 0, 1_000)), "AnnounceLongestLease is not for http://b to propose"),
             (proposed(*[EnforceKeys(True)] * (FORWARD_BATCH_MAX + 1)), "more than 256 proposals"),
             (proposed(StageScripts("v", bytes(REQUEST_BYTES_MAX))), "one is too large"),
         ],
@@ -218,7 +218,7 @@ class TestReceiving:
             await cluster.lead.decisions.receive(B, body)
 
     async def test_a_node_proposes_for_itself_and_as_much_as_fits(self, cluster: Cluster) -> None:
-        assert await outcomes(cluster.lead.decisions, CoverLeases(B, 0, 1_000)) == ["done"]
+        assert await outcomes(cluster.lead.decisions, AnnounceLongestLease(B, 0, 1_000)) == ["done"]
         many = [EnforceKeys(True)] * FORWARD_BATCH_MAX
         assert await outcomes(cluster.lead.decisions, *many) == ["done"] * FORWARD_BATCH_MAX
         without = len(commands.encode(Request("id", StageScripts("v", bytes(70_000)))))

@@ -8,7 +8,7 @@ from collections.abc import Coroutine
 from typing import Any
 
 from simpul_server.decisions.decide import Decisions
-from simpul_server.decisions.replicated.commands import CoverLeases
+from simpul_server.decisions.replicated.commands import AnnounceLongestLease
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.decisions.replicated.state import Cover
 from simpul_server.errors import SimpulError
@@ -56,9 +56,9 @@ class LeaseAnnouncement:
         shortest_ms = min(lease_ms, proposed.lease_ms) if proposed.index == replaced.index else lease_ms
         self._proposed = Cover(shortest_ms, replaced.index)
         self._count()
-        return self._decide(CoverLeases(self.node, replaced.index, lease_ms))
+        return self._decide(AnnounceLongestLease(self.node, replaced.index, lease_ms))
 
-    async def _decide(self, command: CoverLeases) -> None:
+    async def _decide(self, command: AnnounceLongestLease) -> None:
         if not self.is_possible:
             return
         try:

@@ -131,7 +131,7 @@ class AdoptData(msgspec.Struct, array_like=True, frozen=True, tag="adopt_data"):
     quarantine_ms: int
 
 
-class CoverLeases(msgspec.Struct, array_like=True, frozen=True, tag="cover_leases"):
+class AnnounceLongestLease(msgspec.Struct, array_like=True, frozen=True, tag="cover_leases"):
     """Announce that the node at `url` grants leases of up to `lease_ms`. When it is silent, the others assume that such
     a lease may run. `expected` is the index of the announcement that this one replaces, 0 for the first."""
 
@@ -261,7 +261,7 @@ BY_LEADER = (
     ResumeNode,
 )
 """Commands that only the leader proposes, because they depend on what it knows of Redis and of the other nodes."""
-BY_ITSELF = (RegisterNode, CoverLeases)
+BY_ITSELF = (RegisterNode, AnnounceLongestLease)
 """Commands that a node proposes only for itself."""
 
 Command = (
@@ -271,7 +271,7 @@ Command = (
     | ChangeSetting
     | RaiseGeneration
     | AdoptData
-    | CoverLeases
+    | AnnounceLongestLease
     | StageScripts
     | ActivateScripts
     | AssignPartitions

@@ -18,7 +18,7 @@ from simpul_server.decisions.leader.suspensions import Suspensions
 from simpul_server.decisions.node.fence_scripts import Refused
 from simpul_server.decisions.node.reports import Answer, Report, encoder, response_decoder
 from simpul_server.decisions.recovery.highest_tokens import HighestTokens
-from simpul_server.decisions.replicated.commands import Blessed, ChangeSetting, CoverLeases, RaiseGeneration
+from simpul_server.decisions.replicated.commands import AnnounceLongestLease, Blessed, ChangeSetting, RaiseGeneration
 from simpul_server.error_registry import NotCommitted, RaftMessageInvalid, StoreReadOnly, StoreUnavailable
 from simpul_server.errors import SimpulError
 from simpul_server.keys import PARTITIONS, Keys, Partition
@@ -388,7 +388,7 @@ class TestBackgroundTasks:
     async def test_members_are_tidied_and_longer_delegations_forgotten(self, lead: Leader) -> None:
         assert lead.tidied
         for node in (A, B, C):
-            await lead.member.decisions.propose(CoverLeases(node, 0, LEASE_MS_MIN))
+            await lead.member.decisions.propose(AnnounceLongestLease(node, 0, LEASE_MS_MIN))
         await lead.member.decisions.propose(ChangeSetting("delegation_ms", 1_000))
         assert lead.member.machine.state.delegation_most_ms() == 10_000
         await asyncio.sleep(12)

@@ -9,9 +9,9 @@ from simpul_server.api.scope import key_id_of
 from simpul_server.decisions.replicated import commands
 from simpul_server.decisions.replicated.commands import (
     AdoptData,
+    AnnounceLongestLease,
     AssignPartitions,
     Command,
-    CoverLeases,
     CreateKey,
     EnforceKeys,
     ForceRelease,
@@ -80,9 +80,9 @@ def test_permanent_state_has_a_size_limit(limit: str, monkeypatch: pytest.Monkey
         ([], AdoptData("other", LEASE_MS_MAX), True),
         ([], AdoptData("other", LEASE_MS_MAX + 1), False),
         ([FoundCluster("own")], AdoptData("own", 0), False),
-        ([RegisterNode(A, "a", "d")], CoverLeases(A, 0, LEASE_MS_MIN), True),
-        ([RegisterNode(A, "a", "d")], CoverLeases(A, 0, LEASE_MS_MIN - 1), False),
-        ([], CoverLeases(A, 0, LEASE_MS_MIN), False),
+        ([RegisterNode(A, "a", "d")], AnnounceLongestLease(A, 0, LEASE_MS_MIN), True),
+        ([RegisterNode(A, "a", "d")], AnnounceLongestLease(A, 0, LEASE_MS_MIN - 1), False),
+        ([], AnnounceLongestLease(A, 0, LEASE_MS_MIN), False),
         ([], SHOPS_KEY, False),
         ([SHOP], SHOPS_KEY, True),
         ([SHOP, RemoveTenant("shop")], SHOPS_KEY, False),
@@ -103,7 +103,9 @@ def test_command_is_accepted_only_if_it_is_valid_in_the_current_state(
 
 
 def test_nothing_is_known_of_a_forgotten_node() -> None:
-    log = Log(RegisterNode(A, "a", "d"), RegisterNode(B, "b", "e"), CoverLeases(A, 0, LEASE_MS_MIN), ForgetNode(A))
+    log = Log(
+        RegisterNode(A, "a", "d"), RegisterNode(B, "b", "e"), AnnounceLongestLease(A, 0, LEASE_MS_MIN), ForgetNode(A)
+    )
     assert (list(log.machine.state.nodes), log.machine.state.covers) == ([B], {})
 
 

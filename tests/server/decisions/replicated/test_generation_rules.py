@@ -2,9 +2,9 @@
 
 from simpul_server.decisions.replicated.commands import (
     AdoptData,
+    AnnounceLongestLease,
     Blessed,
     ChangeSetting,
-    CoverLeases,
     Place,
     RaiseGeneration,
 )
@@ -80,7 +80,7 @@ def test_a_cluster_cannot_adopt_itself() -> None:
 
 
 def cover(state: State, expected: int, lease_ms: int, index: int) -> int:
-    generations.cover_leases(state, CoverLeases(ME, expected, lease_ms), Place(index, 0))
+    generations.announce_longest_lease(state, AnnounceLongestLease(ME, expected, lease_ms), Place(index, 0))
     return state.cover(ME).lease_ms
 
 
@@ -96,7 +96,10 @@ def test_a_delayed_announcement_does_not_undo_a_newer_one() -> None:
 
 def test_unregistered_node_cannot_announce_leases() -> None:
     state = State()
-    assert generations.cover_leases(state, CoverLeases(ME, 0, 600_000), Place(1, 0)).code == "field_invalid"
+    assert (
+        generations.announce_longest_lease(state, AnnounceLongestLease(ME, 0, 600_000), Place(1, 0)).code
+        == "field_invalid"
+    )
 
 
 def test_the_longest_delegation_ever_decided_is_remembered() -> None:

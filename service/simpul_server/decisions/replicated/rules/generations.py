@@ -1,6 +1,13 @@
 """Generations: which Redis the cluster works with, since when, and how long old leases may still run."""
 
-from simpul_server.decisions.replicated.commands import AdoptData, CoverLeases, Outcome, Place, RaiseGeneration, refused
+from simpul_server.decisions.replicated.commands import (
+    AdoptData,
+    AnnounceLongestLease,
+    Outcome,
+    Place,
+    RaiseGeneration,
+    refused,
+)
 from simpul_server.decisions.replicated.state import Cover, Generation, State
 from simpul_server.error_registry import FieldInvalid, GenerationExhausted, GenerationMoved
 from simpul_server.keys import GENERATION_MAX
@@ -42,9 +49,11 @@ def adopt(state: State, command: AdoptData, _: Place) -> Outcome:
     return Outcome("ok", {"cluster_id": command.cluster_id})
 
 
-def cover_leases(state: State, command: CoverLeases, place: Place) -> Outcome:
-    """Replaces the announcement that the node knew. A delayed command that arrives after a newer one changes
-    nothing.
+def announce_longest_lease(state: State, command: AnnounceLongestLease, place: Place) -> Outcome:
+    """Records the longest lock lease that a node may grant: its `Cover`. If Redis loses data while that node is
+    unreachable, the others must assume that a lease of this length is still running.
+
+    The command names the announcement that it replaces, so a delayed command cannot overwrite a newer one.
     """
     if command.url not in state.nodes:
         return refused(FieldInvalid(field="url", reason="is not a registered node"))
