@@ -56,7 +56,8 @@ class Prometheus(NamedTuple):
         return answer.json["data"]
 
     def finds(self, query: str) -> bool:
-        return bool(self.get(f"query?query={quote(query.replace('$__rate_interval', '1m'))}")["result"])
+        expanded = query.replace("$__rate_interval", "1m").replace("$__range", "6h")
+        return bool(self.get(f"query?query={quote(expanded)}")["result"])
 
     @property
     def firing(self) -> set[str]:
