@@ -13,7 +13,16 @@ from simpul_server.store.durability import barrier
 from simpul_server.store.durability.barrier import Barrier, Copies
 from simpul_server.store.durability.replication import Replication
 from tests.harness.redis_servers import ask
-from tests.harness.support import eventually, redis_server
+from tests.harness.support import RedisServer, eventually, redis_server
+
+
+async def barrier_of(primary: RedisServer) -> Barrier:
+    url = redis_url.parse(primary.url)
+    server = url.server(url.seeds[0])
+    line = await dial(server, client_name="test", timeout_s=60)
+    known = incarnation.parse(await line.execute("INFO"))
+    line.close()
+    return Barrier(lambda: server, known, lambda: [b"key"], client_name="barrier", timeout_s=60)
 
 
 @pytest.mark.parametrize(
@@ -48,12 +57,7 @@ async def test_callers_pass_though_a_demotion_ends_the_connection_if_the_success
         if continues:
             ask(new, "REPLICAOF", "127.0.0.1", old.port)
             await eventually(lambda: ask(new, "INFO", "replication")["master_link_status"] == "up", "the replica")
-        url = redis_url.parse(old.url)
-        server = url.server(url.seeds[0])
-        line = await dial(server, client_name="test", timeout_s=60)
-        known = incarnation.parse(await line.execute("INFO"))
-        line.close()
-        waiting = Barrier(lambda: server, known, lambda: [b"key"], client_name="barrier", timeout_s=60)
+        waiting = await barrier_of(old)
         waiting.copies = Copies(("never:1", "confirms:2"))
         passed = waiting.passed()
         await eventually(lambda: ask(old, "INFO", "clients")["blocked_clients"], "WAIT")
@@ -67,3 +71,44 @@ async def test_callers_pass_though_a_demotion_ends_the_connection_if_the_success
         (outcome,) = await asyncio.gather(passed, return_exceptions=True)
         assert outcome is None if continues else isinstance(outcome, OutcomeUnknown)
         await eventually(lambda: len(asyncio.all_tasks()) <= 2, "the barrier to end")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("refusal", "is_replica_silent", "passes"),
+    [
+        (("CONFIG", "SET", "min-replicas-to-write", 2), True, False),
+        (("CONFIG", "SET", "min-replicas-to-write", 2), False, True),
+        (("ACL", "SETUSER", "default", "-del"), True, True),
+    ],
+    ids=["cut off", "member responds", "other refusal"],
+)
+async def test_idle_primary_that_refuses_writes_passes_reads_unless_it_is_cut_off_from_a_member(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, refusal: tuple, is_replica_silent: bool, passes: bool
+) -> None:
+    monkeypatch.setattr(barrier, "PATIENCE_S", 60.0)
+    with redis_server(tmp_path / "primary") as primary, redis_server(tmp_path / "replica") as replica:
+        ask(primary, "CONFIG", "SET", "repl-diskless-sync-delay", 0)
+        ask(primary, "CONFIG", "SET", "repl-ping-replica-period", 3600)
+        ask(replica, "REPLICAOF", "127.0.0.1", primary.port)
+        waiting = await barrier_of(primary)
+        waiting.copies = Copies((f"127.0.0.1:{replica.port}",))
+        await waiting.passed()
+
+        def member() -> dict:
+            return ask(primary, "INFO", "replication")["slave0"]
+
+        ask(primary, *refusal)
+        await eventually(lambda: member()["offset"] == ask(primary, "INFO")["master_repl_offset"], "an idle primary")
+        if is_replica_silent:
+            replica.pause()
+            await eventually(lambda: member()["lag"] > 1, "a missed confirmation")
+        if not passes:
+            monkeypatch.setattr(barrier, "PATIENCE_S", 0.5)
+            with pytest.raises(OutcomeUnknown):
+                await waiting.passed()
+            monkeypatch.setattr(barrier, "PATIENCE_S", 60.0)
+            replica.resume()
+        await waiting.passed()
+        assert waiting.refusal is None
+        waiting.close("the test is over")

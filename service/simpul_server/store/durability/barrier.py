@@ -3,7 +3,8 @@
 WAIT blocks its connection, so the barrier has one of its own. One round serves all callers that came before it began.
 It writes, reads the primary's offset, waits, and reads the offsets of the replicas. Only these offsets decide, because
 WAIT counts any replicas. The write is there because WAIT waits only for the writes of its own connection. It also
-keeps an idle primary that is cut off from passing a read.
+keeps an idle primary that is cut off from passing a read. Once such a primary refuses the write, the offsets prove
+nothing, and no caller passes while an in-sync replica is silent.
 
 In a planned failover, the primary becomes a replica while callers wait. They pass if its successor continues its data.
 """
@@ -44,6 +45,7 @@ _INFO = _pack(("INFO", "replication"))
 _WAIT_FOR_FSYNC = _pack(("WAITAOF", 1, 0, FSYNC_WAIT_MS))
 _WRITE = "redis.call('DEL', KEYS[1]) redis.call('SET', KEYS[1], '') return redis.call('DEL', KEYS[1])"
 """It leaves no key. A full Redis lets a script continue if it began with DEL."""
+_LOST_CONTACT = ("NOREPLICAS", "CLUSTERDOWN")
 
 
 class Copies(NamedTuple):
@@ -196,11 +198,18 @@ class Barrier:
                 break
             self._batches[at] = self._batches[at]._replace(offset=before.offset)
         self._fsync_is_late = bool(synced) and (not _is_synced(synced[0]) or "MISCONF" in str(written))
-        if not synced or not (self._refused_writes or self._fsync_is_late):
+        lacks_fsync = bool(synced) and (self._refused_writes or self._fsync_is_late)
+        if not lacks_fsync and not self._is_cut_off(written, after):
             self._release_confirmed(after)
         if self._batches and (self._refused_writes or isinstance(waited, hiredis.ReplyError) or synced):
             await asyncio.sleep(WAIT_MS / 10_000)
         return after if self._batches else None
+
+    def _is_cut_off(self, write_reply: Any, now: Replication) -> bool:
+        """Whether the primary refuses writes for lack of contact, while an in-sync replica may have taken over."""
+        if not self._refused_writes or not any(error in str(write_reply) for error in _LOST_CONTACT):
+            return False
+        return any(now.is_silent(address) for address in self.copies.replicas)
 
     def _note_demotion(self, wait: "asyncio.Future[Any]") -> None:
         """A primary that becomes a replica ends WAIT with this error, and closes the connection."""

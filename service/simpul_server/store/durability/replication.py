@@ -20,6 +20,10 @@ class Replication(NamedTuple):
     ambiguous: frozenset[str]
     """The addresses that several replicas announce. Their values are those of the slowest one."""
 
+    def is_silent(self, address: str) -> bool:
+        """Whether a replica is disconnected or has missed a confirmation. An idle one confirms once a second."""
+        return address not in self.silent_s or self.silent_s[address] > 1
+
 
 def replication_of(info: object) -> Replication | None:
     """Read a reply to INFO. None if it is an error, or not that of a primary which shows its offset."""
