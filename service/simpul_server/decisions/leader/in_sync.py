@@ -72,8 +72,10 @@ class _Watched:
     offsets: deque[tuple[float, int]] = field(default_factory=deque)
     """Its offset at the latest passes, with their times."""
     silences: dict[Replica, _Silence] = field(default_factory=dict)
-    known_to_all: tuple[int, int] = (-1, 0)
-    """A decision that all nodes have applied, and the primary's offset after that."""
+    applied_index: int | None = None
+    """The log index of the current in-sync sets, once all nodes have reported that they wait for those replicas."""
+    catch_up_offset: int | None = None
+    """The primary's offset after those reports; None until it was read. A member is complete when it gets there."""
 
     def due_offset(self, now: float, offset: int) -> int:
         """Record the current offset. Returns the one that a replica must have reached."""
@@ -218,7 +220,7 @@ class InSyncControl:
         keeping_up = [
             address
             for address, copied in found.copied.items()
-            if copied >= due and (address in known or found.silent_s[address] <= 1)
+            if copied >= due and (address in known or not found.is_silent(address))
         ]
         leaving = [member for member in members if member.address not in keeping_up]
         disconnected = [member for member in leaving if member.address not in found.copied]
@@ -243,13 +245,15 @@ class InSyncControl:
     def _caught_up(self, watched: _Watched, found: Replication, members: Iterable[Replica]) -> list[Replica]:
         """The members that have everything that the primary had when the last node began to wait for them."""
         state = self._machine.state
-        if watched.known_to_all[0] != state.in_sync_index:
-            # The offset was read before this check, so the next pass records one.
-            watched.known_to_all = (state.in_sync_index, -1) if self._node_statuses.know_in_sync(state) else (-1, 0)
+        if watched.applied_index != state.in_sync_index:
+            watched.applied_index = state.in_sync_index if self._node_statuses.know_in_sync(state) else None
+            # `found` may be older than the last report, so the next pass records the offset.
+            watched.catch_up_offset = None
             return []
-        if watched.known_to_all[1] < 0:
-            watched.known_to_all = state.in_sync_index, found.offset
-        return [replica for replica in members if found.copied.get(replica.address, -1) >= watched.known_to_all[1]]
+        if watched.catch_up_offset is None:
+            watched.catch_up_offset = found.offset
+        caught_up = {address for address, copied in found.copied.items() if copied >= watched.catch_up_offset}
+        return [replica for replica in members if replica.address in caught_up]
 
 
 def _completed(in_sync: InSync, complete: Collection[Replica]) -> InSync:
