@@ -15,10 +15,14 @@ from ipaddress import ip_address
 from math import inf
 from typing import Any, NamedTuple, TypeVar
 
+from aiohappyeyeballs import AddrInfoType, start_connection
+
 from simpul_server.runtime.clock import steady_s
 
 SLOW_S = 0.05
 """After this many seconds, a query counts as slow."""
+NEXT_ADDRESS_S = 0.05
+"""How long an address may be silent before the next one is tried too. Some callers have only 0.2 s for all."""
 _NAMES_MAX = 1_000
 
 Connected = TypeVar("Connected")
@@ -53,17 +57,55 @@ async def look_up(host: str, *, age_s_max: float = inf) -> list[str]:
     return result.outcome
 
 
-async def connect_to_any(addresses: Sequence[str], connect: Callable[[str], Awaitable[Connected]]) -> Connected:
-    """Tries the addresses in order. Raises OSError, which is ConnectionRefusedError only if all have refused."""
+async def connect_to_any(
+    addresses: Sequence[str], port: int, connect: Callable[..., Awaitable[Connected]]
+) -> Connected:
+    """Connects to the first address that responds. `connect` gets the keywords `host` and `port`, or `sock`, as
+    `asyncio.open_connection` takes them.
+
+    Raises OSError, which is ConnectionRefusedError only if all have refused.
+    """
+    if len(addresses) == 1:
+        return await connect(host=addresses[0], port=port)
+    candidates = [_address_info(address, port) for address in addresses]
     errors: list[OSError] = []
-    for address in addresses:
+    while candidates:
         try:
-            return await connect(address)
+            sock, winner = await _race(candidates)
+        except OSError as error:
+            errors.append(error)
+            break
+        try:
+            return await connect(sock=sock)
         except ssl.SSLError:
             raise  # the server was reached
         except OSError as error:
             errors.append(error)
-    raise next((error for error in errors if not isinstance(error, ConnectionRefusedError)), errors[0])
+            candidates.remove(winner)
+    raise errors[0]
+
+
+async def _race(candidates: Sequence[AddrInfoType]) -> tuple[socket.socket, AddrInfoType]:
+    """Opens one TCP connection. A lost host does not refuse but is silent, so the attempts overlap."""
+    attempts: dict[socket.socket, AddrInfoType] = {}
+
+    def new_socket(candidate: AddrInfoType) -> socket.socket:
+        sock = socket.socket(*candidate[:3])
+        attempts[sock] = candidate
+        return sock
+
+    try:
+        sock = await start_connection(candidates, happy_eyeballs_delay=NEXT_ADDRESS_S, socket_factory=new_socket)
+    except RuntimeError as error:  # uvloop reports some failed connections this way
+        raise OSError(str(error)) from error
+    return sock, attempts[sock]
+
+
+def _address_info(address: str, port: int) -> AddrInfoType:
+    if ":" not in address:
+        return socket.AF_INET, socket.SOCK_STREAM, socket.IPPROTO_TCP, "", (address, port)
+    host, _, interface = address.partition("%")
+    return socket.AF_INET6, socket.SOCK_STREAM, socket.IPPROTO_TCP, "", (host, port, 0, int(interface or 0))
 
 
 def _resolve(host: str, query: Future[_Result]) -> None:

@@ -2,16 +2,21 @@
 
 import asyncio
 import socket
+import sys
 import threading
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Iterator
+from contextlib import ExitStack, contextmanager
 from queue import SimpleQueue
 from typing import Any
 
 import pytest
+import uvloop
 
 from simpul_server.raft.peers import network
 from simpul_server.runtime import host_lookup
-from tests.harness.support import DEADLINE_S
+from tests.harness.support import DEADLINE_S, free_port
+
+needs_loopback_range = pytest.mark.skipif(sys.platform != "linux", reason="it needs several loopback addresses")
 
 TRIES = 40
 """More than an event loop has threads for lookups."""
@@ -72,10 +77,41 @@ def test_previous_address_is_used_only_while_dns_is_slow_and_it_is_recent(monkey
     asyncio.run(scenario())
 
 
-def test_next_address_of_a_name_is_tried_after_a_refusal() -> None:
-    async def connect(address: str) -> str:
-        if address == "::1":
-            raise ConnectionRefusedError
+@contextmanager
+def addresses_that(*behaviours: str) -> Iterator[tuple[list[str], int]]:
+    """Loopback addresses with a common port. A listener whose backlog is full drops packets."""
+    addresses, port = [f"127.0.0.{number + 1}" for number in range(len(behaviours))], free_port()
+    with ExitStack() as stack:
+        for address, behaviour in zip(addresses, behaviours, strict=True):
+            listener = stack.enter_context(socket.socket())
+            listener.bind((address, port))
+            if behaviour != "refuse":
+                listener.listen(0)
+            if behaviour == "drop":
+                stack.enter_context(socket.create_connection((address, port)))
+        yield addresses, port
+
+
+@needs_loopback_range
+@pytest.mark.parametrize("run", [asyncio.run, uvloop.run], ids=["asyncio", "uvloop"])
+@pytest.mark.parametrize("faults", [("refuse",), ("drop",), ("drop", "drop"), ("reset", "drop", "refuse")], ids=str)
+def test_next_address_of_a_name_is_tried_when_one_fails_or_is_silent(run: Any, faults: tuple[str, ...]) -> None:
+    async def connect(**target: Any) -> str:
+        _, writer = await asyncio.open_connection(**target)
+        address = writer.get_extra_info("peername")[0]
+        writer.transport.abort()
+        if address != addresses[-1]:
+            raise ConnectionResetError  # as during a TLS handshake with a proxy that has no backend
         return address
 
-    assert asyncio.run(host_lookup.connect_to_any(["::1", "127.0.0.1"], connect)) == "127.0.0.1"
+    with addresses_that(*faults, "accept") as (addresses, port):
+        assert run(asyncio.wait_for(host_lookup.connect_to_any(addresses, port, connect), DEADLINE_S)) == addresses[-1]
+
+
+@needs_loopback_range
+async def test_a_name_refuses_connections_only_if_all_its_addresses_do() -> None:
+    """A replica that refuses connections counts as dead, and leaves the in-sync set."""
+    with addresses_that("refuse", "refuse") as target, pytest.raises(ConnectionRefusedError):
+        await host_lookup.connect_to_any(*target, asyncio.open_connection)
+    with addresses_that("drop", "refuse") as target, pytest.raises(TimeoutError):
+        await asyncio.wait_for(host_lookup.connect_to_any(*target, asyncio.open_connection), 0.2)

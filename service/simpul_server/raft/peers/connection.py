@@ -78,12 +78,11 @@ class Connection:
         connect = partial(
             asyncio.get_running_loop().create_connection,
             Channel,
-            port=address.port,
             ssl=network.tls.to_peers if network.tls else None,
             server_hostname=address.host if network.tls else None,
         )
         try:
-            _, channel = await connect_to_any(await look_up(address.host), connect)
+            _, channel = await connect_to_any(await look_up(address.host), address.port, connect)
             self._channel = channel
             response = await protocol.introduce(channel, network.secrets[0], network.hello(node))
         except BaseException:

@@ -164,8 +164,8 @@ async def _ask(url: str, own: Certificates | None) -> _PeerInfo | None:
         async with asyncio.timeout(ASK_S):
             port = parts.port or (443 if tls else 80)
             host = parts.hostname or ""
-            connect = partial(asyncio.open_connection, port=port, ssl=tls, server_hostname=host if tls else None)
-            reader, writer = await connect_to_any(await look_up(host), connect)
+            connect = partial(asyncio.open_connection, ssl=tls, server_hostname=host if tls else None)
+            reader, writer = await connect_to_any(await look_up(host), port, connect)
             try:
                 writer.write(head.encode())
                 response = b""

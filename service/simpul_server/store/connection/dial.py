@@ -7,7 +7,6 @@ retries are off, because they would repeat a change after a lost reply.
 import asyncio
 from collections.abc import Coroutine, Iterator
 from contextlib import contextmanager, suppress
-from functools import partial
 from typing import Any, cast
 from urllib.parse import urlsplit
 
@@ -116,14 +115,17 @@ async def _resolve(connection: Any) -> None:
     if addresses == [host]:
         return
     open_socket, arguments = connection._connect, dict(connection._connection_arguments())
-    if "ssl" in arguments:
-        arguments["server_hostname"] = host
+    tls_arguments = {"ssl": arguments["ssl"], "server_hostname": host} if "ssl" in arguments else {}
 
-    async def connect_to(address: str) -> None:
-        connection._connection_arguments = lambda: {**arguments, "host": address}
+    async def connect_to(**target: Any) -> None:
+        connection._connection_arguments = lambda: tls_arguments | target
         await open_socket()
 
-    connection._connect = partial(connect_to_any, addresses, connect_to)
+    async def connect() -> None:
+        async with asyncio.timeout(HANDSHAKE_S_MAX):
+            await connect_to_any(addresses, connection.port, connect_to)
+
+    connection._connect = connect
 
 
 async def _handshake(connection: Any, client_name: str) -> None:
