@@ -28,7 +28,7 @@ _MOVED = {
     "simpul.queue.argument_loss": "simpul.tasks.argument_loss",
     "simpul.queue.batching": "simpul.queue.publishing",
     "simpul.queue.execution": "simpul.worker.execution",
-    "simpul.queue.flow": "simpul.steps.waits",
+    "simpul.queue.flow": "simpul.steps.effects",
     "simpul.queue.hooks": "simpul.worker.hooks",
     "simpul.queue.jobs": "simpul.tasks.jobs",
     "simpul.queue.journal": "simpul.steps.journal",

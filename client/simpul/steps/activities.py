@@ -13,7 +13,7 @@ from typing import Any
 
 from simpul.api_types import STEPS_MAX
 from simpul.common.clock import steady_s
-from simpul.steps.waits import Wait, Waiters
+from simpul.steps.effects import Wait, Waiters
 from simpul.transport.call import Flow
 
 

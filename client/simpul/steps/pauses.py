@@ -11,10 +11,10 @@ from functools import partial
 from simpul.api_types import OpenCall, Step
 from simpul.common.clock import steady_s
 from simpul.steps.activities import Activity
+from simpul.steps.effects import LetOthersRun, Wait
 from simpul.steps.run import Run, retrieve_unwinding
+from simpul.steps.run_states import Suspended
 from simpul.steps.step_order import StepOrder
-from simpul.steps.suspension import Suspended
-from simpul.steps.waits import LetOthersRun, Wait
 from simpul.transport.call import Flow
 from simpul.transport.flow_driver import Sleep
 

@@ -17,11 +17,10 @@ from simpul.errors import StoreNearlyFull, StoreOutOfMemory
 from simpul.queue.failure import Reject, Retry, described
 from simpul.queue.message import Attempt
 from simpul.steps.activities import Activity, RunningSteps, resumed_scope
+from simpul.steps.effects import Waiters
 from simpul.steps.entries import CHILDREN
 from simpul.steps.pitfalls import Pitfalls
-from simpul.steps.run_states import Phase, Status, after
-from simpul.steps.suspension import Suspended, Suspension
-from simpul.steps.waits import Waiters
+from simpul.steps.run_states import Phase, Status, Suspended, Suspension, after
 from simpul.tasks.runtime_client import RuntimeClient
 from simpul.transport.call import Flow
 from simpul.transport.flow_driver import run_flow, run_flow_async

@@ -8,7 +8,7 @@ from contextvars import Context, ContextVar, copy_context
 from itertools import count
 from typing import Any
 
-from simpul.steps.waits import LOOP_ITERATIONS, LetOthersRun, Pending
+from simpul.steps.effects import LOOP_ITERATIONS, LetOthersRun, Pending
 from simpul.transport.call import Flow
 
 current: ContextVar[Any] = ContextVar("simpul_job")

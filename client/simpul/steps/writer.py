@@ -24,8 +24,8 @@ from simpul.error import SimpulError
 from simpul.errors import FieldInvalid, FieldUnknown, JournalFull, NotFound, PayloadTooLarge, ScriptAbsent
 from simpul.queue.settling import delivery_of
 from simpul.steps.activities import Activity
+from simpul.steps.effects import Pending, Start
 from simpul.steps.run import Run
-from simpul.steps.waits import Pending, Start
 from simpul.transport.call import Call, Flow, Result, call
 from simpul.transport.flow_driver import Sleep
 

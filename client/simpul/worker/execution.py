@@ -21,8 +21,8 @@ from simpul.queue.failure import Failure, MisfitRetry, Reject, Retry, UnknownTas
 from simpul.queue.message import Attempt, in_job_context
 from simpul.steps.cleanup import raise_caught_cancel
 from simpul.steps.run import Run
+from simpul.steps.run_states import Suspended
 from simpul.steps.running_job import RunningJob, make_current
-from simpul.steps.suspension import Suspended
 from simpul.tasks.functions import Invocation
 from simpul.transport import tracing
 from simpul.transport.flow_driver import run_flow, run_flow_async

@@ -12,7 +12,7 @@ import pytest
 from simpul import AsyncSimpul, Reject, Simpul, current_job
 from simpul.errors import FieldUnknown
 from simpul.queue.message import Attempt
-from simpul.steps.waits import Waiters
+from simpul.steps.effects import Waiters
 from simpul.transport.call import Call, Reply
 from simpul.worker.execution import result_or_raise, run, start_async
 

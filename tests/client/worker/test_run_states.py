@@ -10,8 +10,7 @@ from simpul.api_types import Delivery
 from simpul.queue.message import Attempt, Delivered
 from simpul.steps.pauses import Pauses
 from simpul.steps.run import Run, RunEnded
-from simpul.steps.run_states import TRANSITIONS, Phase, Status, after
-from simpul.steps.suspension import Suspended
+from simpul.steps.run_states import TRANSITIONS, Phase, Status, Suspended, after
 from simpul.transport.call import Flow
 from simpul.transport.flow_driver import run_flow
 
