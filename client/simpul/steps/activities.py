@@ -20,6 +20,11 @@ from simpul.transport.call import Flow
 class Activity:
     """A step, a sleep or a wait that is in progress."""
 
+    duration_ms: int | None = None
+    """Of a sleep or a timeout, or until children are checked."""
+    signals: list[str] | None = None
+    """Of a wait for one of several signals."""
+
     def __init__(self, name: str, kind: str, task: asyncio.Task[Any] | None) -> None:
         self.name = name
         self.kind = kind

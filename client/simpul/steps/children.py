@@ -19,7 +19,7 @@ from simpul.queue.failure import Reject
 from simpul.queue.publishing import in_requests
 from simpul.steps.activities import Activity
 from simpul.steps.entries import is_open
-from simpul.steps.journal import Journal
+from simpul.steps.steps import Steps
 from simpul.tasks.functions import TaskCall
 from simpul.tasks.origin import message_of, origin_of
 from simpul.transport.call import Flow
@@ -39,10 +39,10 @@ class ChildCalls:
     count: ClassVar[int] = 0
     """How many this process has made. With any, `drain` must wait for the nodes' background work."""
 
-    def __init__(self, journal: Journal, calls: Iterable[TaskCall], *, return_failures: bool) -> None:
+    def __init__(self, steps: Steps, calls: Iterable[TaskCall], *, return_failures: bool) -> None:
         if isinstance(calls, TaskCall):
             raise TypeError("calls: pass a list of calls, or use job.child() for a single one")
-        self._journal, self._attempt = journal, journal.run.attempt
+        self._steps, self._attempt = steps, steps.run.attempt
         self._calls = require_values("calls", calls)
         self._origins = [origin_of(call) for call in self._calls]
         self._return_failures = bool(return_failures)
@@ -63,35 +63,35 @@ class ChildCalls:
         ChildCalls.count += 1
 
     def run(self, step: Activity) -> Flow[list[Any]]:
-        if (stored := (yield from self._journal.begin(step))) is not None:
+        if (stored := (yield from self._steps.begin(step))) is not None:
             return self._replay(step, stored)
-        with self._journal.running(step):
-            if step.name in self._journal.still_waiting:
-                yield from self._journal.await_children(step, None)
+        with self._steps.running(step):
+            if step.name in self._steps.journal.still_waiting:
+                yield from self._steps.open_calls.await_children(step, None)
             while is_open((progress := (yield from self._advance(step))).step):
-                yield from self._journal.await_children(step, progress.check_in_ms)
-        return (yield from self._journal.conclude(step, lambda: self._outcomes(progress.step)))
+                yield from self._steps.open_calls.await_children(step, progress.check_in_ms)
+        return (yield from self._steps.conclude(step, lambda: self._outcomes(progress.step)))
 
     def _replay(self, step: Activity, stored: Step) -> list[Any]:
         try:
             return self._outcomes(stored)
         except Exception as error:
             if not isinstance(error, JobFailed):
-                self._journal.misfits.on_replay_error(step, error)
+                self._steps.misfits.on_replay_error(step, error)
             raise
 
     @cached_property
     def _messages(self) -> list[OutgoingMessage]:
         """A replay needs none, and so calls no publish hooks."""
-        return [message_of(call, self._topic, self._journal.run.client) for call in self._calls]
+        return [message_of(call, self._topic, self._steps.run.client) for call in self._calls]
 
     def _advance(self, step: Activity) -> Flow[api_types.ChildrenProgress]:
         """Enqueues the children that are missing, and has their outcomes stored if all have ended."""
-        stored = self._journal.open_steps.get(step.name)
+        stored = self._steps.journal.open_steps.get(step.name)
         known = stored.children if stored else None
         count, offset = (known.count, None) if known else (len(self._calls), 0)
         if known is None and (origin := next(filter(None, self._origins), None)):
-            yield from self._journal.writer.submit(step, origin.send_settings())
+            yield from self._steps.journal.writer.submit(step, origin.send_settings())
         while True:
             request = ChildrenRequest(
                 name=step.name,
@@ -101,10 +101,12 @@ class ChildCalls:
                 offset=offset or 0,
                 messages=[] if offset is None else next(in_requests(self._messages[offset:count]), []),
                 return_failures=self._return_failures,
-                **self._journal.delivery,
+                **self._steps.journal.receipt_fields,
             )
             problem = f"children {step.name} cannot be stored"
-            progress = yield from self._journal.update(step, request, problem, _decode_progress, lambda got: got.step)
+            progress = yield from self._steps.journal.update(
+                step, request, problem, _decode_progress, lambda got: got.step
+            )
             if progress.refused:
                 self._attempt.warn_once(
                     "enqueues the rest of its children %r later, because %s takes no more now: %s.",
@@ -129,7 +131,7 @@ class ChildCalls:
                     f"{request.children_topic}, and this one has {len(self._calls)} on {self._topic}. Compute the "
                     "calls from the results of steps"
                 )
-                self._journal.misfits.on_entry_error(step, Reject(problem))
+                self._steps.misfits.on_entry_error(step, Reject(problem))
                 raise Reject(problem)
 
     def _outcomes(self, stored: Step) -> list[Any]:

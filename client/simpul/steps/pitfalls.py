@@ -40,6 +40,19 @@ class Pitfalls:
         self._cancelled_step: str | None = None
         self._replaying_task: asyncio.Task[Any] | None = None
         """The task that got the last outcome, if that was a replayed step."""
+        self._received_by: dict[str, str] = {}
+        """For each signal that this run has received, the first wait that returned it."""
+
+    def on_signal_received(self, wait: str, signal: str) -> None:
+        first_wait = self._received_by.setdefault(signal, wait)
+        if first_wait != wait:
+            self._attempt.warn_once(
+                "got the signal %r in its wait %r, and again in %r, because a wait does not consume its signal. In a "
+                "loop, put the round into the names of the signals.",
+                signal,
+                first_wait,
+                wait,
+            )
 
     def on_outcome(self, step: Activity, *, is_replayed: bool) -> None:
         if not step.parents:

@@ -19,8 +19,8 @@ from simpul.error import AlreadyDone
 from simpul.queue.failure import Reject, Retry, encodable, stored_failure_in, text_of, why_to_retry
 from simpul.steps.activities import Activity
 from simpul.steps.entries import failure_of_step, is_open, result_of
-from simpul.steps.journal import Journal
 from simpul.steps.run import Run, is_lack_of_memory
+from simpul.steps.steps import Steps
 from simpul.transport.call import Flow
 
 LONG_BACKOFF_S = 1.0
@@ -78,41 +78,41 @@ class StepCall(NamedTuple):
             return None, error
 
 
-def run_with_retries(journal: Journal, step: Activity, policy: RetryPolicy, step_call: StepCall) -> Flow[Any]:
-    if (stored := (yield from journal.begin(step))) is not None:
-        return journal.replay(step, stored, step_call.function)
-    with journal.running(step):
-        stored = journal.open_steps.get(step.name)
-        if stored is not None:  # it may have lost a race, whose replay cancels it
-            yield from journal.until_replayed(step)
-        if (left_s := journal.backoff_left_s(step)) > 0:
-            yield from journal.back_off(step, left_s, is_long=True)
+def run_with_retries(steps: Steps, step: Activity, policy: RetryPolicy, step_call: StepCall) -> Flow[Any]:
+    if (stored := (yield from steps.begin(step))) is not None:
+        return steps.replay(step, stored, step_call.function)
+    with steps.running(step):
+        stored = steps.journal.open_steps.get(step.name)
+        if stored is not None and step.task is not None:  # it may have lost a race, whose replay cancels it
+            yield from steps.idleness.until_quiet(step)
+        if (left_s := steps.journal.backoff_left_s(step)) > 0:
+            yield from steps.open_calls.await_retry(step, left_s, is_long=True)
         while True:
             result, error = cast(tuple[Any, Exception | None], (yield step_call))
             if error is None:
                 break
-            if _concerns_the_job(journal.run, error):
+            if _concerns_the_job(steps.run, error):
                 raise error
             attempt = 1 if stored is None else (stored.failed_attempts or 0) + 1
             if (delay_s := policy.delay_after(attempt, error)) is not None:
-                delay_s = journal.run.attempt.step_backoff_s(delay_s)
-            request = _failure_request(journal, step, attempt, error, delay_s)
+                delay_s = steps.run.attempt.step_backoff_s(delay_s)
+            request = _failure_request(steps, step, attempt, error, delay_s)
             _log.warning(
                 "%s: step %r failed on attempt %d of %d: %s: %s",
-                *(journal.run.attempt, step.name, attempt, policy.attempts, request.type, request.error),
+                *(steps.run.attempt, step.name, attempt, policy.attempts, request.type, request.error),
                 exc_info=error,
             )
             problem = f"failure of step {step.name} cannot be stored"
-            stored = yield from journal.update(step, request, problem, _decode_step, lambda entry: entry)
+            stored = yield from steps.journal.update(step, request, problem, _decode_step, lambda entry: entry)
             if delay_s is None or not is_open(stored):
                 break
             free_locals(error)
-            journal.run.steps_in_backoff.add(step.name)
-            yield from journal.back_off(step, delay_s, is_long=delay_s >= LONG_BACKOFF_S)
-            journal.run.steps_in_backoff.discard(step.name)
+            steps.run.steps_in_backoff.add(step.name)
+            yield from steps.open_calls.await_retry(step, delay_s, is_long=delay_s >= LONG_BACKOFF_S)
+            steps.run.steps_in_backoff.discard(step.name)
     if error is None or stored is None:
-        return (yield from journal.store(step, step_call.function, result))
-    return (yield from journal.conclude(step, lambda: _outcome_after(error, stored, step_call)))
+        return (yield from steps.store(step, step_call.function, result))
+    return (yield from steps.conclude(step, lambda: _outcome_after(error, stored, step_call)))
 
 
 def _outcome_after(error: Exception, stored: Step, step_call: StepCall) -> Any:
@@ -133,7 +133,7 @@ def _is_rejection(error: Exception) -> bool:
 
 
 def _failure_request(
-    journal: Journal, step: Activity, attempt: int, error: Exception, delay_s: float | None
+    steps: Steps, step: Activity, attempt: int, error: Exception, delay_s: float | None
 ) -> FailStepRequest:
     text = why_to_retry(error) if isinstance(error, Retry) else text_of(error)
     return FailStepRequest(
@@ -142,5 +142,5 @@ def _failure_request(
         type=type(error).__name__[:_TYPE_CHARS_MAX],
         error=encodable(text or "")[:_ERROR_CHARS_MAX],
         retry_in_ms=None if delay_s is None else to_ms(delay_s),
-        **journal.delivery,
+        **steps.journal.receipt_fields,
     )

@@ -20,10 +20,12 @@ from simpul.steps.activities import Activity, enclosing_steps
 from simpul.steps.children import ChildCalls
 from simpul.steps.cleanup import store_cleanup
 from simpul.steps.entries import CHILDREN, WAIT_FOR_ANY
-from simpul.steps.journal import Journal, Signal, name_of_wait, signal_names
+from simpul.steps.journal import Signal
+from simpul.steps.names import name_of_wait, signal_names
 from simpul.steps.retrying import RetryPolicy, StepCall, run_with_retries
 from simpul.steps.run import Misfit, Run, RunEnded
 from simpul.steps.step_order import current
+from simpul.steps.steps import Steps
 from simpul.tasks.functions import TaskCall
 from simpul.tasks.runtime_client import is_async_client
 from simpul.transport.call import Flow
@@ -65,10 +67,10 @@ class RunningJob:
         """The name under which the worker is listed."""
 
     @property
-    def _journal(self) -> Journal:
+    def _steps(self) -> Steps:
         """Created at first use, because most jobs have no steps. `setdefault` gives racing threads the same one."""
-        journal: Journal = vars(self).get("_journal") or vars(self).setdefault("_journal", Journal(self._run))
-        return journal
+        steps: Steps = vars(self).get("_steps") or vars(self).setdefault("_steps", Steps(self._run))
+        return steps
 
     @property
     def task(self) -> str | None:
@@ -116,11 +118,11 @@ class RunningJob:
         the name, and Reject if the result cannot be stored.
         """
         step = self._start(name, "step")
-        if (stored := run_flow(self._run.client, self._journal.begin(step))) is None:
-            with self._journal.running(step):
+        if (stored := run_flow(self._run.client, self._steps.begin(step))) is None:
+            with self._steps.running(step):
                 result = finished(function, function(*args, **kwargs))
-            return cast(Result, run_flow(self._run.client, self._journal.store(step, function, result)))
-        return cast(Result, self._journal.replay(step, stored, function))
+            return cast(Result, run_flow(self._run.client, self._steps.store(step, function, result)))
+        return cast(Result, self._steps.replay(step, stored, function))
 
     def retrying(self, attempts: int = 5, *, backoff: Seconds = 1, max_backoff: Seconds | None = None) -> RetryingSteps:
         """Steps with their own attempts, as in `job.retrying(attempts=5, backoff=2).step("ship", ship, order)`.
@@ -149,14 +151,14 @@ class RunningJob:
         After all have ended, raises JobFailed for the first that has no result, in every later run too. With
         `return_failures`, such errors take the places of the results.
         """
-        children = ChildCalls(self._journal, calls, return_failures=return_failures)
+        children = ChildCalls(self._steps, calls, return_failures=return_failures)
         return run_flow(self._run.client, children.run(self._start(name, CHILDREN)))
 
     def on_failure(self, name: str, call: TaskCall) -> None:
         """Store a call of a task of this topic. The cluster enqueues it if the job becomes a dead letter, is cancelled,
         expires or is dropped. Several cleanups run one at a time, in reverse order.
         """
-        run_flow(self._run.client, store_cleanup(self._journal, self._start(name, "cleanup"), call))
+        run_flow(self._run.client, store_cleanup(self._steps, self._start(name, "cleanup"), call))
 
     def sleep(self, name: str, seconds: Seconds) -> None:
         """Stop here, and run the job again after `seconds`. Then this returns, and the steps before it are skipped.
@@ -193,12 +195,12 @@ class RunningJob:
         """`step` for async code."""
         step = await self._start_async(name, "step")
         try:
-            if (stored := await run_flow_async(self._run.client, self._journal.begin(step))) is None:
-                with self._journal.running(step):
+            if (stored := await run_flow_async(self._run.client, self._steps.begin(step))) is None:
+                with self._steps.running(step):
                     called: Any = function(*args, **kwargs)
                     result = await called if inspect.isawaitable(called) else called
-                return cast(Result, await run_flow_async(self._run.client, self._journal.store(step, function, result)))
-            return cast(Result, self._journal.replay(step, stored, function))
+                return cast(Result, await run_flow_async(self._run.client, self._steps.store(step, function, result)))
+            return cast(Result, self._steps.replay(step, stored, function))
         except Misfit:
             await self._delay_refusal()
             raise
@@ -217,13 +219,13 @@ class RunningJob:
     ) -> list[Result | JobFailed]: ...
     async def achildren(self, name: str, calls: Iterable[TaskCall], *, return_failures: bool = False) -> list[Any]:
         """`children` for async code."""
-        children = ChildCalls(self._journal, calls, return_failures=return_failures)
+        children = ChildCalls(self._steps, calls, return_failures=return_failures)
         return await self._run_pausing(children.run(await self._start_async(name, CHILDREN)))
 
     async def aon_failure(self, name: str, call: TaskCall) -> None:
         """`on_failure` for async code."""
         cleanup = await self._start_async(name, "cleanup")
-        await run_flow_async(self._run.client, store_cleanup(self._journal, cleanup, call))
+        await run_flow_async(self._run.client, store_cleanup(self._steps, cleanup, call))
 
     async def asleep(self, name: str, seconds: Seconds) -> None:
         """`sleep` for async code."""
@@ -245,11 +247,11 @@ class RunningJob:
         return await self._pause_async(name_of_wait(signals) if name is None else name, WAIT_FOR_ANY, timeout, signals)
 
     def _on_returned(self) -> None:
-        if "_journal" in vars(self):
-            self._journal.on_job_returned()
+        if "_steps" in vars(self):
+            self._steps.on_job_returned()
 
     def _on_call_error(self, error: Exception) -> None:
-        run_flow(self._run.client, self._journal.on_call_error(error))
+        run_flow(self._run.client, self._steps.on_call_error(error))
 
     def _check_before(self, name: str, kind: str) -> None:
         """A cleanup is stored also after a cancel, because that is when it is needed."""
@@ -259,9 +261,9 @@ class RunningJob:
             self.check()
 
     def _start_activity(self, name: str, kind: str, task: asyncio.Task[Any] | None) -> Activity:
-        if kind != "cleanup" and isinstance(name, str):  # the journal refuses any other name
+        if kind != "cleanup" and isinstance(name, str):  # `require_name` refuses any other name
             in_other_thread = task is None and threading.get_ident() != self._thread and not enclosing_steps.get()
-            self._journal.replay_check.on_call(name, in_other_thread=in_other_thread)
+            self._steps.replay_check.on_call(name, in_other_thread=in_other_thread)
         return self._run.start(name, kind, task)
 
     def _start(self, name: str, kind: str) -> Activity:
@@ -283,13 +285,13 @@ class RunningJob:
 
     def _pause(self, name: str, kind: str, seconds: Seconds | None, signals: list[str] | None = None) -> Signal:
         pause = self._start(name, kind)
-        return cast(Signal, run_flow(self._run.client, self._journal.pause(pause, to_seconds(seconds), signals)))
+        return cast(Signal, run_flow(self._run.client, self._steps.pause(pause, to_seconds(seconds), signals)))
 
     async def _pause_async(
         self, name: str, kind: str, seconds: Seconds | None, names: list[str] | None = None
     ) -> Signal:
         pause = await self._start_async(name, kind)
-        return cast(Signal, await self._run_pausing(self._journal.pause(pause, to_seconds(seconds), names)))
+        return cast(Signal, await self._run_pausing(self._steps.pause(pause, to_seconds(seconds), names)))
 
     async def _run_pausing(self, flow: Flow[Result]) -> Result:
         try:
@@ -314,7 +316,7 @@ class RetryingSteps:
     ) -> Result:
         """Like `RunningJob.step`. Raises StepFailed after the last attempt or a Reject, in every later run too."""
         job, step_call = self._job, StepCall(function, args, kwargs)
-        flow = run_with_retries(job._journal, job._start(name, "step"), self._policy, step_call)
+        flow = run_with_retries(job._steps, job._start(name, "step"), self._policy, step_call)
         return cast(Result, run_flow(job._run.client, flow))
 
     async def astep(
@@ -327,7 +329,7 @@ class RetryingSteps:
     ) -> Result:
         """`step` for async code."""
         job, step_call = self._job, StepCall(function, args, kwargs)
-        flow = run_with_retries(job._journal, await job._start_async(name, "step"), self._policy, step_call)
+        flow = run_with_retries(job._steps, await job._start_async(name, "step"), self._policy, step_call)
         return cast(Result, await job._run_pausing(flow))
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import heapq
+from collections import defaultdict
 from contextvars import Context, ContextVar, copy_context
 from itertools import count
 from typing import Any
@@ -18,8 +19,20 @@ _CALLBACKS_MAX = 256
 
 
 class StepOrder:
+    """Each event loop has its own order. Threads have none, because no order of returning decides which of them
+    continues first.
+    """
+
+    def __init__(self, run: object) -> None:
+        self._by_loop: dict[object, LoopOrder] = defaultdict(lambda: LoopOrder(run))
+
+    def of(self, task: asyncio.Task[Any] | None) -> LoopOrder:
+        return self._by_loop[task and task.get_loop()]
+
+
+class LoopOrder:
     """Lets the steps of one event loop return by their position in the journal, whether they were just stored or are
-    replayed. Threads are left out, because no order of returning decides which of them continues first.
+    replayed.
     """
 
     def __init__(self, run: object) -> None:

@@ -166,7 +166,7 @@ async def _call_async(worker: RegisteredWorker, job: RunningJob) -> bytes | None
                 result = await function(*args, **kwargs)
             except Exception as error:
                 if function is None or isinstance(error, UnknownTask):
-                    await run_flow_async(run.client, job._journal.on_call_error(error))
+                    await run_flow_async(run.client, job._steps.on_call_error(error))
                 raise
             if run.attempt.interruption is not None:
                 await run_flow_async(run.client, raise_caught_cancel(run, is_async=True))

@@ -79,7 +79,7 @@ def test_race_with_a_blocking_client_survives_an_export(sp: SimpulFixture) -> No
     assert job.result(0) == "rejected"
 
 
-def test_job_with_one_wait_at_a_time_stays_unmarked(sp: SimpulFixture) -> None:
+def test_job_with_one_wait_at_a_time_keeps_the_older_export_format(sp: SimpulFixture) -> None:
     start(sp, sp, lambda: [current_job().sleep("pause", HOUR_S), current_job().wait_for("paid")])
     pass_hour(sp)
     assert sp.topic("jobs").export_to(io.BytesIO()).format == 2

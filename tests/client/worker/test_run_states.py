@@ -8,7 +8,6 @@ import pytest
 from simpul import NoAnswer
 from simpul.api_types import Delivery
 from simpul.queue.message import Attempt, Delivered
-from simpul.steps.pauses import Pauses
 from simpul.steps.run import Run, RunEnded
 from simpul.steps.run_states import TRANSITIONS, Phase, Status, Suspended, after
 from simpul.transport.call import Flow
@@ -71,5 +70,5 @@ def test_response_decides_whether_further_steps_start(run: Run, error: type[Base
 
     with run:
         with pytest.raises(error):
-            run.client._run(Pauses(run, {}).pause(run.start("nap", "sleep", None), request))
+            run.client._run(run.suspension.exclusively(request(), unless=lambda: False))
         assert (run.suspension.status, admits_step(run)) == (status, status is Status.OPEN)

@@ -1,0 +1,134 @@
+"""The requests that end a delivery before its job has ended: a suspension, and a postponement."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import msgspec
+
+from simpul import api_types
+from simpul.api_types import OpenCall, Step, SuspendRequest
+from simpul.errors import FieldUnknown, ScriptAbsent
+from simpul.queue import settling
+from simpul.queue.failure import Failure
+from simpul.steps.activities import Activity
+from simpul.steps.entries import WAIT_FOR_ANY
+from simpul.steps.journal import Journal
+from simpul.steps.run import Run
+from simpul.transport.call import Flow, call
+from simpul.transport.request_id import new_request_id
+
+_TIME_LIMIT_SHARE = 0.1
+_decode_suspension = msgspec.json.Decoder(api_types.Suspension).decode
+
+
+class Delivery:
+    """Callers send these requests through `Suspension.exclusively`, so that no step begins meanwhile."""
+
+    def __init__(self, run: Run, journal: Journal) -> None:
+        self._run = run
+        self._journal = journal
+        self._nodes_accept_others = False
+        self.has_concurrent_waits = False
+        """Whether the job has ever waited for several calls at once. From then on, each request names all of them."""
+        self._has_ended_call = False
+
+    def on_loaded(self, stored: api_types.RunJournal) -> None:
+        self._nodes_accept_others = stored.concurrent_waits is not None
+        self.has_concurrent_waits = bool(stored.concurrent_waits)
+
+    def postpone(self, seconds: float) -> Flow[None]:
+        """Nacks the delivery without using an attempt, and raises Suspended."""
+        message = self._run.attempt.message
+        request = settling.nack(message, Failure("", delay=seconds, count_attempt=False)).with_reused_id()
+        yield from settling.settle([message], self._journal.writer.write(request, "the job cannot be postponed"))
+        raise self._run.suspension.suspend()
+
+    def suspend(self, first: Activity, calls: list[Activity]) -> Flow[Step]:
+        """Returns the outcome of `first` or of one of `calls`, the open sleeps and waits. Or raises Suspended."""
+        if self._needs_new_run(calls):
+            yield from self.postpone(0)
+        request = SuspendRequest(
+            name=first.name,
+            kind=_kind_in_request(first),
+            signals=first.signals,
+            duration_ms=first.duration_ms,
+            others=self._others(first, calls),
+            request_id=new_request_id(),
+            **self._journal.receipt_fields,
+        )
+        body = yield from settling.settle(
+            [self._run.attempt.message], self._send(first, request), lambda body: _decode_suspension(body).suspended
+        )
+        response = _decode_suspension(body)
+        if response.suspended:
+            self._warn_of_deferred_timeout(request)
+            self._run.pitfalls.on_suspended()
+            raise self._run.suspension.suspend()
+        self._has_ended_call = True
+        self._journal.record(response)
+        if first.has_nested and response.step.name == first.name:
+            yield from self.postpone(0)  # only a new run can replay the steps inside a step that is retried
+        return response.step
+
+    def _send(self, first: Activity, request: SuspendRequest) -> Flow[bytes]:
+        problem = f"{first.kind} {first.name} cannot be stored"
+        try:
+            return (yield from self._journal.writer.write(call(request).with_reused_id(), problem, step=first))
+        except (FieldUnknown, ScriptAbsent) as error:
+            if request.signals is not None:
+                error.add_note("A wait for one of several signals needs release 0.6.0 on all nodes. Upgrade them.")
+            raise
+
+    def _needs_new_run(self, calls: list[Activity]) -> bool:
+        """The work after each sleep has a time limit of its own, also if several sleeps are over at once."""
+        if not (
+            self.has_concurrent_waits and self._has_ended_call and self._run.has_used_time_limit(_TIME_LIMIT_SHARE)
+        ):
+            return False
+        return any(pause.kind == "sleep" and self._journal.has_started_timer(pause.name) for pause in calls)
+
+    def _others(self, first: Activity, calls: list[Activity]) -> list[OpenCall] | None:
+        if self._nodes_accept_others:
+            has_open_steps = bool(self._journal.open_steps.keys() - {step.name for step in first.parents})
+            self.has_concurrent_waits |= len(calls) + has_open_steps > 1
+        elif len(calls) > 1 and any(pause.kind != "sleep" for pause in calls):
+            self._run.attempt.warn_once(
+                "waits for %r and %r concurrently, and wakes only for one at a time. That is correct if it needs all "
+                "of them. To continue with the first, upgrade all nodes to 0.9.0, or use wait_for_any() or "
+                "await_any_signal() with a timeout in place of a sleep.",
+                calls[0].name,
+                calls[1].name,
+            )
+        if not self.has_concurrent_waits:
+            return None
+        return [_open_call(pause) for pause in calls if pause.name != first.name]
+
+    def _warn_of_deferred_timeout(self, request: SuspendRequest) -> None:
+        if deferred := self._unstarted_timeouts(request):
+            self._run.attempt.warn_once(
+                "starts the timeout of its wait %r only when the sleeps and waits that it called before have ended, "
+                "such as %r. For a common deadline, race the gather of the waits against one job.asleep(). "
+                "Cancel the losers of a race.",
+                deferred[0],
+                request.name,
+            )
+
+    def _unstarted_timeouts(self, request: SuspendRequest) -> list[str]:
+        """The names of the further waits whose timeout no earlier run has started."""
+        timed = (other for other in request.others or () if other.kind == "wait" and other.duration_ms is not None)
+        return [wait.name for wait in timed if not self._journal.has_started_timer(wait.name)]
+
+
+def _kind_in_request(pause: Activity) -> Any:
+    return "wait" if pause.kind == WAIT_FOR_ANY else pause.kind
+
+
+def _open_call(pause: Activity) -> OpenCall:
+    return OpenCall(
+        name=pause.name,
+        kind=_kind_in_request(pause),
+        duration_ms=pause.duration_ms,
+        signals=pause.signals,
+        nested=bool(pause.parents) or None,
+    )

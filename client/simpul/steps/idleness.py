@@ -1,0 +1,46 @@
+"""Whether anything else in a run can still make progress. Only an idle run may be suspended."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from simpul.common.clock import steady_s
+from simpul.steps.activities import Activity
+from simpul.steps.effects import LetOthersRun
+from simpul.steps.run import Run
+from simpul.steps.step_order import StepOrder
+from simpul.transport.call import Flow
+
+_THREAD_START_S = 0.001
+_THREAD_CONTINUE_S = 0.05
+"""How long a sleep or a wait lets a thread whose step has ended start the next one, or pass on its error."""
+
+
+class Idleness:
+    def __init__(self, run: Run, order: StepOrder) -> None:
+        self._run = run
+        self._order = order
+
+    def has_running_steps(self, pause: Activity) -> bool:
+        return bool(self._run.steps.awaited_by(pause))
+
+    def until_idle(self, pause: Activity, *, may_have_peers: bool) -> Flow[None]:
+        """Waits for the running steps within the grace period, and for the code that follows them. That code may start
+        further steps. With `may_have_peers`, other threads get more time to reach their own sleeps and waits.
+        """
+        has_waited = yield from self._run.drain(pause)
+        yield from self.until_quiet(pause, _THREAD_CONTINUE_S if has_waited or may_have_peers else _THREAD_START_S)
+
+    def until_quiet(self, caller: Activity, thread_wait_s: float = _THREAD_CONTINUE_S) -> Flow[None]:
+        """Waits until the other branches have got their stored outcomes, and have had time to make their next call."""
+        if caller.task is None:
+            yield LetOthersRun(thread_wait_s)
+        else:
+            yield from self._order.of(caller.task).until_quiet()
+
+    def while_steps_run(self, pause: Activity, ends_at: float) -> Flow[None]:
+        """Waits while other steps hold the worker, but not beyond `ends_at`. It abandons none of them."""
+        is_leftover = partial(self._run.is_leftover, pause)
+        while self.has_running_steps(pause) and not is_leftover() and steady_s() < ends_at:
+            yield from self._run.steps.wait(pause, ends_at - steady_s(), is_leftover)
+            yield LetOthersRun(_THREAD_CONTINUE_S)

@@ -1,0 +1,108 @@
+"""The names of a run's calls. A name decides whether a call is new, replayed or repeated."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from collections.abc import Iterable
+
+import msgspec
+
+from simpul.api_types import STEPS_MAX, Step
+from simpul.common.require_list import require_list
+from simpul.queue.failure import Reject
+from simpul.steps.activities import Activity
+from simpul.steps.entries import WAIT_FOR_ANY, kind_of
+from simpul.steps.journal import Journal
+from simpul.steps.misfits import Misfits
+
+_NAME_BYTES_MAX = 512
+_SIGNALS_MAX = 100
+_CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f]")
+
+
+class Names:
+    """Racing threads claim a name with `setdefault`, so that only one gets it."""
+
+    def __init__(self, journal: Journal, misfits: Misfits) -> None:
+        self._journal = journal
+        self._misfits = misfits
+        self._used: dict[str, object] = {}
+        self._used_cleanups: dict[str, object] = {}
+        self._pending_waits: dict[str, tuple[str, list[str] | None]] = {}
+        """The kind and signals of each wait that has not returned. A loop of races calls such a wait again."""
+
+    def reserve(self, activity: Activity) -> Step | None:
+        """Reserves a name for this run. Returns the outcome to replay, if there is one."""
+        name, kind = activity.name, activity.kind
+        stored = self._journal.earlier_steps.get(name)
+        if name not in self._used:
+            self._require_fit(activity, stored)
+        is_pending_wait = self._pending_waits.get(name) == (kind, activity.signals)
+        if not is_pending_wait and self._used.setdefault(name, claim := object()) is not claim:
+            raise ValueError(f"The step {name!r} is used twice in this job. {_advice_for_loop(activity)}")
+        if kind in ("wait", WAIT_FOR_ANY):
+            self._pending_waits[name] = kind, activity.signals
+        return None if stored is None or stored.state in ("sleeping", "waiting") else stored
+
+    def reserve_cleanup(self, name: str) -> None:
+        """Cleanups have their own names, and do not count as steps."""
+        if self._used_cleanups.setdefault(name, claim := object()) is not claim:
+            raise ValueError(
+                f"The cleanup {name!r} is used twice in this job. In a loop, add the item's id to the name."
+            )
+
+    def release(self, step: Activity) -> None:
+        """Frees the name of a step that was not stored, so that the job may try it again."""
+        del self._used[step.name]
+
+    def on_return(self, pause: Activity) -> None:
+        self._pending_waits.pop(pause.name, None)
+
+    def _require_fit(self, activity: Activity, stored: Step | None) -> None:
+        name, kind = activity.name, activity.kind
+        if stored is None and self._journal.is_full:
+            raise Reject(f"step {name} did not run: a job can have {STEPS_MAX} steps. Continue the work in a new job")
+        if stored is not None and (stored_kind := kind_of(stored)) != kind:
+            problem = f"{name!r} is stored as a {stored_kind} of this job. Give the {kind} another name."
+            self._misfits.on_entry_error(activity, ValueError(problem))
+            raise ValueError(problem)
+
+
+def signal_names(names: Iterable[str]) -> list[str]:
+    """The distinct names of `wait_for_any`, sorted."""
+    given = require_list("names", names)
+    for name in given:
+        if not isinstance(name, str):
+            raise TypeError(
+                f"names: {name!r} is not the name of a signal. Pass strings, as in ['approved', 'rejected']"
+            )
+        require_name(name)
+    if not 0 < len(set(given)) <= _SIGNALS_MAX:
+        raise ValueError(f"names: a job can wait for 1 to {_SIGNALS_MAX} signals, not for {len(set(given))}")
+    return sorted(set(given))
+
+
+def name_of_wait(signals: list[str]) -> str:
+    """The default name of the step. All clients derive it in this way."""
+    listed = msgspec.json.encode(signals)
+    is_short = len(b"any:" + listed) <= _NAME_BYTES_MAX
+    return f"any:{listed.decode() if is_short else hashlib.sha256(listed).hexdigest()}"
+
+
+def _advice_for_loop(activity: Activity) -> str:
+    if activity.kind not in ("wait", WAIT_FOR_ANY):
+        return "In a loop, add the item's id to the name."
+    method = "wait_for_any" if activity.task is None else "await_any_signal"
+    return (
+        f"To wait again after a timeout, name each wait: job.{method}({activity.signals or [activity.name]}, timeout, "
+        "name=f'wait {round}'). If each round has its own signal, put the round into the signal's name."
+    )
+
+
+def require_name(name: object) -> None:
+    """A node would refuse the name only after the step has run."""
+    if not isinstance(name, str):
+        raise TypeError(f"{name!r} is not the name of a step: pass a string first, as in job.step('charge', charge)")
+    if not 0 < len(name.encode()) <= _NAME_BYTES_MAX or _CONTROL.search(name):
+        raise ValueError(f"{name!r}: the name of a step has 1 to {_NAME_BYTES_MAX} bytes and no control characters")

@@ -1,0 +1,111 @@
+"""What a run awaits: sleeps, waits, backoffs and children. Once it is idle, the first sends the request for all."""
+
+from __future__ import annotations
+
+import math
+import threading
+from bisect import insort
+
+from simpul import api_types
+from simpul.api_types import Step
+from simpul.common.clock import steady_s
+from simpul.steps.activities import Activity
+from simpul.steps.delivery import Delivery
+from simpul.steps.effects import Wait
+from simpul.steps.entries import is_open_pause
+from simpul.steps.idleness import Idleness
+from simpul.steps.run import Run, retrieve_unwinding
+from simpul.steps.run_states import Suspended
+from simpul.transport.call import Flow
+from simpul.transport.flow_driver import Sleep
+
+
+class OpenCalls:
+    def __init__(self, run: Run, idleness: Idleness, delivery: Delivery) -> None:
+        self._run = run
+        self._idleness = idleness
+        self._delivery = delivery
+        self._lock = threading.RLock()  # the garbage collector may close an abandoned pause
+        self._pauses: list[Activity] = []
+        """Sleeps and waits, in call order."""
+        self._step_pauses: list[Activity] = []
+        """Backoffs and waits for children. They come after sleeps and waits, because they end any suspension."""
+        self._stored_order: dict[str, int] = {}
+        """The positions of the calls that an earlier run has left open. A replay may reach later calls before them."""
+        self._outcomes: dict[Activity, Step] = {}
+        """That of a pause which has ended and not yet returned. No request is sent meanwhile."""
+
+    def on_loaded(self, stored: api_types.RunJournal) -> None:
+        if stored.concurrent_waits:
+            left_open = filter(is_open_pause, stored.steps)
+            self._stored_order = {step.name: position for position, step in enumerate(left_open)}
+
+    def await_outcome(self, pause: Activity, *, may_have_peers: bool = False) -> Flow[Step]:
+        """Returns the outcome of the pause, or raises Suspended."""
+
+        def may_proceed() -> bool:
+            return pause in self._outcomes or self._is_sender(pause) or self._run.is_leftover(pause)
+
+        def must_wait() -> bool:
+            self._run.require_admitted(pause)
+            return not self._is_sender(pause) or self._idleness.has_running_steps(pause)
+
+        queue = self._step_pauses if pause.kind in ("retry", "children") else self._pauses
+        with self._run.steps.blocking(pause):
+            with self._lock:
+                insort(queue, pause, key=lambda other: self._stored_order.get(other.name, math.inf))
+            try:
+                while True:
+                    yield Wait(self._run.waiters, may_proceed)
+                    if pause in self._outcomes:
+                        return self._outcomes[pause]
+                    yield from self._idleness.until_idle(pause, may_have_peers=may_have_peers)
+                    yield from self._run.suspension.exclusively(self._suspend(pause), unless=must_wait)
+                    may_have_peers = True  # this pause has ended, or that of another thread
+            except Suspended:
+                if pause.task is not None:
+                    pause.task.add_done_callback(retrieve_unwinding)
+                raise
+            finally:
+                with self._lock:
+                    queue.remove(pause)
+                    self._outcomes.pop(pause, None)
+
+    def await_retry(self, step: Activity, seconds: float, *, is_long: bool) -> Flow[None]:
+        """Returns when the next attempt may begin, or raises Suspended. A short backoff keeps the worker."""
+        pause = Activity(step.name, "retry", step.task)
+        pause.has_nested = step.has_nested
+        ends_at = steady_s() + seconds
+        if is_long:
+            with self._run.steps.blocking(pause):
+                yield from self._idleness.while_steps_run(pause, ends_at)
+        else:
+            yield Sleep(seconds)
+        if step.has_nested or (is_long and steady_s() < ends_at):
+            yield from self.await_outcome(pause)
+        yield from self._run.resume(step)
+
+    def await_children(self, step: Activity, check_in_ms: int | None) -> Flow[None]:
+        """Raises Suspended, unless they have ended."""
+        pause = Activity(step.name, "children", step.task)
+        pause.duration_ms = check_in_ms
+        yield from self.await_outcome(pause)
+        yield from self._run.resume(step)
+
+    def _is_sender(self, pause: Activity) -> bool:
+        return not self._outcomes and (self._pauses[:1] or self._step_pauses[:1]) == [pause]
+
+    def _sleeps_and_waits(self) -> list[Activity]:
+        """Several calls of one wait count as the first."""
+        by_name: dict[str, Activity] = {}
+        for pause in self._pauses.copy():
+            if not self._run.is_leftover(pause):
+                by_name.setdefault(pause.name, pause)
+        return list(by_name.values())
+
+    def _suspend(self, sender: Activity) -> Flow[None]:
+        step = yield from self._delivery.suspend(sender, self._sleeps_and_waits())
+        with self._lock:
+            for pause in self._pauses + self._step_pauses:
+                if pause.name == step.name:
+                    self._outcomes[pause] = step

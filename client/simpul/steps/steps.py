@@ -1,0 +1,203 @@
+"""Takes each call of a run from its name to its outcome. The package's docstring has the map of the parts."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from typing import Any
+
+from simpul import api_types
+from simpul.api_types import DELAY_S_MAX, Step
+from simpul.common.frozen_errors import PassingFrozenErrors
+from simpul.common.seconds import to_ms
+from simpul.queue.failure import stored_failure_in
+from simpul.steps.activities import Activity, enclosing_steps
+from simpul.steps.delivery import Delivery
+from simpul.steps.entries import is_open_pause, result_of
+from simpul.steps.idleness import Idleness
+from simpul.steps.journal import Journal, Signal
+from simpul.steps.misfits import Misfits, invalid_result_marker
+from simpul.steps.names import Names, require_name
+from simpul.steps.open_calls import OpenCalls
+from simpul.steps.replay_check import ReplayCheck
+from simpul.steps.run import Run
+from simpul.steps.step_order import StepOrder
+from simpul.transport.call import Flow, Result, in_step
+
+
+class Steps:
+    """Threads and tasks may use it concurrently. The run decides when they proceed."""
+
+    def __init__(self, run: Run) -> None:
+        self.run = run
+        self.journal = Journal(run)
+        self.misfits = Misfits(run)
+        self.replay_check = ReplayCheck()
+        self._names = Names(self.journal, self.misfits)
+        self._order = StepOrder(run)
+        self._delivery = Delivery(run, self.journal)
+        self.idleness = Idleness(run, self._order)
+        self.open_calls = OpenCalls(run, self.idleness, self._delivery)
+        self._is_loaded = False
+
+    # -- sleeps and waits
+
+    def pause(self, pause: Activity, seconds: float | None, signals: list[str] | None = None) -> Flow[Signal | None]:
+        """Returns the signal that has ended a wait. Raises Suspended until the step is over, and TimeoutError."""
+        pause.duration_ms = None if seconds is None and pause.kind != "sleep" else _duration_ms(seconds)
+        pause.signals = signals
+        yield from self._prepare(pause)
+        outcome = self._names.reserve(pause)
+        if outcome is None:
+            may_have_peers = self._delivery.has_concurrent_waits or self.replay_check.has_other_threads
+            outcome = yield from self.open_calls.await_outcome(pause, may_have_peers=may_have_peers)
+        yield from self._in_order(pause)
+        self._names.on_return(pause)
+        if outcome.state == "timed_out":
+            names = " or ".join(map(repr, signals or [pause.name]))
+            raise TimeoutError(f"The job received no signal {names} before its timeout.")
+        if outcome.state != "received":
+            return None
+        signal = self.journal.signal_of(outcome)
+        self.run.pitfalls.on_signal_received(pause.name, signal.name)
+        return signal
+
+    # -- steps and cleanups
+
+    def begin(self, step: Activity) -> Flow[Step | None]:
+        """Returns the stored step. Without one that has ended, the step is running, and `running` must follow."""
+        try:
+            yield from self._prepare(step)
+            stored = self._names.reserve(step)
+            if stored is not None:
+                yield from self._in_order(step)
+        except BaseException:
+            self.run.steps.end(step)
+            raise
+        if stored is not None:
+            self.run.steps.end(step)
+        return stored
+
+    def replay(self, step: Activity, stored: Step, function: Callable[..., Any]) -> Any:
+        """The result of a step that `begin` has returned. Raises its stored failure."""
+        try:
+            return result_of(stored, function)
+        except Exception as error:
+            if stored.failure is None:
+                self.misfits.on_replay_error(step, error)
+            raise
+
+    def running(self, step: Activity) -> PassingFrozenErrors:
+        """The call of a step's function. If that fails, the step may be tried again. Otherwise `store` or `conclude`
+        must follow.
+
+        Steps that start in this block are part of `step`, and nodes treat its writes as work that has begun.
+        """
+        return PassingFrozenErrors(self._running(step))
+
+    @contextmanager
+    def _running(self, step: Activity) -> Iterator[None]:
+        self.run.pitfalls.on_step_start(step.name)
+        enclosing = enclosing_steps.set((*step.parents, step))
+        was_in_step = in_step.set(step.kind == "step" or in_step.get())
+        try:
+            yield
+        except BaseException as error:
+            self._names.release(step)
+            self.run.fail(step, error)
+            raise
+        finally:
+            step.blocked_by.clear()  # the loser of a race inside the step must not suspend the job before it is stored
+            with suppress(ValueError):  # the garbage collector closes a coroutine in another context
+                enclosing_steps.reset(enclosing)
+                in_step.reset(was_in_step)
+
+    def store(self, step: Activity, function: Callable[..., Any], result: Any) -> Flow[Any]:
+        """Returns the result in the form that a replay gets.
+
+        Raises Reject for a result that cannot be stored: the work is done, and a retry would only repeat it.
+        """
+        try:
+            stored = yield from self.journal.store(step, result)
+            return (yield from self._first_outcome(step, lambda: result_of(stored, function, result)))
+        finally:
+            self.run.steps.end(step)
+
+    def conclude(self, step: Activity, read_outcome: Callable[[], Result]) -> Flow[Result]:
+        """Ends a step whose outcome `Journal.update` has stored."""
+        try:
+            return (yield from self._first_outcome(step, read_outcome))
+        finally:
+            self.run.steps.end(step)
+
+    def _first_outcome(self, step: Activity, read_outcome: Callable[[], Result]) -> Flow[Result]:
+        yield from self._in_order(step)
+        self.run.pitfalls.warn_of_cancelled_children()  # at the step's start, a cancellation may still be pending
+        try:
+            return read_outcome()
+        except Exception as error:
+            if stored_failure_in(error) is None:
+                yield from self.journal.writer.store_marker(step, invalid_result_marker(step))
+            raise
+
+    def reserve_cleanup(self, cleanup: Activity) -> Flow[api_types.Cleanup | None]:
+        """Returns the cleanup of this name that an earlier run has stored."""
+        yield from self._prepare(cleanup)
+        self._names.reserve_cleanup(cleanup.name)
+        self.misfits.on_cleanup()
+        return self.journal.cleanups.get(cleanup.name)
+
+    # -- the job's function
+
+    def on_call_error(self, error: Exception) -> Flow[None]:
+        """The task is unknown, or its arguments do not fit. Raises Suspended if the job is left for another worker."""
+        return self.misfits.on_call_error(error, self._load_once())
+
+    def on_job_returned(self) -> None:
+        earlier = list(self.journal.earlier_steps.values())
+        if self._delivery.has_concurrent_waits:
+            earlier = [step for step in earlier if not is_open_pause(step)]
+        self.replay_check.warn_of_unasked(self.run.attempt, earlier)
+
+    # -- the beginning and the end of every call
+
+    def _prepare(self, activity: Activity) -> Flow[None]:
+        require_name(activity.name)
+        if not self._is_loaded:
+            order = self._order.of(activity.task)
+            order.loading += 1
+            try:
+                yield from self.run.suspension.until_decided()  # most steps of a gather need no more than this
+                yield from self._load_once()
+            finally:
+                order.loading -= 1
+        yield from self.run.suspension.until_decided()
+        self.run.suspension.require_open()
+
+    def _load_once(self) -> Flow[None]:
+        yield from self.run.suspension.exclusively(self._load(), unless=lambda: self._is_loaded)
+
+    def _load(self) -> Flow[None]:
+        stored = yield from self.journal.load()
+        if stored.postpone_ms is not None:
+            # Redis is nearly full. Refusing the first step's result instead would repeat that step.
+            yield from self._delivery.postpone(stored.postpone_ms / 1000)
+        self.run.attempt.is_in_saga = bool(stored.in_saga or stored.cleanups)
+        self.misfits.on_loaded(stored)
+        self._delivery.on_loaded(stored)
+        self.open_calls.on_loaded(stored)
+        self._is_loaded = True
+
+    def _in_order(self, step: Activity) -> Flow[None]:
+        if step.task is not None:
+            yield from self._order.of(step.task).wait(self.journal.positions[step.name], step.task)
+        self.replay_check.on_return(step.name)
+        self.run.pitfalls.on_outcome(step, is_replayed=step.name in self.journal.earlier_steps)
+
+
+def _duration_ms(seconds: Any) -> int:
+    """A time that has passed counts as 0, so that a job may sleep until a moment that it computes."""
+    duration_ms = to_ms(seconds)
+    if seconds > DELAY_S_MAX:
+        raise ValueError(f"A job can sleep, or wait with a timeout, for {DELAY_S_MAX:.0f} seconds, not {seconds:.0f}")
+    return max(duration_ms, 0)
