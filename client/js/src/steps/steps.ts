@@ -7,14 +7,15 @@ import { traceLines } from "../common/error-text";
 import { Reject, SimpulError, StepFailed } from "../common/errors";
 import type { Logger } from "../common/log";
 import { checkOptions } from "../common/options";
-import type { Scope, ScopeKind } from "../common/scope";
+import type { Scope } from "../common/scope";
 import type { EncodingContext } from "../queue/outgoing";
 import type { WorkerRequests } from "../queue/worker-requests";
 import type { ReceivedSignal, RetryingOptions, RetryingSteps } from "../tasks/message";
 import type { TaskCall } from "../tasks/task-call";
+import { Admission, type CallKind, SCOPE_KINDS } from "./admission";
 import { Children, MissingCalls } from "./children";
 import { encodeCleanup } from "./cleanup";
-import { ConcurrentWaits, isSleepOrWait } from "./concurrent-waits";
+import { Delivery } from "./delivery";
 import {
   isConcluded,
   Journal,
@@ -26,6 +27,7 @@ import {
   type StoredStep,
 } from "./journal";
 import { Misfits } from "./misfits";
+import { OpenCalls } from "./open-calls";
 import { Pitfalls } from "./pitfalls";
 import { ReplayCheck } from "./replay-check";
 import { countsAsAttempt, describeFailure, RetryPolicy } from "./retrying";
@@ -36,16 +38,6 @@ const SIGNALS_MAX = 100;
 /** A step keeps its worker for backoffs of this length in total. For longer ones, the job is suspended. */
 export const SHORT_BACKOFFS_MS = 1_000;
 
-const SCOPE_KINDS: Record<CallKind, ScopeKind> = {
-  step: "step",
-  "call of children": "step",
-  cleanup: "cleanup",
-  sleep: "sleep",
-  wait: "wait",
-  "wait for any": "wait",
-};
-
-type CallKind = StepKind | "cleanup";
 /** A step as it is stored, with the error of the attempt that has just failed. */
 type Attempted = Step & { cause?: unknown; delayMs?: number };
 
@@ -56,18 +48,8 @@ export class Steps {
   private readonly pitfalls: Pitfalls;
   private readonly replayCheck = new ReplayCheck();
   private readonly context: EncodingContext;
-  /**
-   * The pauses that are not over, in the order of the calls. One sends the request for all: the first sleep or wait,
-   * if there is one, because every suspension also ends with a backoff or with the last of some children.
-   */
-  private readonly pauses: { pause: Pause; scope: Scope }[] = [];
-  /** The outcome of a pause that has ended and not yet returned. No request is sent meanwhile. */
-  private readonly outcomes = new Map<Pause, Step>();
-  /** Whether a sleep, a wait or children have returned beside another call. Open ones may then have lost a race. */
-  private mayHaveRaced = false;
-  private readonly concurrent: ConcurrentWaits;
-  /** That request. New steps wait for it, because it may end the delivery. It never rejects. */
-  private suspending: Promise<unknown> | undefined;
+  private readonly admission: Admission;
+  private readonly openCalls: OpenCalls;
   /** The waits that have not returned, by name and signals. A loop of races calls such a wait again. */
   private readonly pendingWaits = new Map<string, Promise<Step>>();
   /** For each signal, the first wait of this run that returned it. */
@@ -79,9 +61,10 @@ export class Steps {
   ) {
     this.journal = new Journal(requests, run.owner, run.order, run.stepWaitMs);
     this.log = requests.log;
-    this.concurrent = new ConcurrentWaits(run, this.journal, this.log);
     this.misfits = new Misfits(run, this.journal, this.log);
     this.pitfalls = run.pitfalls = new Pitfalls(run.owner, this.log);
+    this.admission = new Admission(run, this.journal, this.pitfalls, this.log);
+    this.openCalls = new OpenCalls(run, this.journal, this.admission, new Delivery(run, this.journal, this.log));
     this.context = { hooks: run.settings.hooks, log: this.log };
   }
 
@@ -109,12 +92,13 @@ export class Steps {
     const children = new Children(this.context, this.run.owner, name, calls, options.returnFailures ?? false);
     const concluded = await this.openStep("call of children", name, async (scope, stored) => {
       await this.begin(scope);
-      if (this.journal.stillWaiting.has(name)) return (await this.pauseIn(scope, { name, kind: "children" }))!;
+      if (this.journal.stillWaiting.has(name))
+        return (await this.openCalls.awaitOutcome(scope, { name, kind: "children" }))!;
       const { step, check_in_ms } = await this.stored(scope, () =>
         children.advance(this.journal, stored, () => stepsBeside(scope)),
       );
       if (isConcluded(step)) return step;
-      return (await this.pauseIn(scope, { name, kind: "children", duration_ms: check_in_ms }))!;
+      return (await this.openCalls.awaitOutcome(scope, { name, kind: "children", duration_ms: check_in_ms }))!;
     });
     return children.outcomes(concluded);
   }
@@ -126,7 +110,7 @@ export class Steps {
     const message = encodeCleanup(this.context, run.owner.message.topic, call);
     this.pitfalls.hasCleanup = true;
     await this.open("cleanup", name, async (scope) => {
-      while (this.suspending) await this.suspending;
+      while (this.openCalls.suspending) await this.openCalls.suspending;
       await this.stored(scope, () => journal.storeCleanup(name, message));
     });
   }
@@ -152,8 +136,8 @@ export class Steps {
 
   /** Resolves if the step may begin its work. */
   private async begin(scope: Scope): Promise<void> {
-    while (this.suspending) await this.suspending;
-    if (this.mustPark("step", scope.name)) await this.run.park(scope);
+    while (this.openCalls.suspending) await this.openCalls.suspending;
+    if (this.admission.mustPark("step", scope.name)) await this.run.park(scope);
     this.pitfalls.onStepStart(scope);
   }
 
@@ -188,7 +172,7 @@ export class Steps {
   private async retry(scope: Scope, work: () => unknown, policy: RetryPolicy, stored?: StoredStep): Promise<Attempted> {
     const { run } = this;
     const backoff: Pause = { name: scope.name, kind: "retry" };
-    if (stored && stored.dueAt > now()) await this.pauseIn(scope, backoff, stored.dueAt);
+    if (stored && stored.dueAt > now()) await this.openCalls.awaitOutcome(scope, backoff, stored.dueAt);
     for (let attempt = (stored?.failed_attempts ?? 0) + 1, totalMs = 0; ; attempt++) {
       scope.startedAt = now();
       const step = await this.execute(scope, work, policy, attempt);
@@ -197,12 +181,13 @@ export class Steps {
       run.stepsInBackoff++;
       if (scope.hasNestedSteps) {
         // Only a new run can replay the calls inside the step, whose names this one has used.
-        await this.pauseIn(scope, backoff);
+        await this.openCalls.awaitOutcome(scope, backoff);
         run.suspend({ postponeMs: 1 });
-      } else if ((totalMs += delayMs) > SHORT_BACKOFFS_MS) await this.pauseIn(scope, backoff, now() + delayMs);
+      } else if ((totalMs += delayMs) > SHORT_BACKOFFS_MS)
+        await this.openCalls.awaitOutcome(scope, backoff, now() + delayMs);
       else await sleep(delayMs, run.owner.message.signal);
       run.stepsInBackoff--;
-      if (this.isTooLate(scope.parent!, "step", scope.name)) return run.park(scope);
+      if (this.admission.isTooLate(scope.parent!, "step", scope.name)) return run.park(scope);
     }
   }
 
@@ -245,70 +230,8 @@ export class Steps {
 
   private pause(pause: OpenCall): Promise<Step> {
     return this.openStep(pause.signals ? "wait for any" : pause.kind, pause.name, async (scope) => {
-      return (await this.pauseIn(scope, pause))!;
+      return (await this.openCalls.awaitOutcome(scope, pause))!;
     });
-  }
-
-  /** Suspends the run once it is idle. Returns the step if the pause is over, or nothing if `dueAt` comes first. */
-  private async pauseIn(scope: Scope, pause: Pause, dueAt = Infinity): Promise<Step | undefined> {
-    const open = { pause, scope };
-    this.pauses.push(open);
-    let step: Step | undefined;
-    try {
-      const isNext = () => !this.suspending && this.outcomes.size === 0 && pause === this.firstPause();
-      const isOver = () => this.outcomes.has(pause);
-      const untilIdle = async () => {
-        while ((await this.run.waitUntilIdle(scope, isNext, isOver, dueAt)) && !isNext());
-      };
-      while (!isOver() && !this.run.suspension) {
-        const unblock = scope.block();
-        await untilIdle();
-        // Progress needs the delivery, which a suspension ends. A step may begin while it is sent.
-        if (!isOver()) await this.run.owner.flushProgress()?.then(untilIdle);
-        unblock();
-        if (isOver()) break;
-        if (scope.phaseOutcome && !this.run.owner.interruption) {
-          if (!this.mayHaveRaced) this.warnIfNotAwaited(scope, pause.kind, pause.name);
-          break;
-        }
-        if (now() >= dueAt) return undefined;
-        if (this.mustPark("wait", pause.name)) break;
-        await this.suspend(pause);
-      }
-      step = this.outcomes.get(pause);
-    } finally {
-      this.pauses.splice(this.pauses.indexOf(open), 1);
-      this.outcomes.delete(pause);
-      scope.changed.notify();
-    }
-    return step ? this.journal.inOrder(step) : this.run.park(scope);
-  }
-
-  /** A call that has outlived its step must not defer a timeout, because no replay makes that call. */
-  private firstPause(): Pause | undefined {
-    const first =
-      this.pauses.find(({ pause, scope }) => isSleepOrWait(pause) && !hasOutlivedStep(scope)) ??
-      this.pauses.find(({ pause }) => isSleepOrWait(pause)) ??
-      this.pauses[0];
-    return first?.pause;
-  }
-
-  /** Gets the outcome of one of the pauses, or suspends the run. */
-  private async suspend(first: Pause): Promise<void> {
-    const pauses = this.pauses.filter(({ scope }) => !scope.phaseOutcome).map(({ pause }) => pause);
-    if (this.concurrent.needsNewRun(pauses)) return this.run.suspend({ postponeMs: 1 });
-    const others = this.concurrent.others(first, pauses);
-    const request = this.journal.suspend(first, others).then((step) => {
-      if (!step) {
-        this.concurrent.onSuspended(first, others);
-        return this.run.suspend({});
-      }
-      this.concurrent.onOutcome();
-      const ended = this.pauses.find(({ pause }) => pause.name.toWellFormed() === step.name);
-      if (ended) this.outcomes.set(ended.pause, step);
-    });
-    await (this.suspending = request.catch(() => {}).then(() => (this.suspending = undefined)));
-    return request;
   }
 
   /** Replays the step of this name if it is concluded. Otherwise calls `work`, with what is stored of the step. */
@@ -323,7 +246,7 @@ export class Steps {
       const step = await (stored && isConcluded(stored) ? this.journal.replay(stored) : work(scope, stored));
       this.pitfalls.onStepStored(scope);
       this.replayCheck.onReturn(name);
-      this.mayHaveRaced ||= kind !== "step" && [...scope.open].some((other) => !scope.path.includes(other));
+      this.openCalls.mayHaveRaced ||= kind !== "step" && [...scope.open].some((other) => !scope.path.includes(other));
       return step;
     });
   }
@@ -332,43 +255,14 @@ export class Steps {
   private open<Result>(kind: CallKind, name: string, work: (scope: Scope) => Promise<Result>): Promise<Result> {
     const { run, journal } = this;
     const caller = run.callerScope;
-    if (this.isTooLate(caller, kind, name) || this.mustPark(kind, name)) return run.park(caller);
+    if (this.admission.isTooLate(caller, kind, name) || this.admission.mustPark(kind, name)) return run.park(caller);
     for (const around of caller.path) around.hasNestedSteps = true;
     return caller.child(SCOPE_KINDS[kind], name, async (scope) => {
       this.pitfalls.onStepCall(scope, caller);
       const postponeMs = await journal.load();
       if (postponeMs && !run.owner.interruption) run.suspend({ postponeMs });
-      return await (this.mustPark(kind, name) ? run.park(scope) : work(scope));
+      return await (this.admission.mustPark(kind, name) ? run.park(scope) : work(scope));
     });
-  }
-
-  /** Whether the function that makes this call has ended. */
-  private isTooLate(caller: Scope, kind: CallKind, name: string): boolean {
-    if (this.run.misfit && (!caller.step || caller.step.isBlocked)) return true;
-    if ((!this.run.isOver && caller.admitsSteps) || this.run.owner.interruption) return false;
-    this.warnIfNotAwaited(caller, kind, name);
-    return true;
-  }
-
-  /** Whether the run has stopped. Throws if it was interrupted, or could not store an earlier step. */
-  private mustPark(kind: CallKind, name: string): boolean {
-    const { suspension, owner, isOver } = this.run;
-    if (suspension) return true;
-    if (owner.interruption?.code === "job_cancelled") {
-      if (kind === "cleanup" && !isOver) return false;
-      this.pitfalls.onCallSkipped(SCOPE_KINDS[kind], name);
-    }
-    const error = owner.interruption ?? this.journal.failure;
-    if (error) throw error;
-    return isOver;
-  }
-
-  private warnIfNotAwaited(caller: Scope, kind: string, name: string): void {
-    if (caller.phaseOutcome !== "returned" || this.run.misfit) return; // the next attempt gets there
-    const { label } = this.run.owner;
-    this.log.warn(
-      `${label}: ${kind} "${name}" did not run, because the job's function had returned. Await every step.`,
-    );
   }
 
   private warnIfReceivedBefore(wait: string, signal: string): void {
@@ -381,10 +275,6 @@ export class Steps {
       `repeated signal of ${message.task} in ${message.topic}`,
     );
   }
-}
-
-function hasOutlivedStep(call: Scope): boolean {
-  return call.path.some(({ kind, isClosed }) => kind === "step" && isClosed);
 }
 
 /** The names of the other open steps. For a redrive, they do not count as having followed a failure of this one. */

@@ -1,12 +1,12 @@
-/** Decides whether a request to suspend names the job's other sleeps and waits, so that it waits for all of them. */
+/** The request that suspends a job, which ends its delivery unless one of its open calls is over. */
 
 import type { Logger } from "../common/log";
-import type { Journal, OpenCall, Pause } from "./journal";
+import type { Journal, OpenCall, Pause, Step } from "./journal";
 import type { Run } from "./run";
 
 export const TIME_LIMIT_SHARE = 0.1;
 
-export class ConcurrentWaits {
+export class Delivery {
   private hasEndedCall = false;
 
   constructor(
@@ -15,8 +15,24 @@ export class ConcurrentWaits {
     private readonly log: Logger,
   ) {}
 
-  /** The field of the request for `first`, which is one of the run's open `pauses`. */
-  others(first: Pause, pauses: Pause[]): OpenCall[] | undefined {
+  /** Returns the outcome of one of the run's open `pauses`, which include `first`. Otherwise it suspends the run. */
+  async suspend(first: Pause, pauses: Pause[]): Promise<Step | undefined> {
+    if (this.needsNewRun(pauses)) {
+      this.run.suspend({ postponeMs: 1 });
+      return undefined;
+    }
+    const others = this.others(first, pauses);
+    const step = await this.journal.suspend(first, others);
+    if (step) {
+      this.hasEndedCall = true;
+      return step;
+    }
+    this.warnOfDeferredTimeout(first, others);
+    this.run.suspend({});
+    return undefined;
+  }
+
+  private others(first: Pause, pauses: Pause[]): OpenCall[] | undefined {
     const { journal } = this;
     const calls = pauses.filter(isSleepOrWait);
     if (journal.concurrentWaits !== undefined) journal.concurrentWaits ||= calls.length > 0 && pauses.length > 1;
@@ -32,17 +48,13 @@ export class ConcurrentWaits {
   }
 
   /** The work after each sleep has a time limit of its own, also if several sleeps are over at once. */
-  needsNewRun(pauses: Pause[]): boolean {
+  private needsNewRun(pauses: Pause[]): boolean {
     if (!this.journal.concurrentWaits || !this.hasEndedCall || !this.run.hasUsedTimeLimit(TIME_LIMIT_SHARE))
       return false;
     return pauses.some(({ kind, name }) => kind === "sleep" && this.journal.hasStartedTimer(name));
   }
 
-  onOutcome(): void {
-    this.hasEndedCall = true;
-  }
-
-  onSuspended(first: Pause, others: OpenCall[] = []): void {
+  private warnOfDeferredTimeout(first: Pause, others: OpenCall[] = []): void {
     const deferred = others.find(
       ({ kind, name, duration_ms }) =>
         kind === "wait" && duration_ms !== undefined && !this.journal.hasStartedTimer(name),

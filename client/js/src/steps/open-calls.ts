@@ -1,0 +1,89 @@
+/** What a run awaits: sleeps, waits, backoffs and children. Once it is idle, the first sends the request for all. */
+
+import { now } from "../common/clock";
+import type { Scope } from "../common/scope";
+import type { Admission } from "./admission";
+import { type Delivery, isSleepOrWait } from "./delivery";
+import type { Journal, Pause, Step } from "./journal";
+import type { Run } from "./run";
+
+export class OpenCalls {
+  /**
+   * The pauses that are not over, in the order of the calls. One sends the request for all: the first sleep or wait,
+   * if there is one, because every suspension also ends with a backoff or with the last of some children.
+   */
+  private readonly pauses: { pause: Pause; scope: Scope }[] = [];
+  /** The outcome of a pause that has ended and not yet returned. No request is sent meanwhile. */
+  private readonly outcomes = new Map<Pause, Step>();
+  /** Whether a sleep, a wait or children have returned beside another call. Open ones may then have lost a race. */
+  mayHaveRaced = false;
+  /** The request in flight. New steps wait for it, because it may end the delivery. It never rejects. */
+  suspending: Promise<unknown> | undefined;
+
+  constructor(
+    private readonly run: Run,
+    private readonly journal: Journal,
+    private readonly admission: Admission,
+    private readonly delivery: Delivery,
+  ) {}
+
+  /** Suspends the run once it is idle. Returns the step if the pause is over, or nothing if `dueAt` comes first. */
+  async awaitOutcome(scope: Scope, pause: Pause, dueAt = Infinity): Promise<Step | undefined> {
+    const open = { pause, scope };
+    this.pauses.push(open);
+    let step: Step | undefined;
+    try {
+      const isNext = () => !this.suspending && this.outcomes.size === 0 && pause === this.firstPause();
+      const isOver = () => this.outcomes.has(pause);
+      const untilIdle = async () => {
+        while ((await this.run.waitUntilIdle(scope, isNext, isOver, dueAt)) && !isNext());
+      };
+      while (!isOver() && !this.run.suspension) {
+        const unblock = scope.block();
+        await untilIdle();
+        // Progress needs the delivery, which a suspension ends. A step may begin while it is sent.
+        if (!isOver()) await this.run.owner.flushProgress()?.then(untilIdle);
+        unblock();
+        if (isOver()) break;
+        if (scope.phaseOutcome && !this.run.owner.interruption) {
+          if (!this.mayHaveRaced) this.admission.warnIfNotAwaited(scope, pause.kind, pause.name);
+          break;
+        }
+        if (now() >= dueAt) return undefined;
+        if (this.admission.mustPark("wait", pause.name)) break;
+        await this.suspend(pause);
+      }
+      step = this.outcomes.get(pause);
+    } finally {
+      this.pauses.splice(this.pauses.indexOf(open), 1);
+      this.outcomes.delete(pause);
+      scope.changed.notify();
+    }
+    return step ? this.journal.inOrder(step) : this.run.park(scope);
+  }
+
+  /** A call that has outlived its step must not defer a timeout, because no replay makes that call. */
+  private firstPause(): Pause | undefined {
+    const first =
+      this.pauses.find(({ pause, scope }) => isSleepOrWait(pause) && !hasOutlivedStep(scope)) ??
+      this.pauses.find(({ pause }) => isSleepOrWait(pause)) ??
+      this.pauses[0];
+    return first?.pause;
+  }
+
+  /** Gets the outcome of one of the pauses, or suspends the run. */
+  private async suspend(first: Pause): Promise<void> {
+    const pauses = this.pauses.filter(({ scope }) => !scope.phaseOutcome).map(({ pause }) => pause);
+    const request = this.delivery.suspend(first, pauses).then((step) => {
+      if (!step) return;
+      const ended = this.pauses.find(({ pause }) => pause.name.toWellFormed() === step.name);
+      if (ended) this.outcomes.set(ended.pause, step);
+    });
+    await (this.suspending = request.catch(() => {}).then(() => (this.suspending = undefined)));
+    return request;
+  }
+}
+
+function hasOutlivedStep(call: Scope): boolean {
+  return call.path.some(({ kind, isClosed }) => kind === "step" && isClosed);
+}
