@@ -6,6 +6,11 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import NamedTuple
 
+from simpul_server.cli.host.redis_setup import RESTART_AFTER_S, START_SCRIPT, RedisSetup, conf_text
+
+LOG_AS_REDIS = "SyslogIdentifier=redis-server"
+"""By default the journal would name the interpreter of the start script."""
+
 
 class Host(NamedTuple):
     node_id: str
@@ -32,12 +37,12 @@ class Cluster:
         return ",".join(host.url for host in self.hosts)
 
     @property
+    def redis(self) -> RedisSetup:
+        return RedisSetup.on_hosts([host.address for host in self.hosts], self.redis_password, self.maxmemory)
+
+    @property
     def redis_url(self) -> str:
-        if self.external_redis_url:
-            return self.external_redis_url
-        sentinels = ",".join(host.address for host in self.hosts)
-        options = f"sentinel_password={self.redis_password}&ssl_ca_certs=/etc/simpul/ca.pem"
-        return f"rediss+sentinel://:{self.redis_password}@{sentinels}/simpul?{options}"
+        return self.external_redis_url or self.redis.url
 
 
 def operator_env(cluster: Cluster, folder: Path) -> str:
@@ -69,16 +74,21 @@ def host_files(cluster: Cluster, host: Host) -> dict[str, str]:
             "Simpul node", "simpul", "simpul", "/opt/simpul/bin/simpul node", "EnvironmentFile=/etc/simpul/node.env"
         ),
     }
-    if cluster.external_redis_url:
-        return files
-    # Both servers rewrite their configuration after a failover, so it is in their state directory.
-    redis = "/usr/bin/redis-server /var/lib/simpul-redis/redis.conf"
-    sentinel = "/usr/bin/redis-server /var/lib/simpul-sentinel/sentinel.conf --sentinel"
-    return files | {
-        "redis.conf": _redis_conf(cluster, host),
-        "sentinel.conf": _sentinel_conf(cluster, host),
-        "simpul-redis.service": _unit("Redis for Simpul", "redis", "simpul-redis", redis, "TimeoutStopSec=infinity"),
-        "simpul-sentinel.service": _unit("Redis Sentinel for Simpul", "redis", "simpul-sentinel", sentinel),
+    return files if cluster.external_redis_url else files | _redis_files(cluster, host)
+
+
+def _redis_files(cluster: Cluster, host: Host) -> dict[str, str]:
+    setup, index = cluster.redis, cluster.hosts.index(host)
+    server, sentinel = setup.servers[index], setup.sentinels[index]
+    start_redis, start_sentinel = shlex.join(setup.redis_command(server)), shlex.join(setup.sentinel_command(sentinel))
+    return {
+        "redis.conf": conf_text(setup.redis_settings(server)),
+        "sentinel.conf": conf_text(setup.sentinel_settings(sentinel)),
+        START_SCRIPT.name: START_SCRIPT.read_text(encoding="utf-8"),
+        "simpul-redis.service": _unit(
+            "Redis for Simpul", "redis", "simpul-redis", start_redis, LOG_AS_REDIS, "TimeoutStopSec=infinity"
+        ),
+        "simpul-sentinel.service": _unit("Redis Sentinel for Simpul", "redis", "simpul-sentinel", start_sentinel),
         "simpul-redis-cli": _redis_cli(cluster, host),
     }
 
@@ -106,49 +116,6 @@ REDIS_URL='{redis_url}'
 """
 
 
-def _listener(cluster: Cluster, host: Host, port: int) -> str:
-    return f"""\
-bind {host.address}
-port 0
-tls-port {port}
-tls-replication yes
-tls-auth-clients no
-tls-cert-file /etc/simpul/node.pem
-tls-key-file /etc/simpul/redis-key.pem
-tls-ca-cert-file /etc/simpul/ca.pem
-requirepass {cluster.redis_password}"""
-
-
-def _redis_conf(cluster: Cluster, host: Host) -> str:
-    primary = cluster.hosts[0]
-    role = "" if host == primary else f"replicaof {primary.address} 6379\n"
-    return f"""\
-{_listener(cluster, host, 6379)}
-masterauth {cluster.redis_password}
-replica-announce-ip {host.address}
-dir /var/lib/simpul-redis
-appendonly yes
-save ""
-stop-writes-on-bgsave-error no
-maxmemory {cluster.maxmemory}
-maxmemory-policy noeviction
-min-replicas-to-write 1
-min-replicas-max-lag 5
-{role}"""
-
-
-def _sentinel_conf(cluster: Cluster, host: Host) -> str:
-    return f"""\
-{_listener(cluster, host, 26379)}
-dir /var/lib/simpul-sentinel
-sentinel announce-ip {host.address}
-sentinel monitor simpul {cluster.hosts[0].address} 6379 {len(cluster.hosts) // 2 + 1}
-sentinel auth-pass simpul {cluster.redis_password}
-sentinel down-after-milliseconds simpul 5000
-sentinel failover-timeout simpul 30000
-"""
-
-
 def _redis_cli(cluster: Cluster, host: Host) -> str:
     return f"""\
 #!/bin/sh
@@ -170,7 +137,7 @@ StartLimitIntervalSec=0
 [Service]
 {service}
 Restart=always
-RestartSec=2
+RestartSec={RESTART_AFTER_S}
 LimitNOFILE=65536
 UMask=0077
 NoNewPrivileges=yes

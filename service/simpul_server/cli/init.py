@@ -11,6 +11,7 @@ import click
 from click.core import ParameterSource
 
 from simpul_server.cli.common import Failure, Misuse, OperatorCommand, checked_redis_url
+from simpul_server.cli.host.redis_setup import DEFAULT_MAXMEMORY
 from simpul_server.cli.host_files import Cluster, Host, host_files, operator_env
 from simpul_server.cli.install_script import install_script
 from simpul_server.settings.redis_url import Topology, parse, split
@@ -100,7 +101,7 @@ def _check_external_redis(redis_url: str, hosts: tuple[Host, ...]) -> None:
 )
 @click.option(
     "--maxmemory",
-    default="2gb",
+    default=DEFAULT_MAXMEMORY,
     show_default=True,
     metavar="SIZE",
     callback=_checked_size,

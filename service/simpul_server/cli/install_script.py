@@ -47,6 +47,7 @@ install -d -m 700 -o redis -g redis /var/lib/simpul-redis /var/lib/simpul-sentin
 install -m 600 -o redis "$here/node-key.pem" /etc/simpul/redis-key.pem
 install -m 600 -o redis "$here/redis.conf" /var/lib/simpul-redis
 install -m 600 -o redis "$here/sentinel.conf" /var/lib/simpul-sentinel
+install -m 644 "$here/start_redis.py" /etc/simpul
 install -m 700 "$here/simpul-redis-cli" /usr/local/bin
 """
 

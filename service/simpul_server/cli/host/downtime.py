@@ -8,10 +8,9 @@ import click
 from simpul_server.cli.common import Failure
 from simpul_server.cli.host import safety
 from simpul_server.cli.host.machine import Machine, redis, redis_info, run, wait_for
+from simpul_server.cli.host.redis_setup import SERVICE
 from simpul_server.cli.host.safety import query
 
-_SERVICE = "simpul"
-"""The name in `sentinel monitor`."""
 _REPLICAS_SETTLE_S = 10.0
 
 
@@ -65,7 +64,7 @@ def _replicas_obstacle(machine: Machine, url: str) -> str:
 
 def _sentinel_view() -> tuple[str, bool]:
     """The address of the primary according to this host's sentinel, and whether a failover is in progress."""
-    lines = redis("-p", "26379", "SENTINEL", "MASTER", _SERVICE).splitlines()
+    lines = redis("-p", "26379", "SENTINEL", "MASTER", SERVICE).splitlines()
     fields = dict(zip(lines[::2], lines[1::2], strict=False))
     return f"{fields['ip']}:{fields['port']}", "failover_in_progress" in fields["flags"]
 
@@ -75,7 +74,7 @@ def _fail_over(machine: Machine, others: list[str]) -> str:
     has no fresh information about a replica."""
     primary, is_in_progress = _sentinel_view()
     if primary == machine.redis_address and not is_in_progress:
-        redis("-p", "26379", "SENTINEL", "FAILOVER", _SERVICE)
+        redis("-p", "26379", "SENTINEL", "FAILOVER", SERVICE)
     # Sentinel demotes the old primary only after all sentinels have had time to learn of the new one.
     if primary == machine.redis_address or is_in_progress or redis_info()["role"] == "master":
         return "the failover has not ended"

@@ -1,0 +1,115 @@
+"""The settings and start commands of the Redis servers and sentinels that `simpul init` sets up.
+
+Tests and benchmarks take them from here too, with their own addresses and paths.
+"""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path, PurePath, PurePosixPath
+from typing import NamedTuple, Self
+
+DEFAULT_MAXMEMORY = "2gb"
+SERVICE = "simpul"
+"""The name in `sentinel monitor`."""
+RESTART_AFTER_S = 2
+"""How long systemd waits before it restarts a unit."""
+START_SCRIPT = Path(__file__).with_name("start_redis.py")
+SYNC_AT_ONCE = {"repl-diskless-sync-delay": "0"}
+"""A new primary accepts no writes until it has a replica, and by default lets that wait 5 s for a full copy."""
+
+
+class Instance(NamedTuple):
+    """One Redis server or sentinel. It rewrites its configuration after a failover, so that file is in `folder`."""
+
+    host: str
+    port: int
+    folder: PurePath
+
+    @property
+    def address(self) -> str:
+        return f"{self.host}:{self.port}"
+
+
+@dataclass(frozen=True, slots=True)
+class RedisSetup:
+    """The first of `servers` starts as the primary."""
+
+    servers: Sequence[Instance]
+    sentinels: Sequence[Instance]
+    password: str = field(repr=False)
+    maxmemory: str = DEFAULT_MAXMEMORY
+    shared_folder: PurePath = field(default=PurePosixPath("/etc/simpul"))
+    """Has ca.pem, node.pem, redis-key.pem and a copy of START_SCRIPT."""
+    redis_program: str = "/usr/bin/redis-server"
+    python_program: str = "/usr/bin/python3"
+
+    @classmethod
+    def on_hosts(cls, hosts: Sequence[str], password: str, maxmemory: str = DEFAULT_MAXMEMORY) -> Self:
+        servers = [Instance(host, 6379, PurePosixPath("/var/lib/simpul-redis")) for host in hosts]
+        sentinels = [Instance(host, 26379, PurePosixPath("/var/lib/simpul-sentinel")) for host in hosts]
+        return cls(servers, sentinels, password, maxmemory)
+
+    @property
+    def url(self) -> str:
+        sentinels = ",".join(sentinel.address.removesuffix(":26379") for sentinel in self.sentinels)
+        options = f"sentinel_password={self.password}&ssl_ca_certs={self.shared_folder}/ca.pem"
+        return f"rediss+sentinel://:{self.password}@{sentinels}/{SERVICE}?{options}"
+
+    def redis_settings(self, server: Instance) -> dict[str, str]:
+        primary = self.servers[0]
+        role = {} if server == primary else {"replicaof": f"{primary.host} {primary.port}"}
+        return {
+            **self._common_settings(server),
+            "masterauth": self.password,
+            "replica-announce-ip": server.host,
+            "appendonly": "yes",
+            "save": '""',
+            "stop-writes-on-bgsave-error": "no",
+            "maxmemory": self.maxmemory,
+            "maxmemory-policy": "noeviction",
+            "min-replicas-to-write": "1",
+            "min-replicas-max-lag": "5",
+            **SYNC_AT_ONCE,
+            **role,
+        }
+
+    def sentinel_settings(self, sentinel: Instance) -> dict[str, str]:
+        primary, majority = self.servers[0], len(self.sentinels) // 2 + 1
+        return {
+            **self._common_settings(sentinel),
+            "sentinel announce-ip": sentinel.host,
+            f"sentinel monitor {SERVICE}": f"{primary.host} {primary.port} {majority}",
+            f"sentinel auth-pass {SERVICE}": self.password,
+            f"sentinel down-after-milliseconds {SERVICE}": "5000",
+            f"sentinel failover-timeout {SERVICE}": "30000",
+        }
+
+    def _common_settings(self, instance: Instance) -> dict[str, str]:
+        return {
+            "bind": instance.host,
+            "port": "0",
+            "tls-port": str(instance.port),
+            "tls-replication": "yes",
+            "tls-auth-clients": "no",
+            "tls-cert-file": f"{self.shared_folder}/node.pem",
+            "tls-key-file": f"{self.shared_folder}/redis-key.pem",
+            "tls-ca-cert-file": f"{self.shared_folder}/ca.pem",
+            "requirepass": self.password,
+            "dir": str(instance.folder),
+        }
+
+    def script_command(self, *arguments: str) -> list[str]:
+        return [self.python_program, "-IS", str(self.shared_folder / START_SCRIPT.name), *arguments]
+
+    def redis_command(self, server: Instance) -> list[str]:
+        """The process becomes Redis. Arguments that are appended go to Redis."""
+        peers = [f"--peer={peer.address}" for peer in self.servers if peer != server]
+        sentinels = [f"--sentinel={sentinel.address}" for sentinel in self.sentinels]
+        return self.script_command("start", *peers, *sentinels, self.redis_program, f"{server.folder}/redis.conf")
+
+    def sentinel_command(self, sentinel: Instance) -> list[str]:
+        return [self.redis_program, f"{sentinel.folder}/sentinel.conf", "--sentinel"]
+
+
+def conf_text(settings: Mapping[str, str]) -> str:
+    return "".join(f"{name} {value}\n" for name, value in settings.items())
