@@ -1,7 +1,8 @@
 """`python -m tests.chaos.failovers`: what a restart, a failover and a loss of data cost a program.
 
-Each event gets real processes of its own: three nodes with default settings, and Redis as the manual has it. The Python
-client holds five locks, publishes all the time, and asks for free locks. The exit status is 1 if a row misses its aim.
+Each event gets real processes of its own: three nodes with default settings, and Redis and Sentinel as `simpul init`
+sets them up. The Python client holds five locks, publishes all the time, and asks for free locks.
+The exit status is 1 if a row misses its aim.
 """
 
 import argparse
@@ -25,12 +26,11 @@ from tests.cluster.raft_cluster import complete_replicas, leader_of
 from tests.cluster.traffic import consume_all
 from tests.harness.proxy import Proxy, ProxyThread
 from tests.harness.redis_servers import SERVICE, Watched, ask, watched
+from tests.harness.shipped_redis import AS_SHIPPED, Overrides
 from tests.harness.support import DEFAULT_FLAVOUR, NodeProcess, RedisServer, cluster, wait_until
 
 AIM_S = 2.0
 LEASE_S = 30
-AS_IN_THE_MANUAL = ("--appendonly", "yes", "--min-replicas-to-write", "1", "--min-replicas-max-lag", "5")
-DOWN_AFTER_MS = 5_000
 FAILOVER_S_MAX = 90
 
 
@@ -85,7 +85,9 @@ def _restart_empty(stage: Stage) -> None:
 
 def _promotion(stage: Stage) -> None:
     replicas = stage.watched.replicas
-    wait_until(lambda: any(ask(one, "ROLE")[0] == b"master" for one in replicas), "a promotion", FAILOVER_S_MAX)
+    wait_until(
+        lambda: any(replica.info().get("role") == "master" for replica in replicas), "a promotion", FAILOVER_S_MAX
+    )
 
 
 def _kill_the_primary(stage: Stage) -> None:
@@ -135,23 +137,12 @@ SECOND_FAULTS = {
 
 
 @contextmanager
-def _stage(event: Event, folder: Path, down_after_ms: int) -> Iterator[Stage]:
+def _stage(event: Event, folder: Path, overrides: Overrides) -> Iterator[Stage]:
     with ExitStack() as stack:
         behind = replication = None
         if event.has_replicas:
-            behind = stack.enter_context(watched(folder / "redis", DEFAULT_FLAVOUR, 2, AS_IN_THE_MANUAL))
+            behind = stack.enter_context(watched(folder / "redis", DEFAULT_FLAVOUR, 2, overrides=overrides))
             behind.primary.before_fault()
-            for sentinel in behind.sentinels:
-                ask(
-                    sentinel,
-                    "SENTINEL",
-                    "SET",
-                    SERVICE,
-                    "down-after-milliseconds",
-                    down_after_ms,
-                    "failover-timeout",
-                    30_000,
-                )
             primary, url = behind.primary, behind.url
         else:
             primary = RedisServer(folder / "redis", DEFAULT_FLAVOUR, "--appendonly", "yes").start()
@@ -206,8 +197,8 @@ def _use(node: NodeProcess, releases: int) -> None:
         node.ok("/lock/release", **locks)
 
 
-def measure(event: Event, folder: Path, down_after_ms: int = DOWN_AFTER_MS, releases: int = 0) -> Cost:
-    with _stage(event, folder, down_after_ms) as stage:
+def measure(event: Event, folder: Path, overrides: Overrides = AS_SHIPPED, releases: int = 0) -> Cost:
+    with _stage(event, folder, overrides) as stage:
         for node in stage.nodes:
             _use(node, releases)
         holds = [stage.client.lock(f"held {number}", ttl=event.lease_s).acquire() for number in range(HOLDERS)]

@@ -154,9 +154,7 @@ def world(folder: Path, setup: Setup) -> Iterator[World]:
 def _servers(stack: ExitStack, made: World, ways: ProxyThread) -> list[str]:
     """Start them; the REDIS_URL of each node."""
     if made.setup.servers == "sentinel":
-        # As docs/operate/install.md#sentinel has it.
-        recommended = ("--min-replicas-to-write", "1")
-        behind = stack.enter_context(watched(made.folder / "redis", DEFAULT_FLAVOUR, replicas=2, options=recommended))
+        behind = stack.enter_context(watched(made.folder / "redis", DEFAULT_FLAVOUR, replicas=2))
         behind.primary.before_fault()
         made.primary, made.replica = behind.primary, behind.replica
         return [behind.url] * NODES

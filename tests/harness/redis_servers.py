@@ -4,16 +4,24 @@ import math
 import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
-from functools import partial
 from pathlib import Path
 from typing import Any
 
+from simpul_server.cli.host.redis_setup import SERVICE, Instance
 from simpul_server.keys import Partition
 from simpul_server.store.topology.cluster_map import slot_of
+from tests.harness.shipped_redis import (
+    DOWN_AFTER,
+    NO_TLS_OR_PASSWORD,
+    QUICK_FAILOVER,
+    TWO_MACHINES,
+    Overrides,
+    ShippedRedis,
+    start_replicated,
+)
 from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, RedisServer, free_port, wait_until
 
-SERVICE = "mymaster"
-DOWN_AFTER_MS = 1000
+QUICK_AND_PLAIN = QUICK_FAILOVER | NO_TLS_OR_PASSWORD
 NODE_TIMEOUT_MS = 800
 FLAVOURS = ("redis-7", DEFAULT_FLAVOUR)
 _SLOTS = 16384
@@ -49,26 +57,11 @@ def _detecting_from_first_fault(servers: list[RedisServer], set_timeout: Callabl
         on_fault()
 
 
-class SentinelServer(RedisServer):
-    """A sentinel; it keeps what it knows in a file of its own."""
-
-    def __init__(self, folder: Path, flavour: str, primary_port: int, quorum: int, *options: str) -> None:
-        super().__init__(folder, flavour, *options)
-        folder.mkdir(parents=True)
-        self._file = folder / "sentinel.conf"
-        self._file.write_text(
-            f"sentinel monitor {SERVICE} 127.0.0.1 {primary_port} {quorum}\n"
-            f"sentinel down-after-milliseconds {SERVICE} {DOWN_AFTER_MS}\n"
-            f"sentinel failover-timeout {SERVICE} 3000\n"
-        )
-
-    def command(self, *options: str) -> list[str]:
-        files = ["--port", str(self.port), "--bind", "127.0.0.1", "--dir", str(self.folder)]
-        return [self.binary, str(self._file), "--sentinel", *files, *self._options, *options]
-
-
 class Watched:
-    """A primary, its replicas and three sentinels that agree about them."""
+    """A primary, its replicas and three sentinels, as `simpul init` sets them up except for `overrides`.
+
+    `options` are further arguments for the Redis servers. A single replica implies TWO_MACHINES.
+    """
 
     def __init__(
         self,
@@ -76,38 +69,24 @@ class Watched:
         flavour: str,
         replicas: int = 1,
         options: tuple[str, ...] = (),
-        tls: tuple[str, ...] = (),
+        overrides: Overrides = QUICK_AND_PLAIN,
     ) -> None:
-        """`tls`: options that name the certificate files. All servers then use TLS between them and in `url`; tests ask
-        them on their plain ports all the same."""
-
-        self._tls = tls
-        options = ("--repl-diskless-sync-delay", "0", *options)
-        primary_tls = self._own_port()
-        self.primary = RedisServer(folder / "a", flavour, *options, *primary_tls)
-        primary_port = int(primary_tls[-1]) if tls else self.primary.port
-        follow = ("--replicaof", f"127.0.0.1 {primary_port}")
-        self.replicas = [
-            RedisServer(folder / f"b{number}", flavour, *options, *self._own_port(), *follow)
-            for number in range(replicas)
-        ]
+        if replicas == 1:
+            overrides = {**TWO_MACHINES, **overrides}
+        servers = [Instance("127.0.0.1", free_port(), folder / f"redis{number}") for number in range(1 + replicas)]
+        sentinels = [Instance("127.0.0.1", free_port(), folder / f"sentinel{number}") for number in range(3)]
+        self.files = ShippedRedis(folder, flavour, servers, sentinels)
+        self.primary, *self.replicas = (self.files.server(server, overrides, *options) for server in servers)
         self.replica = self.replicas[0]
-        ports = [self._own_port() for _ in range(3)]
-        self.sentinels = [
-            SentinelServer(folder / f"s{number}", flavour, primary_port, 2, *own) for number, own in enumerate(ports)
-        ]
+        self.sentinels = [self.files.sentinel(sentinel, overrides) for sentinel in sentinels]
         self.servers = [self.primary, *self.replicas, *self.sentinels]
-        seeds = [own[-1] for own in ports] if tls else [str(one.port) for one in self.sentinels]
-        scheme = "rediss" if tls else "redis"
-        self.url = f"{scheme}+sentinel://{','.join(f'127.0.0.1:{port}' for port in seeds)}/{SERVICE}"
+        plain_url = f"redis+sentinel://{','.join(sentinel.address for sentinel in sentinels)}/{SERVICE}"
+        self.url = self.files.setup.url if "tls-port" in self.primary.settings else plain_url
 
-    def set_timeout(self, ms: int = DOWN_AFTER_MS) -> None:
+    def set_timeout(self, ms: int | None = None) -> None:
+        """Sets `down-after-milliseconds`, by default to its configured value."""
         for sentinel in self.sentinels:
-            ask(sentinel, "SENTINEL", "SET", SERVICE, "down-after-milliseconds", ms)
-
-    def _own_port(self) -> tuple[str, ...]:
-        """Options for one server; its port for TLS is the last word."""
-        return (*self._tls, "--tls-replication", "yes", "--tls-port", str(free_port())) if self._tls else ()
+            ask(sentinel, "SENTINEL", "SET", SERVICE, "down-after-milliseconds", ms or sentinel.settings[DOWN_AFTER])
 
     def is_settled(self) -> bool:
         """Every sentinel knows the replicas and the other two."""
@@ -122,16 +101,16 @@ class Watched:
 
 @contextmanager
 def watched(
-    folder: Path, flavour: str, replicas: int = 1, options: tuple[str, ...] = (), tls: tuple[str, ...] = ()
+    folder: Path, flavour: str, replicas: int = 1, options: tuple[str, ...] = (), overrides: Overrides = QUICK_AND_PLAIN
 ) -> Iterator[Watched]:
-    made = Watched(folder, flavour, replicas, options, tls)
+    made = Watched(folder, flavour, replicas, options, overrides)
     with ExitStack() as stack:
         for server in made.servers:
             stack.callback(server.kill)
-            server.start()
-            if server in made.replicas:
-                # Sentinels ask for replicas when they meet the primary, and then again after 10 s.
-                wait_until(partial(_is_in_step, server), "the replica to be in step")
+        # Sentinels ask for replicas when they meet the primary, and then again after 10 s.
+        start_replicated(made.primary, made.replicas)
+        for sentinel in made.sentinels:
+            sentinel.start()
         wait_until(made.is_settled, "the sentinels to know each other and the replicas")
         with _detecting_from_first_fault(made.servers, made.set_timeout):
             yield made

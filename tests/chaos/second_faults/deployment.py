@@ -1,4 +1,4 @@
-"""Three nodes with default settings, and Redis with the settings and users of the manual.
+"""Three nodes with default settings, and Redis as `simpul init` sets it up, except for what `Setup` names.
 
 Processes are named by their role at the start: `primary`; `candidate`, the replica that Sentinel prefers; `replica`;
 `elector1` to `elector3`; `leader`, `follower1` and `follower2`. The electors are sentinels. In a Redis Cluster they are
@@ -11,25 +11,31 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-import redis
-from redis.backoff import NoBackoff
-from redis.retry import Retry
-
+from simpul_server.cli.host.redis_setup import SYNC_AT_ONCE, Instance
 from simpul_server.keys import Keys
 from simpul_server.store.connection.redis_permissions import OF_SENTINEL, Rights
 from tests.chaos.second_faults.network import Network
 from tests.cluster.raft_cluster import complete_replicas, leader_of, others
 from tests.harness.redis_servers import SERVICE, ask
-from tests.harness.support import DEADLINE_S, ROOT, NodeProcess, RedisServer, wait_until
+from tests.harness.shipped_redis import (
+    AS_SHIPPED,
+    FAILOVER_TIMEOUT,
+    ConfiguredServer,
+    Overrides,
+    ShippedRedis,
+    start_replicated,
+)
+from tests.harness.support import ROOT, NodeProcess, require, wait_until
 from tests.upgrade.releases import LATEST, Release
 
 NODES = ("leader", "follower1", "follower2")
 ELECTORS = ("elector1", "elector2", "elector3")
-DOWN_AFTER_MS = 5_000
 NODE_TIMEOUT_MS = 10_000
 FAILOVER_TIMEOUT_MS = 10_000
-"""Shorter than in the manual, because sentinels repeat a failed election only after twice this time."""
+"""Shorter than shipped, because sentinels repeat a failed election only after twice this time."""
 _PORT = 6379
+_SENTINEL_PORT = 26379
+_ALL_HOSTS = [f"127.0.0.{number}" for number in range(11, 31)]
 
 
 @dataclass(frozen=True)
@@ -41,27 +47,9 @@ class Setup:
     """The `min-replicas-to-write` of Redis."""
     in_sync_min: str = ""
     has_old_followers: bool = False
-
-
-class Server(RedisServer):
-    """A Redis server or sentinel with its own address."""
-
-    def __init__(self, network: Network, folder: Path, flavour: str, lines: Iterable[str], *options: str) -> None:
-        super().__init__(folder, flavour, *options)
-        self.host, self._env = network.add_machine()
-        self.port = _PORT
-        self.address = f"{self.host}:{_PORT}"
-        folder.mkdir()
-        common = [f"bind {self.host}", f"port {_PORT}", f"dir {folder}", "logfile server.log", "protected-mode no"]
-        (folder / "redis.conf").write_text("\n".join([*common, *lines]))
-
-    def command(self, *options: str) -> list[str]:
-        env = (f"{name}={value}" for name, value in self._env.items())
-        return ["env", *env, self.binary, str(self.folder / "redis.conf"), *self._options, *options]
-
-    def client(self, **options: Any) -> redis.Redis:
-        retry = Retry(NoBackoff(), 1)  # a server that changes its role closes all connections
-        return redis.Redis(self.host, self.port, protocol=2, socket_timeout=DEADLINE_S, retry=retry, **options)
+    is_as_shipped: bool = False
+    """For published figures. Otherwise Sentinel prefers the candidate and has FAILOVER_TIMEOUT_MS, `minimum` applies,
+    and the nodes log in as the restricted users of the manual."""
 
 
 class Deployment:
@@ -70,55 +58,86 @@ class Deployment:
     def __init__(self, folder: Path, setup: Setup, flavour: str, release: str | None) -> None:
         self.network = Network(folder)
         self.setup = setup
-        self.servers: dict[str, Server] = {}
+        self.servers: dict[str, ConfiguredServer] = {}
         self.nodes: dict[str, NodeProcess] = {}
         self.data_servers = ("primary", "candidate", "replica")[: setup.replicas + 1]
         self._folder, self._flavour = folder, flavour
         self._stalled: set[str] = set()
+        self._env_by_host: dict[str, dict[str, str]] = {}
         url = self._start_cluster() if setup.is_cluster else self._start_sentinels()
         self.nodes = dict(zip(NODES, self._start_nodes(url, release), strict=True))
         self.hosts = {name: server.host for name, server in self.servers.items()}
         self.hosts |= {name: node.env["SIMPUL_HOST"] for name, node in self.nodes.items()}
         self.url = ",".join(node.url for node in self.nodes.values())
 
-    def _start_redis(self, name: str, *lines: str) -> Server:
+    def _new_instance(self, name: str, port: int) -> Instance:
+        host, env = self.network.add_machine()
+        self._env_by_host[host] = env
+        return Instance(host, port, self._folder / name)
+
+    def _add(self, name: str, server: ConfiguredServer) -> ConfiguredServer:
+        server.env = self._env_by_host[server.host]
+        self.servers[name] = server
+        return server
+
+    def _redis_overrides(self, name: str) -> Overrides:
+        if self.setup.is_as_shipped:
+            return AS_SHIPPED
         rules = Rights(Keys("simpul"), of_redis_cluster=self.setup.is_cluster).rules
-        settings = [
-            "appendonly yes",
-            f"min-replicas-to-write {self.setup.minimum if name in self.data_servers else 0}",
-            "min-replicas-max-lag 5",
-            "repl-diskless-sync-delay 0",
-            f"replica-priority {10 if name == 'candidate' else 100}",
-            f"user simpul on >secret resetchannels {' '.join(rules)}",
-        ]
-        server = self.servers[name] = Server(self.network, self._folder / name, self._flavour, [*settings, *lines])
+        return {
+            "min-replicas-to-write": str(self.setup.minimum if name in self.data_servers else 0),
+            "replica-priority": "10" if name == "candidate" else "100",
+            "user simpul": f"on >secret resetchannels {' '.join(rules)}",
+        }
+
+    def _sentinel_overrides(self) -> Overrides:
+        if self.setup.is_as_shipped:
+            return AS_SHIPPED
+        return {
+            FAILOVER_TIMEOUT: str(FAILOVER_TIMEOUT_MS),
+            "user simpul": f"on >secret resetchannels {' '.join(OF_SENTINEL)}",
+        }
+
+    def _start_sentinels(self) -> str:
+        names = ELECTORS[: self.setup.sentinels]
+        servers = {name: self._new_instance(name, _PORT) for name in self.data_servers}
+        sentinels = {name: self._new_instance(name, _SENTINEL_PORT) for name in names}
+        files = ShippedRedis(self._folder, self._flavour, list(servers.values()), list(sentinels.values()), _ALL_HOSTS)
+        for name, instance in servers.items():
+            self._add(name, files.server(instance, self._redis_overrides(name)))
+        primary, *replicas = self.servers.values()
+        start_replicated(primary, replicas)
+        for name, instance in sentinels.items():
+            self._add(name, files.sentinel(instance, self._sentinel_overrides())).start()
+        peers = {str(len(names) - 1)}
+        wait_until(lambda: {self._sentinel_view(name)["num-other-sentinels"] for name in names} == peers, "sentinels")
+        url = files.setup.url
+        return url if self.setup.is_as_shipped else url.replace("//:", "//simpul:") + "&sentinel_username=simpul"
+
+    def _start_cluster_member(self, name: str) -> ConfiguredServer:
+        """`simpul init` sets up no Redis Cluster, so these settings are the test's own."""
+        instance = self._new_instance(name, _PORT)
+        settings = {
+            "bind": instance.host,
+            "port": str(instance.port),
+            "dir": str(instance.folder),
+            "protected-mode": "no",
+            "appendonly": "yes",
+            "min-replicas-max-lag": "5",
+            "cluster-enabled": "yes",
+            "cluster-node-timeout": str(NODE_TIMEOUT_MS),
+            "cluster-allow-replica-migration": "no",
+            **SYNC_AT_ONCE,
+            **self._redis_overrides(name),
+        }
+        command = [require(self._flavour), f"{instance.folder}/redis.conf"]
+        server = self._add(name, ConfiguredServer(instance, self._flavour, settings, command))
         server.start()
         return server
 
-    def _start_sentinels(self) -> str:
-        primary = self._start_redis("primary")
-        for name in self.data_servers[1:]:
-            self._start_redis(name, f"replicaof {primary.host} {_PORT}")
-        wait_until(self.sole_primary, "the replicas")
-        lines = [
-            f"sentinel monitor {SERVICE} {primary.host} {_PORT} {self.setup.sentinels // 2 + 1}",
-            f"sentinel down-after-milliseconds {SERVICE} {DOWN_AFTER_MS}",
-            f"sentinel failover-timeout {SERVICE} {FAILOVER_TIMEOUT_MS}",
-            f"user simpul on >secret resetchannels {' '.join(OF_SENTINEL)}",
-        ]
-        names = ELECTORS[: self.setup.sentinels]
-        for name in names:
-            self.servers[name] = Server(self.network, self._folder / name, self._flavour, lines, "--sentinel")
-            self.servers[name].start()
-        peers = {str(len(names) - 1)}
-        wait_until(lambda: {self._sentinel_view(name)["num-other-sentinels"] for name in names} == peers, "sentinels")
-        seeds = ",".join(self.servers[name].address for name in names)
-        return f"redis+sentinel://simpul:secret@{seeds}/{SERVICE}?sentinel_username=simpul&sentinel_password=secret"
-
     def _start_cluster(self) -> str:
         """The other two shards have one slot each, so that all traffic goes through the failover."""
-        lines = ("cluster-enabled yes", f"cluster-node-timeout {NODE_TIMEOUT_MS}", "cluster-allow-replica-migration no")
-        primary, *rest = (self._start_redis(name, *lines) for name in (*self.data_servers, *ELECTORS[1:]))
+        primary, *rest = map(self._start_cluster_member, (*self.data_servers, *ELECTORS[1:]))
         shards = {"primary": range(2, 16_384), "elector2": [0], "elector3": [1]}
         for epoch, (name, slots) in enumerate(shards.items(), 1):
             ask(self.servers[name], "CLUSTER", "ADDSLOTS", *slots)
@@ -187,7 +206,8 @@ class Deployment:
         """End all faults but those of clocks."""
         self.network.heal(*self.network.cuts)
         self.resume(*self._stalled)
-        for server in self.servers.values():
+        # Sentinels first, because a crashed primary waits for their election.
+        for server in reversed(self.servers.values()):
             if server.process is None:
                 server.start()
 
@@ -216,7 +236,7 @@ class Deployment:
             return {max(ask(self.servers[name], "CLUSTER", "SLOTS"))[2][0].decode() for name in names}
         return {self._sentinel_view(name)["ip"] for name in names}
 
-    def sole_primary(self) -> Server | None:
+    def sole_primary(self) -> ConfiguredServer | None:
         """The primary, once all other data servers follow it and all electors name it."""
         for name in self.data_servers:
             server, info = self.servers[name], self._replication(name)

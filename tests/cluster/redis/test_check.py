@@ -7,7 +7,7 @@ from click.testing import CliRunner
 from simpul.cli.main import cli
 
 from tests.harness.redis_proxy import is_keyless_script, proxied
-from tests.harness.redis_servers import SentinelServer, ask, redis_cluster
+from tests.harness.redis_servers import Watched, ask, redis_cluster
 from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, cluster, free_port, redis_server, wait_until
 
 
@@ -127,7 +127,7 @@ def test_check_and_node_warn_of_a_url_path_that_is_not_a_database(tmp_path, serv
 
 
 def test_check_suggests_the_right_url_for_the_wrong_topology(tmp_path, server):
-    sentinel = SentinelServer(tmp_path / "sentinel", DEFAULT_FLAVOUR, server.port, 1).start()
+    sentinel = Watched(tmp_path / "watched", DEFAULT_FLAVOUR).sentinels[0].start()
     try:
         assert f"redis+sentinel://127.0.0.1:{sentinel.port}/SERVICE" in checked(f"redis://127.0.0.1:{sentinel.port}")[1]
     finally:

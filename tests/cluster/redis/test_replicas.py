@@ -9,7 +9,8 @@ import pytest
 from tests.chaos.failovers import EVENTS, measure
 from tests.cluster.raft_cluster import complete_replicas
 from tests.cluster.traffic import NAMES, ok, use_every_operation
-from tests.harness.redis_servers import DOWN_AFTER_MS, ask, redis_cluster
+from tests.harness.redis_servers import ask, redis_cluster
+from tests.harness.shipped_redis import QUICK_FAILOVER
 from tests.harness.support import DEFAULT_FLAVOUR, NodeProcess, RedisServer, cluster, founders, running, wait_until
 
 
@@ -31,7 +32,7 @@ def risks(node: NodeProcess) -> dict[str, str]:
 
 @pytest.mark.slow
 def test_a_failover_to_replicas_that_lag_loses_no_acknowledged_message_and_no_lock(tmp_path: Path) -> None:
-    cost = measure(EVENTS["lag"], tmp_path, DOWN_AFTER_MS)
+    cost = measure(EVENTS["lag"], tmp_path, QUICK_FAILOVER)
     assert (cost.publishes_lost, cost.locks_lost) == (0, 0)
 
 

@@ -16,6 +16,7 @@ from simpul_server.store.connection.dial import DialError, dial
 from tests.cluster.redis.test_check import checked
 from tests.cluster.traffic import use_every_operation
 from tests.harness.redis_servers import ask, redis_cluster, watched
+from tests.harness.shipped_redis import AS_SHIPPED
 from tests.harness.support import DEADLINE_S, NodeProcess, RedisServer, cluster, free_port, redis_server
 
 pytestmark = [
@@ -139,16 +140,12 @@ def test_a_node_serves_over_tls_and_refuses_a_certificate_it_does_not_know(tmp_p
 
 
 def test_sentinels_are_found_over_tls_however_long_the_certificates_take_to_read(tmp_path: Path) -> None:
-    key, crt = certificate(tmp_path)
-    files = ("--tls-cert-file", str(crt), "--tls-key-file", str(key), "--tls-ca-cert-file", str(crt))
-    many = tmp_path / "many.pem"
-    many.write_text(crt.read_text() * 2_000)  # takes longer than the sentinels have to answer
-    with (
-        watched(tmp_path / "redis", "redis-7", tls=(*files, "--tls-auth-clients", "no")) as redis,
-        cluster(tmp_path, f"{redis.url}?ssl_ca_certs={many}", nodes=1) as (node,),
-    ):
-        use_every_operation(node, "tls")
-        assert "Traceback" not in node.log.read_text()
+    with watched(tmp_path / "redis", "redis-7", overrides=AS_SHIPPED) as redis:
+        authority, many = tmp_path / "redis/ca.pem", tmp_path / "many.pem"
+        many.write_text(authority.read_text() * 2_000)  # takes longer than the sentinels have to answer
+        with cluster(tmp_path, redis.url.replace(str(authority), str(many)), nodes=1) as (node,):
+            use_every_operation(node, "tls")
+            assert "Traceback" not in node.log.read_text()
 
 
 @pytest.mark.parametrize("name", ["DNS:localhost", "IP:127.0.0.1"])
