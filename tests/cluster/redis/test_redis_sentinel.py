@@ -9,7 +9,6 @@ from typing import Any
 import pytest
 
 from tests.cluster.traffic import consume_all, load, run_by_hand, use_every_operation
-from tests.docs.pages import page as read_page
 from tests.harness.redis_servers import SERVICE, Watched, ask, watched
 from tests.harness.support import DEFAULT_FLAVOUR, NodeProcess, cluster, wait_until
 
@@ -59,19 +58,9 @@ def test_a_failover_is_followed_and_no_call_is_sent_twice(
         use_every_operation(node, "after")
 
 
-def settings_of_the_manual() -> tuple[str, ...]:
-    """Return the manual's redis.conf lines for Sentinel as command-line options."""
-    blocks = read_page("docs/operate/install.md").blocks
-    conf = next(block.text for block in blocks if block.language == "text" and "min-replicas-to-write" in block.text)
-    lines = [line.split() for line in conf.splitlines()]
-    return tuple(word for name, value in lines for word in (f"--{name}", value))
-
-
 @pytest.mark.needs_server("redis-7")
-def test_with_the_settings_of_the_manual_writes_go_on_after_the_primary_died(tmp_path: Path) -> None:
-    options = settings_of_the_manual()
-    assert "--min-replicas-to-write" in options
-    with watched(tmp_path / "redis", "redis-7", 2, options) as redis, cluster(tmp_path, redis.url) as nodes:
+def test_with_two_replicas_writes_go_on_after_the_primary_died(tmp_path: Path) -> None:
+    with watched(tmp_path / "redis", "redis-7", 2) as redis, cluster(tmp_path, redis.url) as nodes:
         redis.primary.kill()
         wait_until(lambda: not puts(nodes[0]), "the loss to be noticed")
         for node in nodes:

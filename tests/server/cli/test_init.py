@@ -9,6 +9,7 @@ from click.testing import CliRunner, Result
 from simpul.cli.main import cli
 
 from simpul_server.settings.redis_url import parse
+from tests.docs.pages import page
 from tests.hosts.site import INSTALL_STEPS, blocks
 
 HOSTS = ("127.0.0.1", "127.0.0.2", "127.0.0.3")
@@ -97,6 +98,12 @@ def test_init_names_the_files_of_redis_url_that_only_the_hosts_need(tmp_path: Pa
     assert result.exit_code == 0, result.output
     assert f"readable by the user simpul: {tmp_path}/absent, /etc/redis-ca.pem\n" in result.output
     assert f"REDIS_URL='{url}'\n" in (out / "n1/node.env").read_text()
+
+
+def test_redis_settings_of_the_manual_are_those_that_init_writes(tmp_path: Path) -> None:
+    _init(out := tmp_path / "cluster", *HOSTS)
+    (shown,) = (block.text for block in page("docs/operate/install.md").blocks if "min-replicas-to-write" in block.text)
+    assert set(shown.splitlines()) <= set((out / "n1/redis.conf").read_text().splitlines())
 
 
 def test_five_hosts_need_three_sentinels_for_a_failover(tmp_path: Path) -> None:
