@@ -136,13 +136,20 @@ export function Table({ label, columns, rows, none, idOf = (row) => row.id }) {
   </div>`;
 }
 
+/** The key press that opened a dialog must not answer it too. */
+function ignoreHeldEnter(event) {
+  if (event.repeat && event.key === "Enter") event.preventDefault();
+}
+
 /** A button with a confirmation dialog. `fields` are names and labels of required inputs, and `children` are other inputs; `run` gets
  * their values and returns a sentence. */
 export function Action({ label, question, fields = [], children, danger = false, disabled = false, run, onDone }) {
   const dialog = useRef();
   const [state, setState] = useState(null);
   useEffect(() => {
-    if (state) dialog.current.showModal();
+    if (!state) return;
+    dialog.current.showModal();
+    if (danger) dialog.current.querySelector("input, select, textarea, .back").focus();
   }, [state !== null]);
   const submit = async (event) => {
     event.preventDefault();
@@ -158,7 +165,7 @@ export function Action({ label, question, fields = [], children, danger = false,
     setState(null);
   };
   return html`<button type="button" class=${danger ? "danger" : ""} disabled=${disabled} onClick=${() => setState({})}>${label}</button>
-    ${state && html`<dialog ref=${dialog} aria-label=${label} onClose=${onClose}>
+    ${state && html`<dialog ref=${dialog} aria-label=${label} onClose=${onClose} onKeyDown=${ignoreHeldEnter}>
       <form onSubmit=${submit}>
         <p>${question}</p>
         ${!state.done && fields.map(({ name, title, value = "", isLong }) => html`<label>${title}
@@ -170,7 +177,7 @@ export function Action({ label, question, fields = [], children, danger = false,
           ${state.done && html`<div role="status">${state.done}</div>`}
           <menu>
             ${!state.done && html`<button class=${danger ? "danger" : "first"} disabled=${state.isBusy}>${label}</button>`}
-            <button type="button" onClick=${() => dialog.current.close()}>${state.done || state.isBusy ? "Close" : "Back"}</button>
+            <button type="button" class="back" onClick=${() => dialog.current.close()}>${state.done || state.isBusy ? "Close" : "Back"}</button>
           </menu>
         </footer>
       </form>
