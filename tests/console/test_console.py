@@ -284,7 +284,7 @@ def test_node_serves_the_manual_page_that_an_error_links_to(page: Page, node: No
     expect(page.get_by_role("heading", level=1)).to_contain_text("Runbook")
     assert node.get("/docs/operate/runbook.md").body == (ROOT / "docs/operate/runbook.md").read_bytes()
     picture = node.get("/docs/images/console.png")
-    assert (picture.headers["content-type"], picture.body[1:4]) == ("image/png; charset=utf-8", b"PNG")
+    assert (picture.headers["content-type"], picture.body[1:4]) == ("image/png", b"PNG")
     assert node.get("/docs/../pyproject.toml").status == node.get("/docs/nothing.md").status == 404
 
 

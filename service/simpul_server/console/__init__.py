@@ -22,16 +22,16 @@ from starlette.responses import RedirectResponse, Response
 from starlette.routing import Route
 
 _TYPES = {
-    "html": "text/html",
-    "js": "text/javascript",
-    "css": "text/css",
-    "svg": "image/svg+xml",
+    "html": "text/html; charset=utf-8",
+    "js": "text/javascript; charset=utf-8",
+    "css": "text/css; charset=utf-8",
+    "svg": "image/svg+xml; charset=utf-8",
     "png": "image/png",
-    "go": "text/plain",
-    "yaml": "text/plain",
-    "txt": "text/plain",
-    "md": "text/markdown",
-    "json": "application/json",
+    "go": "text/plain; charset=utf-8",
+    "yaml": "text/plain; charset=utf-8",
+    "txt": "text/plain; charset=utf-8",
+    "md": "text/markdown; charset=utf-8",
+    "json": "application/json; charset=utf-8",
 }
 _HEADERS = {
     # The page may run only scripts from this node, and send requests only to this node.
@@ -114,7 +114,7 @@ def _relative_root(request: Request) -> str:
 def _response(request: Request, name: str, found: tuple[bytes, bytes] | None) -> Response:
     if found is None:
         return Response(status_code=404)
-    headers = {**_HEADERS, "content-type": f"{_TYPES[name.rpartition('.')[2]]}; charset=utf-8"}
+    headers = {**_HEADERS, "content-type": _TYPES[name.rpartition(".")[2]]}
     if name.endswith(".html"):
         return Response(found[0].replace(b"{root}", _relative_root(request).encode()), headers=headers)
     if "gzip" in request.headers.get("accept-encoding", ""):
