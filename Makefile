@@ -23,7 +23,7 @@ export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help run redis servers test test-slow test-newest-python test-all check check-rest lint types imports lua node bun js js-lint generate simulate-raft simulate mutants model job-programs fuzz chaos install-test upgrade-test hosts-test compose-test kubernetes-test pods-test version dist image celery-test django-test clients bench load clean
+.PHONY: help run redis servers test test-slow test-newest-python test-all check check-rest lint types imports lua node bun axe js js-lint generate simulate-raft simulate mutants model job-programs fuzz chaos install-test upgrade-test hosts-test compose-test kubernetes-test pods-test version dist image celery-test django-test clients bench load clean
 
 ##@ Start here
 
@@ -83,7 +83,7 @@ help:  ## Show this list
 
 ##@ More of the test suite (see tests/README.md)
 
-test-slow: $(VENV)/.test $(VENV)/.load redis js  ## The tests that make test leaves out: long ones, and repeats on other versions of Redis; takes ARGS
+test-slow: $(VENV)/.test $(VENV)/.load redis js axe  ## The tests that make test leaves out: long ones, and repeats on other versions of Redis; takes ARGS
 	@$(PYTEST) -n 4 -m slow $(ARGS)
 
 NEWEST := 3.14
@@ -193,6 +193,10 @@ node:  ## Install Node.js 20 for the TypeScript client, where the machine has no
 
 bun:  ## Install Bun for a test of the TypeScript client; needs micromamba
 	@mkdir -p build; command -v bun > /dev/null || micromamba create -y -q -p $(CURDIR)/build/bun --override-channels -c conda-forge bun
+
+AXE := axe-core@4.14.1
+axe:  ## Install axe-core for the accessibility tests of the console; needs Node.js
+	@$(call with_node,npm install --prefix build/axe --prefer-offline --loglevel error --no-audit --no-fund --ignore-scripts $(AXE) > /dev/null)
 
 ##@ Releases
 

@@ -3,7 +3,7 @@
 import { html } from "./vendor/htm-preact.js";
 import { BASE } from "./base-url.js";
 import { get, post } from "./api.js";
-import { Action, Json, Name, Problem, Table, duration, moment, useLive } from "./parts.js";
+import { ACTIONS, Action, Json, Name, Problem, Table, duration, moment, useLive } from "./parts.js";
 
 const byId = (object) => Object.entries(object).map(([id, row]) => ({ id, ...row }));
 
@@ -33,7 +33,7 @@ function Scripts() {
       ["State", (row) => row.state],
       ["Staged", (row) => moment(row.staged_at_ms)],
       ["Loaded here", (row) => row.loaded || "yes"],
-      ["", (row) => row.state !== "active" && html`<${Action} label="Activate" question=${`Activate ${row.id} on all nodes?`} run=${activate(row.id)} onDone=${reload} />`],
+      [ACTIONS, (row) => row.state !== "active" && html`<${Action} label="Activate" question=${`Activate ${row.id} on all nodes?`} run=${activate(row.id)} onDone=${reload} />`],
     ]} />
     <div class="actions">
       ${!(value.shipped in value.sets) && html`<${Action} label="Stage the scripts of this node" question=${`Load ${value.shipped} into Redis? Nothing runs it yet.`} run=${stage} onDone=${reload} />`}

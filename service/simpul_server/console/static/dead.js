@@ -3,7 +3,7 @@
 import { html } from "./vendor/htm-preact.js";
 import { post } from "./api.js";
 import { Failure, Redrive, purge } from "./messages.js";
-import { Action, Link, Problem, Table, count, moment, pathOfJob, plural, useLive } from "./parts.js";
+import { ACTIONS, Action, Link, Problem, Table, count, moment, pathOfJob, plural, useLive } from "./parts.js";
 
 // Grouping reads every dead letter.
 const EVERY_MS = 30_000;
@@ -26,7 +26,7 @@ export function DeadGroups({ about, changes, onChange }) {
       ["Letters", (group) => html`<strong>${count(group.count)}</strong>`, true],
       ["Error", (group) => html`<${Failure} ...${group} />`],
       ["Last", (group) => html`${moment(group.last_ms)}${group.count > 1 && html`<small>first\u00a0${moment(group.first_ms)}</small>`}`],
-      ["", (group) => html`<${ForGroup} about=${about} group=${group} onDone=${onChange} />`],
+      [ACTIONS, (group) => html`<${ForGroup} about=${about} group=${group} onDone=${onChange} />`],
     ]} />`}
     ${value?.others > 0 && html`<p class="quiet">Smaller groups have ${plural(value.others, "more letter")}.</p>`}
     ${value?.examined < value?.total && html`<p class="quiet">These are the oldest ${count(value.examined)} of ${count(value.total)}.</p>`}</div>`;

@@ -3,7 +3,7 @@
 import { html, useMemo, useState } from "./vendor/htm-preact.js";
 import { post, stringify } from "./api.js";
 import { Cancel } from "./cancel.js";
-import { Action, Excerpt, JobLink, Json, Name, Problem, Table, duration, moment, plural, preciseDuration, titleOf, useCursor, useLive } from "./parts.js";
+import { ACTIONS, Action, Excerpt, JobLink, Json, Name, Problem, Table, duration, moment, plural, preciseDuration, titleOf, useCursor, useLive } from "./parts.js";
 import { errorOfStep, retryErrorOf, waitsOf } from "./waits.js";
 
 export const STATE_TITLES = { ready: "Ready", delayed: "Delayed", inflight: "In flight", waiting: "Behind an ordering key", dead: "Dead letters", finished: "Finished" };
@@ -188,7 +188,7 @@ export function MessageTable({ about, state, label, rows, nowMs, none, onChange,
     hasAny((row) => row.finished_ms) && ["Duration", durationOf, true],
     hasAny((row) => row.attempts) && ["Attempts", (row) => row.attempts ?? 0, true],
     hasAny((row) => failureOf(row).error || failureOf(row).reason) && ["Error", (row) => html`<${Failure} ...${failureOf(row)} />`],
-    !isResting && ["", (row) => html`<div class="actions"><${Cancel} about=${about} id=${row.id} onDone=${onDone} /></div>`],
+    !isResting && [ACTIONS, (row) => html`<div class="actions"><${Cancel} about=${about} id=${row.id} onDone=${onDone} /></div>`],
   ];
   return html`${isResting && shown.length > 0 && html`<div class="actions">
       <${ForSome} about=${about} state=${commonState} ids=${selected} suffix=" selected" onDone=${onDone} />${children}

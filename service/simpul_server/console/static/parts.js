@@ -123,6 +123,9 @@ export function Problem({ error }) {
 
 const shownIn = (cell) => (cell instanceof Exact ? cell.text : cell);
 
+/** The title of a column of buttons. */
+export const ACTIONS = html`<span class="visually-hidden">Actions</span>`;
+
 /** `columns`: title, cell of a row, and whether it is a number. `idOf` a row: what is open in it belongs to that, and not
  * to its place on the page. */
 export function Table({ label, columns, rows, none, idOf = (row) => row.id }) {
@@ -190,7 +193,7 @@ export const Json = ({ value }) => html`<pre class="json data">${stringify(value
 export function useCursor(inputs) {
   const [cursors, setCursors] = useState([""]);
   useEffect(() => setCursors([""]), inputs);
-  const pager = (next) => html`<nav class="pager" aria-label="Pages">
+  const pager = (next) => html`<nav class="pager" aria-label="Pagination">
     <button disabled=${cursors.length === 1} onClick=${() => setCursors(cursors.slice(0, -1))}>Previous</button>
     <button disabled=${!next} onClick=${() => setCursors([...cursors, next])}>Next</button>
   </nav>`;

@@ -2,7 +2,7 @@
 
 import { html, useState } from "./vendor/htm-preact.js";
 import { get, post } from "./api.js";
-import { Action, JobLink, Json, Name, Problem, Table, TopicLink, duration, moment, useLive } from "./parts.js";
+import { ACTIONS, Action, JobLink, Json, Name, Problem, Table, TopicLink, duration, moment, useLive } from "./parts.js";
 
 const ofAll = async () => {
   const { schedules, more } = await get("/schedules/next");
@@ -39,7 +39,7 @@ export function Schedules({ names: [chosen = ""] }) {
       ["Topic", (row) => html`<${TopicLink} topic=${row} />`],
       ["Name", (row) => html`<${Name}>${row.name}<//>`],
       ["When", (row) => html`<details><summary class="name">${row.cron ?? `every ${duration(row.every_ms)}`}</summary><${Json} value=${row} /></details>`],
-      ["", (row) => html`<${Actions} row=${row} onDone=${reload} />`],
+      [ACTIONS, (row) => html`<${Actions} row=${row} onDone=${reload} />`],
     ]} />
     ${value?.more && html`<p class="quiet">There are more. Choose a topic to see all of its own.</p>`}`;
 }

@@ -38,6 +38,7 @@ export function decorateCode(code) {
     code.replaceChildren(coloured(text, language));
   }
   const block = code.parentElement;
+  block.tabIndex = 0; // so that the keyboard can scroll long lines
   const bar = element("div", {}, language, language === "output" ? "" : copyButton(text));
   const frame = element("div", { class: "code" }, bar);
   block.replaceWith(frame);
