@@ -1,17 +1,59 @@
-"""Compares generated races and gathers with the same function in memory."""
+"""Compares generated races and gathers with the same function in memory, or with a release."""
 
 import argparse
 import sys
 import tempfile
 from collections import Counter
+from collections.abc import Callable, Iterator
+from functools import partial
 from pathlib import Path
 
 from simpul import Simpul
 from simpul.testing.server import server
 
-from tests.job_programs.races.program import generate
+from tests.job_programs.races.comparison.examples import EXAMPLES
+from tests.job_programs.races.comparison.judge import RELEASE, judging
+from tests.job_programs.races.program import Program, generate, generate_for_comparison
 from tests.job_programs.races.trial import COMMANDS, Trial
 from tests.upgrade.releases import Release
+
+_SEEDS_PER_NODE = 100
+"""A node's clock moves by 100 years at most."""
+
+
+def verdict_of(name: str, check: Callable[[], str], program: Program, log: Path) -> str:
+    log.write_text("")
+    try:
+        verdict = check()
+    except AssertionError as error:
+        print(f"{name}: FAILED: {error}\n  {program}\n{log.read_text()[-1000:]}", flush=True)
+        return "failed"
+    print(f"{name}: {verdict}", flush=True)
+    return verdict
+
+
+def compare_with_memory(options: argparse.Namespace, seeds: range, folder: Path) -> Iterator[str]:
+    def check(program: Program) -> str:
+        expected = trial.check(program, has_outages=options.outages)
+        return "same in every run" if options.outages or expected.is_ambiguous else "as in memory"
+
+    with server(folder) as url, Simpul(url) as client:
+        trial = Trial(client, url, folder)
+        with trial.worker(options.worker):
+            for seed in seeds:
+                program = generate(seed, can_cancel=options.worker == "python")
+                yield verdict_of(f"seed {seed}", partial(check, program), program, trial.log)
+
+
+def compare_with_release(options: argparse.Namespace, seeds: range, folder: Path) -> Iterator[str]:
+    log = folder / "workers.log"
+    with judging(options.worker, Release(options.release, folder), folder) as judge:
+        judge.has_mixes = not options.no_mixes
+        for name, example in EXAMPLES.items() if seeds.start == 1 else ():
+            yield verdict_of(name, partial(judge.check_example, example), example.program, log)
+        for seed in seeds:
+            program = generate_for_comparison(seed, can_cancel=options.worker == "python")
+            yield verdict_of(f"seed {seed}", partial(judge.check_generated, program), program, log)
 
 
 def main() -> int:
@@ -19,20 +61,22 @@ def main() -> int:
     parser.add_argument("--seed", type=int, default=1, help="the first seed")
     parser.add_argument("--seeds", type=int, default=100, help="how many seeds")
     parser.add_argument("--worker", choices=COMMANDS, default="python")
-    parser.add_argument("--outages", action="store_true", help="let the worker come long after each event")
-    parser.add_argument("--release", metavar="COMMIT", help="run the Python worker of this release")
+    mode = parser.add_mutually_exclusive_group()
+    mode.add_argument("--outages", action="store_true", help="let the worker come long after each event")
+    mode.add_argument(
+        "--release",
+        metavar="COMMIT",
+        nargs="?",
+        const=RELEASE,
+        help="compare with a release, by default the last. Fixed examples run before seed 1",
+    )
+    parser.add_argument("--no-mixes", action="store_true", help="with --release: do not mix old and new parts")
     options, verdicts = parser.parse_args(), Counter[str]()
-    with tempfile.TemporaryDirectory() as folder, server(Path(folder)) as url, Simpul(url) as client:
-        trial = Trial(client, url, Path(folder))
-        with trial.worker(options.worker, options.release and Release(options.release, Path(folder))):
-            for seed in range(options.seed, options.seed + options.seeds):
-                program = generate(seed, can_cancel=options.worker == "python")
-                try:
-                    expected = trial.check(program, has_outages=options.outages)
-                    verdicts["same in every run" if options.outages or expected.is_ambiguous else "as in memory"] += 1
-                except AssertionError as error:
-                    print(f"seed {seed}: {error}\n  {program}\n{trial.log.read_text()[-1000:]}", flush=True)
-                    verdicts["failed"] += 1
+    compare = compare_with_release if options.release else compare_with_memory
+    seeds = range(options.seed, options.seed + options.seeds)
+    for start in range(0, len(seeds), _SEEDS_PER_NODE):
+        with tempfile.TemporaryDirectory() as folder:
+            verdicts.update(compare(options, seeds[start : start + _SEEDS_PER_NODE], Path(folder)))
     print(dict(verdicts))
     return bool(verdicts["failed"])
 

@@ -6,14 +6,16 @@ wait's timeout starts when the sleeps and waits before it have ended. Outcomes r
 
 import asyncio
 import math
+from collections.abc import AsyncIterator, Callable
+from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from random import Random
 from typing import Any
 
-from simpul import Signal
+from simpul import Retry, Signal
 
+from tests.job_programs.races.interpreter import HOUR_S, Interpreter
 from tests.job_programs.races.program import Program
-from tests.job_programs.races.worker import HOUR_S, Interpreter
 
 _STEP_ORDERS = 12
 _LOOP_ITERATIONS = 12
@@ -23,8 +25,16 @@ _LOOP_ITERATIONS = 12
 class Expected:
     steps: dict[str, int] = field(default_factory=dict)
     """The hour at which each step is stored."""
-    is_ambiguous: bool = False
-    """Whether that depends on the order of concurrent steps, or of unrelated events in one hour."""
+    ambiguous_from: float = math.inf
+    """From this hour on, that depends on the order of concurrent steps, or of unrelated events in one hour."""
+    concurrent_lock_from: float = math.inf
+    """When a lock is first acquired or released beside another call."""
+    late_choice_from: float = math.inf
+    """When a late worker first chooses among ready calls that are not all stored sleeps and waits."""
+
+    @property
+    def is_ambiguous(self) -> bool:
+        return self.ambiguous_from < math.inf
 
 
 @dataclass
@@ -43,15 +53,30 @@ class _Job:
         self._calls: list[_Call] = []
         self._now = 0
         self._expected = Expected()
+        self._effects: list[str] = []
 
     def _call(self, kind: str, seconds: float | None = None, signals: list[str] | None = None) -> asyncio.Future[Any]:
         hours = math.inf if seconds is None else seconds / HOUR_S
         self._calls.append(_Call(kind, hours, signals or [], asyncio.Future(), self._now))
         return self._calls[-1].outcome
 
-    async def astep(self, name: str, _function: object) -> None:
+    async def astep(self, name: str, function: Callable[[], None]) -> None:
+        try:
+            function()
+        except Retry as retry:
+            self._expected.steps[self._effects[-1]] = self._now
+            await self._call("retry", retry.delay)
         self._expected.steps[name] = self._now
         await self._call("step")
+
+    def retrying(self, _attempts: int) -> "_Job":
+        return self
+
+    @asynccontextmanager
+    async def _lock(self, _name: str) -> AsyncIterator[None]:
+        await self._call("lock")
+        yield
+        await self._call("lock")
 
     async def asleep(self, _name: str, seconds: float) -> None:
         await self._call("sleep", seconds)
@@ -66,7 +91,7 @@ class _Job:
         return await self._call("wait", seconds, names)
 
     async def run(self) -> Expected:
-        interpreter = Interpreter(self, lambda hours: hours, lambda _: None, lambda _: None)
+        interpreter = Interpreter(self, lambda hours: hours, self._lock, self._effects)
         function = asyncio.create_task(interpreter.sequence(self._program.body))
         while True:
             for _ in range(_LOOP_ITERATIONS):
@@ -75,36 +100,57 @@ class _Job:
                 function.result()
                 return self._expected
             self._calls = [call for call in self._calls if not call.outcome.done()]
-            if steps := [call for call in self._calls if call.kind == "step"]:
-                self._random.choice(steps).outcome.set_result(None)
-            else:
-                self._start_timers()
-                self._end_first_ready()
+            if len(self._calls) > 1 and any(call.kind == "lock" for call in self._calls):
+                self._expected.concurrent_lock_from = min(self._expected.concurrent_lock_from, self._now)
+            if running := [call for call in self._calls if call.kind in ("step", "lock")]:
+                self._random.choice(running).outcome.set_result(None)
+                continue
+            self._start_timers()
+            first = min(self._calls, key=self._ready_at)
+            if self._ready_at(first) == math.inf:
+                return self._expected
+            self._end(first)
 
     def _start_timers(self) -> None:
-        first_pause = next((call for call in self._calls if call.kind != "child"), None)
+        first_pause = next((call for call in self._calls if call.kind in ("sleep", "wait")), None)
         for call in self._calls:
             if call.kind != "wait" or call is first_pause:
                 call.ends_at = min(call.ends_at, self._now + call.hours)
 
-    def _end_first_ready(self) -> None:
-        sent_at = self._program.signals
+    def _sent_at(self, signal: str) -> float:
+        return self._program.signals.get(signal, math.inf)
 
-        def ready_at(call: _Call) -> float:
-            return max(call.started_at, min([call.ends_at, *(sent_at[name] for name in call.signals)]))
+    def _event_at(self, call: _Call) -> float:
+        return min([call.ends_at, *map(self._sent_at, call.signals)])
 
-        first = min(self._calls, key=ready_at)
-        self._now = int(ready_at(first))
-        events = [*sent_at.values(), *(call.ends_at for call in self._calls)]
-        self._expected.is_ambiguous |= events.count(self._now) > 1
-        name = min(first.signals, key=sent_at.__getitem__, default="")
-        if name and sent_at[name] > self._now:
+    def _ready_at(self, call: _Call) -> float:
+        return max(call.started_at, self._event_at(call))
+
+    def _end(self, first: _Call) -> None:
+        ready_at, interval = self._ready_at(first), self._program.worker_interval
+        self._now = max(self._now, math.ceil(ready_at / interval) * interval)
+        events = [*self._program.signals.values(), *(call.ends_at for call in self._calls)]
+        if events.count(ready_at) > 1:
+            self._expected.ambiguous_from = min(self._expected.ambiguous_from, self._now)
+        if interval > 1 and self._is_late_choice():
+            self._expected.late_choice_from = min(self._expected.late_choice_from, self._now)
+        name = min(first.signals, key=self._sent_at, default="")
+        if name and self._sent_at(name) > ready_at:
             first.outcome.set_exception(TimeoutError())
         else:
             first.outcome.set_result(Signal(name, name))
 
+    def _is_late_choice(self) -> bool:
+        ready = [call for call in self._calls if self._ready_at(call) <= self._now]
+        return len(ready) > 1 and any(call.kind in ("child", "retry") or call.started_at == self._now for call in ready)
+
 
 def expected_of(program: Program) -> Expected:
-    first, *others = [asyncio.run(_Job(program, Random(order)).run()) for order in range(_STEP_ORDERS)]
-    first.is_ambiguous |= any(other != first for other in others)
-    return first
+    runs = [asyncio.run(_Job(program, Random(order)).run()) for order in range(_STEP_ORDERS)]
+    differences = [hour for run in runs for _, hour in run.steps.items() ^ runs[0].steps.items()]
+    return Expected(
+        runs[0].steps,
+        ambiguous_from=min([*differences, *(run.ambiguous_from for run in runs)]),
+        concurrent_lock_from=min(run.concurrent_lock_from for run in runs),
+        late_choice_from=min(run.late_choice_from for run in runs),
+    )

@@ -12,7 +12,24 @@ Operation = dict[str, Any]
 class Program:
     body: list[Operation]
     signals: dict[str, int]
-    """The hour at which each is sent."""
+    """The hour at which each is sent. The others never come."""
+    worker_interval: int = 1
+    """A worker runs only in the hours that are multiples of this."""
+
+    def __str__(self) -> str:
+        return f"Program({_source_of(self.body)}, {self.signals}, {self.worker_interval})"
+
+
+def _source_of(value: Any) -> str:
+    """The calls of the functions below that make it."""
+    if isinstance(value, list):
+        return f"[{', '.join(map(_source_of, value))}]"
+    if not isinstance(value, dict):
+        return repr(value)
+    arguments = [value[key] for key in ("name", "hours", "signals") if key in value]
+    arguments += value.get("branches") or value.get("body") or []
+    flags = [f"{key}=True" for key in value if value[key] is True]
+    return f"{value['op']}({', '.join([*map(_source_of, arguments), *flags])})"
 
 
 def step(name: str, *, loses_delivery: bool = False) -> Operation:
@@ -30,6 +47,20 @@ def wait(name: str, hours: int | None = None, signals: list[str] | None = None) 
 
 def child(name: str, hours: int) -> Operation:
     return {"op": "child", "name": name, "hours": hours}
+
+
+def retry(name: str, hours: int) -> Operation:
+    """A step whose first attempt fails, and whose second follows after `hours`."""
+    return {"op": "retry", "name": name, "hours": hours}
+
+
+def lock(name: str, *body: Operation) -> Operation:
+    return {"op": "lock", "name": name, "body": body}
+
+
+def poll(name: str, hours: int) -> Operation:
+    """Races the wait against a sleep that is always named "tick", until the wait wins."""
+    return {"op": "poll", "name": name, "hours": hours}
 
 
 def gather(*branches: list[Operation]) -> Operation:
@@ -64,3 +95,19 @@ def generate(seed: int, *, can_cancel: bool) -> Program:
         return sleep(name, hours) if kind == "sleep" else child(name, hours)
 
     return Program([*sequence(0), sleep("last", random.randint(1, 200))], signals)
+
+
+def generate_for_comparison(seed: int, *, can_cancel: bool) -> Program:
+    """Adds locks, retries, signals that never come and a late worker. No delivery is lost, so no effect may repeat."""
+    program, random = generate(seed, can_cancel=can_cancel), Random(f"comparison {seed}")
+    lock_share, numbers = random.choice([0, 0, 0.25]), count()
+
+    def varied(operation: Operation) -> Operation:
+        if "branches" in operation:
+            operation["branches"] = [list(map(varied, branch)) for branch in operation["branches"]]
+        elif operation.get("loses_delivery"):
+            operation = retry(operation["name"], random.randint(1, 200))
+        return lock(f"lock {next(numbers)}", operation) if random.random() < lock_share else operation
+
+    signals = {name: hour for name, hour in program.signals.items() if random.random() < 0.7}
+    return Program(list(map(varied, program.body)), signals, random.choice([1, 1, 100]))

@@ -14,14 +14,14 @@ from typing import Any
 from simpul import Simpul
 from simpul.transport.call import Call
 
-from tests.harness.support import DEADLINE_S, wait_until
+from tests.harness.support import DEADLINE_S, ROOT, wait_until
 from tests.job_programs.races.oracle import Expected, expected_of
 from tests.job_programs.races.program import Program
 from tests.upgrade.releases import Release
 
 HOUR_MS = 3_600_000
 COMMANDS = {
-    "python": (sys.executable, "-P", str(Path(__file__).with_name("worker.py"))),
+    "python": (sys.executable, "-m", "tests.job_programs.races.worker"),
     "typescript": ("node", str(Path(__file__).with_name("worker.mjs"))),
 }
 _OUTAGE_HOURS = 150
@@ -39,7 +39,7 @@ class Trial:
     def worker(self, kind: str, release: Release | None = None) -> Iterator[None]:
         env = os.environ | ({"PYTHONPATH": release.python_path} if release else {})
         command = [*COMMANDS[kind], self._url, self.topic, str(self._trace)]
-        with self.log.open("a") as log, subprocess.Popen(command, env=env, stderr=log) as process:
+        with self.log.open("a") as log, subprocess.Popen(command, cwd=ROOT, env=env, stderr=log) as process:
             try:
                 yield
             finally:

@@ -1,0 +1,9 @@
+"""A job must have the same effects, at the same times, as on the last release. Only listed corrections may differ.
+
+    examples.py     fixed programs, among them one for each correction
+    single_run.py   a worker that runs one delivery on request, as does single_run.mjs
+    ledger.py       runs a program on one node and a rotation of such workers, and records its effects
+    judge.py        does that for each mix of the two releases, and compares the ledgers
+
+The node's clock moves only between runs, so no ledger depends on the machine's speed.
+"""

@@ -1,0 +1,78 @@
+"""Fixed programs: those that 0.9.0 runs wrongly, and their neighbours, which must not change."""
+
+from typing import NamedTuple
+
+from tests.job_programs.races.program import Program, child, gather, lock, poll, race, retry, sleep, step, wait
+
+LOCKS, REPEATED_SLEEP, LATE_WORKER = "locks", "repeated sleep", "late worker"
+
+
+class Example(NamedTuple):
+    program: Program
+    effects: dict[str, int]
+    """Some effects of the right ledger, with their hours."""
+    correction: str | None = None
+    end: str = "done"
+    wrong_in: str | None = None
+    """The client that needs the correction, if not both do."""
+
+
+_CHARGES = [
+    operation
+    for month in range(5)
+    for operation in (lock("account", step(f"charge {month}")), sleep(f"month {month}", 2))
+]
+_SUBSCRIPTION = race("race", [wait("cancel")], _CHARGES)
+_ESCALATION = race("race", [wait("resolved")], [wait("first", 1), wait("second", 1)])
+_TWO_SIGNALS = race("race", [wait("paid"), wait("packed")], [sleep("deadline", 5)])
+_REMINDER = [sleep("reminder", 1)]
+
+EXAMPLES = {
+    "charges under a lock": Example(
+        Program([_SUBSCRIPTION], {}), {"charge 4": 8, "race won by 1": 10}, LOCKS, wrong_in="python"
+    ),
+    "cancelled charges under a lock": Example(
+        Program([_SUBSCRIPTION], {"cancel": 3}), {"charge 1": 2, "race won by 0": 3}, LOCKS, wrong_in="python"
+    ),
+    "lock across a wait": Example(Program([lock("order", wait("paid"))], {"paid": 3}), {"paid got paid": 3}),
+    "lock around a race": Example(
+        Program([lock("order", race("race", [wait("cancel")], [sleep("work", 2)], cancels=True))], {}),
+        {"race won by 1": 2},
+        LOCKS,
+        wrong_in="typescript",
+    ),
+    "repeated sleep beside a wait": Example(
+        Program([poll("paid", 1)], {"paid": 5}), {"paid got paid": 5}, REPEATED_SLEEP
+    ),
+    "repeated sleep alone": Example(Program([sleep("tick", 1), sleep("tick", 1)], {}), {"after tick": 1}, end="failed"),
+    "deferred timeouts": Example(Program([_ESCALATION], {}), {}, end="waiting"),
+    "late for two children": Example(
+        Program([race("race", [child("slow", 4)], [child("fast", 2)])], {}, 10), {"race won by 1": 10}, LATE_WORKER
+    ),
+    "late for two signals and a deadline": Example(
+        Program([_TWO_SIGNALS], {"paid": 1, "packed": 2}, 10), {"race won by 0": 10}, LATE_WORKER
+    ),
+    "late for a signal and a child": Example(
+        Program([gather([race("race", [wait("cancel")], [child("work", 4)])], _REMINDER)], {"cancel": 2}, 10),
+        {"race won by 0": 10},
+        LATE_WORKER,
+    ),
+    "late for a signal and a retry": Example(
+        Program([gather([race("race", [wait("cancel")], [retry("work", 4)])], _REMINDER)], {"cancel": 2}, 10),
+        {"race won by 0": 10},
+        LATE_WORKER,
+    ),
+    "late for a signal after its deadline": Example(
+        Program([_TWO_SIGNALS], {"paid": 1, "packed": 7}, 10), {"race won by 1": 10}
+    ),
+    "late child beats an overdue deadline": Example(
+        Program([race("race", [sleep("deadline", 2)], [child("work", 4)])], {}, 10), {"race won by 1": 10}
+    ),
+    "late retry runs before an overdue deadline": Example(
+        Program([race("race", [sleep("deadline", 2)], [retry("work", 4)])], {}, 10), {"race won by 1": 10}
+    ),
+    "late worker shortens no timer": Example(
+        Program([gather([wait("paid"), sleep("pause", 3), wait("packed", 3)], _REMINDER)], {"paid": 2}, 10),
+        {"after pause": 20, "packed got nothing": 30},
+    ),
+}

@@ -1,0 +1,124 @@
+"""Compares the ledgers of a release, of this checkout, and of each mix of their nodes and workers."""
+
+import math
+import sys
+from collections.abc import Iterator
+from contextlib import ExitStack, closing, contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+
+from tests.harness.support import ROOT, HttpNode, NodeProcess, RedisServer, running
+from tests.job_programs.races.comparison.examples import LATE_WORKER, LOCKS, Example
+from tests.job_programs.races.comparison.ledger import Ledger, Worker, ledger_of
+from tests.job_programs.races.oracle import expected_of
+from tests.job_programs.races.program import Program
+from tests.typescript.package import SOURCES, run
+from tests.upgrade.releases import Release, node_command
+
+RELEASE = "687f234a"
+"""0.9.0. The corrections are relative to it."""
+CHECKOUT, OLD_WORKER = "checkout", "old worker on new node"
+
+
+@dataclass
+class Judge:
+    """Each check returns a verdict, or raises AssertionError."""
+
+    kind: str
+    old_node: HttpNode
+    new_node: HttpNode
+    old_worker: Worker
+    new_worker: Worker
+    has_mixes: bool = True
+
+    def _ledgers(self, program: Program) -> Iterator[tuple[str, Ledger]]:
+        old, new = self.old_worker, self.new_worker
+        yield CHECKOUT, ledger_of(program, self.new_node, [new])
+        if self.has_mixes:
+            yield "alternating workers, old first", ledger_of(program, self.new_node, [old, new])
+            yield "alternating workers, new first", ledger_of(program, self.new_node, [new, old])
+            yield OLD_WORKER, ledger_of(program, self.new_node, [old])
+            yield "new worker on old node", ledger_of(program, self.old_node, [new])
+
+    def check_example(self, example: Example) -> str:
+        correction = example.correction if example.wrong_in in (None, self.kind) else None
+        released, verdict = ledger_of(example.program, self.old_node, [self.old_worker]), "same"
+        for setup, ledger in self._ledgers(example.program):
+            _require_single_effects(setup, ledger)
+            effects = {(hour, name) for name, hour in example.effects.items()}
+            is_right = ledger.end == example.end and effects <= set(ledger.effects)
+            if correction is None:
+                _require_same(setup, ledger, released)
+                assert is_right, f"{setup}: {ledger}"
+            elif setup == CHECKOUT:
+                verdict = f"{'corrected' if is_right else 'not corrected'}: {correction}"
+        return verdict
+
+    def check_generated(self, program: Program) -> str:
+        """The ledgers must agree until the hour in which timing or a correction first has a say."""
+        expected = expected_of(program)
+        limits = {"timing": expected.ambiguous_from, LATE_WORKER: expected.late_choice_from}
+        in_memory_until = min(limits.values())
+        limits[LOCKS] = expected.concurrent_lock_from
+        reason = min(limits, key=limits.__getitem__)
+        in_memory = Ledger([(hour, name) for name, hour in expected.steps.items()])
+        released, verdict = ledger_of(program, self.old_node, [self.old_worker]), "same"
+        for setup, ledger in self._ledgers(program):
+            _require_single_effects(setup, ledger)
+            _require_same(setup, ledger, released, limits[reason])
+            assert ledger.end in ("done", "waiting"), f"{setup}: {ledger}"
+            if expected.concurrent_lock_from == math.inf:
+                _require_same_replays(setup, ledger)
+            if setup == CHECKOUT and reason == LOCKS:
+                is_right = ledger.before(in_memory_until) == in_memory.before(in_memory_until)
+                verdict = f"{'corrected' if is_right else 'not corrected'}: {LOCKS}"
+            elif setup == CHECKOUT and limits[reason] < math.inf:
+                verdict = f"same until {reason} decides"
+        return verdict
+
+
+def _require_same(setup: str, ledger: Ledger, reference: Ledger, until: float = math.inf) -> None:
+    got, wanted = set(ledger.before(until)), set(reference.before(until))
+    assert got == wanted, f"{setup}: has {sorted(got - wanted)} instead of {sorted(wanted - got)}"
+    assert until < math.inf or ledger.end == reference.end, f"{setup}: is {ledger.end} instead of {reference.end}"
+
+
+def _require_single_effects(setup: str, ledger: Ledger) -> None:
+    assert len({name for _, name in ledger.effects}) == len(ledger.effects), f"{setup}: repeats in {ledger.effects}"
+
+
+def _require_same_replays(setup: str, ledger: Ledger) -> None:
+    *earlier, last = ledger.runs
+    for outcomes in earlier:
+        assert outcomes == last[: len(outcomes)], f"{setup}: one run got {outcomes}, and the last {last}"
+
+
+def worker_of(kind: str, tree: Path, folder: Path) -> Worker:
+    """A worker with the client of a source tree. All workers of a folder share the log workers.log."""
+    log = folder / "workers.log"
+    if kind == "python":
+        return Worker([sys.executable, "-m", f"{__package__}.single_run"], {"PYTHONPATH": str(tree / "client")}, log)
+    package = tree / "client" / "js"
+    if not (package / "node_modules").exists():
+        (package / "node_modules").symlink_to(SOURCES / "node_modules")
+        run("node", "generate.mjs", cwd=package)
+    bundle = folder / f"{tree.name}.cjs"
+    esbuild = SOURCES / "node_modules" / ".bin" / "esbuild"
+    run(esbuild, "src/index.ts", "--bundle", "--platform=node", f"--outfile={bundle}", cwd=package)
+    return Worker(["node", str(Path(__file__).with_name("single_run.mjs")), str(bundle)], {}, log)
+
+
+@contextmanager
+def judging(kind: str, release: Release, folder: Path) -> Iterator[Judge]:
+    with ExitStack() as stack:
+        nodes = []
+        for name in ("old", "new"):
+            redis = RedisServer(folder / name).start()
+            stack.callback(redis.kill)
+            nodes.append(NodeProcess(folder / name, redis.url, SIMPUL_MOVABLE_TIME="1"))
+        old_node, new_node = nodes
+        new_node.command = node_command(ROOT)  # a forked node cannot move its time
+        stack.enter_context(running([release.install(old_node), new_node]))
+        old_worker = stack.enter_context(closing(worker_of(kind, release.tree, folder)))
+        new_worker = stack.enter_context(closing(worker_of(kind, ROOT, folder)))
+        yield Judge(kind, old_node, new_node, old_worker, new_worker)

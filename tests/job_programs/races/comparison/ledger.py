@@ -1,0 +1,146 @@
+"""Runs a program from event to event, one delivery at a time, and records its effects."""
+
+import json
+import math
+import os
+import select
+import subprocess
+import uuid
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from itertools import cycle
+from pathlib import Path
+from typing import Any
+
+from tests.harness.support import DEADLINE_S, ROOT, HttpNode, wait_until
+from tests.job_programs.races.program import Program
+from tests.job_programs.races.trial import HOUR_MS
+
+_RUNS_MAX = 200
+_LOCK_DELAY_S_MAX = 0.5
+"""A Python job waits 1 s of real time for a lock request. A recording that came close to that is made again."""
+
+
+@dataclass
+class Ledger:
+    effects: list[tuple[int, str]] = field(default_factory=list)
+    """The hour and name of each execution of a step."""
+    end: str = "waiting"
+    """Or "done", "failed" or "worker exited"."""
+    runs: list[list[str]] = field(default_factory=list)
+    """The calls that returned in each run."""
+
+    def before(self, hour: float) -> list[tuple[int, str]]:
+        return sorted(effect for effect in self.effects if effect[0] < hour)
+
+
+class Worker:
+    """A process of single_run.py or single_run.mjs. It starts at its first run, and again after it has exited."""
+
+    def __init__(self, command: Sequence[str], env: dict[str, str], log: Path) -> None:
+        self._command, self._env, self._log = command, os.environ | env, log
+        self._process: subprocess.Popen[bytes] | None = None
+
+    def run_once(self, **request: object) -> Any:
+        """Returns None if the process exits."""
+        if self._process is None:
+            with self._log.open("a") as log:
+                self._process = subprocess.Popen(
+                    self._command, cwd=ROOT, env=self._env, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log
+                )
+        assert self._process.stdin
+        assert self._process.stdout
+        os.write(self._process.stdin.fileno(), json.dumps(request).encode() + b"\n")
+        readable, _, _ = select.select([self._process.stdout], [], [], DEADLINE_S)
+        if readable and (line := self._process.stdout.readline()):
+            return json.loads(line)
+        self.close()
+        assert readable, "a run did not end"
+        return None
+
+    def close(self) -> None:
+        if self._process is not None:
+            self._process.kill()
+            self._process.communicate()
+            self._process = None
+
+
+class _Recording:
+    def __init__(self, program: Program, node: HttpNode, workers: Sequence[Worker]) -> None:
+        self._program, self._node, self._workers = program, node, cycle(workers)
+        self._topic = f"compared-{uuid.uuid4().hex[:8]}"
+        self._children_topic = f"{self._topic}-children"
+        self._child_ends: dict[str, int] = {}
+        self._hour = 0
+        self.ledger = Ledger()
+        self.was_too_slow = False
+
+    def record(self) -> None:
+        data = {"task": "program", "args": [self._program.body], "kwargs": {}}
+        self._node.ok("/queue/publish", topic=self._topic, id="job", data=data, keep_finished_ms=HOUR_MS)
+        while True:
+            for name, hour in self._program.signals.items():
+                if hour == self._hour:
+                    self._node.ok("/queue/signal", topic=self._topic, id="job", name=name, data=name)
+            found = self._settle()
+            if self.ledger.end != "waiting" or (next_hour := self._next_event(found)) is None:
+                break
+            self._node.ok("/test/advance", ms=(next_hour - self._hour) * HOUR_MS)
+            self._hour = next_hour
+        for topic in (self._topic, self._children_topic):
+            assert self._node.post("/queue/delete", {"topic": topic, "force": True}).status in (200, 404)
+
+    def _settle(self) -> Any:
+        """Runs the job until it is not ready, if a worker is there in this hour."""
+        while True:
+            self._play_children()
+            wait_until(lambda: self._node.ok("/test/advance", ms=2)["is_done"], "the node's background work")
+            found = self._node.ok("/queue/find", topic=self._topic, id="job")
+            if self.ledger.end == "waiting" and found.get("attempts"):
+                self.ledger.end = "done" if found["state"] == "done" else "failed"
+            if self.ledger.end != "waiting" or found["state"] != "ready" or self._hour % self._program.worker_interval:
+                return found
+            self._run()
+
+    def _run(self) -> None:
+        assert len(self.ledger.runs) < _RUNS_MAX, "the job never rests"
+        earlier = [name for _, name in self.ledger.effects]
+        run = next(self._workers).run_once(url=self._node.url, topic=self._topic, effects=earlier)
+        if run is None:
+            self.ledger.end = "worker exited"
+            return
+        self.ledger.effects += [(self._hour, name) for name in run["effects"][len(earlier) :]]
+        self.ledger.runs.append(run["outcomes"])
+        self.was_too_slow |= run.get("lock_delay_s", 0) > _LOCK_DELAY_S_MAX
+
+    def _play_children(self) -> None:
+        """A child ends after the hours in its argument, also while its parent has no worker."""
+        topic = self._children_topic
+        for child in self._node.ok("/queue/consume", topic=topic, max=100)["messages"]:
+            if child["id"] in self._child_ends:
+                self._node.ok("/queue/ack", topic=topic, receipt=child["receipt"])
+            else:
+                (hours,) = child["message"]["data"]["args"]
+                self._child_ends[child["id"]] = self._hour + hours
+                self._node.ok("/queue/nack", topic=topic, receipt=child["receipt"], delay_ms=hours * HOUR_MS)
+
+    def _next_event(self, found: Any) -> int | None:
+        """The timers come from the journal, so one that is too short or too long shows in the ledger."""
+        hours = [*self._program.signals.values(), *self._child_ends.values()]
+        for step in found["journal"]["steps"] if found.get("journal") else ():
+            if step["state"] in ("sleeping", "waiting", "retrying") and step.get("until_ms"):
+                hours.append(round((step["until_ms"] - found["message"]["ts"] * 1000) / HOUR_MS))
+        interval = self._program.worker_interval
+        hours.append(math.ceil(self._hour / interval) * interval)
+        return min((hour for hour in hours if hour > self._hour), default=None)
+
+
+def ledger_of(program: Program, node: HttpNode, workers: Sequence[Worker]) -> Ledger:
+    """The next of the workers takes over at each suspension."""
+
+    def record() -> list[Ledger]:
+        recording = _Recording(program, node, workers)
+        recording.record()
+        return [] if recording.was_too_slow else [recording.ledger]
+
+    return wait_until(record, "a recording whose lock requests were fast enough")[0]

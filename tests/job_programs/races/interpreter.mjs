@@ -1,0 +1,67 @@
+/** Interprets a program with the public names of the TypeScript client. interpreter.py explains the arguments. */
+
+export const HOUR_MS = 3_600_000;
+
+export async function interpret(body, { job, Retry, callChild, withLock, effects, report, loseDelivery }) {
+  async function sequence(operations) {
+    for (const operation of operations) await interpreter[operation.op](operation);
+  }
+
+  const interpreter = {
+    async step({ name, loses_delivery }) {
+      await job.step(name, () => {
+        effects.push(name);
+        return loses_delivery ? loseDelivery(job, name) : null;
+      });
+      report(name);
+    },
+    async retry({ name, hours }) {
+      await job.retrying({ attempts: 2 }).step(name, () => {
+        if (!effects.includes(`${name} failed`)) {
+          effects.push(`${name} failed`);
+          throw new Retry("first attempt", { delayMs: hours * HOUR_MS });
+        }
+        effects.push(name);
+      });
+      report(name);
+    },
+    async lock({ name, body }) {
+      await withLock(name, () => sequence(body));
+    },
+    async poll({ name, hours }) {
+      let signal;
+      while (!signal) signal = await Promise.race([job.waitFor(name), job.sleep("tick", hours * HOUR_MS)]);
+      await this.step({ name: `${name} got ${name}` });
+    },
+    async sleep({ name, hours }) {
+      await job.sleep(name, hours * HOUR_MS);
+      report(name);
+      await this.step({ name: `after ${name}` });
+    },
+    async child({ name, hours }) {
+      await job.child(name, callChild(hours));
+      report(name);
+      await this.step({ name: `after ${name}` });
+    },
+    async wait({ name, hours, signals }) {
+      const timeoutMs = hours ? hours * HOUR_MS : undefined;
+      let outcome = "nothing";
+      try {
+        if (signals) outcome = (await job.waitForAny(signals, { timeoutMs, name })).data;
+        else outcome = await job.waitFor(name, { timeoutMs });
+      } catch (error) {
+        if (error.code !== "signal_timeout") throw error;
+      }
+      report(name);
+      await this.step({ name: `${name} got ${outcome}` });
+    },
+    async gather({ branches }) {
+      await Promise.all(branches.map(sequence));
+    },
+    async race({ name, branches }) {
+      const winner = await Promise.race(branches.map((branch, position) => sequence(branch).then(() => position)));
+      await this.step({ name: `${name} won by ${winner}` });
+    },
+  };
+  await sequence(body);
+}
