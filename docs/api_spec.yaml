@@ -21013,6 +21013,7 @@ components:
       - memory
       - no_failover
       - no_worker
+      - sentinels_omitted
       - slow_replica
       - topics_unchecked
       description: What an early warning is about.

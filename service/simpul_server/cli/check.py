@@ -53,14 +53,17 @@ def check(redis_url: str | None, as_json: bool) -> None:
     )
     findings = asyncio.run(trial.run())
     works = not any(finding.fault for finding in findings)
+    warnings = list(url.warnings)
+    if works:
+        warnings += asyncio.run(trial.sentinel_warnings())
     if as_json:
         servers = [{**found._asdict(), "risks": {risk.name: str(risk) for risk in found.risks}} for found in findings]
         promises = _promises(findings) if works else {}
-        report = {"works": works, "promises": promises, "servers": servers, "warnings": url.warnings}
+        report = {"works": works, "promises": promises, "servers": servers, "warnings": warnings}
         click.echo(json.dumps(report, indent=2))
     else:
-        warnings = (line for warning in url.warnings for line in entry("warning", warning, "yellow"))
-        click.echo("\n".join([*(_lines(findings) if works else _faults(findings)), *warnings]))
+        warning_lines = (line for warning in warnings for line in entry("warning", warning, "yellow"))
+        click.echo("\n".join([*(_lines(findings) if works else _faults(findings)), *warning_lines]))
     if not works:
         if not redis_url:
             note(f"to check a Redis that only the nodes reach, run this beside one:\n{in_container('check')}")

@@ -22,6 +22,7 @@ from simpul_server.runtime.prometheus_helpers import gauge
 from simpul_server.runtime.recent_result import RecentResult
 from simpul_server.runtime.throttled_call import ThrottledCall
 from simpul_server.store.topology.primaries import Primaries
+from simpul_server.store.topology.sentinel_health import OMISSION_ACTION
 
 TOPICS_CACHED_S = 10.0
 """The console polls, and listing the topics takes a call for each partition."""
@@ -39,6 +40,7 @@ WarningKind = Literal[
     "backup",
     "clock_jump",
     "topics_unchecked",
+    "sentinels_omitted",
 ]
 """What an early warning is about."""
 _STORE_KINDS: tuple[WarningKind, ...] = ("memory", "no_failover", "slow_replica", "clock_jump")
@@ -50,6 +52,7 @@ _GUIDANCE: dict[WarningKind, tuple[str, str]] = {
         "simpulredismemoryhigh",
     ),
     "no_failover": ("Start or add the missing sentinels and replicas.", "simpulnofailover"),
+    "sentinels_omitted": (OMISSION_ACTION, "the-url-omits-sentinels"),
     "slow_replica": ("A failover to it may lose writes. Check its CPU, disk and network.", "simpulreplicaslow"),
     "clock_jump": ("Let the time service of that host slew its clock, and never step it.", "the-clock-of-redis-jumped"),
     "no_worker": (
@@ -134,6 +137,7 @@ class EarlyWarnings:
             *_clock_warnings(self._primaries),
             *(_warning("no_failover", detail) for detail in risks.obstacles),
             *(_warning("slow_replica", detail) for detail in risks.slow_replicas),
+            *(_warning("sentinels_omitted", detail) for detail in risks.omitted_sentinels),
         ]
 
     async def _check_topics(self) -> list[EarlyWarning]:

@@ -58,7 +58,7 @@ def _blocked_writes(authority: Authority) -> list[ClusterFault]:
     """A fault for each primary whose writes wait for a replica that may be taking over."""
     action = (
         "Writes resume when the failover ends, the replica is back, or a majority of the sentinels (in a Redis "
-        "Cluster, of the primaries) confirms the primary. Reconnect them, and let REDIS_URL list all sentinels. "
+        "Cluster, of the primaries) confirms the primary. Reconnect them. "
         "If you know that they are down, set min-replicas-to-write to 0, or SIMPUL_IN_SYNC_MIN if you use it."
     )
     reasons = (in_sync.blocked_reason for in_sync in authority.member.machine.state.in_sync)

@@ -102,7 +102,9 @@ class Authority:
             decisions,
             primaries,
             Policy(config.durability != "primary", config.in_sync_minimum, client_name),
-            electors=Electors(redis_url.parse(config.redis_url), self._keys.trial_channel, client_name=client_name),
+            electors=Electors(
+                redis_url.parse(config.redis_url), primaries.finder, self._keys.trial_channel, client_name=client_name
+            ),
             node_statuses=node_statuses,
             members=lambda: member.members.names,
         )

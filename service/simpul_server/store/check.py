@@ -28,9 +28,11 @@ from simpul_server.store.connection.multiplexer import Multiplexer
 from simpul_server.store.connection.offers import Offers, Risk
 from simpul_server.store.connection.redis_permissions import Rights, Send
 from simpul_server.store.durability.barrier import Barrier, Copies
-from simpul_server.store.durability.replica_probe import Probe, ReplicaProber
+from simpul_server.store.durability.replica_probe import CONNECT_S, Probe, ReplicaProber
 from simpul_server.store.durability.replication import Replication, replication_of
 from simpul_server.store.topology.by_hand import holders_of
+from simpul_server.store.topology.sentinel import Sentinels
+from simpul_server.store.topology.sentinel_health import OMISSION_ACTION
 
 _CLIENT_NAME = "simpul-check"
 _WRITE_AND_PUBLISH = """
@@ -95,6 +97,14 @@ class Check:
             return [Finding(", ".join(self._url.seeds), self._describe(error))]
         one_partition_at = {server: partition for partition, server in holders.items()}
         return await asyncio.gather(*(self._primary(*entry) for entry in sorted(one_partition_at.items())))
+
+    async def sentinel_warnings(self) -> list[str]:
+        """A warning if the URL omits sentinels that a node could not learn."""
+        if self._url.topology is not Topology.SENTINEL:
+            return []
+        sentinels = Sentinels(self._url, client_name=_CLIENT_NAME, timeout_s=self._timeout_s)
+        health = await sentinels.health(CONNECT_S)
+        return [f"{health.omission} {OMISSION_ACTION}"] if health.omission else []
 
     async def _primary(self, server: Server, partition: Partition) -> Finding:
         timeout_s = self._timeout_s

@@ -15,6 +15,7 @@ from simpul_server.settings import redis_url
 from simpul_server.store.connection.dial import DialError
 from simpul_server.store.durability.removal_rule import ElectorReport
 from simpul_server.store.topology.electors import Electors
+from simpul_server.store.topology.sentinel import Sentinels
 from tests.cluster.raft_cluster import complete_replicas
 from tests.cluster.redis.test_replica_setups import PUBLISH, in_sync_ports
 from tests.harness.redis_servers import SERVICE, ask, redis_cluster, watched
@@ -66,7 +67,7 @@ def test_a_hung_replica_leaves_only_with_a_majority_of_sentinels_and_a_dead_one_
 
 
 def test_a_silent_replica_stays_in_the_set_while_one_sentinel_promotes_it(tmp_path: Path) -> None:
-    """The URL lists only that sentinel, so the replica cannot leave merely because the objection is late."""
+    """The other sentinels hang, so the replica cannot leave merely because the objection is late."""
     with (
         watched(tmp_path / "redis", DEFAULT_FLAVOUR, 2, ("--min-replicas-to-write", "1")) as redis,
         cluster(tmp_path, url_of(redis.sentinels[2]), nodes=1) as (node,),
@@ -78,7 +79,7 @@ def test_a_silent_replica_stays_in_the_set_while_one_sentinel_promotes_it(tmp_pa
         for replica in redis.replicas:
             ask(replica, "ACL", "SETUSER", "default", "-slaveof", "-replicaof")
         ask(promoter, "SENTINEL", "FAILOVER", SERVICE)
-        hang(redis.replica)
+        hang(redis.replica, *redis.sentinels[:2])
         assert node.post(*PUBLISH).status != 200
         wait_for_fault(node, f"{promoter.port} reports a failover")
 
@@ -86,7 +87,8 @@ def test_a_silent_replica_stays_in_the_set_while_one_sentinel_promotes_it(tmp_pa
 async def test_a_sentinel_that_was_just_reset_does_not_confirm_a_primary_that_it_cannot_reach(tmp_path: Path) -> None:
     with watched(tmp_path, DEFAULT_FLAVOUR) as redis:
         sentinel = redis.sentinels[0]
-        electors = Electors(redis_url.parse(url_of(sentinel)), b"", client_name="test")
+        url = redis_url.parse(url_of(sentinel))
+        electors = Electors(url, Sentinels(url, client_name="test", timeout_s=1), b"", client_name="test")
         link = SimpleNamespace(address=f"127.0.0.1:{redis.primary.port}")
         (query,) = (await electors.queries(link, "run id")).values()
 

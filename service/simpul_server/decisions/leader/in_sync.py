@@ -185,7 +185,8 @@ class InSyncControl:
 
     def _watch(self, link: Link, primary: Incarnation) -> _Watched:
         prober = ReplicaProber(self._primaries.server, link.execute, client_name=self._policy.client_name)
-        return _Watched(prober, RemovalCheck(prober, partial(self._electors.queries, link, primary.run_id)))
+        queries = partial(self._electors.queries, link, primary.run_id)
+        return _Watched(prober, RemovalCheck(prober, queries, self._electors.sentinel_contacts, link.replica_contacts))
 
     async def _set_of(self, link: Link, primary: Incarnation, before: InSync | None) -> InSync | None:
         offers, watched = link.offers, self._watched[primary]

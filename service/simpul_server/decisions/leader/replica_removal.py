@@ -16,8 +16,15 @@ from simpul_server.errors import SimpulError
 from simpul_server.runtime import background
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.connection.dial import DialError
-from simpul_server.store.durability.removal_rule import ElectorReport, MissingReplica, Obstacle, removal_obstacle
+from simpul_server.store.durability.removal_rule import (
+    ElectorReport,
+    MissingReplica,
+    Obstacle,
+    SentinelContact,
+    removal_obstacle,
+)
 from simpul_server.store.durability.replica_probe import RESPONSE_S, ReplicaProber, ReplicaState
+from simpul_server.store.durability.replication import ReplicaContacts
 from simpul_server.store.topology.electors import Query
 
 log = logging.getLogger("simpul.decisions")
@@ -37,9 +44,17 @@ class _Running(NamedTuple):
 class RemovalCheck:
     """Only one call at a time is allowed."""
 
-    def __init__(self, prober: ReplicaProber, elector_queries: Callable[[], Awaitable[dict[str, Query]]]) -> None:
+    def __init__(
+        self,
+        prober: ReplicaProber,
+        elector_queries: Callable[[], Awaitable[dict[str, Query]]],
+        sentinel_contacts: Callable[[], Mapping[str, SentinelContact]],
+        replica_contacts: ReplicaContacts,
+    ) -> None:
         self._prober = prober
         self._elector_queries = elector_queries
+        self._sentinel_contacts = sentinel_contacts
+        self._replica_contacts = replica_contacts
         self._running: dict[Replica | str, _Running] = {}
         """The latest query to each replica, and to each elector's address."""
         self._reports: dict[str, ElectorReport | None] = {}
@@ -99,8 +114,9 @@ class RemovalCheck:
             refuses_connections=member in self._refusing,
             was_reachable=bool(member.run_id) or probe is not None,
             is_backup=probe is not None and probe.is_backup,
+            last_contact_s=self._replica_contacts.last_contact_s(member.address),
         )
-        return removal_obstacle(replica, self._reports, minimum, now_s)
+        return removal_obstacle(replica, self._reports, self._sentinel_contacts(), minimum, now_s)
 
     def _start_queries(self, members: Collection[Replica], electors: Mapping[str, Query], replication_id: str) -> None:
         """Queries each server that has no query in flight."""

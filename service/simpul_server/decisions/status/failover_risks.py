@@ -13,6 +13,7 @@ from simpul_server.store.durability.replication import replication_of
 from simpul_server.store.topology.cluster import Cluster
 from simpul_server.store.topology.primaries import Primaries
 from simpul_server.store.topology.sentinel import Sentinels
+from simpul_server.store.topology.sentinel_health import SentinelHealth
 
 TIMEOUT_S = 0.5
 PROBE_WAIT_S = 0.2
@@ -40,12 +41,13 @@ class FailoverRisks(NamedTuple):
     obstacles: list[str]
     """Why a failover is not possible, or would not restore writes."""
     slow_replicas: list[str]
+    omitted_sentinels: list[str]
 
 
 async def failover_risks(primaries: Primaries, state: State, durability: str, failures: FailureLog) -> FailoverRisks:
     """A primary that does not respond is left out: that is a fault, not a risk."""
-    of_sentinels, results = await asyncio.gather(
-        _sentinel_obstacles(primaries),
+    sentinels, results = await asyncio.gather(
+        _sentinel_health(primaries),
         asyncio.gather(*(_replicas_of(link, state, durability, failures) for link in dict.fromkeys(primaries.table))),
     )
     found = [replicas for replicas in results if replicas is not None]
@@ -54,13 +56,20 @@ async def failover_risks(primaries: Primaries, state: State, durability: str, fa
         isinstance(primaries.finder, Cluster) and any(replicas.online for replicas in found)
     )
     of_replicas = _replica_obstacles(found) if expects_failover else ()
-    return FailoverRisks([*of_sentinels, *of_replicas], [text for replicas in found for text in replicas.slow])
+    of_sentinels = _sentinel_obstacles(sentinels) if sentinels else ()
+    return FailoverRisks(
+        obstacles=[*of_sentinels, *of_replicas],
+        slow_replicas=[text for replicas in found for text in replicas.slow],
+        omitted_sentinels=[sentinels.omission] if sentinels and sentinels.omission else [],
+    )
 
 
-async def _sentinel_obstacles(primaries: Primaries) -> list[str]:
-    if not isinstance(primaries.finder, Sentinels):
-        return []
-    available, needed, unreachable = await primaries.finder.quorum()
+async def _sentinel_health(primaries: Primaries) -> SentinelHealth | None:
+    return await primaries.finder.health() if isinstance(primaries.finder, Sentinels) else None
+
+
+def _sentinel_obstacles(sentinels: SentinelHealth) -> list[str]:
+    available, needed, unreachable, _ = sentinels
     if available >= needed:
         return []
     missing = f" No response from {', '.join(unreachable)}." if unreachable else ""

@@ -5,7 +5,7 @@ retries are off, because they would repeat a change after a lost reply.
 """
 
 import asyncio
-from collections.abc import Coroutine, Iterator
+from collections.abc import Coroutine, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from typing import Any, cast
 from urllib.parse import urlsplit
@@ -47,6 +47,18 @@ class Line:
         with _translated_errors(self._server):
             await self._connection.send_command(*parts)
             return await self._connection.read_response()
+
+    async def execute_with_optional(self, required: Sequence[Any], optional: Sequence[Sequence[Any]]) -> list[Any]:
+        """Make several calls in one round trip. An optional call that the server refuses has the reply None."""
+        with _translated_errors(self._server):
+            await self._connection.send_packed_command(self._connection.pack_commands([required, *optional]))
+            replies = [await self._connection.read_response()]
+            for _ in optional:
+                try:
+                    replies.append(await self._connection.read_response())
+                except ResponseError:
+                    replies.append(None)
+            return replies
 
     async def read(self) -> Any:
         """Wait for a pushed message. Raises DialError."""

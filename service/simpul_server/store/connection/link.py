@@ -28,6 +28,7 @@ from simpul_server.store.connection.offers import Offers, Risk
 from simpul_server.store.connection.redis_permissions import Rights, Send
 from simpul_server.store.durability.barrier import Barrier, Copies
 from simpul_server.store.durability.replica_probe import ReplicaProber
+from simpul_server.store.durability.replication import ReplicaContacts
 
 log = logging.getLogger("simpul.store")
 
@@ -117,6 +118,7 @@ class Link(background.Daemon, work="redis link"):
         """Returns keys in slots of this primary."""
         self.replica_prober = ReplicaProber(server_at, self.execute, client_name=f"{settings.client_name}-replicas")
         """For the status. The leader's decisions use a prober of their own."""
+        self.replica_contacts = ReplicaContacts()
 
     @property
     def is_up(self) -> bool:
@@ -384,6 +386,7 @@ class Link(background.Daemon, work="redis link"):
             self.update_memory(info)
             self._update_offers(self.offers.with_info(info))
             self._check_clock(self.offers.info, sent_at)
+            self.replica_contacts.observe(info, sent_at)
             if not identity.is_still(found, info):
                 return identity.parse(info)
         if self._barrier is not None:

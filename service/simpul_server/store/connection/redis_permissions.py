@@ -57,8 +57,16 @@ WELCOME = ("client|setname", "wait")
 """The documented user also has these, but they are optional. A node of release 0.1.0 needs the first, and responses
 wait for replicas only with the second."""
 
-OF_SENTINEL = ("&+switch-master", "+client|setname", "+ping", "+sentinel|master", "+subscribe")
-"""What the user of a node on a sentinel must be allowed to do."""
+OF_SENTINEL = (
+    "&+switch-master",
+    "+client|setname",
+    "+ping",
+    "+sentinel|master",
+    "+sentinel|myid",
+    "+sentinel|sentinels",
+    "+subscribe",
+)
+"""The documented user of a node on a sentinel. MYID and SENTINELS are optional: see `sentinel_roster`."""
 
 _TRY_COMMANDS = """
 local failed = {}

@@ -9,12 +9,14 @@ its own channel is subscribed gives `subscribe` a function for that.
 import asyncio
 import logging
 from collections.abc import Awaitable, Callable, Mapping
+from math import inf
 from typing import Any
 
 import hiredis
 
 from simpul_server.errors import SimpulError
 from simpul_server.runtime import background, system_calls
+from simpul_server.runtime.clock import steady_s
 from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.settings.redis_url import Server
 from simpul_server.store.connection.dial import DialError, Line, dial
@@ -107,6 +109,8 @@ class Subscriber(background.Daemon, work="redis subscriber"):
         self._transport: asyncio.Transport
         """The transport of the connection, while `is_up`."""
         self.is_up = False
+        self.last_contact_s = -inf
+        """When the server last responded, on the steady clock. It is updated with each ping."""
 
     def subscribe(self, channel: bytes, handler: Handler, on_change: OnChange | None = None) -> None:
         """Subscribe a handler to a channel, now or as soon as there is a connection."""
@@ -196,8 +200,10 @@ class Subscriber(background.Daemon, work="redis subscriber"):
         loop = asyncio.get_running_loop()
         while True:
             done, _ = await asyncio.wait([lost], timeout=background.until_beat_s(PING_EVERY_S))
+            silent_s = loop.time() - protocol.last_received_at
+            self.last_contact_s = steady_s() - silent_s
             if done:
                 return lost.result()
-            if loop.time() - protocol.last_received_at > SILENCE_S_MAX:
+            if silent_s > SILENCE_S_MAX:
                 return f"silent for {SILENCE_S_MAX:g} s"
             transport.write(b"PING\r\n")

@@ -14,6 +14,9 @@ PROMOTED_S = 15.0
 of an elector that has stopped responding counts for the same time."""
 CONTACT_AGE_S_MAX = 3.0
 """An elector's contact with the primary counts for this long. A sentinel pings once a second."""
+LIVE_BEFORE_S = 5.0
+"""A sentinel is *live* if it has responded since this long before the replica went silent. It may be cut off together
+with the replica. One that fell silent earlier is taken to be dead or replaced."""
 
 
 class MissingReplica(NamedTuple):
@@ -25,6 +28,8 @@ class MissingReplica(NamedTuple):
     refuses_connections: bool = False
     was_reachable: bool = False
     is_backup: bool = False
+    last_contact_s: float | None = None
+    """When it last confirmed something. For a new leader, this may be long before `silent_since_s`."""
 
 
 class ElectorReport(NamedTuple):
@@ -39,6 +44,18 @@ class ElectorReport(NamedTuple):
     """The number of the latest failover that a sentinel knows."""
     known_electors: int = 0
     """How many sentinels it knows, including itself. REDIS_URL may list fewer."""
+    id: str = ""
+    """The id of the sentinel that responded, if it may be read."""
+
+
+class SentinelContact(NamedTuple):
+    """What this node knows about the sentinel at one address, from before the replica went silent."""
+
+    id: str
+    """Its address, if its id is unknown."""
+    is_listed: bool = True
+    """Whether REDIS_URL has this address. Otherwise it was learned from another sentinel."""
+    last_response_s: float = -inf
 
 
 class Obstacle(NamedTuple):
@@ -50,7 +67,11 @@ class Obstacle(NamedTuple):
 
 
 def removal_obstacle(
-    replica: MissingReplica, electors: Mapping[str, ElectorReport | None], minimum: int, now_s: float
+    replica: MissingReplica,
+    electors: Mapping[str, ElectorReport | None],
+    sentinels: Mapping[str, SentinelContact],
+    minimum: int,
+    now_s: float,
 ) -> Obstacle | None:
     """None if the replica may leave. `electors` has the latest report of each elector by address, or None."""
     reports = {address: report for address, report in electors.items() if report and report.at_s > now_s - PROMOTED_S}
@@ -62,18 +83,45 @@ def removal_obstacle(
     if has_exited or replica.is_backup or not minimum:
         return None
 
+    contacts = {address: sentinels.get(address, SentinelContact(address)) for address in electors}
+    if others := ", ".join(_lacking_confirmations(replica, contacts, reports, now_s)):
+        return Obstacle(f"{others} could promote it, and did not confirm contact with the primary", is_objection=False)
+    return None
+
+
+def _lacking_confirmations(
+    replica: MissingReplica, contacts: Mapping[str, SentinelContact], reports: Mapping[str, ElectorReport], now_s: float
+) -> list[str]:
+    """The addresses of the electors that have not confirmed the primary; empty if enough others have."""
+    ids = {address: contact.id for address, contact in contacts.items()}
+    ids |= {address: report.id for address, report in reports.items() if report.id}
+
+    def count(addresses: set[str]) -> int:
+        return len({ids[address] for address in addresses})
+
     since_s = max(replica.silent_since_s, now_s - CONTACT_AGE_S_MAX)
     confirming = {
         address
         for address, report in reports.items()
         if report.last_contact_s >= since_s and not report.names_other_primary
     }
-    known = max([len(electors), *(report.known_electors for report in reports.values())])
-    # Of an even number, half is enough: the other half cannot elect anybody.
-    if len(confirming) >= min(len(electors) // 2 + 1, (known + 1) // 2):
-        return None
-    others = ", ".join(address for address in electors if address not in confirming)
-    return Obstacle(f"{others} could promote it, and did not confirm contact with the primary", is_objection=False)
+    live_since_s = min(replica.silent_since_s, replica.last_contact_s or inf) - LIVE_BEFORE_S
+    live = {address for address, contact in contacts.items() if contact.last_response_s >= live_since_s}
+    listed = {address for address, contact in contacts.items() if contact.is_listed}
+    counted = listed | live
+    known = max((report.known_electors for report in reports.values()), default=0)
+
+    if count(confirming) >= _needed(count(counted), known):
+        return []
+    # Learned sentinels overrule the listed ones only if most live sentinels have not confirmed.
+    if len(confirming & listed) >= _needed(len(listed), known) and 2 * count(confirming) >= count(live):
+        return []
+    return [address for address in contacts if address in counted - confirming]
+
+
+def _needed(asked: int, known: int) -> int:
+    """A majority of the electors that were asked. Half of all is enough, too: the other half cannot elect anybody."""
+    return min(asked // 2 + 1, (max(asked, known) + 1) // 2)
 
 
 def _objection(reports: Mapping[str, ElectorReport]) -> str:

@@ -1,10 +1,13 @@
 """Parses what INFO reports about the replicas of a primary."""
 
 import re
+from heapq import nlargest
+from operator import itemgetter
 from typing import NamedTuple
 
 from simpul_server.store.connection.incarnation import fields_of
 
+_CONTACTS_MAX = 100
 _OFFSET = re.compile(rb"\nmaster_repl_offset:(\d+)")
 _REPLICA = re.compile(rb"\nslave\d+:ip=([^,]*),port=(\d+),state=online,offset=(\d+),lag=(\d+)")
 
@@ -23,6 +26,23 @@ class Replication(NamedTuple):
     def is_silent(self, address: str) -> bool:
         """Whether a replica is disconnected or has missed a confirmation. An idle one confirms once a second."""
         return address not in self.silent_s or self.silent_s[address] > 1
+
+
+class ReplicaContacts:
+    """When each replica last confirmed something to its primary. Every node records this, so that a new leader knows
+    since when a replica has been silent."""
+
+    def __init__(self) -> None:
+        self._last_contact_s: dict[str, float] = {}
+
+    def observe(self, info: bytes, now_s: float) -> None:
+        if replication := replication_of(info):
+            self._last_contact_s |= {address: now_s - lag_s for address, lag_s in replication.silent_s.items()}
+            if len(self._last_contact_s) > _CONTACTS_MAX:
+                self._last_contact_s = dict(nlargest(_CONTACTS_MAX, self._last_contact_s.items(), key=itemgetter(1)))
+
+    def last_contact_s(self, address: str) -> float | None:
+        return self._last_contact_s.get(address)
 
 
 def replication_of(info: object) -> Replication | None:

@@ -4,16 +4,18 @@ import asyncio
 from collections.abc import Awaitable, Callable
 from contextlib import closing
 from functools import partial
-from math import inf
 
 from simpul_server.error_registry import StoreRefused
 from simpul_server.runtime.clock import steady_s
-from simpul_server.settings.redis_url import RedisUrl, Topology, join
-from simpul_server.store.connection.dial import DialError, dial
+from simpul_server.settings.redis_url import RedisUrl, Topology
+from simpul_server.store.connection.dial import dial
 from simpul_server.store.connection.link import Link
-from simpul_server.store.durability.removal_rule import ElectorReport
+from simpul_server.store.durability.removal_rule import ElectorReport, SentinelContact
 from simpul_server.store.durability.replica_probe import CONNECT_S
 from simpul_server.store.topology.cluster_map import view
+from simpul_server.store.topology.primaries import Finder
+from simpul_server.store.topology.sentinel import Sentinels
+from simpul_server.store.topology.sentinel_roster import SentinelRoster
 
 Query = Callable[[], Awaitable[ElectorReport]]
 """Raises DialError, SimpulError or TimeoutError."""
@@ -25,15 +27,20 @@ _FLAGS_AT, _SLOTS_AT = 2, 8
 class Electors:
     """Needs only the permissions that a node has for finding its primaries."""
 
-    def __init__(self, redis_url: RedisUrl, trial_channel: bytes, *, client_name: str) -> None:
+    def __init__(self, redis_url: RedisUrl, finder: Finder | None, trial_channel: bytes, *, client_name: str) -> None:
         self._redis_url = redis_url
+        self._roster = finder.roster if isinstance(finder, Sentinels) else None
         self._trial_channel = trial_channel
         self._dial = partial(dial, client_name=client_name, timeout_s=CONNECT_S)
 
+    def sentinel_contacts(self) -> dict[str, SentinelContact]:
+        return self._roster.contacts() if self._roster else {}
+
     async def queries(self, link: Link, run_id: str) -> dict[str, Query]:
         """A query about this primary for each elector, by address. A plain URL has none. Raises the store's errors."""
-        if self._redis_url.topology is Topology.SENTINEL:
-            return {seed: partial(self._ask_sentinel, seed, link.address, run_id) for seed in self._redis_url.seeds}
+        if self._roster:
+            ask = partial(_ask_sentinel, self._roster, link.address, run_id)
+            return {address: partial(ask, address) for address in self._roster.contacts()}
         if self._redis_url.topology is not Topology.CLUSTER:
             return {}
         slots, nodes = await link.execute_all([("CLUSTER", "SLOTS"), ("CLUSTER", "NODES")])
@@ -43,27 +50,6 @@ class Electors:
             raise StoreRefused(reason=f"{link.address} gave no valid reply to CLUSTER SLOTS and NODES") from error
         node_id = next((words[0] for words in _lines(nodes) if b"myself" in words[_FLAGS_AT]), b"")
         return {address: partial(self._ask_primary, address, link, node_id) for address in addresses}
-
-    async def _ask_sentinel(self, address: str, primary: str, run_id: str) -> ElectorReport:
-        with closing(await self._dial(self._redis_url.sentinel(address))) as line:
-            asked_s = steady_s()
-            flat = await line.execute("SENTINEL", "MASTER", self._redis_url.service)
-        try:
-            fields = {name.decode(): value.decode() for name, value in zip(flat[::2], flat[1::2], strict=True)}
-            # This is negative after the sentinel's clock was set back.
-            silent_s = int(fields["last-ok-ping-reply"]) / 1000
-            # A sentinel counts its own start or reset as a reply. It learns the run id only from the primary.
-            has_contact = bool(fields["runid"]) and silent_s >= 0 and "s_down" not in fields["flags"]
-            return ElectorReport(
-                asked_s,
-                last_contact_s=asked_s - silent_s if has_contact else -inf,
-                names_other_primary=fields["runid"] != run_id and join(fields["ip"], fields["port"]) != primary,
-                is_failing_over="failover_in_progress" in fields["flags"],
-                epoch=int(fields["config-epoch"]),
-                known_electors=int(fields["num-other-sentinels"]) + 1,
-            )
-        except (ValueError, KeyError, TypeError, AttributeError) as error:
-            raise DialError(f"{address} did not return a valid Sentinel reply") from error
 
     async def _ask_primary(self, address: str, link: Link, node_id: bytes) -> ElectorReport:
         """The primaries of a cluster suspect each other only after `cluster-node-timeout`, and ping each other rarely.
@@ -82,6 +68,19 @@ class Electors:
                 await link.execute("PUBLISH", channel, "-")
                 await line.read()
             return ElectorReport(asked_s, last_contact_s=asked_s)
+
+
+async def _ask_sentinel(roster: SentinelRoster, primary: str, run_id: str, address: str) -> ElectorReport:
+    view = await roster.query(address, CONNECT_S)
+    return ElectorReport(
+        view.asked_s,
+        last_contact_s=view.last_contact_s,
+        names_other_primary=view.primary_run_id != run_id and view.primary != primary,
+        is_failing_over=view.is_failing_over,
+        epoch=view.epoch,
+        known_electors=view.sentinels,
+        id=view.id,
+    )
 
 
 def _lines(nodes: bytes) -> list[list[bytes]]:

@@ -160,7 +160,7 @@ def primaries_of(redis_url: str, keys: Keys, settings: LinkSettings) -> Primarie
     primaries.point(dict.fromkeys(range(len(keys.partitions)), name))
     if sentinels is not None:
         primaries.finder = sentinels
-        sentinels.on_switch(lambda address: _follow(link, address))
+        sentinels.on_switch = partial(_follow, link)
     return primaries
 
 

@@ -14,7 +14,7 @@ from simpul_server.runtime.clock import steady_s
 from simpul_server.store.durability.barrier import PATIENCE_S
 from simpul_server.store.durability.removal_rule import ElectorReport
 from simpul_server.store.durability.replica_probe import CONNECT_S, ReplicaState
-from simpul_server.store.durability.replication import Replication
+from simpul_server.store.durability.replication import ReplicaContacts, Replication
 from tests.harness.virtual_time import VirtualTime
 
 REPLICA = Replica("replica:6379", "run id", is_complete=True)
@@ -46,7 +46,7 @@ async def removal_delay_s(fault_phase: float, ping_phase: float, *, is_split: bo
 
     queries = {"s1": ask_sentinel, "s2": ask_sentinel, "s3": hang}
     prober = SilentProber()
-    watched = _Watched(prober, RemovalCheck(prober, partial(asyncio.sleep, 0, queries)))
+    watched = _Watched(prober, RemovalCheck(prober, partial(asyncio.sleep, 0, queries), dict, ReplicaContacts()))
     while (now_s := steady_s()) < fault_s + 2 * PATIENCE_S:
         copied = int(min(now_s, last_confirmation_s) * 1000)
         found = Replication(int(now_s * 1000), {REPLICA.address: copied}, {}, frozenset())
@@ -81,7 +81,12 @@ async def disconnection(replica_s: float, promoter_s: float, *, is_promoted: boo
     state = ReplicaState.PROMOTED if is_promoted else ReplicaState.REFUSES_CONNECTIONS
     prober.state_of = lambda *_: asyncio.sleep(replica_s, state)
     promoter = partial(ask_sentinel, promoter_s, is_failing_over=is_promoted)
-    check = RemovalCheck(prober, partial(asyncio.sleep, 0, {"s1": ask_sentinel, "s2": ask_sentinel, "s3": promoter}))
+    check = RemovalCheck(
+        prober,
+        partial(asyncio.sleep, 0, {"s1": ask_sentinel, "s2": ask_sentinel, "s3": promoter}),
+        dict,
+        ReplicaContacts(),
+    )
     began_s = steady_s()
     obstacles = await check.obstacles({REPLICA: began_s}, [REPLICA], "id", 1, disconnected=[REPLICA])
     return bool(obstacles), steady_s() - began_s

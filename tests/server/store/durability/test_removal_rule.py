@@ -2,7 +2,13 @@
 
 import pytest
 
-from simpul_server.store.durability.removal_rule import PROMOTED_S, ElectorReport, MissingReplica, removal_obstacle
+from simpul_server.store.durability.removal_rule import (
+    PROMOTED_S,
+    ElectorReport,
+    MissingReplica,
+    SentinelContact,
+    removal_obstacle,
+)
 
 NOW_S = 100.0
 HUNG = MissingReplica(silent_since_s=98.0, was_reachable=True)
@@ -59,9 +65,46 @@ def test_a_replica_leaves_the_in_sync_set_only_if_nobody_may_be_promoting_it(
     replica: MissingReplica, reports: list[ElectorReport | None], minimum: int, reason: str | None
 ) -> None:
     electors = {f"s{number}": report for number, report in enumerate(reports, 1)}
-    obstacle = removal_obstacle(replica, electors, minimum, NOW_S)
+    obstacle = removal_obstacle(replica, electors, {}, minimum, NOW_S)
     if reason is LEAVES:
         assert obstacle is None
     else:
         assert reason in obstacle.reason
         assert obstacle.is_objection == (UNCONFIRMED not in obstacle.reason)
+
+
+Sentinel = tuple[SentinelContact, ElectorReport | None]
+
+
+def confirming(name: str, *, is_listed: bool = False) -> Sentinel:
+    return SentinelContact(name, is_listed, NOW_S), ONE_OF_THREE._replace(id=name)
+
+
+def silent(name: str, *, is_listed: bool = False, since_s: float = 96.0) -> Sentinel:
+    return SentinelContact(name, is_listed, since_s), None
+
+
+LISTED = confirming("a", is_listed=True)
+GONE = [silent("x", since_s=80), silent("y", since_s=80)]
+BALANCED_TO_ANOTHER = (SentinelContact("b", last_response_s=NOW_S), ONE_OF_THREE._replace(id="a"))
+PARTIAL_URLS = {
+    "most are cut off": (HUNG, [LISTED, silent("b"), silent("c")], False),
+    "two addresses of one sentinel": (HUNG, [LISTED, confirming("a"), silent("b"), silent("c")], False),
+    "balancer changes its choice": (HUNG, [BALANCED_TO_ANOTHER, confirming("a"), silent("b"), silent("c")], False),
+    "the listed one is lost": (HUNG, [silent("a", is_listed=True), confirming("b"), confirming("c")], True),
+    "one of two listed is lost": (HUNG, [LISTED, silent("b", is_listed=True), confirming("c")], True),
+    "a learned one is lost": (HUNG, [LISTED, confirming("b"), silent("c"), *GONE], True),
+    "the others died earlier": (HUNG, [LISTED, *GONE], True),
+    "half of the live ones are lost": (HUNG, [LISTED, silent("b"), *GONE], True),
+    "new leader in a long partition": (HUNG._replace(last_contact_s=81), [LISTED, *GONE], False),
+    "dead replica": (DEAD, [LISTED, silent("b"), silent("c")], True),
+}
+
+
+@pytest.mark.parametrize(("replica", "sentinels", "leaves"), PARTIAL_URLS.values(), ids=PARTIAL_URLS)
+def test_learned_sentinels_count_once_and_only_if_they_were_live(
+    replica: MissingReplica, sentinels: list[Sentinel], leaves: bool
+) -> None:
+    contacts = {f"s{number}": contact for number, (contact, _) in enumerate(sentinels)}
+    reports = {f"s{number}": report for number, (_, report) in enumerate(sentinels)}
+    assert (removal_obstacle(replica, reports, contacts, 1, NOW_S) is None) == leaves

@@ -1,0 +1,61 @@
+"""Whether the sentinels could agree on a failover, and whether a node reaches all of them. It does no I/O."""
+
+from collections.abc import Collection, Mapping
+from math import inf
+from typing import NamedTuple
+
+from simpul_server.store.durability.removal_rule import SentinelContact
+from simpul_server.store.topology.sentinel_roster import Views
+from simpul_server.store.topology.sentinel_view import SentinelView
+
+OMISSION_ACTION = (
+    "List each sentinel in REDIS_URL, or allow +sentinel|myid and +sentinel|sentinels and let the sentinels announce "
+    "addresses that the nodes can reach. If sentinels were removed, run SENTINEL RESET on the others."
+)
+_OMISSION_EFFECT = "A network partition can lose acknowledged writes, and a lost host can stop writes."
+
+
+class SentinelHealth(NamedTuple):
+    available: int
+    """Sentinels that this node has never reached count as available, unless REDIS_URL lists them."""
+    needed: int
+    unreachable: list[str]
+    omission: str
+    """A warning about sentinels that are neither listed nor learned; empty if there are none."""
+
+
+def health_of(views: Views, contacts: Mapping[str, SentinelContact]) -> SentinelHealth:
+    responses = [view for view in views.values() if view]
+    responding = {view.id or address for address, view in views.items() if view}
+    remembered = {peer.id for view in responses for peer in view.peers or ()}
+    unreachable = {
+        contact.id: address
+        for address, contact in contacts.items()
+        if contact.id not in responding and (contact.is_listed or contact.id in remembered)
+    }
+    known = max((view.sentinels for view in responses), default=len(unreachable))
+    # A failover needs both the configured quorum and a majority.
+    needed = max(known // 2 + 1, min((view.quorum for view in responses), default=0))
+    available = max(len(responding), known - len(unreachable))
+    return SentinelHealth(available, needed, list(unreachable.values()), _omission(responses, contacts, known))
+
+
+def _omission(responses: Collection[SentinelView], contacts: Mapping[str, SentinelContact], known: int) -> str:
+    ids = {contact.id for contact in contacts.values()}
+    if all(view.peers is None for view in responses):
+        if known <= len(ids):
+            return ""
+        cause = "they refuse SENTINEL MYID or SENTINEL SENTINELS"
+        return f"REDIS_URL names {len(ids)} of {known} sentinels, and {cause}. {_OMISSION_EFFECT}"
+    peers = [peer for view in responses for peer in view.peers or ()]
+    omitted = {
+        peer.id: peer.address
+        for peer in peers
+        if peer.last_contact_s > -inf and peer.id not in ids and peer.address not in contacts
+    }
+    # A listed sentinel that has never given its id may be one of these under another name.
+    unidentified = (contacts.keys() & ids) - {peer.address for peer in peers}
+    if len(omitted) <= len(unidentified):
+        return ""
+    addresses = ", ".join(sorted(omitted.values()))
+    return f"REDIS_URL omits the sentinels at {addresses}, and Simpul cannot query them there. {_OMISSION_EFFECT}"

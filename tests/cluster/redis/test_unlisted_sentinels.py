@@ -1,0 +1,72 @@
+"""A REDIS_URL that omits sentinels, with real servers. tests/chaos/second_faults has the network partitions."""
+
+from pathlib import Path
+
+import pytest
+
+from tests.cluster.raft_cluster import complete_replicas
+from tests.cluster.redis.test_check import checked
+from tests.cluster.redis.test_early_warnings import details, status_text
+from tests.cluster.redis.test_redis_sentinel import serves_from
+from tests.cluster.redis.test_replica_removal import hang, refusal_code, url_of, wait_for_fault
+from tests.cluster.redis.test_replica_setups import PUBLISH
+from tests.harness.redis_servers import SERVICE, Watched, ask, watched
+from tests.harness.support import DEFAULT_FLAVOUR, cluster, wait_until
+
+pytestmark = pytest.mark.slow
+
+MINIMUM_1 = ("--min-replicas-to-write", "1")
+
+
+def wait_for_subscriptions(redis: Watched) -> None:
+    def are_subscribed() -> bool:
+        return all(b" sub=1 " in ask(sentinel, "CLIENT", "LIST") for sentinel in redis.sentinels)
+
+    wait_until(are_subscribed, "a subscription at each sentinel")
+
+
+def test_unlisted_sentinels_decide_whether_a_silent_replica_leaves(tmp_path: Path) -> None:
+    with watched(tmp_path / "redis", DEFAULT_FLAVOUR, 2, MINIMUM_1) as redis:
+        listed, *unlisted = redis.sentinels
+        with cluster(tmp_path, url_of(listed), nodes=1) as (node,):
+            wait_until(lambda: complete_replicas(node) == 2, "the replicas to be in sync")
+            wait_for_subscriptions(redis)
+            hang(redis.replica, *unlisted)
+            wait_until(lambda: refusal_code(node) == "store_too_few_replicas", "writes to be refused")
+            wait_for_fault(node, f":{unlisted[0].port}")
+
+            hang(listed)
+            for sentinel in unlisted:
+                sentinel.resume()
+            wait_until(lambda: node.post(*PUBLISH).status == 200, "writes without the listed sentinel")
+
+
+def test_failover_is_followed_after_the_only_listed_sentinel_is_lost(tmp_path: Path) -> None:
+    with watched(tmp_path / "redis", DEFAULT_FLAVOUR) as redis:
+        listed, unlisted, _ = redis.sentinels
+        with cluster(tmp_path, url_of(listed), nodes=1) as (node,):
+            wait_for_subscriptions(redis)
+            hang(listed)
+            ask(unlisted, "SENTINEL", "FAILOVER", SERVICE)
+            wait_until(lambda: serves_from(node, redis.replica.port), "the new primary")
+
+
+@pytest.mark.needs_server("redis-7")
+def test_status_and_check_warn_of_a_partial_url_only_while_the_permissions_are_missing(tmp_path: Path) -> None:
+    with watched(tmp_path / "redis", "redis-7", 2, MINIMUM_1) as redis:
+        url, warning = url_of(redis.sentinels[0]), "warning REDIS_URL names 1 of 3 sentinels"
+        with cluster(tmp_path, url, nodes=1) as (node,):
+            wait_until(lambda: complete_replicas(node) == 2, "the replicas to be in sync")
+            wait_for_subscriptions(redis)
+            assert not details(node, "sentinels_omitted")
+            assert checked(url, "--json")[1]["warnings"] == []
+
+            for sentinel in redis.sentinels:
+                ask(sentinel, "ACL", "SETUSER", "default", "-sentinel|myid", "-sentinel|sentinels")
+            wait_until(lambda: warning in status_text(node), "the warning")
+            exit_code, output = checked(url)
+            assert (exit_code, warning in output) == (0, True)
+            assert checked(redis.url, "--json")[1]["warnings"] == []
+
+            hang(redis.replica, *redis.sentinels[1:])
+            wait_until(lambda: node.post(*PUBLISH).status == 200, "the listed sentinel to decide alone")
