@@ -153,24 +153,26 @@ class Fence:
                         await background.first_of((moved.wait(),), REPORT_RETRY_S)
         except TimeoutError:
             raise self._unblessed(link, response) from None
-        if refused := await self._load_for_admission(link):
+        if refused := await self._load_for_admission(link, incarnation):
             raise refused
         self._follow_in_sync(link)
 
-    async def _load_for_admission(self, link: Link) -> SimpulError | None:
-        """Returns the error of the active set. Redis Cluster needs most scripts in two forms, and calls wait for the
-        admission during a planned failover. So there, only the scripts that they need are loaded before it."""
-        if not self._primaries.is_cluster:
-            return (await self._load_every_set(link)).get(self.script_set)
-        if active := self._sets.get(self.script_set):
-            error, _ = await _load_all(list(self._as_called(active).scripts.values()), link)
-            if error is not None:
-                return error
-        background.finite(self._load_every_set(link), f"loading scripts at {link.address}")
-        return None
+    async def _load_for_admission(self, link: Link, incarnation: Incarnation) -> SimpulError | None:
+        """Returns the error of the active set. A set has megabytes, and calls wait for the admission during a failover
+        or a slot migration. So then only the scripts that they need are loaded before it."""
+        if incarnation.earlier_replication_id and self._scripts.in_use:
+            needed = self._scripts.in_use
+        elif self._primaries.is_cluster and self.script_set in self._sets:
+            needed = list(self._as_called(self._sets[self.script_set]).scripts.values())
+        else:
+            return (await self._load_every_set(link, is_urgent=True)).get(self.script_set)
+        error, _ = await _load_all(needed, link, is_urgent=True)
+        if error is None:
+            background.finite(self._load_every_set(link), f"loading scripts at {link.address}")
+        return error
 
-    async def _load_every_set(self, link: Link) -> dict[str, SimpulError | None]:
-        return {version: await self._load(version, link) for version in list(self._sets)}
+    async def _load_every_set(self, link: Link, *, is_urgent: bool = False) -> dict[str, SimpulError | None]:
+        return {version: await self._load(version, link, is_urgent=is_urgent) for version in list(self._sets)}
 
     async def refused(self, seen: bytes | None, partition: int) -> bool:
         """Handle a call that Redis refused because the partition has the fence `seen`, or none, instead of ours.
@@ -282,7 +284,7 @@ class Fence:
                 if link.incarnation is not None:  # it is up, or is being admitted, which began without this set
                     background.finite(self._load(version, link), f"loading scripts {version}")
 
-    async def _load(self, version: str, link: Link) -> SimpulError | None:
+    async def _load(self, version: str, link: Link, *, is_urgent: bool = False) -> SimpulError | None:
         """Loads a script set. Returns the error if Redis rejects it. The reason is also stored for the leader,
         which does not activate a set that failed to load.
         """
@@ -291,19 +293,19 @@ class Fence:
             return None  # it was removed in the meantime
         # Operators and programs may call the original scripts by their published hashes.
         both = (*script_set.scripts.values(), *self._as_called(script_set).scripts.values())
-        error, why = await _load_all(list({script.sha: script for script in both}.values()), link)
+        error, why = await _load_all(list({script.sha: script for script in both}.values()), link, is_urgent=is_urgent)
         self._loaded[version, link.address] = why
         for callback in self._on_scripts_loaded:
             callback()
         return error
 
 
-def _batches(scripts: list[LuaScript], link: Link) -> Iterator[list[LuaScript]]:
-    """The scripts in the groups that are sent together. Groups are small once the link carries traffic."""
+def _batches(scripts: list[LuaScript], *, is_urgent: bool) -> Iterator[list[LuaScript]]:
+    """The scripts in the groups that are sent together. Groups are small unless the admission waits for them."""
     batch: list[LuaScript] = []
     batch_bytes = 0
     for script in scripts:
-        is_too_large = link.is_up and batch_bytes + len(script.source) > _BATCH_BYTES_MAX
+        is_too_large = not is_urgent and batch_bytes + len(script.source) > _BATCH_BYTES_MAX
         if batch and (is_too_large or len(batch) == _LOADED_AT_ONCE):
             yield batch
             batch, batch_bytes = [], 0
@@ -312,11 +314,11 @@ def _batches(scripts: list[LuaScript], link: Link) -> Iterator[list[LuaScript]]:
     yield batch
 
 
-async def _load_all(scripts: list[LuaScript], link: Link) -> tuple[SimpulError | None, str]:
+async def _load_all(scripts: list[LuaScript], link: Link, *, is_urgent: bool = False) -> tuple[SimpulError | None, str]:
     """Returns the error and its reason for the leader, if a script cannot be loaded."""
     replies = []
     try:
-        for batch in _batches(scripts, link):
+        for batch in _batches(scripts, is_urgent=is_urgent):
             replies += await link.execute_all(("SCRIPT", "LOAD", script.source) for script in batch)
     except SimpulError as error:
         return error, f"{link.address}: {error.detail}"

@@ -97,6 +97,8 @@ class Link(background.Daemon, work="redis link"):
         self._refusal: SimpulError = StoreUnavailable(address=address, reason="not connected yet")
         self._logged_refusal = ""
         self._reconnect_now = asyncio.Event()
+        self._announced = ""
+        """The primary that was announced since the current attempt to connect began."""
         self.memory = MemoryLimit(settings.memory_percent_max, self._refresh_memory)
         self.lease_memory = MemoryLimit(settings.lease_memory_percent_max, self._refresh_memory, refuse_long_lease)
         self._must_check_rights = False
@@ -214,6 +216,12 @@ class Link(background.Daemon, work="redis link"):
         if self._attached is not None:
             self._attached.close(because)
 
+    def follow(self, address: str) -> None:
+        """Leave any other server than the one that the sentinels have just announced."""
+        self._announced = address
+        if self.address != address or self.incarnation is None:
+            self.reconnect(f"the sentinels made {address} the primary")
+
     def wait_for(self, replicas: tuple[str, ...], minimum: int) -> None:
         """Acknowledge writes only when the replicas at these addresses have them, and they are at least `minimum`."""
         if self._barrier is None or self.offers is None:
@@ -253,6 +261,7 @@ class Link(background.Daemon, work="redis link"):
         self._reconnect_now.clear()
 
     async def _run_connection(self) -> None:
+        self._announced = ""
         settings, server = self._settings, await self._locate()
         self.address = server.address
         line = await self._dial(server)
@@ -282,6 +291,8 @@ class Link(background.Daemon, work="redis link"):
                 # It may have restarted or failed over, and only the token counters can show that. A grant through
                 # this node would raise a counter, and so hide the loss of another node's grant.
                 await asyncio.sleep(TOKEN_PROPAGATION_S)
+            if self._announced not in ("", server.address):
+                raise DialError("another server has become the primary")
             self._barrier = Barrier(
                 partial(self._server_at, server.address),
                 found,
@@ -315,22 +326,27 @@ class Link(background.Daemon, work="redis link"):
         """Connects, unless another server is named meanwhile. A host that was lost does not refuse, it is silent."""
         settings = self._settings
         dialing = asyncio.ensure_future(dial(server, client_name=settings.client_name, timeout_s=settings.timeout_s))
+        replaced = background.finite(self._until_replaced(server), "locating the primary")
         try:
-            while not (await asyncio.wait([dialing], timeout=LOCATE_AGAIN_S))[0]:
-                if await self._is_replaced(server):
-                    self._reconnect_now.set()
-                    raise DialError("another server has become the primary")
+            either: list[asyncio.Future[Any]] = [dialing, replaced]
+            await asyncio.wait(either, return_when=asyncio.FIRST_COMPLETED)
+            if replaced.done():
+                self._reconnect_now.set()
+                raise DialError("another server has become the primary")
         except BaseException:
             dialing.add_done_callback(_close_line)
             dialing.cancel()
             raise
+        finally:
+            replaced.cancel()
         return dialing.result()
 
-    async def _is_replaced(self, server: Server) -> bool:
-        try:
-            return (await self._locate()).address != server.address
-        except DialError:
-            return False
+    async def _until_replaced(self, server: Server) -> None:
+        while True:
+            await asyncio.sleep(LOCATE_AGAIN_S)
+            with contextlib.suppress(DialError):
+                if (await self._locate()).address != server.address:
+                    return
 
     def _update_offers(self, offers: Offers) -> None:
         """Logs the guards that are newly off."""

@@ -100,6 +100,11 @@ class Scripts:
             self._arguments = {name: {arg.name for arg in script.args} for name, script in self._active.items()}
         self._version, self.generation, self._fence = script_set.version, generation, fence
 
+    @property
+    def in_use(self) -> list[LuaScript]:
+        """The active scripts that this node has called."""
+        return [script for name, script in self._active.items() if name in self.latency]
+
     def are_on_one_server(self, first: Partition, other: Partition) -> bool:
         return self._links[first.number] is self._links[other.number]
 

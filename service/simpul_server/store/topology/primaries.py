@@ -160,13 +160,8 @@ def primaries_of(redis_url: str, keys: Keys, settings: LinkSettings) -> Primarie
     primaries.point(dict.fromkeys(range(len(keys.partitions)), name))
     if sentinels is not None:
         primaries.finder = sentinels
-        sentinels.on_switch = partial(_follow, link)
+        sentinels.on_switch = link.follow
     return primaries
-
-
-def _follow(link: Link, address: str) -> None:
-    if link.address != address or link.incarnation is None:
-        link.reconnect(f"the sentinels made {address} the primary")
 
 
 def _clustered(url: RedisUrl, keys: Keys, settings: LinkSettings, rights: Rights) -> Primaries:

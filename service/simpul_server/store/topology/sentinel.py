@@ -3,20 +3,38 @@
 A sentinel that was cut off still names the old primary. So a majority is queried, and the response with the newest
 failover (the highest config epoch) counts. This gives only an address: the server there is identified and must be
 admitted like any other.
+
+The sentinel that leads a failover names the old primary for a second or more after the others have announced the new
+one. Their responses may be missing from the majority, so the announcement takes their place.
 """
 
 from collections.abc import Callable
 from functools import partial
+from typing import NamedTuple
 
+from simpul_server.runtime.clock import steady_s
 from simpul_server.settings.redis_url import RedisUrl, Server, join
 from simpul_server.store.connection.dial import DialError
 from simpul_server.store.topology.ask_majority import survey
 from simpul_server.store.topology.sentinel_health import SentinelHealth, health_of
 from simpul_server.store.topology.sentinel_roster import SentinelRoster
-from simpul_server.store.topology.sentinel_view import query_sentinel
+from simpul_server.store.topology.sentinel_view import SentinelView, query_sentinel
 
 SENTINEL_TIMEOUT_S = 0.5
 """The timeout for connecting, and again for a query. It is capped at the store's own timeout."""
+ANNOUNCEMENT_S = 5.0
+"""For how long a `+switch-master` message stands in for its sentinel's response."""
+
+
+class _Announcement(NamedTuple):
+    old_primary: str
+    new_primary: str
+    at_s: float
+
+    def completes(self, newest: SentinelView | None) -> bool:
+        """It has no epoch, so it never overrules a sentinel that has finished the newest failover."""
+        is_recent = steady_s() - self.at_s < ANNOUNCEMENT_S
+        return is_recent and (newest is None or (newest.is_failing_over and newest.primary == self.old_primary))
 
 
 class Sentinels:
@@ -26,6 +44,7 @@ class Sentinels:
         self._query = partial(
             query_sentinel, service=redis_url.service, client_name=client_name, timeout_s=self._timeout_s
         )
+        self._announcement: _Announcement | None = None
         self.roster = SentinelRoster(redis_url, self._switched, client_name=client_name, timeout_s=timeout_s)
         self.on_switch: Callable[[str], None] = lambda _: None
         """Gets the new address whenever a sentinel announces a failover of the service."""
@@ -39,9 +58,11 @@ class Sentinels:
         """The current address of the primary, according to a majority of the sentinels. Raises DialError."""
         sentinels = [self._redis_url.sentinel(address) for address in self.roster.distinct_addresses()]
         views, failures = await survey(sentinels, self._query, self._timeout_s)
-        if not views:
+        newest = max(views, key=lambda view: (view.epoch, not view.is_failing_over, view.primary), default=None)
+        if self._announcement and self._announcement.completes(newest):
+            return self._redis_url.server(self._announcement.new_primary)
+        if newest is None:
             raise DialError(f"no sentinel names the primary of {self._redis_url.service!r}: {'; '.join(failures)}")
-        newest = max(views, key=lambda view: (view.epoch, not view.is_failing_over, view.primary))
         return self._redis_url.server(newest.primary)
 
     async def health(self, timeout_s: float | None = None) -> SentinelHealth:
@@ -57,6 +78,7 @@ class Sentinels:
 
     def _switched(self, message: bytes) -> None:
         # "<service> <old host> <old port> <new host> <new port>". The name of a service contains no blanks.
-        service, _, _, host, port = message.decode().split(" ")
+        service, old_host, old_port, host, port = message.decode().split(" ")
         if service == self._redis_url.service:
-            self.on_switch(join(host, port))
+            self._announcement = _Announcement(join(old_host, old_port), join(host, port), steady_s())
+            self.on_switch(self._announcement.new_primary)

@@ -67,4 +67,4 @@ async def test_staging_on_a_busy_machine_refuses_no_client_call():
 async def test_scripts_reach_a_distant_redis_in_few_round_trips(is_up, limit_s):
     redis = CompilingRedis(bytes_per_s=50_000_000, distance_s=0.04)
     async with asyncio.timeout(limit_s):
-        assert await _load_all(SCRIPTS, redis.link(is_up=is_up)) == (None, "")
+        assert await _load_all(SCRIPTS, redis.link(is_up=is_up), is_urgent=not is_up) == (None, "")

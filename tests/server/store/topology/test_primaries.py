@@ -56,6 +56,7 @@ class Node:
         self.received: list[list[bytes]] = []
         self.answer: Answer = lambda _: None
         self.role = "master"
+        self.earlier_replication_id = "0" * 40
         self.release = asyncio.Event()
         self.address = ""
         self._server: asyncio.Server | None = None
@@ -100,6 +101,7 @@ class Node:
     def _usual(self, command: list[bytes]) -> bytes:
         if command[0] == b"INFO":
             fields = {"run_id": self.address, "master_replid": "r", "role": self.role, "redis_version": "7"}
+            fields["master_replid2"] = self.earlier_replication_id
             return bulk("".join(f"{name}:{value}\r\n" for name, value in {**fields, "loading": 0}.items()))
         return b"+OK\r\n"
 
@@ -385,6 +387,40 @@ async def test_the_sentinel_that_still_leads_a_failover_is_outvoted_by_one_that_
         assert (await sentinels(leading, switched).primary()).address == "10.0.0.2:6379"
 
 
+@pytest.mark.parametrize(
+    ("answer", "expected"),
+    [
+        (named("127.0.0.1:1", 5, "master,failover_in_progress"), "127.0.0.1:2"),
+        (lambda _: HANG_UP, "127.0.0.1:2"),
+        (named("127.0.0.1:1", 6), "127.0.0.1:1"),
+        (named("127.0.0.1:3", 6, "master,failover_in_progress"), "127.0.0.1:3"),
+    ],
+    ids=["failover is completing", "no response", "failed back", "later failover"],
+)
+async def test_announced_primary_is_used_unless_the_sentinels_contradict_it(
+    answer: Answer, expected: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("simpul_server.store.topology.sentinel.ANNOUNCEMENT_S", TIMEOUT_S)
+    async with served(1) as (node,):
+        node.answer = answer
+        finder = sentinels(node)
+        finder._switched(b"orders 127.0.0.1 1 127.0.0.1 2")
+        assert (await finder.primary()).address == expected
+
+
+async def test_old_primary_is_not_admitted_when_a_failover_is_announced_while_connecting() -> None:
+    def announce(command: list[bytes]) -> None:
+        if command[0] == b"INFO":
+            old.answer, sentinel.answer = lambda _: None, named(new.address, 2)
+            primaries.finder.on_switch(new.address)
+
+    async with served(3) as (sentinel, old, new):
+        sentinel.answer, old.answer = named(old.address, 1), announce
+        async with linked(f"redis+sentinel://{sentinel.address}/orders") as primaries:
+            await eventually(lambda: primaries.is_up, "a primary")
+            assert (primaries.address, primaries.connects) == (new.address, 1)
+
+
 async def test_a_sentinel_that_hangs_costs_no_time_while_a_majority_answers() -> None:
     async with served(3) as (hangs, second, third):
         hangs.answer = lambda _: HOLD
@@ -471,3 +507,29 @@ async def test_an_accepted_redis_that_refuses_the_scripts_is_not_called_another(
             assert "see this node's log" in primaries.refusal.detail
             node.answer = lambda _: None
             await eventually(lambda: primaries.is_up, "the scripts to be loaded")
+
+
+async def test_promoted_replica_carries_traffic_once_it_has_the_scripts_in_use() -> None:
+    machine = DecisionMachine()
+    fence = Fence(machine)
+    unused = {script.source.encode() for name, script in shipped().scripts.items() if name != "cache.get"}
+
+    async with served(1) as (node,):
+        accepted = Generation(1, "new", 0, (Blessed(node.address, "r"),))
+        stored = StoredSet(pack(shipped()), shipped().layout, shipped().reads, 0)
+        machine.state = State(generations=[accepted], script_sets={"one": stored}, activations=["one"])
+        node.answer = scripted(lambda _: None, OK)
+        async with linked(f"redis://{node.address}", fence) as primaries:
+            scripts = Scripts(primaries, fence, KEYS, outcome_keep_ms=60_000)
+            fence.connect(primaries, scripts, Leader())
+            await eventually(lambda: primaries.is_up, "the first connection")
+            await get(scripts)
+
+            node.received.clear()
+            node.earlier_replication_id = "of the old primary"
+            node.answer = lambda command: HOLD if command[-1] in unused else None
+            primaries.links[0].reconnect("a failover")
+            await eventually(lambda: primaries.connects == 2, "admission without the unused scripts")
+            assert [b"SCRIPT", b"LOAD", shipped().scripts["cache.get"].source.encode()] in node.received
+            node.release.set()
+            await eventually(lambda: unused <= {command[-1] for command in node.received}, "the other scripts")
