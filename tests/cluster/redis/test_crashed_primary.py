@@ -61,6 +61,8 @@ def test_primary_that_lost_confirmed_writes_returns_as_a_replica(redis: Watched,
     redis.set_timeout(3000)
     assert copies_after_recovery(primary, *redis.replicas) == {WRITES}
     assert "Starting as a replica" in primary.log.read_text()
+    local = LocalRedis(primary.conf)
+    wait_until(lambda: local.read_position().replication_id == primary.info()["master_replid"], "a new record")
 
 
 def test_crashed_primary_starts_at_once_if_only_a_stale_replica_is_left(redis: Watched) -> None:

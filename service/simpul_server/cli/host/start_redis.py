@@ -16,6 +16,7 @@ import re
 import shlex
 import socket
 import ssl
+import sys
 import time
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -340,18 +341,22 @@ def record_positions(conf: Path, redis_pid: int) -> None:
 
 
 def start(options: argparse.Namespace) -> None:
-    redis_pid = os.getpid()
     try:
         local = LocalRedis(options.conf)
         choose_role(local, Peers(local, options.peer, options.sentinel))
     except Exception:
         log.exception("Starting Redis as it is configured, because the check of the other servers failed")
-    is_recorder = os.fork() == 0
-    if is_recorder:
-        record_positions(options.conf, redis_pid)
-    else:
-        command = [options.program, options.conf, "--pidfile", options.conf.with_name(PID_FILE), *options.arguments]
-        os.execv(options.program, command)  # noqa: S606
+    # Not a fork, which could inherit a lock from a polling thread that is still exiting.
+    recorder = [sys.executable, "-IS", __file__, "record", options.conf, str(os.getpid())]
+    os.posix_spawn(sys.executable, recorder, os.environ)
+    redis = [options.program, options.conf, "--pidfile", options.conf.with_name(PID_FILE), *options.arguments]
+    os.execv(options.program, redis)  # noqa: S606
+
+
+def record(options: argparse.Namespace) -> None:
+    if options.write_pid_file:
+        options.conf.with_name(PID_FILE).write_text(f"{options.pid}\n", encoding="ascii")
+    record_positions(options.conf, options.pid)
 
 
 def main() -> None:
@@ -363,7 +368,8 @@ def main() -> None:
     starting.add_argument("program", help="the path of redis-server")
     starting.add_argument("conf", type=Path, help="the absolute path of redis.conf")
     starting.add_argument("arguments", nargs=argparse.REMAINDER, help="further arguments for Redis")
-    recording = commands.add_parser("record", help="record the offset for a Redis that was started without this script")
+    recording = commands.add_parser("record", help="record the confirmed offset until Redis has ended")
+    recording.add_argument("--write-pid-file", action="store_true", help="for a Redis that this script did not start")
     recording.add_argument("conf", type=Path)
     recording.add_argument("pid", type=int)
     options = parser.parse_args()
@@ -371,7 +377,7 @@ def main() -> None:
     if options.command == "start":
         start(options)
     else:
-        record_positions(options.conf, options.pid)
+        record(options)
 
 
 if __name__ == "__main__":
