@@ -3,8 +3,9 @@
 Messages never have a value from the query, because gateways put credentials there.
 """
 
+import re
 from typing import Any
-from urllib.parse import parse_qs
+from urllib.parse import parse_qsl
 
 import msgspec
 
@@ -29,6 +30,8 @@ REMOVAL_TARGETS = {
 `key` only gets a warning: gateways append their API key under that name, and no default takes its place.
 """
 _OTHER_NUMBER = {"key": "keys", "keys": "key"}
+_LIST_INDEX = re.compile(r"(\[\d*\]|\.\d+)$")
+"""HTTP libraries write the items of a list as `ids[]`, `ids[0]` or `ids.0`."""
 
 
 class QueryRules:
@@ -45,7 +48,7 @@ class PostQuery:
 
     def __init__(self, rules: QueryRules, target: bytes, body: bytes) -> None:
         self._targets = rules.targets
-        self._parameters = parse_qs(target.partition(b"?")[2].decode(errors="replace"), keep_blank_values=True)
+        self._parameters = _parameters_of(target)
         fields = {name: field for name in self._parameters if (field := rules.hints.field_meant_by(name))}
         in_body = rules.fields_in(body) if fields else []
         # Beside the field itself, a synonym such as `channel` probably means something else.
@@ -68,6 +71,14 @@ class PostQuery:
         if not self._ignored:
             return None
         return f"The query of a POST is ignored: only the JSON body can set {', '.join(sorted(self._ignored))}."
+
+
+def _parameters_of(target: bytes) -> dict[str, list[str]]:
+    query = target.partition(b"?")[2].decode(errors="replace")
+    parameters: dict[str, list[str]] = {}
+    for name, text in parse_qsl(query, keep_blank_values=True):
+        parameters.setdefault(_LIST_INDEX.sub("", name), []).append(text)
+    return parameters
 
 
 def _value_of(request: msgspec.Struct, field: str) -> Any:

@@ -19,7 +19,7 @@ def test_purge_with_topic_in_query_leaves_default_topic(node: NodeProcess, key: 
     assert node.ok("/queue/purge", ids=[key])["purged"] == 1
 
 
-@pytest.mark.parametrize(("query", "field"), [("id=a", "ids"), ("Subscription=a", "subscription")])
+@pytest.mark.parametrize(("query", "field"), [("id=a", "ids"), ("id[]=7", "ids"), ("Subscription=a", "subscription")])
 def test_purge_of_more_than_its_query_names_is_refused(node: NodeProcess, key: str, query: str, field: str) -> None:
     assert node.post(f"/queue/purge?{query}", {"topic": key, "state": "ready"}).json.get("field") == field
 
@@ -33,11 +33,12 @@ def test_invalidate_works_behind_a_gateway_that_appends_a_query(node: NodeProces
         assert b"s3cret" not in response.body
 
 
-def test_each_removal_refuses_another_target_in_its_query(node: NodeProcess) -> None:
+@pytest.mark.parametrize("index", ["", "[]", "[0]", "%5B12%5D", ".0"])
+def test_each_removal_refuses_another_target_in_its_query(node: NodeProcess, index: str) -> None:
     examples = {operation.path: operation.examples[0].request for operation in OPERATIONS}
     for path, fields in REMOVAL_TARGETS.items():
         for field in fields:
-            response = node.post(f"{path}?{field}=s3cret", examples[path])
+            response = node.post(f"{path}?{field}{index}=s3cret", examples[path])
             assert (response.status, response.json.get("field")) == (422, field), path
             assert b"s3cret" not in response.body
 
@@ -57,6 +58,9 @@ def test_each_removal_refuses_another_target_in_its_query(node: NodeProcess) -> 
         ("/queue/consume?max=987654", {"topic": "query", "wait_ms": 1}, "max"),
         ("/queue/purge?topic=default&subscription=", {"ids": ["query"]}, "subscription, topic"),
         ("/queue/purge?topic=%C3%B6+b&ids=a,b&channel=web", {"topic": "ö+b", "ids": ["b", "a"]}, None),
+        ("/queue/purge?ids[0]=a&ids[1]=b", {"ids": ["b", "a"]}, None),
+        ("/queue/purge?ids=a&ids[]=b&state[ui]=open", {"ids": ["b", "a"]}, None),
+        ("/cache/put?tags[]=a", {"key": "query", "value": 1}, "tags"),
     ],
 )
 def test_warning_names_only_ignored_fields(node: NodeProcess, target: str, body: Any, ignored: str | None) -> None:
