@@ -35,8 +35,8 @@ class DataLoss(msgspec.Struct):
 
 
 def recent_losses(state: State) -> list[DataLoss]:
-    """The latest first. Data may be lost at each generation but the first, unless an in-sync replica took over or a
-    primary was added."""
+    """The latest first. Data may be lost at each generation but the first, unless an in-sync replica took over, a
+    primary was added, or `simpul up` restarted Redis cleanly."""
     since_ms = (wall_s() - SHOWN_S) * 1000
     newest_first = reversed(state.generations[1:])
     return [

@@ -167,7 +167,9 @@ class Cluster:
             env["SIMPUL_LOG_COLOUR"] = "always"  # the node's output is a pipe, but ours is a terminal
         # The nodes run the code that is running now. -P keeps Python from importing modules of the user's folder.
         env["PYTHONPATH"] = os.pathsep.join(filter(None, (_SOURCE, env.get("PYTHONPATH"))))
-        command = (sys.executable, "-P", "-m", "simpul_server.cli.dev_node")
+        command = [sys.executable, "-P", "-m", "simpul_server.cli.dev_node"]
+        if self._redis and self._redis.clean_restart:
+            command += self._redis.clean_restart
         node = await child_process.start(f"n{number}", command, env=env, on_line=self._forward_line, has_input=True)
         self._nodes.append(node)
         self._watch(node)

@@ -14,7 +14,7 @@ import socket
 import sys
 from pathlib import Path
 
-from simpul_server.development import redis_files
+from simpul_server.development import clean_stop, redis_files
 from simpul_server.development.readiness import REPORT_EVERY_S
 from simpul_server.runtime import child_process
 from simpul_server.runtime.child_process import Child
@@ -46,6 +46,9 @@ class LocalRedis:
         self.log_path = log_path
         self.password = password
         self.url = f"redis://{f':{password}@' if password else ''}{HOST}:{port}/0"
+        self.run_id = ""
+        self.clean_restart: tuple[str, str] | None = None
+        """The run ids of the previous process and of this one, if the previous one stopped with everything saved."""
 
     def last_lines(self, count: int) -> list[str]:
         """The last lines of its log, or of its output if it has no log yet."""
@@ -62,6 +65,9 @@ class LocalRedis:
         buffered = int(info.get("aof_buffer_length", 0))
         if buffered and redis_files.aof_bytes(self.log_path.parent) < int(info["aof_current_size"]) + buffered:
             return buffered
+        is_aof_complete = info.get("aof_enabled") == "1" and info.get("aof_last_write_status") == "ok"
+        if is_aof_complete and self.child.exit_code == 0:
+            clean_stop.record(self.log_path.parent, self.run_id)
         return 0
 
 
@@ -73,12 +79,17 @@ async def start(folder: Path, *, port: int = 0, appendfsync: str = "everysec", p
     """
     programs = _programs()
     folder = _usable(folder)
+    stopped_run_id = clean_stop.consume(folder)
     reasons = []
     for program in programs:
         try:
-            return await _start_on_a_port(program, folder, port, appendfsync, password)
+            redis = await _start_on_a_port(program, folder, port, appendfsync, password)
         except _Unreadable as error:
             reasons.append(f"\n    {program}: {error}")
+            continue
+        if stopped_run_id:
+            redis.clean_restart = (stopped_run_id, redis.run_id)
+        return redis
     raise LocalRedisError(
         f"no installed server can read the data in {folder}, which is left as it is. It needs "
         f"{redis_files.reader_of(folder)}: put that on the PATH (conda-forge has valkey-server and redis-server, "
@@ -149,6 +160,7 @@ async def _wait_until_ready(program: Path, redis: LocalRedis) -> None:
     while redis.child.exit_code is None:
         info = await _info(redis)
         if info.get("loading") == "0":
+            redis.run_id = info["run_id"]
             return
         if loop.time() > report_at:
             report_at = loop.time() + REPORT_EVERY_S

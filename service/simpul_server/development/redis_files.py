@@ -68,8 +68,12 @@ def _last_part(folder: Path) -> Path:
     return folder / _PARTS / names[-1]
 
 
+def aof_files(folder: Path) -> list[Path]:
+    return list(folder.rglob(f"{_SINGLE_FILE}*"))
+
+
 def aof_bytes(folder: Path) -> int:
-    return sum(part.stat().st_size for part in folder.rglob(f"{_SINGLE_FILE}*") if part.suffix != ".manifest")
+    return sum(part.stat().st_size for part in aof_files(folder) if part.suffix != ".manifest")
 
 
 def reader_of(folder: Path) -> str:

@@ -16,7 +16,7 @@ from collections.abc import Awaitable, Callable, Collection, Mapping
 from typing import NamedTuple
 
 from simpul_server.decisions.decide import Decisions
-from simpul_server.decisions.leader import recorded_findings
+from simpul_server.decisions.leader import clean_restart, recorded_findings
 from simpul_server.decisions.leader.fence_findings import Finding, interpret
 from simpul_server.decisions.leader.in_sync import InSyncControl
 from simpul_server.decisions.leader.layouts import Layouts
@@ -61,8 +61,10 @@ class _Loss(NamedTuple):
     is_certain: bool = True
     """False if Redis was only restarted or replaced, and everything that can be checked is there."""
     is_intact: bool = False
-    """True if there is no loss to report: primaries were added, complete replicas took over, or a fence was never
-    installed."""
+    """True if there is no loss to report: primaries were added, complete replicas took over, a restart was clean, or
+    a fence was never installed."""
+    is_planned: bool = False
+    """True if nothing but a clean restart has happened, so that the log needs no warning."""
 
 
 _Connected = Mapping[Link, Incarnation]
@@ -272,7 +274,8 @@ class GenerationControl:
         why = "; ".join(map(str, reasons.values()))[:WHY_CHARS_MAX]
         is_certain = any(reason.is_certain for reason in reasons.values())
         is_intact = all(reason.is_intact for reason in reasons.values())
-        return _Loss(why, (*reasons,), lost, highest, max(holds_ms, default=0), is_certain, is_intact)
+        is_planned = is_intact and all(reason.was_restarted_cleanly for reason in reasons.values())
+        return _Loss(why, (*reasons,), lost, highest, max(holds_ms, default=0), is_certain, is_intact, is_planned)
 
     async def _inspect(self, link: Link, incarnation: Incarnation, *, is_none_replaced: bool) -> LossReason:
         """Checks the partitions of one primary. Raises Foreign."""
@@ -284,6 +287,7 @@ class GenerationControl:
             is_new=is_new,
             was_complete=is_new and self._in_sync.has_all_writes(incarnation),
             was_added=is_new and is_none_replaced and incarnation.is_complete and not link.connects,
+            was_restarted_cleanly=clean_restart.is_successor(incarnation.run_id, state.primaries),
         )
         checks = (self._scripts.run(link, CHECK, p, self._fence(), cluster_id=state.cluster_id) for p in partitions)
         unexpected: dict[Partition, Finding] = {}
@@ -410,7 +414,7 @@ class GenerationControl:
         self._highest_found = dict(self._found)
         self._outdated = {p for link in inspected for p in self._primaries.partitions_of(link)}
         log.log(
-            logging.WARNING if len(state.generations) > 1 else logging.INFO,  # the first one follows no loss
+            logging.INFO if loss.is_planned or command.expected == 0 else logging.WARNING,
             "generation %d (was %d): %s",
             *(command.number, command.expected, command.why),
         )

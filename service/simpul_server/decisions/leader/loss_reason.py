@@ -32,6 +32,8 @@ class LossReason:
     """Whether it was a replica that had every acknowledged write."""
     was_added: bool = False
     """Whether it has joined a Redis Cluster without replacing a primary."""
+    was_restarted_cleanly: bool = False
+    """Whether `simpul up` stopped the accepted process with everything saved, and started this one on its files."""
     highest_generation: int = 0
     """The highest generation in its fences."""
     is_unfenced: bool = False
@@ -61,7 +63,7 @@ class LossReason:
     @property
     def is_intact(self) -> bool:
         """Whether there is no loss to report."""
-        has_kept_data = not self.is_new or self.was_complete or self.was_added
+        has_kept_data = not self.is_new or self.was_complete or self.was_added or self.was_restarted_cleanly
         return has_kept_data and not self.is_certain and not self.is_in_doubt
 
     @property
@@ -75,6 +77,8 @@ class LossReason:
             return f"Redis at {self.address} had not received the last generation, and nothing was lost"
         if self.is_intact and self.was_complete:
             return f"the in-sync replica at {self.address} took over, and nothing was lost"
+        if self.is_intact and self.was_restarted_cleanly:
+            return f"Redis at {self.address} was restarted after a clean stop, and nothing was lost"
         if self.was_added:
             added = f"the primary at {self.address} was added to Redis Cluster"
             return added if self.is_intact else f"{added}, and {self._finding()}"
