@@ -96,9 +96,44 @@ def test_edited_example_is_sent_after_confirmation_and_response_stays_text(page:
     send(put, "200")
     get.locator('[name="consistency"]').fill("strong")
     send(get, "200")
-    expect(get.locator("pre")).to_have_text(value)
+    assert get.locator("pre").text_content() == f'[\n  "<img src=x>",\n  {BIG}\n]'
     page.evaluate("sessionStorage.clear()")
     send(get, "Enter an API key")
+
+
+@pytest.mark.parametrize(
+    ("group", "operations"),
+    [
+        ("lock", "acquire renew downgrade upgrade renew release"),
+        (
+            "queue",
+            "publish find consume extend nack kick consume undeliver consume publish ack cancel batch find-batch",
+        ),
+    ],
+)
+def test_examples_work_in_sequence_without_copying_a_value(page: Page, group: str, operations: str) -> None:
+    page.goto(API_PAGE)
+    page.on("dialog", lambda dialog: dialog.accept())
+    panels: dict[str, Locator] = {}
+    for name in operations.split():
+        if name not in panels:
+            panels[name] = open_panel(page, f"POST /{group}/{name}")
+        send(panels[name], "200")
+        expect(panels[name].locator("pre")).not_to_contain_text("false")
+
+
+def test_response_changes_neither_edited_bodies_nor_unrelated_examples(page: Page) -> None:
+    page.goto(API_PAGE)
+    page.on("dialog", lambda dialog: dialog.accept())
+    publish, find, cancel, purge = (
+        open_panel(page, f"POST /queue/{name}") for name in ("publish", "find", "cancel", "purge")
+    )
+    cancel.locator("textarea").fill('{"id":"mine"}')
+    publish.locator("textarea").fill('{"topic":"orders","data":1}')
+    send(publish, "200")
+    send(find, "200")
+    expect(cancel.locator("textarea")).to_have_value('{"id":"mine"}')
+    expect(purge.locator("textarea")).to_have_value(re.compile('"topic": "t"'))
 
 
 def test_waiting_request_can_be_stopped(page: Page) -> None:

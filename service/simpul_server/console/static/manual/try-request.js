@@ -1,8 +1,9 @@
 // Lets the reader edit an endpoint's example and send it to this node. The examples come from the OpenAPI document.
 
-import { get, send, stringify } from "../api.js";
+import { get, parse, send, stringify } from "../api.js";
 import { BASE } from "../base-url.js";
 import { element } from "./dom.js";
+import { rememberValues, withLatestValues } from "./example-values.js";
 import { cached } from "./pages.js";
 
 export const API_PAGE = "reference/api.md";
@@ -16,6 +17,7 @@ const PLAIN_INPUT = { autocomplete: "off", autocapitalize: "off", spellcheck: fa
 const ROWS_MAX = 16;
 
 const loadDocument = cached(() => get("/openapi.json"));
+const refreshByPath = new Map();
 
 /** Adds a closed panel below each heading that names endpoints, such as "GET /health, /livez". */
 export function addRequestPanels(content) {
@@ -43,9 +45,15 @@ function requestPanel(method, path) {
 }
 
 function bodyEditor(path, operation) {
-  const example = stringify(operation.requestBody.content["application/json"].examples[1].value, 2);
-  const rows = Math.min(example.split("\n").length + 1, ROWS_MAX);
-  const input = element("textarea", { ...PLAIN_INPUT, rows }, example);
+  const example = operation.requestBody.content["application/json"].examples[1].value;
+  const input = element("textarea", PLAIN_INPUT);
+  const refresh = () => {
+    // A browser shows the default value only until the reader edits the text.
+    input.defaultValue = stringify(withLatestValues(path, example), 2);
+    input.rows = Math.min(input.defaultValue.split("\n").length + 1, ROWS_MAX);
+  };
+  refresh();
+  refreshByPath.set(path, refresh);
   return {
     fields: [element("label", {}, "Request body", input)],
     request: () => ({ method: "POST", path, body: input.value }),
@@ -84,6 +92,15 @@ function isConfirmed({ method, path, body }) {
   return confirm(`Send ${method} ${path} to ${location.host}? It can change this cluster's data.\n\n${body}`);
 }
 
+/** Indents JSON, and leaves any other text as it is. */
+function formatted(text) {
+  try {
+    return stringify(parse(text), 2);
+  } catch {
+    return text;
+  }
+}
+
 function sendControls(editor) {
   const sendButton = element("button", {}, "Send");
   const stopButton = element("button", { hidden: "" }, "Stop waiting");
@@ -104,7 +121,10 @@ function sendControls(editor) {
     output.textContent = "";
     try {
       const response = await send(request.path, { method: request.method, body: request.body }, pending.signal);
-      output.textContent = await response.text();
+      const text = await response.text();
+      output.textContent = formatted(text);
+      if (response.ok) rememberValues(request, text);
+      for (const refresh of refreshByPath.values()) refresh();
       status.textContent = `${response.status} ${response.statusText}`.trim();
       if (response.status === 401) status.append(". ", element("a", { href: BASE }, "Enter an API key in the console"));
     } catch {
