@@ -1,10 +1,12 @@
-"""The list of commands in the help of a group."""
+"""The base of all groups of commands: it lists them in the help, and passes them their arguments."""
 
 import sys
 from collections.abc import Mapping, Sequence
 from typing import Any
 
 import click
+
+from simpul.cli.negative_numbers import escape_negative_numbers
 
 
 class SectionedGroup(click.Group):
@@ -15,6 +17,14 @@ class SectionedGroup(click.Group):
     ) -> None:
         super().__init__(name, **options)
         self._sections = sections or {}
+
+    def resolve_command(
+        self, ctx: click.Context, args: list[str]
+    ) -> tuple[str | None, click.Command | None, list[str]]:
+        name, command, words = super().resolve_command(ctx, args)
+        if command is not None and not isinstance(command, click.Group):
+            words = escape_negative_numbers(command, words)
+        return name, command, words
 
     def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
         commands = {name: self.get_command(ctx, name) for name in self.list_commands(ctx)}

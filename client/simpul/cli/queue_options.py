@@ -21,18 +21,29 @@ _UNKNOWN = "simpul: {} has no messages and no settings: check its name."
 _ELSEWHERE = (
     "simpul: this applies to the topic {} itself. It has subscriptions, which you select with --subscription: {}"
 )
+_TIME_EXAMPLE = "2030-01-31T09:00+01:00"
+_DATE_AND_SEPARATOR = re.compile(r"\d{4}-?(\d\d-?\d\d|W\d\d-?\d).")
+_CLOCK_TIME = re.compile(r"(?<![\d.:])\d\d([.:][0-5]\d){1,2}(?!\d)")
+"""HH:MM or HH:MM:SS, with colons or dots. The offset of a zone has the same form."""
+_FRACTION_WITHOUT_SECONDS = re.compile(r"(?<![\d.:])\d\d(:?\d\d)?[.,]\d*[1-9]")
+"""Python before 3.14 reads a fraction of an hour or a minute as a fraction of a second."""
 subscription_option = click.option("--subscription", help="Use this subscription of the topic.")
 
 
 def moment_of(value: str) -> datetime:
-    """A time of ISO 8601, or seconds since 1970. Without a zone it is the local time."""
+    """A time of ISO 8601, also with dots for colons, or seconds since 1970. Without a zone it is the local time."""
     text = value.strip().upper()
     with suppress(ValueError, OverflowError, OSError):
         # Eight digits are a date.
         if re.fullmatch(r"@\d+(\.\d+)?|\d{9,}(\.\d+)?", text):
             return datetime.fromtimestamp(float(text.removeprefix("@")), UTC)
-        return datetime.fromisoformat(re.sub(r" ?(UTC|Z)$", "+00:00", text)).astimezone(UTC)
-    raise click.BadParameter(f"{value!r} is not a time such as 2030-01-31T09:00+01:00, or seconds since 1970")
+        date = found[0] if (found := _DATE_AND_SEPARATOR.match(text)) else text
+        time = _CLOCK_TIME.sub(lambda clock: clock[0].replace(".", ":"), text.removeprefix(date))
+        moment = datetime.fromisoformat(re.sub(r" ?(UTC|Z)$", "+00:00", date + time))
+        if _FRACTION_WITHOUT_SECONDS.search(time):
+            echo(f"simpul: {value!r} is read as {moment}. Write a time such as {_TIME_EXAMPLE}", err=True)
+        return moment.astimezone(UTC)
+    raise click.BadParameter(f"{value!r} is not a time such as {_TIME_EXAMPLE}, or seconds since 1970")
 
 
 def topic_of(name: str, subscription: str | None, url: str | None) -> Topic:
