@@ -10,6 +10,8 @@ from simpul.cli.options import Seconds, json_option, url_option
 from simpul.cli.output import as_line, compact, echo
 from simpul.cli.queue_options import check_topic_name, subscription_option, topic_of, warn_if_wrong_topic
 
+_WORDS_FOR_NOTHING = ("none", "null", "nil", "undefined", "false", "off", "''", '""')
+
 
 @click.command()
 @click.argument("topic")
@@ -31,6 +33,13 @@ def settings(topic: str, changes: tuple[str, ...], subscription: str | None, url
     source = topic_of(topic, subscription, url)
     if requested:
         source.configure(**requested)
+    dead_letter_topic = requested.get("dead_letter_topic") or ""
+    if dead_letter_topic.lower() in _WORDS_FOR_NOTHING:
+        echo(
+            f"simpul: dead letters now go to a topic named {dead_letter_topic!r}. "
+            "To reset the setting, write dead_letter_topic= without a value",
+            err=True,
+        )
     found = source.status()
     if requested.get("saga_wait") and "saga_wait" not in found.settings:
         raise click.ClickException("saga_wait is not set: upgrade all nodes to 0.9.0 or later, and repeat this command")

@@ -278,3 +278,11 @@ def test_find_names_the_awaited_signals_and_signal_sends_one(queue, sp: Simpul, 
         assert "will not get the signal" in queue("signal", job.topic, job.id, "paid", code=1).stderr
         queue("signal", job.topic, job.id, "yes", '{"by": "ops"}')
         assert job.result(DEADLINE_S) == [None, {"by": "ops"}]
+
+
+def test_dead_letter_topic_named_none_is_set_with_a_warning(queue, sp: Simpul, name: Name) -> None:
+    topic = sp.topic(name())
+    for value, has_warning in {"None": True, "null": True, "failed": False, "": False}.items():
+        warning = queue("settings", topic.name, "max_length=5", f"dead_letter_topic={value}").stderr
+        assert ("write dead_letter_topic= " in warning) == has_warning
+        assert topic.status().settings.get("dead_letter_topic") == (value or None)
