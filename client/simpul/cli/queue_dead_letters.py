@@ -147,7 +147,8 @@ def purge(
 ) -> None:
     """Remove all messages in one state, those with an --id, or a --group of dead letters, and print how many.
 
-    Messages in flight stay: `simpul queue cancel` ends them.
+    Messages in flight stay: `simpul queue cancel` ends them. Purging the ready messages also removes those that wait
+    behind them for an ordering key. After a whole state is purged, standard error shows what is left in the others.
 
     \b
     Examples:
@@ -171,12 +172,29 @@ def purge(
     source = topic_of(topic, subscription, url)
     count, running = source._client._run(purging(source, state, ids or None, group))
     _print_count(source, count, group)
+    if not ids and group is None:
+        _report_remaining(source)
     _explain_unmatched_ids(ids, count + len(running), "message")
     for message_id in running:
         echo(
             f"simpul: {message_id} is in flight, and stays. To end it: simpul queue cancel {topic} {message_id}",
             err=True,
         )
+
+
+def _report_remaining(source: Topic) -> None:
+    with suppress(SimpulError):  # the purge has succeeded, and the key of the user may not allow more
+        status = source.status()
+        counts = {
+            "ready": status.ready,
+            "delayed": status.delayed,
+            "waiting": status.waiting,
+            "in flight": status.inflight,
+            "dead": status.dead,
+            "finished": status.finished,
+        }
+        if remaining := [f"{count} {state}" for state, count in counts.items() if count]:
+            echo(f"simpul: left after the purge: {', '.join(remaining)}", err=True)
 
 
 def _print_count(source: Topic, count: int, group: str | None) -> None:

@@ -286,3 +286,18 @@ def test_dead_letter_topic_named_none_is_set_with_a_warning(queue, sp: Simpul, n
         warning = queue("settings", topic.name, "max_length=5", f"dead_letter_topic={value}").stderr
         assert ("write dead_letter_topic= " in warning) == has_warning
         assert topic.status().settings.get("dead_letter_topic") == (value or None)
+
+
+def test_purge_reports_what_is_left_in_other_states(queue, sp: Simpul, name: Name) -> None:
+    topic = sp.topic(name())
+    queue("publish", topic.name, "-1", "-2", "--key", "busy")
+    (running,) = topic.consume()
+    assert running.data == -1
+    topic.publish(3)
+    topic.publish(4, delay=3600)
+    done = queue("purge", topic.name, "--yes")
+    assert (done.stdout, done.stderr) == ("1\n", "simpul: left after the purge: 1 delayed, 1 waiting, 1 in flight\n")
+    running.ack()
+    topic.purge()
+    done = queue("purge", topic.name, "--state", "delayed", "--yes")
+    assert (done.stdout, done.stderr) == ("1\n", "")
