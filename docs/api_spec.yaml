@@ -17863,6 +17863,9 @@ components:
         scheduled:
           type: boolean
           description: Always true.
+        warning:
+          type: string
+          description: 'Given if a step of `cron` is larger than its field: `*/90 * * * *` ticks every hour.'
       required:
       - topic
       - name

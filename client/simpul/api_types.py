@@ -1049,6 +1049,7 @@ class Scheduled(Struct, kw_only=True):
     name: str
     next_ms: list[int]
     scheduled: bool | None = None
+    warning: str | None = None
 
 
 class SearchRequest(Request):

@@ -357,6 +357,14 @@ test("a worker warns when another program changes the times of its schedule, but
   assert.match(current.log.warnings[0], /nightly of deployed has the times .*0 3 \*.* has declared .*0 4 \*/);
 });
 
+test("a cron step that is larger than its field causes one warning", async (t) => {
+  const { sp, log } = client(t);
+  for (const cron of ["*/60 * * * *", "*/90 * * * *", "*/90 * * * *"])
+    await sp.topic("long-step").schedule("sync", 1, { cron, paused: true });
+  assert.equal(log.warnings.length, 1);
+  assert.match(log.warnings[0], /sync of long-step.*90.*everyMs/);
+});
+
 test("a proxy that closes /cluster/emptied causes a warning", async (t) => {
   const proxy = createServer(({ url }, response) =>
     response.writeHead(url.startsWith("/cluster") ? 404 : 200).end("{}"),

@@ -15,6 +15,7 @@ from simpul.cli.output import as_line, compact, echo, one_line
 from simpul.cli.queue_options import check_topic_name, in_utc, subscription_option, topic_of
 from simpul.common.spelling import is_typo_of
 from simpul.error import SimpulError
+from simpul.queue.cron import step_warning
 
 if TYPE_CHECKING:
     from simpul.api_types import Step
@@ -244,6 +245,8 @@ def schedules(topic: str, url: str | None, as_json: bool) -> None:
             when = f"{schedule.cron} {schedule.time_zone}" if schedule.cron else f"every {schedule.every:g} s"
             next_at = f"next {in_utc(schedule.next_at.timestamp())}" if schedule.next_at else "paused"
             echo(f"{schedule.name}, {when}, {next_at}: {as_line(schedule.data)}")
+        if warning := step_warning(schedule.cron or ""):
+            echo(f"simpul: the schedule {schedule.name}: {warning}", err=True)
 
 
 @click.command("run-schedule")

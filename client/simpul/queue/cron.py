@@ -25,6 +25,8 @@ _FIELDS: tuple[tuple[range, list[str]], ...] = (
     (range(7), _WEEKDAYS),
 )
 """The values of each field, and their names."""
+_FIELD_NAMES = ("minute", "hour", "day of month", "month", "day of week")
+_STEP = re.compile(r"[^,/]+/(\d+)", re.ASCII)
 _RANGE = re.compile(r"(\w+)-(\w+)(?:/(0*[1-9]\d*))?", re.ASCII)
 
 
@@ -39,6 +41,22 @@ def normalised(cron: str) -> str:
         ",".join(_unwrapped(term, *kind) for term in field.split(","))
         for field, kind in zip(fields, _FIELDS, strict=True)
     )
+
+
+def step_warning(cron: str) -> str | None:
+    """A warning if a normalised expression has a step that is larger than its field, such as `*/90` for minutes.
+
+    A list gets none, because `*/100,1-7` is a known way to require both the day of month and the day of week.
+    """
+    for field, name, (values, _) in zip(cron.split(), _FIELD_NAMES, _FIELDS, strict=False):
+        step = _STEP.fullmatch(field)
+        if step and int(step[1]) > len(values):
+            return (
+                f"The cron step {field} matches only its first value, because the {name} field has {len(values)} "
+                "values and then starts again. For a longer interval, use `every` instead of `cron` "
+                "(`every_ms` over HTTP, `everyMs` in TypeScript)."
+            )
+    return None
 
 
 def _unwrapped(term: str, values: range, names: list[str]) -> str:

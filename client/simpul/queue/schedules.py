@@ -16,6 +16,7 @@ from simpul.common.moment import moment
 from simpul.common.payload import encode
 from simpul.common.seconds import to_ms
 from simpul.common.unfit_items import raising_item, value_or_error
+from simpul.common.warn_once import warn_once
 from simpul.errors import FieldInvalid, ScopeMissing
 from simpul.queue.cron import normalised
 from simpul.transport.call import Call, Flow, call, read
@@ -124,7 +125,11 @@ def declare(topic: str, schedule: ScheduleRequest) -> Flow[list[datetime]]:
         end = _in_utc(schedule.ends_at_ms or 0)
         _log.warning("The schedule %s of %s publishes nothing more before its end, %s.", schedule.name, topic, end)
         return []
-    return [_in_utc(time_ms) for time_ms in msgspec.json.decode(reply.body, type=Scheduled).next_ms]
+    scheduled = msgspec.json.decode(reply.body, type=Scheduled)
+    if scheduled.warning:
+        subject = (schedule.name, topic, scheduled.warning)
+        warn_once(subject, "The schedule %s of %s: %s", *subject)
+    return [_in_utc(time_ms) for time_ms in scheduled.next_ms]
 
 
 def restore(topic: str, schedule: ScheduleRequest) -> Flow[bool]:

@@ -32,6 +32,8 @@ REMOVAL_TARGETS = {
 _OTHER_NUMBER = {"key": "keys", "keys": "key"}
 _LIST_INDEX = re.compile(r"(\[\d*\]|\.\d+)$")
 """HTTP libraries write the items of a list as `ids[]`, `ids[0]` or `ids.0`."""
+_FINAL_WARNING = re.compile(rb',"warning":"(?:[^"\\]|\\.)*"}\Z')
+_WARNING_BYTES_MAX = 1024
 
 
 class QueryRules:
@@ -107,5 +109,7 @@ def _spells(text: str, value: Any) -> bool:
 
 def with_warning(reply: bytes, warning: str) -> bytes:
     """A JSON object with one more field. It is not decoded, so its payloads stay byte for byte."""
+    if _FINAL_WARNING.search(reply[-_WARNING_BYTES_MAX:]):  # the operation has a warning of its own
+        return b"%b %b}" % (reply.removesuffix(b'"}'), msgspec.json.encode(warning).removeprefix(b'"'))
     separator = b"" if reply == b"{}" else b","
     return b'%b%b"warning":%b}' % (reply[:-1], separator, msgspec.json.encode(warning))

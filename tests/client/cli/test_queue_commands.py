@@ -301,3 +301,14 @@ def test_purge_reports_what_is_left_in_other_states(queue, sp: Simpul, name: Nam
     topic.purge()
     done = queue("purge", topic.name, "--state", "delayed", "--yes")
     assert (done.stdout, done.stderr) == ("1\n", "")
+
+
+def test_client_and_commands_warn_of_a_cron_step_larger_than_its_field(
+    queue, sp: Simpul, name: Name, caplog: pytest.LogCaptureFixture
+) -> None:
+    topic = sp.topic(name())
+    topic.schedule("hourly", 1, cron="*/60 * * * *", paused=True)
+    topic.schedule("sync", 1, cron="*/90 * * * *", paused=True)
+    imported = queue("import", name(), said=queue("export", topic.name).stdout)
+    for text in (caplog.text, queue("schedules", topic.name).stderr, imported.stderr):
+        assert re.findall(r"schedule (\w+).*`every`", text) == ["sync"]

@@ -77,7 +77,9 @@ export class Schedules {
   private async send(declaration: Declaration, signal?: AbortSignal): Promise<number[] | undefined> {
     try {
       const request = { ...declaration, request_id: newRequestId() };
-      return (await this.transport.post("/queue/schedule", request, { signal })).next_ms;
+      const { next_ms, warning } = await this.transport.post("/queue/schedule", request, { signal });
+      if (warning) this.transport.log.warnOnce(`The schedule ${request.name} of ${request.topic}: ${warning}`);
+      return next_ms;
     } catch (error) {
       if (asSimpulError(error).fields.reason === HAS_ENDED) return undefined;
       throw error;

@@ -6,7 +6,7 @@ from typing import Annotated, Literal
 import msgspec
 from cronsim import CronSimError
 from msgspec import UNSET, Meta, UnsetType
-from simpul.queue.cron import normalised
+from simpul.queue.cron import normalised, step_warning
 
 from simpul_server.api.memory_classes import NEW_WORK
 from simpul_server.api.missing_choice import ChoiceMissing
@@ -96,6 +96,8 @@ class Scheduled(msgspec.Struct):
     """The next ticks, in milliseconds since 1970."""
     scheduled: Literal[True] = True
     """Always true."""
+    warning: str | UnsetType = UNSET
+    """Given if a step of `cron` is larger than its field: `*/90 * * * *` ticks every hour."""
 
 
 _encode = msgspec.json.Encoder().encode
@@ -146,7 +148,7 @@ async def schedule(queues: QueueContext, request: ScheduleRequest) -> Scheduled:
     coming = [reply.next_at] if reply.next_at else []
     if coming:
         coming += islice(times.following(coming[0]), TICKS_SHOWN - 1)
-    return Scheduled(request.topic, request.name, coming)
+    return Scheduled(request.topic, request.name, coming, warning=step_warning(times.cron) or UNSET)
 
 
 def _times(request: ScheduleRequest) -> Times:

@@ -166,3 +166,35 @@ def test_a_topic_with_little_room_gets_one_missed_tick_after_the_other(node: Nod
         for one in taken:
             node.ok("/queue/ack", topic=topic, receipt=one["receipt"])
     node.ok("/queue/unschedule", topic=topic, name="s")
+
+
+@pytest.mark.parametrize(
+    ("cron", "same_as", "has_warning"),
+    [
+        ("*/90 * * * *", "0 * * * *", True),
+        ("5/61 * * * *", "5 * * * *", True),
+        ("0-59/120 * * * *", "0 * * * *", True),
+        ("0 */36 * * *", "0 0 * * *", True),
+        ("0 0 */45 * *", "0 0 1 * *", True),
+        ("0 0 1 */18 *", "0 0 1 1 *", True),
+        ("0 0 * * */14", "0 0 * * 0", True),
+        ("*/60 * * * *", "0 * * * *", False),
+        ("0 */24 * */12 */7", "0 0 * 1 0", False),
+        ("0 0 */100,1-7 * MON", "0 0 * * 1#1", False),
+    ],
+)
+def test_cron_step_larger_than_its_field_keeps_its_ticks_and_warns(
+    node: NodeProcess, topic: str, cron: str, same_as: str, has_warning: bool
+) -> None:
+    fields = {"topic": topic, "name": "s", "data": 1, "starts_at_ms": 4_000_000_000_000}
+    response, plain = (node.ok("/queue/schedule", cron=text, **fields) for text in (cron, same_as))
+    node.ok("/queue/unschedule", topic=topic, name="s")
+    assert ("every_ms" in response.pop("warning", "")) == has_warning
+    assert response == plain
+
+
+def test_warnings_about_cron_and_query_share_one_field(node: NodeProcess, topic: str) -> None:
+    response = node.ok("/queue/schedule?priority=1", topic=topic, name="s", data=1, cron="*/90 * * * *", paused=True)
+    node.ok("/queue/unschedule", topic=topic, name="s")
+    assert "every_ms" in response["warning"]
+    assert "priority" in response["warning"]
