@@ -6,7 +6,6 @@ import sys
 from contextlib import closing
 
 import pytest
-from simpul.transport.request_id import new_request_id
 
 from tests.harness.support import ROOT
 from tests.simulator.clients import programs
@@ -50,7 +49,6 @@ def _is_varied_and_short(plan: Plan) -> bool:
 @pytest.mark.slow
 def test_a_seed_repeats_a_run_byte_for_byte_with_all_its_faults_and_clients() -> None:
     spec = Spec(next(plans_with(_is_varied_and_short)).seed, with_digest=True)
-    new_request_id()  # other tests in this process may have done the same
     (result,) = run_specs([spec], jobs=1)
     # Another hash seed changes the order of sets. The run must not depend on that order.
     again = subprocess.run(

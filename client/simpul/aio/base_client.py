@@ -22,6 +22,7 @@ from simpul.cache.reader import CacheReader
 from simpul.cache.writer import CacheWriter
 from simpul.common.argument_names import explains_arguments
 from simpul.common.cancellation import shielded
+from simpul.common.process import Process, current_process
 from simpul.common.seconds import Seconds, require_seconds, warn_of_hours
 from simpul.queue import declarations
 from simpul.queue.declarations import Declarations
@@ -110,7 +111,9 @@ class AsyncBaseClient:
         warn_of_hours("timeout", self._timeout_s, "A call takes that long if no node responds.")
         self._tls = context_of(tls)
         self._headers = Headers(self._nodes, find_key(key))
-        self._loops: dict[asyncio.AbstractEventLoop, _LoopState] = {}
+        self._loops: dict[tuple[Process, asyncio.AbstractEventLoop], _LoopState] = {}
+        """A child keeps its parent's entries unused. Dropping one would close its connections through the loop's
+        selector, which both processes share."""
         self._workers: list[RegisteredWorker] = []
         self._relays: list[OutboxRelay] = []
         self._declared = Declarations()
@@ -150,8 +153,11 @@ class AsyncBaseClient:
         return view
 
     async def close(self) -> None:
-        """Close the connections of this event loop. You can use the client again afterwards."""
-        state = self._loops.pop(asyncio.get_running_loop(), None)
+        """Close the connections of this event loop, and drop the local copies of values. Held locks are still renewed.
+        You can use the client again afterwards.
+        """
+        self._local_cache.clear()
+        state = self._loops.pop((current_process(), asyncio.get_running_loop()), None)
         if state is not None:
             with shielded():
                 await state.close()
@@ -239,13 +245,13 @@ class AsyncBaseClient:
         return publisher_of(topic, publishers, lambda: Publisher(self, topic))
 
     def _loop_state(self) -> _LoopState:
-        loop = asyncio.get_running_loop()
-        state = self._loops.get(loop)
+        key = current_process(), asyncio.get_running_loop()
+        state = self._loops.get(key)
         if state is None:
-            for known_loop in [*self._loops]:
-                if known_loop.is_closed() and (ended := self._loops.pop(known_loop, None)):
+            for process, loop in [*self._loops]:
+                if loop.is_closed() and (ended := self._loops.pop((process, loop), None)):
                     ended.connections.abandon()
-            state = self._loops[loop] = _LoopState(self._headers, self._tls, self._max_connections)
+            state = self._loops[key] = _LoopState(self._headers, self._tls, self._max_connections)
         return state
 
 

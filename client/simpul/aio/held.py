@@ -13,6 +13,7 @@ from simpul.common.owner import current_task
 from simpul.common.seconds import Seconds, to_seconds
 from simpul.error import SimpulError
 from simpul.lock.hold import Hold, LockOptions
+from simpul.lock.owner import Claim
 from simpul.transport.call import RELEASE_TIMEOUT_S, Reply
 
 _POLL_INTERVAL_S = 1.0
@@ -22,8 +23,8 @@ _POLL_INTERVAL_S = 1.0
 class AsyncHeld(Hold):
     """A lock that this task holds. It is renewed in the background until it is released."""
 
-    def __init__(self, client: AsyncBaseClient, options: LockOptions, owner: str, reply: Reply) -> None:
-        super().__init__(options, owner, reply)
+    def __init__(self, client: AsyncBaseClient, options: LockOptions, owner: str, reply: Reply, claim: Claim) -> None:
+        super().__init__(options, owner, reply, claim)
         self._client = client
         self._loop = asyncio.get_running_loop()
         self._body: asyncio.Task[Any] | None = None
@@ -52,6 +53,7 @@ class AsyncHeld(Hold):
         the lock.
         """
         if self._is_of_parent:
+            self._warn_of_release_in_child()
             return
         self._stop_renewal()
         request, timeout_s = self._begin_release(self._client._timeout_s)
@@ -67,6 +69,8 @@ class AsyncHeld(Hold):
             except SimpulError as error:
                 self._apply_failed_release(request, error)
             raise
+        else:
+            self._claim.end()
         self._raise_if_lost()
 
     # -- the task that works under the lock

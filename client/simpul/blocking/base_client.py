@@ -8,6 +8,7 @@ import threading
 import time
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
+from functools import partial
 from types import TracebackType
 from typing import TYPE_CHECKING
 from weakref import WeakSet, ref
@@ -20,7 +21,7 @@ from simpul.cache.local_cache import LocalCache
 from simpul.cache.reader import CacheReader
 from simpul.cache.writer import CacheWriter
 from simpul.common.argument_names import explains_arguments
-from simpul.common.owner import process_owner
+from simpul.common.process import ProcessLocal, start_thread
 from simpul.common.seconds import Seconds, require_seconds, warn_of_hours
 from simpul.queue import declarations
 from simpul.queue.declarations import Declarations
@@ -86,7 +87,7 @@ class BaseClient:
         self._headers = Headers(self._nodes, self._key)
         context_of(tls)  # refuses a wrong one now
         self._tls = tls if tls is None or isinstance(tls, ssl.SSLContext) else os.path.abspath(tls)
-        self._processes: dict[str, _ProcessState] = {}
+        self._process_state = ProcessLocal(partial(_ProcessState, self._headers, self._tls))
         self._workers: list[RegisteredWorker] = []
         self._relays: list[OutboxRelay] = []
         self._declared = Declarations()
@@ -127,12 +128,7 @@ class BaseClient:
 
     @property
     def _state(self) -> _ProcessState:
-        process = process_owner()
-        state = self._processes.get(process)
-        if state is None:
-            # Of two threads that come here together, both get the same one.
-            state = self._processes.setdefault(process, _ProcessState(self._headers, self._tls))
-        return state
+        return self._process_state.get()
 
     @property
     def _connections(self) -> Connections:
@@ -147,10 +143,11 @@ class BaseClient:
         return self._state.renewals
 
     def close(self) -> None:
-        """Close the idle connections, and stop polling whether Redis was emptied. You can use the client again
-        afterwards.
+        """Close the idle connections, drop the local copies of values, and stop polling whether Redis was emptied.
+        Held locks are still renewed. You can use the client again afterwards.
         """
-        for state in self._processes.values():
+        self._local_cache.clear()
+        if state := self._process_state.peek():
             with state.starting:
                 if state.watching is not None:
                     state.watching.set()
@@ -186,7 +183,7 @@ class BaseClient:
             # The thread of a client that was just closed does not start another one.
             if state.watching is None and threading.current_thread().name != _WATCHING:
                 ended = threading.Event()
-                threading.Thread(target=_watch, args=(ref(self), ended), name=_WATCHING, daemon=True).start()
+                start_thread(_WATCHING, _watch, ref(self), ended)
                 state.watching = ended
 
     def _call(self, call: Call, *, timeout_s: float | None = None) -> Reply:
@@ -197,7 +194,7 @@ class BaseClient:
             return self._send(call, headers, timeout_s)
 
     def _send(self, call: Call, headers: Mapping[str, str], timeout_s: float) -> Reply:
-        state = self._state
+        state = self._process_state.get()
         if self._declared.is_watched and state.watching is None:
             self._start_watching()
         exchange = Exchange(self._nodes, call, timeout_s, fail_fast=self._fail_fast)
@@ -213,7 +210,7 @@ class BaseClient:
                 reply = exchange.on_response(*response)
                 if reply is not None:
                     if self._nodes.is_refresh_due():
-                        threading.Thread(target=self._refresh_nodes, name="simpul-nodes", daemon=True).start()
+                        start_thread("simpul-nodes", self._refresh_nodes)
                     return reply
             time.sleep(exchange.pause_s)
 
@@ -233,13 +230,4 @@ def _watch(client: ref[BaseClient], ended: threading.Event) -> None:
 
 
 clients: WeakSet[BaseClient] = WeakSet()
-"""All clients of this process. After a fork, the child creates their connections and threads again."""
-
-
-def _after_fork() -> None:
-    for client in clients:
-        client._processes.clear()
-
-
-if hasattr(os, "register_at_fork"):
-    os.register_at_fork(after_in_child=_after_fork)
+"""All clients of this process; `simpul.testing` uses them."""

@@ -8,9 +8,11 @@ from simpul.blocking.base_client import BaseClient
 from simpul.blocking.threads import Timer
 from simpul.common.argument_names import explains_arguments
 from simpul.common.clock import steady_s
+from simpul.common.process import start_thread
 from simpul.common.seconds import Seconds, to_seconds
 from simpul.error import SimpulError
 from simpul.lock.hold import Hold, LockOptions
+from simpul.lock.owner import Claim
 from simpul.transport.call import RELEASE_TIMEOUT_S, Reply
 
 ON_LOST_THREAD = "simpul-on-lost"
@@ -20,8 +22,8 @@ ON_LOST_THREAD = "simpul-on-lost"
 class Held(Hold):
     """A lock that this thread holds. It is renewed in the background until it is released."""
 
-    def __init__(self, client: BaseClient, options: LockOptions, owner: str, reply: Reply) -> None:
-        super().__init__(options, owner, reply)
+    def __init__(self, client: BaseClient, options: LockOptions, owner: str, reply: Reply, claim: Claim) -> None:
+        super().__init__(options, owner, reply, claim)
         self.lost = threading.Event()
         """Set as soon as the lock is lost, before others can get it. A release sets it only if it comes
         through the lock object, from another thread whose own hold has ended."""
@@ -52,6 +54,7 @@ class Held(Hold):
         the lock.
         """
         if self._is_of_parent:
+            self._warn_of_release_in_child()
             return
         self._client._timers.cancel(self._renewal_timer, self._end_timer)
         request, timeout_s = self._begin_release(self._client._timeout_s)
@@ -66,6 +69,8 @@ class Held(Hold):
             except SimpulError as error:
                 self._apply_failed_release(request, error)
             raise
+        else:
+            self._claim.end()
         self._raise_if_lost()
 
     # -- renewal, in the threads of the client
@@ -111,4 +116,4 @@ class Held(Hold):
             return
         self.lost.set()
         if self._on_lost is not None:
-            threading.Thread(target=self._on_lost, args=(self._lost,), name=ON_LOST_THREAD, daemon=True).start()
+            start_thread(ON_LOST_THREAD, self._on_lost, self._lost)

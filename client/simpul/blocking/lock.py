@@ -22,6 +22,7 @@ from simpul.lock.acquired import Acquired, Caller, current_caller
 from simpul.lock.hold import Hold, LockOptions
 from simpul.lock.lock_admin import is_held
 from simpul.lock.once import begin, has_succeeded, mark_done
+from simpul.lock.owner import Claim
 from simpul.lock.place import Block
 
 Function = TypeVar("Function", bound=Callable[..., Any])
@@ -82,13 +83,18 @@ class Lock:
 
     def _acquire(self, runner: str, generator: Block | None) -> Held:
         place = reentry.here(runner, generator)
-        owner = self._options.owner or reentry.owner_at(place, self._options.names, reentrant=self._options.reentrant)
-        acquiring = self._options.acquire(owner, place.caller, "thread", blocks.running(place.caller))
-        reply = self._client._run(acquiring)
-        held = Held(self._client, self._options, owner, reply)
-        if not self._options.owner:
+        options = self._options
+        claim = Claim() if options.owner else place.owner.claim()
+        try:
+            owner = options.owner or reentry.owner_at(place, options.names, reentrant=options.reentrant)
+            reply = self._client._run(options.acquire(owner, place.caller, "thread", blocks.running(place.caller)))
+        except BaseException as error:
+            claim.on_failed_acquire(error, options.ttl)
+            raise
+        held = Held(self._client, options, owner, reply, claim)
+        if not options.owner:
             reentry.note(held, place)
-        if self._options.once is not None:
+        if options.once is not None:
             try:
                 self._client._run(begin(held))
             except BaseException:

@@ -9,6 +9,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 
+from simpul.common.process import start_thread
 from simpul.transport import silent_nodes
 
 
@@ -45,7 +46,7 @@ class SilentNodes:
             self._waiting[url].add(waiting)
             if not self._is_running:
                 self._is_running = True
-                threading.Thread(target=self._run, name="simpul-silent-nodes", daemon=True).start()
+                start_thread("simpul-silent-nodes", self._run)
         try:
             yield
         except Exception:

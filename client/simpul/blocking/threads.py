@@ -14,6 +14,8 @@ from collections import deque
 from collections.abc import Callable
 
 from simpul.common.clock import steady_s
+from simpul.common.process import start_thread
+from simpul.common.warn_once import warn_once
 
 _log = logging.getLogger("simpul")
 _POLL_INTERVAL_S = 1.0
@@ -35,24 +37,23 @@ class Timer:
 
 
 class Timers:
-    """Calls functions at given times, in one thread. The functions must not block."""
+    """Calls functions at given times, in one thread that ends when there are none. The functions must not block."""
 
     def __init__(self) -> None:
         self._due: list[tuple[float, int, Timer]] = []
         self._cancelled = 0
         self._numbers = itertools.count()
         self._changed = threading.Condition()
-        self._thread: threading.Thread | None = None
+        self._has_thread = False
 
     def at(self, time_s: float, action: Callable[[], None]) -> Timer:
         """Call a function at the time `time_s`, by `steady_s`."""
         timer = Timer(action)
         with self._changed:
+            if not self._has_thread:
+                self._start_thread()
             heapq.heappush(self._due, (time_s, next(self._numbers), timer))
-            if self._thread is None:
-                self._thread = threading.Thread(target=self._run, name="simpul-timers", daemon=True)
-                self._thread.start()
-            elif self._due[0][0] == time_s:
+            if self._due[0][0] == time_s:
                 self._changed.notify()
         return timer
 
@@ -68,12 +69,29 @@ class Timers:
                 heapq.heapify(self._due)
                 self._cancelled = 0
 
+    def _start_thread(self) -> None:
+        try:
+            start_thread("simpul-timers", self._run)
+        except RuntimeError as error:
+            if threading.main_thread().is_alive():
+                raise
+            # Python 3.12 starts no thread for an `atexit` function. Work that fits into one lease is still safe.
+            warn_once(None, "Locks are not renewed while the program exits: %s.", error)
+        else:
+            self._has_thread = True
+
     def _run(self) -> None:
         while True:
             with self._changed:
                 while not self._due or self._due[0][0] > steady_s():
                     left_s = self._due[0][0] - steady_s() if self._due else _POLL_INTERVAL_S
-                    self._changed.wait(min(max(left_s, 0), _POLL_INTERVAL_S))
+                    was_notified = self._changed.wait(min(max(left_s, 0), _POLL_INTERVAL_S))
+                    # Only after a timeout, so that a series of short holds shares one thread.
+                    if not was_notified and self._cancelled == len(self._due):
+                        self._due.clear()
+                        self._cancelled = 0
+                        self._has_thread = False
+                        return
                 _, _, timer = heapq.heappop(self._due)
                 action, timer.action = timer.action, None
                 self._cancelled -= action is None
@@ -97,7 +115,7 @@ class CallThreads:
         with self._changed:
             self._waiting.append(action)
             if len(self._waiting) > self._idle and self._threads < _THREADS_MAX:
-                threading.Thread(target=self._run, name=self._name, daemon=True).start()
+                start_thread(self._name, self._run)
                 self._threads += 1
             self._changed.notify()
 

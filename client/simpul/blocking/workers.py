@@ -4,9 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import encodings.idna  # noqa: F401 - if the thread imported it during a fork, the child would hang at its first request
-import os
 import sys
-import threading
 from collections.abc import Iterator, Sequence
 from concurrent.futures import Future
 from contextlib import contextmanager
@@ -15,6 +13,7 @@ from contextvars import copy_context
 from simpul.aio import AsyncSimpul
 from simpul.aio import workers as async_workers
 from simpul.blocking.base_client import BaseClient
+from simpul.common.process import current_process, start_thread
 from simpul.worker.crew import Crew, run_crews
 from simpul.worker.handler_pool import Threads
 from simpul.worker.registration import RegisteredWorker
@@ -68,13 +67,13 @@ def running_workers(client: BaseClient, workers: Sequence[RegisteredWorker]) -> 
         else:
             ended.set_result(None)
 
-    pid = os.getpid()
-    threading.Thread(target=copy_context().run, args=(run,), name="simpul-workers", daemon=True).start()
+    process = current_process()
+    start_thread("simpul-workers", copy_context().run, run)
     try:
         started.result()
         yield
     finally:
         # The thread does not run in a forked child, nor while the interpreter shuts down.
-        if os.getpid() == pid and not sys.is_finalizing():
+        if current_process() is process and not sys.is_finalizing():
             stop.set_result(None)
             ended.result()

@@ -10,7 +10,6 @@ No invalidation reaches a client, so other programs' writes show when a copy end
 from __future__ import annotations
 
 import math
-import os
 import threading
 from collections import OrderedDict
 from collections.abc import Iterable, Iterator
@@ -20,6 +19,7 @@ from weakref import WeakSet
 from simpul.cache.cache_calls import Read
 from simpul.common.clock import steady_s
 from simpul.common.payload import decode, to_json
+from simpul.common.process import ProcessLocal
 
 BYTES_MAX = 64 * 2**20
 """The limit for the keys and the JSON of all copies together."""
@@ -32,6 +32,26 @@ _DRIFT_FACTOR = 0.98
 _NOTHING_TO_DROP = nullcontext()
 
 
+class _Store:
+    """The copies and the recent writes in one process."""
+
+    def __init__(self) -> None:
+        self.lock = threading.RLock()
+        self.copies: OrderedDict[str, tuple[float, Read]] = OrderedDict()
+        """The end of each copy, and its JSON. The oldest come first, and are evicted first: they end soon anyway."""
+        self.bytes = 0
+        self.written_at: OrderedDict[str, float] = OrderedDict()
+        self.all_written_at = steady_s()
+        """A forked child must see what its parent has written, so it begins with all keys counted as written."""
+
+    def last_write_at(self, key: str) -> float:
+        return self.written_at.get(key, self.all_written_at)
+
+    def drop(self, key: str) -> None:
+        if copy := self.copies.pop(key, None):
+            self.bytes -= _size(key, copy[1])
+
+
 class LocalCache:
     """Threads may share it. A hit takes no lock. Times are those of `steady_s`."""
 
@@ -41,12 +61,8 @@ class LocalCache:
         if entries_max < 0:
             raise ValueError(f"local_cache: {entries_max} is below 0. With 0, no values are kept")
         self.entries_max = entries_max
-        self._lock = threading.RLock()
-        self._copies: OrderedDict[str, tuple[float, Read]] = OrderedDict()
-        """The end of each copy, and its JSON. The oldest come first, and are evicted first: they end soon anyway."""
-        self._bytes = 0
-        self._written_at: OrderedDict[str, float] = OrderedDict()
-        self._all_written_at = -math.inf
+        self._store = ProcessLocal(_Store)
+        self._store.get().all_written_at = -math.inf  # this client has written nothing yet
         _caches.add(self)
 
     def __reduce__(self) -> tuple[type[LocalCache], tuple[int]]:
@@ -54,13 +70,14 @@ class LocalCache:
         return LocalCache, (self.entries_max,)
 
     def get(self, key: str) -> Read | None:
-        copy = self._copies.get(key if type(key) is str else _as_sent(key))
+        copy = self._store.get().copies.get(key if type(key) is str else _as_sent(key))
         return copy[1] if copy is not None and steady_s() < copy[0] else None
 
     def max_age_ms(self, keys: Iterable[str]) -> int:
         """How old a node's copies of these keys may be, if they must reflect this client's writes."""
-        with self._lock:
-            age_s = steady_s() - max(self._last_write_at(_as_sent(key)) for key in keys)
+        store = self._store.get()
+        with store.lock:
+            age_s = steady_s() - max(store.last_write_at(_as_sent(key)) for key in keys)
         return int(min(age_s * 1000 * _DRIFT_FACTOR, AGE_MS_MAX))
 
     def keep(self, key: str, read: Read, began_at: float) -> None:
@@ -70,17 +87,18 @@ class LocalCache:
             return
         # Not the fill token, which is for one caller, and not the whole response, to which a Raw refers.
         copy = Read(read.value.copy(), found=True, version=read.version)
-        with self._lock:
-            if self._last_write_at(key) >= began_at:
+        store = self._store.get()
+        with store.lock:
+            if store.last_write_at(key) >= began_at:
                 return
-            self._drop(key)
-            self._copies[key] = began_at + read.fresh_ms / 1000 * _DRIFT_FACTOR, copy
-            self._bytes += _size(key, copy)
-            while self._copies:
-                oldest, (ends_at, _) = next(iter(self._copies.items()))
-                if len(self._copies) <= self.entries_max and self._bytes <= BYTES_MAX and ends_at > began_at:
+            store.drop(key)
+            store.copies[key] = began_at + read.fresh_ms / 1000 * _DRIFT_FACTOR, copy
+            store.bytes += _size(key, copy)
+            while store.copies:
+                oldest, (ends_at, _) = next(iter(store.copies.items()))
+                if len(store.copies) <= self.entries_max and store.bytes <= BYTES_MAX and ends_at > began_at:
                     break
-                self._drop(oldest)
+                store.drop(oldest)
 
     def writing(self, keys: Iterable[str] | None) -> AbstractContextManager[None]:
         """Surrounds a request that may change these keys, or any key if that is None."""
@@ -98,28 +116,23 @@ class LocalCache:
 
     def clear(self) -> None:
         """Treats all keys as written now."""
-        with self._lock:
-            self._all_written_at = steady_s()
-            self._written_at.clear()
-            self._copies.clear()
-            self._bytes = 0
+        store = self._store.get()
+        with store.lock:
+            store.all_written_at = steady_s()
+            store.written_at.clear()
+            store.copies.clear()
+            store.bytes = 0
 
     def _record_write(self, keys: list[str]) -> None:
-        with self._lock:
+        store = self._store.get()
+        with store.lock:
             now = steady_s()
             for key in keys:
-                self._drop(key)
-                self._written_at[key] = now
-                self._written_at.move_to_end(key)
-            while len(self._written_at) > WRITES_MAX:
-                _, self._all_written_at = self._written_at.popitem(last=False)
-
-    def _last_write_at(self, key: str) -> float:
-        return self._written_at.get(key, self._all_written_at)
-
-    def _drop(self, key: str) -> None:
-        if copy := self._copies.pop(key, None):
-            self._bytes -= _size(key, copy[1])
+                store.drop(key)
+                store.written_at[key] = now
+                store.written_at.move_to_end(key)
+            while len(store.written_at) > WRITES_MAX:
+                _, store.all_written_at = store.written_at.popitem(last=False)
 
 
 def _size(key: str, read: Read) -> int:
@@ -137,14 +150,3 @@ _caches: WeakSet[LocalCache] = WeakSet()
 def clear_local_caches() -> None:
     for cache in _caches:
         cache.clear()
-
-
-def _after_fork() -> None:
-    """Another thread of the parent may have held a lock, and left its change half done."""
-    for cache in _caches:
-        cache._lock = threading.RLock()
-    clear_local_caches()
-
-
-if hasattr(os, "register_at_fork"):
-    os.register_at_fork(after_in_child=_after_fork)

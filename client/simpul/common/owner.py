@@ -1,4 +1,4 @@
-"""Names of owners. They contain host, process and thread, so that people can find the holder of a lock."""
+"""Names of processes, threads and tasks. They have host and process id, so that people can find a lock's holder."""
 
 from __future__ import annotations
 
@@ -9,38 +9,27 @@ import secrets
 import socket
 import sys
 import threading
-from contextvars import ContextVar
 from typing import Any
 from weakref import WeakKeyDictionary
 
+from simpul.common.process import ProcessLocal
 
-class _Process:
+
+def new_process_name() -> str:
+    """A unique name for this process, even if every container has the process id 1."""
+    return f"{socket.gethostname()[:200]}:{os.getpid()}:{secrets.token_hex(3)}"
+
+
+class _Names:
     def __init__(self) -> None:
-        self.name = f"{socket.gethostname()[:200]}:{os.getpid()}:{secrets.token_hex(3)}"
-        """A string that is unique to this process, even if every container has the process id 1."""
+        self.process = new_process_name()
         self.callers: WeakKeyDictionary[object, str] = WeakKeyDictionary()
         """The names of threads, greenlets and tasks. A `threading.local` that was made before gevent patched it would
         be the same for all greenlets."""
         self.numbers = itertools.count(1)
 
 
-_process = _Process()
-_in_context: ContextVar[tuple[str, str]] = ContextVar("simpul_owner", default=("", ""))
-"""The thread that has taken a lock in this context, and its name there."""
-
-
-def _after_fork() -> None:
-    global _process  # noqa: PLW0603
-    _process = _Process()
-
-
-if hasattr(os, "register_at_fork"):
-    os.register_at_fork(after_in_child=_after_fork)
-
-
-def process_owner() -> str:
-    """The name of this process as a consumer."""
-    return _process.name
+_names = ProcessLocal(_Names)
 
 
 def thread_owner() -> str:
@@ -49,22 +38,10 @@ def thread_owner() -> str:
     if current_greenlet is not None and current_greenlet().parent is not None:
         return _numbered(current_greenlet(), "greenlet")
     thread = threading.current_thread()
-    name = _process.callers.get(thread)
+    names = _names.get()
+    name = names.callers.get(thread)
     if name is None:
-        name = _process.callers[thread] = f"{_process.name}:{_clean(thread.name)}-{threading.get_native_id()}"
-    return name
-
-
-def context_owner(caller: str) -> str:
-    """The name of a caller as an owner. A thread has a new name in each context of `contextvars`, because frameworks
-    run the requests of many users in one thread. A task has only one context.
-    """
-    if caller != thread_owner():
-        return caller
-    known, name = _in_context.get()
-    if known != caller:
-        name = f"{caller}.{next(_process.numbers)}"
-        _in_context.set((caller, name))
+        name = names.callers[thread] = f"{names.process}:{_clean(thread.name)}-{threading.get_native_id()}"
     return name
 
 
@@ -83,9 +60,10 @@ def task_owner() -> str:
 
 
 def _numbered(caller: object, kind: str) -> str:
-    name = _process.callers.get(caller)
+    names = _names.get()
+    name = names.callers.get(caller)
     if name is None:
-        name = _process.callers[caller] = f"{_process.name}:{kind}-{next(_process.numbers)}"
+        name = names.callers[caller] = f"{names.process}:{kind}-{next(names.numbers)}"
     return name
 
 

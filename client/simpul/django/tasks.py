@@ -41,7 +41,7 @@ from simpul import (
     current_job,
 )
 from simpul.common.function_checks import signature_of
-from simpul.common.process_lock import ProcessLock
+from simpul.common.process import ProcessLocal, new_mutex
 from simpul.django.connection import client_at, options_of, parse_setting
 from simpul.django.database import JobConnections
 from simpul.django.outbox.store import Outbox, outbox_of
@@ -77,7 +77,7 @@ _STATUS_OF = {
 
 _served: set[tuple[Simpul, str]] = set()
 """The topics for which a client has a function."""
-_serving = ProcessLock()
+_serving = ProcessLocal(new_mutex)
 
 
 class SimpulBackend:

@@ -34,11 +34,13 @@ from simpul.api_types import (
 from simpul.common.argument_names import ARGUMENTS_OF
 from simpul.common.clock import steady_s
 from simpul.common.name_template import name_of
-from simpul.common.owner import process_owner
 from simpul.common.payload import encode
+from simpul.common.process import current_process
 from simpul.common.seconds import seconds_to_wait, to_ms, warn_of_hours
+from simpul.common.warn_once import warn_once
 from simpul.error import SimpulError
 from simpul.errors import LockHeld, LockLost, LockNotHeld, LockQuarantine, LockReleased, TokenStale
+from simpul.lock.owner import Claim
 from simpul.lock.place import Block, Place
 from simpul.transport.call import RELEASE_TIMEOUT_S, Call, Flow, Reply, call
 from simpul.transport.error_messages import about_own_hold
@@ -239,14 +241,14 @@ class Hold:
     """Whether the last call of `release` has ended without a node's decision."""
     _is_release_repeated = False
 
-    def __init__(self, options: LockOptions, owner: str, reply: Reply) -> None:
+    def __init__(self, options: LockOptions, owner: str, reply: Reply, claim: Claim | None = None) -> None:
         self.owner = owner
         """The owner's name, which others can see."""
         self.names = options.names
         """The names of the locks."""
         self.mode = options.mode
         """exclusive, shared or semaphore."""
-        self._process = process_owner()
+        self._process = current_process()
         self._ttl_s = options.ttl
         self._is_endless = options.max_hold is None
         self._is_renewed = options.max_hold is None or options.max_hold > options.ttl
@@ -271,6 +273,8 @@ class Hold:
         """The fencing token of each lock."""
         grant = _read_grant(self.names, reply)
         self.tokens, self._ends_at = grant.tokens, grant.ends_at
+        self._claim = claim or Claim()
+        self._claim.keep_until(self._ends_at)
         holds[id(self)] = self
 
     @property
@@ -303,7 +307,7 @@ class Hold:
         """Whether this process was forked from the one that holds the lock. A child has a copy of the hold, but it
         neither renews nor releases it, and cannot see its end.
         """
-        return self._process != process_owner()
+        return self._process is not current_process()
 
     def _require_own(self) -> None:
         if self._is_of_parent:
@@ -312,11 +316,23 @@ class Hold:
                 f"{names} is held by another process, from which this one was forked.", "Take it here, too."
             )
 
+    def _warn_of_release_in_child(self) -> None:
+        """A program that calls `os.fork` knows of its child. One that its host has forked may not."""
+        if not self._process.has_announced_fork:
+            warn_once(
+                self.names,
+                "release() of %s does nothing here: the lock was taken before the server forked this process, so the "
+                "parent holds it. Take and release it in the same process, under uWSGI for example with --lazy-apps.",
+                " and ".join(self.names),
+            )
+
     # -- the lease
 
     def _extend_lease(self, sent_at: float, length_ms: int) -> None:
         """Extends the lease to `length_ms` after `sent_at`. A late reply never shortens it."""
         self._ends_at = max(self._ends_at, sent_at + length_ms / 1000)
+        if not self._is_released:
+            self._claim.keep_until(self._ends_at)
 
     @property
     def _stop_at(self) -> float:

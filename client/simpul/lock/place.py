@@ -6,6 +6,8 @@ from types import FrameType
 
 import msgspec
 
+from simpul.lock.owner import Owner
+
 Block = tuple[int, int]
 """The addresses of a frame and of its code. A reference to the frame would keep an abandoned generator from being
 closed. Another frame may get the address of one that has ended, and the code distinguishes most of these."""
@@ -20,8 +22,8 @@ class Place(msgspec.Struct, frozen=True):
 
     caller: str
     """The name of the thread, greenlet or task."""
-    owner: str
-    """The name of the caller in its context of `contextvars`. Frameworks make a new context for each request."""
+    owner: Owner
+    """The caller in its context of `contextvars`. Frameworks make a new context for each request."""
     task: str
     """The name of the task, or of the caller outside of any. A blocking client may be used in several tasks."""
     job: FrameType | None

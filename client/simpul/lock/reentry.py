@@ -15,9 +15,10 @@ from types import FrameType
 from weakref import WeakValueDictionary, ref
 
 from simpul.common.clock import steady_s
-from simpul.common.owner import context_owner, task_owner
+from simpul.common.owner import task_owner, thread_owner
 from simpul.common.warn_once import warn_once
 from simpul.lock.hold import PERMIT_ADVICE, Hold
+from simpul.lock.owner import owner_of_task, owner_of_thread
 from simpul.lock.place import Block, Place, block_of
 
 _GENERATOR = inspect.CO_GENERATOR | inspect.CO_ASYNC_GENERATOR
@@ -58,13 +59,12 @@ def _is_context_manager(frame: FrameType) -> bool:
 
 def here(caller: str, generator: Block | None) -> Place:
     """The place at which the caller takes a lock."""
-    owner = context_owner(caller)
-    if owner == caller:  # the caller is a task; the job of a thread pool matters only for threads
-        return Place(caller, owner, caller, None, generator)
+    if caller != thread_owner():  # the caller is a task; the job of a thread pool matters only for threads
+        return Place(caller, owner_of_task(caller), caller, None, generator)
     job: FrameType | None = sys._getframe(1)
     while job is not None and job.f_code.co_qualname != _JOB:
         job = job.f_back
-    return Place(caller, owner, task_owner(), job, generator)
+    return Place(caller, owner_of_thread(caller), task_owner(), job, generator)
 
 
 def owner_at(place: Place, names: Sequence[str], *, reentrant: bool) -> str:
@@ -74,16 +74,16 @@ def owner_at(place: Place, names: Sequence[str], *, reentrant: bool) -> str:
         if taken := _taken.get((place.caller, name)):
             own.extend(_unended(taken))
     if not own:
-        return place.owner
+        return place.owner.name
     for held in own:
         if _encloses(held._place, place) and (reentrant or not _is_suspended(held._place.generator)):
             if held.mode == "semaphore":
                 text = "This thread or task already holds the semaphore %s, so it gets one permit at a time. %s"
                 warn_once(held.names, text, held.names[0], PERMIT_ADVICE)
             return held.owner
-    if any(held.owner == place.owner for held in own):
-        return f"{place.owner}+{next(_numbers)}"
-    return place.owner
+    if any(held.owner == place.owner.name for held in own):
+        return f"{place.owner.name}+{next(_numbers)}"
+    return place.owner.name
 
 
 def note(held: Hold, place: Place) -> None:
@@ -101,7 +101,7 @@ def _unended(taken: Sequence[ref[Hold]]) -> Iterator[Hold]:
 
 
 def _encloses(outer: Place, inner: Place) -> bool:
-    if outer.owner != inner.owner or outer.task not in (inner.task, inner.caller):
+    if outer.owner is not inner.owner or outer.task not in (inner.task, inner.caller):
         return False
     return outer.job is None or outer.job in _stack()
 

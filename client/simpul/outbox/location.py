@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import logging
-import threading
 from collections.abc import Callable
 from contextvars import Context
 
+from simpul.common.process import start_thread
 from simpul.outbox import in_tests
 from simpul.outbox.publishing import described
 
@@ -51,10 +51,7 @@ class LocationCheck:
         """Like a relay, the probe has neither the thread nor the context by which a program chooses its tenant."""
         if self.is_unchecked(schema):
             self._checked.add(schema)
-            probe = threading.Thread(
-                target=Context().run, args=(self._probe, schema), name="simpul-outbox", daemon=True
-            )
-            probe.start()
+            probe = start_thread("simpul-outbox", Context().run, self._probe, schema)
             probe.join(_PROBE_WAIT_S)
 
     def _probe(self, written: str) -> None:

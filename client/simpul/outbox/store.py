@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import asyncio
-import threading
 from collections.abc import Callable, Collection, Mapping, Sequence
 from concurrent.futures import Future
 from typing import Protocol, TypeVar
 
+from simpul.common.process import start_thread
 from simpul.outbox.rows import Row
 
 Result = TypeVar("Result")
@@ -65,5 +65,5 @@ async def in_daemon_thread(function: Callable[[], Result]) -> Result:
             except BaseException as error:
                 future.set_exception(error)
 
-    threading.Thread(target=run, name="simpul-outbox", daemon=True).start()
+    start_thread("simpul-outbox", run)
     return await asyncio.wrap_future(future)

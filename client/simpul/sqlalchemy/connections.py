@@ -11,8 +11,7 @@ from weakref import WeakKeyDictionary, WeakSet
 from sqlalchemy import Connection, Engine, event
 from sqlalchemy.pool import AssertionPool, SingletonThreadPool, StaticPool
 
-from simpul.common.owner import process_owner
-from simpul.common.process_lock import ProcessLock
+from simpul.common.process import Process, ProcessLocal, current_process, new_mutex
 from simpul.outbox.store import Postponed
 from simpul.sqlalchemy.first_connect import open_only_one_connection, separate_pool
 from simpul.sqlalchemy.waiting import pause
@@ -38,7 +37,8 @@ def connect_for_relay(engine: Engine, *, has_own_loop: bool) -> Connect:
         return _shared[engine].borrow
     if isinstance(engine.pool, _SINGLE_CONNECTION_POOLS) or (has_own_loop and engine.dialect.is_async):
         return connect_unpooled
-    return _PooledUnlessStuck().connect
+    pooled = ProcessLocal(_PooledUnlessStuck)
+    return lambda engine: pooled.get().connect(engine)
 
 
 class _PooledUnlessStuck:
@@ -102,9 +102,9 @@ class _SharedConnection:
     """
 
     def __init__(self, engine: Engine) -> None:
-        self._lock = ProcessLock()
+        self._lock = ProcessLocal(new_mutex)
         self._users: WeakSet[Connection] = WeakSet()
-        self._borrower: str | None = None
+        self._borrower: Process | None = None
         """The process whose relay has the connection. A forked child does not wait for that of its parent."""
         self._is_async = engine.dialect.is_async
         for name in ("engine_connect", "begin"):  # a connection may be older than the outbox
@@ -127,16 +127,16 @@ class _SharedConnection:
 
     def _try_borrow(self) -> bool:
         with self._lock.get():
-            if self._borrower == process_owner() or not all(user.closed for user in self._users):
+            if self._borrower is current_process() or not all(user.closed for user in self._users):
                 return False
-            self._borrower = process_owner()
+            self._borrower = current_process()
             return True
 
     def _on_use(self, connection: Connection) -> None:
         if not isinstance(connection, _Borrowed):
             with self._lock.get():
                 self._users.add(connection)
-            while self._borrower == process_owner():
+            while self._borrower is current_process():
                 pause(is_async=self._is_async)
 
 

@@ -13,7 +13,8 @@ from weakref import WeakKeyDictionary
 
 from sqlalchemy import Connection, Dialect, Engine, Pool, PoolProxiedConnection, event
 
-from simpul.common.owner import process_owner, thread_owner
+from simpul.common.owner import thread_owner
+from simpul.common.process import Process, current_process
 from simpul.sqlalchemy.waiting import pause
 
 _WAIT_S = 10.0
@@ -58,7 +59,7 @@ class _FirstConnectLock:
     """A lock that works across threads and event loops. It is needed only until a connect has succeeded."""
 
     def __init__(self, *, is_async: bool) -> None:
-        self._holders: dict[str, tuple[str, float]] = {}
+        self._holders: dict[Process, tuple[str, float]] = {}
         """The thread or greenlet and the end of its time. By process, so that a forked child finds the lock free."""
         self._is_async = is_async
         self.has_connected = False
@@ -70,7 +71,7 @@ class _FirstConnectLock:
             listeners._exec_once_mutex = self
 
     def __enter__(self) -> None:
-        process, caller = process_owner(), thread_owner()
+        process, caller = current_process(), thread_owner()
         while True:
             holder, ends_at = self._holders.setdefault(process, (caller, time.monotonic() + _WAIT_S))
             if holder == caller:
@@ -84,8 +85,8 @@ class _FirstConnectLock:
         self._release(thread_owner())
 
     def _release(self, holder: str) -> None:
-        if holder in self._holders.get(process_owner(), ()):
-            self._holders.pop(process_owner(), None)
+        if holder in self._holders.get(current_process(), ()):
+            self._holders.pop(current_process(), None)
 
 
 _locks: WeakKeyDictionary[Dialect, _FirstConnectLock] = WeakKeyDictionary()

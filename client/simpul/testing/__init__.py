@@ -79,7 +79,7 @@ class SimpulFixture(blocking.Simpul):
             raise ValueError(f"The time only moves forward, and that is {-seconds:g} seconds in the past.")
         if self._moved_ms / 1000 + seconds > _ADVANCE_S_MAX:
             raise ValueError(f"A test can move the time by 100 years in all. Give fewer seconds than {seconds:g}.")
-        with moving_time:
+        with moving_time.get():
             is_done = self._move(to_ms(seconds))["is_done"]
             clock.moved_s += seconds
         for hold in list(holds.values()):

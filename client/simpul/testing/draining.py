@@ -15,7 +15,7 @@ from typing import Any, TypeVar
 from simpul.aio.base_client import clients as async_clients
 from simpul.blocking.base_client import clients
 from simpul.common import clock
-from simpul.common.owner import process_owner
+from simpul.common.owner import new_process_name
 from simpul.errors import NotFound
 from simpul.outbox import in_tests
 from simpul.outbox.relay import Sweeper, check_blocking
@@ -46,7 +46,7 @@ before_drain: set[Callable[[], None]] = set()
 
 class _DrainedAttempt(Attempt):
     def __init__(self, message: Delivered, policy: _RetryPolicy) -> None:
-        super().__init__(message, process_owner())
+        super().__init__(message, new_process_name())
         self._policy = policy
         self.backoffs_s: list[float] = []
 

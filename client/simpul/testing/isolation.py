@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import threading
 from collections.abc import Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager
 from functools import cache
@@ -11,6 +10,7 @@ from multiprocessing.util import Finalize
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from simpul.common.process import ProcessLocal, new_mutex
 from simpul.outbox.in_tests import recording
 from simpul.testing import SimpulFixture
 from simpul.testing.namespace import Namespace, namespace, redirected
@@ -43,7 +43,7 @@ class SharedNamespace:
 
     def __init__(self) -> None:
         self._names: Namespace | None = None
-        self._starting = threading.Lock()
+        self._starting = ProcessLocal(new_mutex)
 
     def active(self) -> AbstractContextManager[None]:
         """In this block, requests that the guard would refuse use these names. The first one starts the server."""
@@ -52,7 +52,7 @@ class SharedNamespace:
     def _provide(self) -> Namespace | None:
         if os.environ.get(GUARD, ALLOWED) == ALLOWED:
             return None
-        with self._starting:
+        with self._starting.get():
             if self._names is None:
                 self._names = Namespace(server_url())
             return self._names

@@ -19,6 +19,7 @@ from simpul.aio.base_client import clients as async_clients
 from simpul.api_types import DeleteRequest, InvalidateRequest, UnscheduleRequest, UnsubscribeRequest
 from simpul.blocking.base_client import BaseClient, clients
 from simpul.cache.local_cache import clear_local_caches
+from simpul.common.process import ProcessLocal
 from simpul.error import SimpulError
 from simpul.errors import TopicUnknown
 from simpul.queue.topic_settings import read_topic
@@ -35,7 +36,7 @@ _KEYS_AT_ONCE = 1000
 _REMOVAL_S = 5.0
 _Fields = dict[str, msgspec.Raw]
 
-moving_time = threading.RLock()
+moving_time = ProcessLocal(threading.RLock)
 """Held while the time moves, first for the server and then for this process. Replies wait for the end of that, so that
 a client sees how much of a lease is left."""
 _active: list[Callable[[], Namespace | None]] = []
@@ -89,7 +90,7 @@ def _call_blocking(self: BaseClient, call: Call, *, timeout_s: float | None = No
         return _blocking_call(self, call, timeout_s=timeout_s)
     with names.used_by(self):
         reply = _blocking_call(self, names.added(call), timeout_s=timeout_s)
-    with moving_time:
+    with moving_time.get():
         return names.without(reply)
 
 
@@ -98,7 +99,7 @@ async def _call_async(self: AsyncBaseClient, call: Call, *, timeout_s: float | N
         return await _async_call(self, call, timeout_s=timeout_s)
     with names.used_by(self):
         reply = await _async_call(self, names.added(call), timeout_s=timeout_s)
-    with moving_time:
+    with moving_time.get():
         return names.without(reply)
 
 

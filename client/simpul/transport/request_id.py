@@ -2,22 +2,10 @@
 
 from __future__ import annotations
 
-import itertools
-import os
-import secrets
-
-_prefix = secrets.token_urlsafe(9)
-_numbers = itertools.count(1)
-
-
-def _after_fork() -> None:
-    global _prefix, _numbers
-    _prefix, _numbers = secrets.token_urlsafe(9), itertools.count(1)
-
-
-if hasattr(os, "register_at_fork"):
-    os.register_at_fork(after_in_child=_after_fork)
+from base64 import urlsafe_b64encode
+from os import urandom
 
 
 def new_request_id() -> str:
-    return f"{_prefix}{next(_numbers)}"
+    """Each id comes from the kernel. A counter or a generator in memory would repeat in a copy of the process."""
+    return urlsafe_b64encode(urandom(12)).decode()

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from simpul.common import stop_signals
 from simpul.common.cancellation import shielded
+from simpul.common.owner import new_process_name
 from simpul.worker import start_checks, task_schedules
 from simpul.worker.handler_pool import MakePool
 from simpul.worker.health import Health
@@ -54,7 +55,7 @@ async def _workers_of(
     crew: Crew, heartbeat: Heartbeat, health: Health, stop: asyncio.Event, stack: AsyncExitStack
 ) -> list[Worker]:
     """The workers that share a heartbeat. It runs until `stack` ends."""
-    name = stack.enter_context(heartbeat.named())
+    name = new_process_name()
     workers = {
         worker.topic.name: Worker(crew.client, worker, crew.pool, name, health, reports=heartbeat.reports)
         for worker in heartbeat.workers

@@ -18,6 +18,7 @@ from queue import Empty, SimpleQueue
 from typing import Any, Protocol
 
 from simpul.common.clock import steady_s
+from simpul.common.process import start_thread
 from simpul.common.tracebacks import free_locals
 from simpul.error import TimeLimitExceeded
 from simpul.queue.failure import Failure, described, encodable
@@ -164,7 +165,7 @@ class Threads(HandlerPool):
 
     def _start_thread(self) -> None:
         name = f"simpul-worker-{next(self._numbers)}"
-        threading.Thread(target=self._context.copy().run, args=(self._run,), name=name, daemon=True).start()
+        start_thread(name, self._context.copy().run, self._run)
 
     def begin(self, delivery: Delivery) -> None:
         self._waiting.put(delivery)

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 import asyncio
-import itertools
 import logging
 import os
 import socket
 from collections.abc import AsyncIterator, Callable, Collection, Iterator, Sequence
-from contextlib import asynccontextmanager, contextmanager, suppress
+from contextlib import asynccontextmanager, suppress
 from functools import partial
 from http import HTTPStatus
 from typing import Any
@@ -16,8 +15,6 @@ from typing import Any
 import msgspec
 
 from simpul.api_types import HEARTBEAT_TOPICS_MAX, DeclaredSetting, HeartbeatRequest
-from simpul.common.owner import process_owner
-from simpul.common.process_lock import ProcessLock
 from simpul.common.seconds import to_ms
 from simpul.error import NoAnswer, SimpulError
 from simpul.transport.call import RELEASE_TIMEOUT_S, Call, Reply, call
@@ -34,8 +31,6 @@ _PAUSE_S = 0.5
 _REFUSED_PAUSE_S = 10.0
 """The pause after a persistent error, such as that from nodes which are not upgraded yet."""
 _log = logging.getLogger("simpul")
-_names: set[str] = set()
-_naming = ProcessLock()
 
 OnCancel = Callable[[str, Collection[str]], None]
 """Called with a topic and the ids of its cancelled messages."""
@@ -54,20 +49,6 @@ class Heartbeat:
         self._client = client
         self.reports = TaskReports()
         self._is_first = True
-
-    @contextmanager
-    def named(self) -> Iterator[str]:
-        """The name under which the workers consume. Further heartbeats of a process get a number."""
-        numbered = (f"{process_owner()}/{number}" for number in itertools.count(2))
-        with _naming.get():
-            name = next(
-                candidate for candidate in itertools.chain([process_owner()], numbered) if candidate not in _names
-            )
-            _names.add(name)
-        try:
-            yield name
-        finally:
-            _names.discard(name)
 
     @asynccontextmanager
     async def beating(

@@ -210,14 +210,15 @@ def test_forked_child_starts_empty_although_a_thread_held_the_lock(local, key):
     is_held, is_forked = threading.Event(), threading.Event()
 
     def hold() -> None:
-        with local._local_cache._lock:
+        with local._local_cache._store.get().lock:
             is_held.set()
             is_forked.wait(DEADLINE_S)
 
     threading.Thread(target=hold).start()
     assert is_held.wait(DEADLINE_S)
     if (child := os.fork()) == 0:
-        os._exit(0 if local._local_cache._lock.acquire(blocking=False) and not local._local_cache.get(key) else 1)
+        is_free = local._local_cache._store.get().lock.acquire(blocking=False)
+        os._exit(0 if is_free and not local._local_cache.get(key) else 1)
     is_forked.set()
     assert os.waitpid(child, 0)[1] == 0
 

@@ -1,6 +1,7 @@
 """Patches the client library to use a simulated machine's clock, random numbers and connections."""
 
 import asyncio
+from random import Random
 from types import SimpleNamespace
 from typing import Any, cast
 
@@ -9,12 +10,16 @@ from simpul import AsyncSimpul
 from simpul.aio import connections, wire
 from simpul.common import clock, owner
 from simpul.lock import hold
+from simpul.lock import owner as lock_owner
 from simpul.queue import message
 from simpul.transport import nodes, request_id, retry_policy
+from simpul.worker import crew
 
 from tests.simulator.patches import replace
 from tests.simulator.system.loop import Loop
 from tests.simulator.system.transport import Socket
+
+_ids = Random(0)
 
 
 def library(urls: list[str], local_cache: int = 0) -> AsyncSimpul:
@@ -30,9 +35,11 @@ def library(urls: list[str], local_cache: int = 0) -> AsyncSimpul:
     replace(aiohappyeyeballs, "start_connection", _start_connection)
     for module in (retry_policy, hold, message, nodes):
         replace(module, "random", machine.rng)
-    # The library derives these two values from the process, so they would differ between runs.
-    request_id._prefix = "request-"
-    owner._process.name = "simulated"
+    for module in (request_id, lock_owner):
+        replace(module, "urandom", _ids.randbytes)
+    # These names have the host and the process id, so they would differ between runs.
+    owner._names.get().process = "simulated"
+    replace(crew, "new_process_name", lambda: f"simulated:{_ids.randbytes(3).hex()}")
     return AsyncSimpul(urls, timeout=5.0, local_cache=local_cache)
 
 

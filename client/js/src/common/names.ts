@@ -1,27 +1,34 @@
 /** Names that this process generates for owners, consumers, requests and rate limits. */
 
-import { createHash, randomBytes } from "node:crypto";
+import { createHash, randomFillSync } from "node:crypto";
 import { hostname } from "node:os";
 import { StringDecoder } from "node:string_decoder";
 
 export const HOST = hostname().slice(0, 200);
-// The random part distinguishes processes, even if every container has the process id 1.
-const PROCESS = `${HOST}:${process.pid}:${randomBytes(3).toString("hex")}`;
-const REQUEST_PREFIX = randomBytes(9).toString("base64url");
 const NAME_BYTES_MAX = 512;
 /** How much of a name stays readable when it is shortened. */
 const KEPT_BYTES = 300;
 const CONTROL = /\p{Cc}/gu;
-let count = 0;
 
 /** The name of one holder or worker. It has host and process, so that people can find it. */
 export function newName(kind: string): string {
-  return `${PROCESS}:${kind}-${++count}`;
+  const random = uniqueBytes(9).toString("hex");
+  return `${HOST}:${process.pid}:${random.slice(0, 6)}:${kind}-${random.slice(6)}`;
 }
 
 /** A node recognizes a repeated request by its id, and executes it only once. */
 export function newRequestId(): string {
-  return `${REQUEST_PREFIX}${++count}`;
+  return uniqueBytes(12).toString("base64url");
+}
+
+/**
+ * Random bytes that also differ between two copies of a process, as from a snapshot. OpenSSL's generator is in the
+ * process's memory and is copied with it, so the clock's nanoseconds are mixed in.
+ */
+function uniqueBytes(length: number): Buffer {
+  const bytes = randomFillSync(Buffer.allocUnsafe(length));
+  bytes.writeInt32LE(bytes.readInt32LE() ^ process.hrtime()[1]);
+  return bytes;
 }
 
 /**

@@ -13,7 +13,7 @@ from django.db import DatabaseError, connections, transaction
 from django.db.models import Case, When
 
 from simpul import JobOptions, Simpul, TaskCall
-from simpul.common.process_lock import ProcessLock
+from simpul.common.process import ProcessLocal, new_mutex
 from simpul.django.outbox.models import APP_NAME, model_at, outbox_model
 from simpul.outbox import in_tests
 from simpul.outbox.location import SCHEMA_QUERIES, LocationCheck
@@ -32,7 +32,7 @@ _NAME_LENGTH_MAX = 100
 
 _log = logging.getLogger("simpul")
 _outboxes: dict[tuple[object, ...], Outbox] = {}
-_creating = ProcessLock()
+_creating = ProcessLocal(new_mutex)
 
 
 class DjangoStore:
