@@ -12,7 +12,7 @@ SETS := pyproject.toml constraints.txt
 ifeq ($(origin PYTHON),command line)
 version_of = $(shell $(1) -c 'import sys; print(sys.version_info[:2], sys.abiflags)' 2> /dev/null)
 ifneq ($(call version_of,$(PYTHON)),$(call version_of,$(BIN)/python))
-.PHONY: $(BIN)/python $(VENV)/.run $(VENV)/.test $(VENV)/.load
+.PHONY: $(BIN)/python $(VENV)/.run $(VENV)/.test $(VENV)/.test-slow $(VENV)/.load
 endif
 endif
 
@@ -83,7 +83,7 @@ help:  ## Show this list
 
 ##@ More of the test suite (see tests/README.md)
 
-test-slow: $(VENV)/.test $(VENV)/.load redis js axe  ## The tests that make test leaves out: long ones, and repeats on other versions of Redis; takes ARGS
+test-slow: $(VENV)/.test $(VENV)/.test-slow $(VENV)/.load redis js axe  ## The tests that make test leaves out: long ones, and repeats on other versions of Redis; takes ARGS
 	@$(PYTEST) -n 4 -m slow $(ARGS)
 
 NEWEST := 3.14
@@ -226,6 +226,9 @@ $(VENV)/.run: $(SETS) | $(VENV)/bin/python
 
 $(VENV)/.test: $(SETS) | $(VENV)/bin/python
 	@echo "installing simpul and its tests"; $(PIP_INSTALL) -e '.[test]' && touch $@ $(VENV)/.run
+
+$(VENV)/.test-slow: $(SETS) | $(VENV)/bin/python
+	@echo "installing the servers that host the client in slow tests"; $(PIP_INSTALL) -e '.[test-slow]' && touch $@ $(VENV)/.run
 
 $(VENV)/.load: $(SETS) | $(VENV)/bin/python
 	@echo "installing simpul and its load tests"; $(PIP_INSTALL) -e '.[load]' && touch $@ $(VENV)/.run
