@@ -19,7 +19,7 @@ from simpul.tasks import jobs
 from simpul.tasks.functions import TaskCall, TaskFunction, name_of_task
 from simpul.tasks.jobs import BatchStatus, JobStatus
 from simpul.tasks.origin import Origin, origin_of
-from simpul.worker.registration import tasks_of
+from simpul.worker.registration import register_task
 from simpul.worker.result_wait import wait_for_result
 
 Arguments = ParamSpec("Arguments")
@@ -194,7 +194,7 @@ def task(
     def decorate(function: Callable[Arguments, Result]) -> Task[Arguments, Result]:
         function_checks.require_blocking(function)
         task_function = TaskFunction(function, name_of_task(function, name), to_seconds(time_limit), schedule)
-        tasks_of(topic, concurrency).add(task_function)
+        register_task(topic, task_function, concurrency)
         return Task(topic, task_function, {"keep": keep})
 
     return decorate
@@ -205,7 +205,8 @@ def fallback_task(
 ) -> Callable[[Function], Function]:
     def decorate(function: Function) -> Function:
         function_checks.require_blocking(function)
-        tasks_of(topic, concurrency).add_fallback(TaskFunction(function, repr(function), to_seconds(time_limit)))
+        task_function = TaskFunction(function, repr(function), to_seconds(time_limit))
+        register_task(topic, task_function, concurrency, is_fallback=True)
         return function
 
     return decorate

@@ -24,6 +24,7 @@ from simpul.queue.failure import Reject, UnknownTask
 from simpul.queue.message import Attempt, task_name_of
 from simpul.tasks.argument_loss import first_change, is_plain, losses
 from simpul.tasks.decorators import decorator_reading, with_decorator_advice
+from simpul.tasks.redefinition import is_redefinition
 
 
 @pickled_by_former_name
@@ -248,16 +249,19 @@ class TaskTable:
         self._topic = topic
         self.tasks: dict[str, TaskFunction] = {}
         self.fallback: TaskFunction | None = None
+        self.concurrencies: dict[str | None, int] = {}
+        """What each task has asked for, by its name. None stands for the fallback."""
         self._has_time_limits = False
 
     def add(self, task: TaskFunction) -> None:
-        if task.name in self.tasks:
+        known = self.tasks.get(task.name)
+        if known is not None and not is_redefinition(known.function, task.function):
             raise ValueError(f"{self._topic} has a task {task.name} already: give one of them another name=...")
         self.tasks[task.name] = task
         self._has_time_limits |= task.time_limit is not None
 
     def add_fallback(self, task: TaskFunction) -> None:
-        if self.fallback is not None:
+        if self.fallback is not None and not is_redefinition(self.fallback.function, task.function):
             raise ValueError(f"{self._topic} has the fallback task {self.fallback.name} already")
         self.fallback = task
         self._has_time_limits |= task.time_limit is not None

@@ -14,7 +14,8 @@ from simpul.api_types import Delivery
 from simpul.common.argument_names import ARGUMENTS_OF
 from simpul.common.seconds import require_time_limit, to_ms, warn_of_hours
 from simpul.queue.message import Attempt, Delivered
-from simpul.tasks.functions import Invocation, TaskTable
+from simpul.tasks.functions import Invocation, TaskFunction, TaskTable
+from simpul.tasks.redefinition import is_redefinition
 from simpul.tasks.runtime_client import BoundTopic, RuntimeClient
 from simpul.transport.nodes import Nodes
 from simpul.worker.hooks import Hooks
@@ -153,6 +154,9 @@ def register(worker: RegisteredWorker) -> None:
     """Raises ValueError if there are two functions for one topic, because each would get only some of the messages."""
     topic = worker.topic
     if (known := _worker_of(topic)) is not None:
+        if is_redefinition(known.handler, worker.handler):
+            _replace(known, worker)
+            return
         if isinstance(known.handler, TaskTable) or isinstance(worker.handler, TaskTable):
             raise ValueError(f"{topic.name} cannot have both tasks and a worker: give the tasks a topic of their own")
         raise ValueError(
@@ -163,18 +167,30 @@ def register(worker: RegisteredWorker) -> None:
     clients_with_workers.add(worker.client)
 
 
-def tasks_of(topic: BoundTopic[WorkerClient], concurrency: int | None) -> TaskTable:
-    """The tasks of a topic. They share one worker, which has the largest `concurrency` among them."""
+def register_task(
+    topic: BoundTopic[WorkerClient], task: TaskFunction, concurrency: int | None, *, is_fallback: bool = False
+) -> None:
+    """The tasks of a topic share one worker, which has the largest `concurrency` among them."""
     options = options_of(topic, 1 if concurrency is None else concurrency, None)
-    known = _worker_of(topic)
-    if known is None or not isinstance(known.handler, TaskTable):
+    worker = _worker_of(topic)
+    if worker is not None and isinstance(worker.handler, TaskTable):
+        tasks = worker.handler
+    else:
         tasks = TaskTable(topic.name)
-        register(RegisteredWorker(topic, tasks, options))
-        return tasks
-    workers = topic._client._workers
-    most = max(options.concurrency, known.options.concurrency)
-    workers[workers.index(known)] = known._replace(options=replace(options, concurrency=most))
-    return known.handler
+        worker = RegisteredWorker(topic, tasks, options)
+        register(worker)
+    if is_fallback:
+        tasks.add_fallback(task)
+    else:
+        tasks.add(task)
+    tasks.concurrencies[None if is_fallback else task.name] = options.concurrency
+    options = replace(options, concurrency=max(tasks.concurrencies.values()))
+    _replace(worker, worker._replace(options=options))
+
+
+def _replace(known: RegisteredWorker, worker: RegisteredWorker) -> None:
+    workers = known.client._workers
+    workers[workers.index(known)] = worker
 
 
 def _worker_of(topic: BoundTopic[WorkerClient]) -> RegisteredWorker | None:
