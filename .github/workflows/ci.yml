@@ -43,7 +43,7 @@ jobs:
       - name: Install the programs that the tests start
         run: |
           sudo apt-get update
-          sudo apt-get install -y --no-install-recommends redis-server lua-check wrk faketime prometheus pgbouncer mariadb-server-core
+          sudo apt-get install -y --no-install-recommends redis-server lua-check wrk faketime prometheus pgbouncer mariadb-server-core uwsgi-plugin-python3
       - run: make ${{ matrix.target }}
 
   build:
