@@ -5,6 +5,7 @@ Processes are named by their role at the start: `primary`; `candidate`, the repl
 the other primaries, and there is no `elector1`.
 """
 
+import re
 import signal
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -47,6 +48,8 @@ class Setup:
     """The `min-replicas-to-write` of Redis."""
     in_sync_min: str = ""
     has_old_followers: bool = False
+    listed: tuple[str, ...] = ()
+    """The sentinels in REDIS_URL, if it does not list all."""
     is_as_shipped: bool = False
     """For published figures. Otherwise Sentinel prefers the candidate and has FAILOVER_TIMEOUT_MS, `minimum` applies,
     and the nodes log in as the restricted users of the manual."""
@@ -112,6 +115,9 @@ class Deployment:
         peers = {str(len(names) - 1)}
         wait_until(lambda: {self._sentinel_view(name)["num-other-sentinels"] for name in names} == peers, "sentinels")
         url = files.setup.url
+        if self.setup.listed:
+            seeds = ",".join(self.servers[name].address for name in self.setup.listed)
+            url = re.sub("@[^/]+", f"@{seeds}", url, count=1)
         return url if self.setup.is_as_shipped else url.replace("//:", "//simpul:") + "&sentinel_username=simpul"
 
     def _start_cluster_member(self, name: str) -> ConfiguredServer:

@@ -70,6 +70,13 @@ NAMED = {
     "one-sentinel": Scenario(_HUNG, Setup(sentinels=1), fails_no_request=True),
     "sentinels-down": Scenario([Kill(ELECTORS), *_DEAD], fails_no_request=True),
     "sentinels-down-minimum-0": Scenario([Stall(ELECTORS), *_HUNG], Setup(minimum=0), fails_no_request=True),
+    # REDIS_URL omits sentinels.
+    "split-one-listed": Scenario(_SPLIT, Setup(listed=("elector1",))),
+    "split-one-listed-new-leader": Scenario(
+        [*_SPLIT, Continue(5), Stall(("leader",)), Continue(12)], Setup(listed=("elector1",))
+    ),
+    "lost-host-one-listed": Scenario(_LOST_HOST, Setup(listed=("elector2",)), fails_no_request=True),
+    "lost-host-two-listed": Scenario(_LOST_HOST, Setup(listed=("elector1", "elector2")), fails_no_request=True),
     # The two losses that remain, and the setting that prevents them.
     "removed-replica": Scenario(_PROMOTE_REMOVED, known_loss=REMOVED_REPLICA_PROMOTED),
     "removed-replica-minimum-2": Scenario(_PROMOTE_REMOVED, Setup(in_sync_min="2")),
