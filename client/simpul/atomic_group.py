@@ -27,6 +27,7 @@ from simpul.queue.message import Delivered, Source
 from simpul.queue.publish_options import PublishOptions, outgoing, takes_publish_options
 from simpul.transport.call import Call, call
 from simpul.transport.request_id import new_request_id
+from simpul.worker.duplicate_ids import warn_of_own_id
 from simpul.worker.hooks import Hooks
 
 
@@ -129,3 +130,6 @@ class Group:
 
     def _done(self, body: bytes) -> None:
         self.results = msgspec.json.decode(body, type=AtomicDone).results
+        for operation, result in zip(self._operations, self.results, strict=False):
+            if isinstance(operation, PublishMessage) and result.duplicate:
+                warn_of_own_id(operation.topic, result.id)

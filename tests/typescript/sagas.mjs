@@ -293,3 +293,20 @@ test("a cleanup gets the result of a job with the key of its job's parent", asyn
   await tasks.enqueue("order", [], { key: "customer" });
   await until(() => events.includes("noted"));
 });
+
+test("a job that enqueues its own id on its own topic gets a warning, and other duplicates get none", async (t) => {
+  const { sp, log, tasks, job } = await durable(t, async ({ id, step }) => {
+    const twice = (id) => range(2).map(() => ({ args: [], id, delayMs: HOUR_MS }));
+    await tasks.enqueueMany("run", twice("next"));
+    await sp.tasks(`other ${tasks.topic.name}`).enqueueMany("run", twice(id));
+    await tasks.enqueue("run", [], { id });
+    await step("next", async () => void (await tasks.enqueueMany("run", [{ args: [], id }])));
+  });
+  await job.result();
+  await tasks.enqueue("run", [], { id: job.id });
+  const warning = `Job "${job.id}" of ${tasks.topic.name} enqueued its own id`;
+  assert.deepEqual(
+    log.warnings.map((line) => line.slice(0, warning.length)),
+    [warning, warning],
+  );
+});

@@ -32,7 +32,7 @@ from simpul.queue.topic_settings import TopicSettings, read_topic
 from simpul.queue.topic_status import TopicStatus
 from simpul.queue.transfer import Exported, Imported
 from simpul.tasks import jobs
-from simpul.worker.cancelled_ids import warn_of_cancelled
+from simpul.worker.duplicate_ids import warn_of_duplicates
 from simpul.worker.family_job import current_family_job
 from simpul.worker.registration import RegisteredWorker, options_of, register
 
@@ -152,7 +152,7 @@ class Topic(Generic[Data]):
         message = outgoing(self.name, data, self._client._hooks, id=id, **options)
         published = self._publish(message)
         if published.duplicate:
-            self._client._run(warn_of_cancelled(self.name, [message], [published]))
+            self._client._run(warn_of_duplicates(self.name, [message], [published]))
         return published
 
     def _publish(self, message: OutgoingMessage) -> Published:
@@ -188,7 +188,7 @@ class Topic(Generic[Data]):
         ]
         self._client._send_settings(self)
         results = self._client._run(publish_all(self.name, messages, current_family_job()))
-        self._client._run(warn_of_cancelled(self.name, messages, results))
+        self._client._run(warn_of_duplicates(self.name, messages, results))
         return results
 
     @overload

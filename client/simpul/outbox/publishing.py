@@ -15,7 +15,7 @@ from simpul.outbox.store import Postponed
 from simpul.queue.publishing import publish_all
 from simpul.tasks.runtime_client import RuntimeClient
 from simpul.transport.call import Flow
-from simpul.worker.cancelled_ids import warn_of_cancelled
+from simpul.worker.duplicate_ids import warn_of_duplicates
 
 _OUTAGE_PAUSE_S = 10.0
 _log = logging.getLogger("simpul")
@@ -75,7 +75,7 @@ class RowPublisher:
         due = [message for message in messages if message is not None]
         results = yield from publish_all(topic, due)
         if is_caller:
-            yield from warn_of_cancelled(topic, due, results)
+            yield from warn_of_duplicates(topic, due, results)
 
 
 def log_bad_row(row: Row) -> None:

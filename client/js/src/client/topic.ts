@@ -12,6 +12,7 @@ import type { Source } from "../queue/source";
 import type { Message } from "../tasks/message";
 import type { Context } from "./context";
 import { currentFamilyJob } from "./family-job";
+import { warnOfOwnId } from "./own-id";
 import { Worker, type WorkerOptions } from "./worker";
 
 /** How many messages a topic has in each state. `waiting` ones wait for an earlier message with the same key. */
@@ -66,7 +67,9 @@ export class Topic<Data = unknown> {
   /** Concurrent calls share requests, and are stored in the order of the calls. */
   async publish(data: Data, options: PublishOptions = {}): Promise<Published> {
     const message = encodeMessage(this.context, this.name, data, options);
-    return await this.context.publishers.publish(this.name, message, currentFamilyJob());
+    const published = await this.context.publishers.publish(this.name, message, currentFamilyJob());
+    warnOfOwnId(this.context.log, this.name, published);
+    return published;
   }
 
   /**
@@ -81,7 +84,9 @@ export class Topic<Data = unknown> {
       const { data, ...options } = message;
       return encodeMessage(this.context, this.name, data, options);
     });
-    return await this.context.publishers.publishMany(this.name, encoded, currentFamilyJob());
+    const results = await this.context.publishers.publishMany(this.name, encoded, currentFamilyJob());
+    for (const published of results) warnOfOwnId(this.context.log, this.name, published);
+    return results;
   }
 
   /**

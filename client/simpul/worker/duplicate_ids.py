@@ -1,4 +1,4 @@
-"""Warns a caller that tries to move a kept job by cancelling it and enqueuing its id again."""
+"""Warns of duplicates that the caller did not intend: the id of the running job, or that of a cancelled one."""
 
 from __future__ import annotations
 
@@ -23,7 +23,27 @@ _WARNING = (
 _log = logging.getLogger("simpul")
 
 
-def warn_of_cancelled(topic: str, messages: Sequence[OutgoingMessage], results: Sequence[Published]) -> Flow[None]:
+def warn_of_duplicates(topic: str, messages: Sequence[OutgoingMessage], results: Sequence[Published]) -> Flow[None]:
+    for result in results:
+        if result.duplicate:
+            warn_of_own_id(topic, result.id)
+    yield from _warn_of_cancelled(topic, messages, results)
+
+
+def warn_of_own_id(topic: str | None, duplicate_id: str) -> None:
+    """Logs each case, because each is a loop that has ended."""
+    run = current_run()
+    if run is not None and (run.attempt.message.topic, run.attempt.message.id) == (topic, duplicate_id):
+        _log.warning(
+            "Job %r of %s enqueued its own id, which is still in use, so no successor was stored. Give each successor "
+            "a new id, for example with the number of its round.",
+            duplicate_id,
+            topic,
+        )
+
+
+def _warn_of_cancelled(topic: str, messages: Sequence[OutgoingMessage], results: Sequence[Published]) -> Flow[None]:
+    """The caller may have tried to move a kept job by cancelling it and enqueuing its id again."""
     ids = [
         result.id
         for message, result in zip(messages, results, strict=True)
