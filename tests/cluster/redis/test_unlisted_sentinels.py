@@ -1,5 +1,7 @@
 """A REDIS_URL that omits sentinels, with real servers. tests/chaos/second_faults has the network partitions."""
 
+import re
+import socket
 from pathlib import Path
 
 import pytest
@@ -11,7 +13,9 @@ from tests.cluster.redis.test_redis_sentinel import serves_from
 from tests.cluster.redis.test_replica_removal import hang, refusal_code, url_of, wait_for_fault
 from tests.cluster.redis.test_replica_setups import PUBLISH
 from tests.harness.redis_servers import SERVICE, Watched, ask, watched
-from tests.harness.support import DEFAULT_FLAVOUR, cluster, wait_until
+from tests.harness.shipped_redis import AS_SHIPPED
+from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, cluster, wait_until
+from tests.server.runtime.test_host_lookup import needs_loopback_range
 
 pytestmark = pytest.mark.slow
 
@@ -70,3 +74,21 @@ def test_status_and_check_warn_of_a_partial_url_only_while_the_permissions_are_m
 
             hang(redis.replica, *redis.sentinels[1:])
             wait_until(lambda: node.post(*PUBLISH).status == 200, "the listed sentinel to decide alone")
+
+
+@needs_loopback_range
+@pytest.mark.needs_server("redis-7")
+def test_primary_is_found_over_tls_when_the_first_address_of_a_name_drops_packets(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def look_up(host: str, **_: float) -> list[str]:
+        return ["127.0.0.2", "127.0.0.1"] if host == "sentinels" else [host]
+
+    monkeypatch.setattr("simpul_server.store.connection.dial.look_up", look_up)
+    monkeypatch.setattr("simpul_server.store.topology.sentinel.SENTINEL_TIMEOUT_S", DEADLINE_S)
+    with watched(tmp_path, "redis-7", overrides=AS_SHIPPED) as redis:
+        port = redis.sentinels[0].port
+        url = re.sub("@[^/]+", f"@sentinels:{port}", redis.url, count=1)
+        with socket.create_server(("127.0.0.2", port), backlog=0) as full, socket.create_connection(full.getsockname()):
+            assert "not valid for 'sentinels'" in checked(url)[1], "the certificate names only the address"
+            assert checked(f"{url}&ssl_check_hostname=false")[0] == 0
