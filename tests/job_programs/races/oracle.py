@@ -30,7 +30,7 @@ class Expected:
     concurrent_lock_from: float = math.inf
     """When a lock is first acquired or released beside another call."""
     late_choice_from: float = math.inf
-    """When a late worker first chooses among ready calls that are not all stored sleeps and waits."""
+    """When a late worker first has to order a child, a retry or a new wait among other events."""
 
     @property
     def is_ambiguous(self) -> bool:
@@ -132,17 +132,23 @@ class _Job:
         events = [*self._program.signals.values(), *(call.ends_at for call in self._calls)]
         if events.count(ready_at) > 1:
             self._expected.ambiguous_from = min(self._expected.ambiguous_from, self._now)
-        if interval > 1 and self._is_late_choice():
-            self._expected.late_choice_from = min(self._expected.late_choice_from, self._now)
+        if interval > 1:
+            first = self._choose_late(first)
         name = min(first.signals, key=self._sent_at, default="")
         if name and self._sent_at(name) > ready_at:
             first.outcome.set_exception(TimeoutError())
         else:
             first.outcome.set_result(Signal(name, name))
 
-    def _is_late_choice(self) -> bool:
+    def _choose_late(self, first: _Call) -> _Call:
+        """A child or a retry beats overdue timers. Notes a choice that depends on the release."""
         ready = [call for call in self._calls if self._ready_at(call) <= self._now]
-        return len(ready) > 1 and any(call.kind in ("child", "retry") or call.started_at == self._now for call in ready)
+        steps = [call for call in ready if call.kind in ("child", "retry")]
+        signalled = [call for call in ready if self._event_at(call) < call.ends_at]
+        has_new_wait = len(ready) > 1 and any(call.started_at == self._now for call in signalled)
+        if has_new_wait or (steps and len(steps + signalled) > 1):
+            self._expected.late_choice_from = min(self._expected.late_choice_from, self._now)
+        return steps[0] if steps else first
 
 
 def expected_of(program: Program) -> Expected:

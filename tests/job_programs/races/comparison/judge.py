@@ -52,6 +52,8 @@ class Judge:
                 assert is_right, f"{setup}: {ledger}"
             elif setup == CHECKOUT:
                 verdict = f"{'corrected' if is_right else 'not corrected'}: {correction}"
+            elif setup == OLD_WORKER and correction != LOCKS:  # with locks, timing decides what 0.9.0 does
+                _require_same(setup, ledger, released)
         return verdict
 
     def check_generated(self, program: Program) -> str:

@@ -85,20 +85,25 @@ class _Recording:
             found = self._settle()
             if self.ledger.end != "waiting" or (next_hour := self._next_event(found)) is None:
                 break
-            self._node.ok("/test/advance", ms=(next_hour - self._hour) * HOUR_MS)
+            self._advance(next_hour - self._hour)
             self._hour = next_hour
         for topic in (self._topic, self._children_topic):
             assert self._node.post("/queue/delete", {"topic": topic, "force": True}).status in (200, 404)
+
+    def _advance(self, hours: int) -> None:
+        """Also waits for the node's background work. The added milliseconds cover the rounding of timers."""
+        if not self._node.ok("/test/advance", ms=hours * HOUR_MS + 2)["is_done"]:
+            wait_until(lambda: self._node.ok("/test/advance", ms=2)["is_done"], "the node's background work")
 
     def _settle(self) -> Any:
         """Runs the job until it is not ready, if a worker is there in this hour."""
         while True:
             self._play_children()
-            wait_until(lambda: self._node.ok("/test/advance", ms=2)["is_done"], "the node's background work")
             found = self._node.ok("/queue/find", topic=self._topic, id="job")
             if self.ledger.end == "waiting" and found.get("attempts"):
                 self.ledger.end = "done" if found["state"] == "done" else "failed"
-            if self.ledger.end != "waiting" or found["state"] != "ready" or self._hour % self._program.worker_interval:
+            is_due = found["state"] == "ready" or found.get("until_ms", math.inf) <= found["now_ms"] + 2
+            if self.ledger.end != "waiting" or not is_due or self._hour % self._program.worker_interval:
                 return found
             self._run()
 
@@ -119,6 +124,7 @@ class _Recording:
         for child in self._node.ok("/queue/consume", topic=topic, max=100)["messages"]:
             if child["id"] in self._child_ends:
                 self._node.ok("/queue/ack", topic=topic, receipt=child["receipt"])
+                self._advance(0)  # wakes the parent
             else:
                 (hours,) = child["message"]["data"]["args"]
                 self._child_ends[child["id"]] = self._hour + hours
