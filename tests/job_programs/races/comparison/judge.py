@@ -9,7 +9,7 @@ from pathlib import Path
 
 from tests.harness.support import ROOT, HttpNode, NodeProcess, RedisServer, running
 from tests.job_programs.races.comparison.examples import LATE_WORKER, LOCKS, Example
-from tests.job_programs.races.comparison.ledger import Ledger, Worker, ledger_of
+from tests.job_programs.races.comparison.ledger import Ledger, Worker, ledgers_of
 from tests.job_programs.races.oracle import expected_of
 from tests.job_programs.races.program import Program
 from tests.typescript.package import SOURCES, run
@@ -17,7 +17,7 @@ from tests.upgrade.releases import Release, node_command
 
 RELEASE = "687f234a"
 """0.9.0. The corrections are relative to it."""
-CHECKOUT, OLD_WORKER = "checkout", "old worker on new node"
+RELEASED, CHECKOUT, OLD_WORKER = "release", "checkout", "old worker on new node"
 
 
 @dataclass
@@ -31,19 +31,21 @@ class Judge:
     new_worker: Worker
     has_mixes: bool = True
 
-    def _ledgers(self, program: Program) -> Iterator[tuple[str, Ledger]]:
+    def _ledgers(self, program: Program) -> dict[str, Ledger]:
         old, new = self.old_worker, self.new_worker
-        yield CHECKOUT, ledger_of(program, self.new_node, [new])
+        on_old_node, on_new_node = {RELEASED: [old]}, {CHECKOUT: [new]}
         if self.has_mixes:
-            yield "alternating workers, old first", ledger_of(program, self.new_node, [old, new])
-            yield "alternating workers, new first", ledger_of(program, self.new_node, [new, old])
-            yield OLD_WORKER, ledger_of(program, self.new_node, [old])
-            yield "new worker on old node", ledger_of(program, self.old_node, [new])
+            on_old_node["new worker on old node"] = [new]
+            on_new_node[OLD_WORKER] = [old]
+            on_new_node["alternating workers, old first"] = [old, new]
+            on_new_node["alternating workers, new first"] = [new, old]
+        return ledgers_of(program, self.old_node, on_old_node) | ledgers_of(program, self.new_node, on_new_node)
 
     def check_example(self, example: Example) -> str:
         correction = example.correction if example.wrong_in in (None, self.kind) else None
-        released, verdict = ledger_of(example.program, self.old_node, [self.old_worker]), "same"
-        for setup, ledger in self._ledgers(example.program):
+        ledgers = self._ledgers(example.program)
+        released, verdict = ledgers.pop(RELEASED), "same"
+        for setup, ledger in ledgers.items():
             _require_single_effects(setup, ledger)
             effects = {(hour, name) for name, hour in example.effects.items()}
             is_right = ledger.end == example.end and effects <= set(ledger.effects)
@@ -64,8 +66,9 @@ class Judge:
         limits[LOCKS] = expected.concurrent_lock_from
         reason = min(limits, key=limits.__getitem__)
         in_memory = Ledger([(hour, name) for name, hour in expected.steps.items()])
-        released, verdict = ledger_of(program, self.old_node, [self.old_worker]), "same"
-        for setup, ledger in self._ledgers(program):
+        ledgers = self._ledgers(program)
+        released, verdict = ledgers.pop(RELEASED), "same"
+        for setup, ledger in ledgers.items():
             _require_single_effects(setup, ledger)
             _require_same(setup, ledger, released, limits[reason])
             assert ledger.end in ("done", "waiting"), f"{setup}: {ledger}"

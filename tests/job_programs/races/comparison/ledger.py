@@ -6,7 +6,7 @@ import os
 import select
 import subprocess
 import uuid
-from collections.abc import Sequence
+from collections.abc import Generator, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import cycle
 from pathlib import Path
@@ -17,7 +17,8 @@ from tests.job_programs.races.program import Program
 from tests.job_programs.races.trial import HOUR_MS
 
 _RUNS_MAX = 200
-_LOCK_DELAY_S_MAX = 0.5
+_RECORDINGS_MAX = 10
+_LOCK_DELAY_S_MAX = 0.8
 """A Python job waits 1 s of real time for a lock request. A recording that came close to that is made again."""
 
 
@@ -75,30 +76,26 @@ class _Recording:
         self.ledger = Ledger()
         self.was_too_slow = False
 
-    def record(self) -> None:
+    def record(self) -> Iterator[int]:
+        """Yields the hour at which it continues, after the node's background work."""
         data = {"task": "program", "args": [self._program.body], "kwargs": {}}
         self._node.ok("/queue/publish", topic=self._topic, id="job", data=data, keep_finished_ms=HOUR_MS)
         while True:
             for name, hour in self._program.signals.items():
                 if hour == self._hour:
                     self._node.ok("/queue/signal", topic=self._topic, id="job", name=name, data=name)
-            found = self._settle()
+            found = yield from self._settle()
             if self.ledger.end != "waiting" or (next_hour := self._next_event(found)) is None:
                 break
-            self._advance(next_hour - self._hour)
+            yield next_hour
             self._hour = next_hour
         for topic in (self._topic, self._children_topic):
             assert self._node.post("/queue/delete", {"topic": topic, "force": True}).status in (200, 404)
 
-    def _advance(self, hours: int) -> None:
-        """Also waits for the node's background work. The added milliseconds cover the rounding of timers."""
-        if not self._node.ok("/test/advance", ms=hours * HOUR_MS + 2)["is_done"]:
-            wait_until(lambda: self._node.ok("/test/advance", ms=2)["is_done"], "the node's background work")
-
-    def _settle(self) -> Any:
+    def _settle(self) -> Generator[int, None, Any]:
         """Runs the job until it is not ready, if a worker is there in this hour."""
         while True:
-            self._play_children()
+            yield from self._play_children()
             found = self._node.ok("/queue/find", topic=self._topic, id="job")
             if self.ledger.end == "waiting" and found.get("attempts"):
                 self.ledger.end = "done" if found["state"] == "done" else "failed"
@@ -118,13 +115,13 @@ class _Recording:
         self.ledger.runs.append(run["outcomes"])
         self.was_too_slow |= run.get("lock_delay_s", 0) > _LOCK_DELAY_S_MAX
 
-    def _play_children(self) -> None:
+    def _play_children(self) -> Iterator[int]:
         """A child ends after the hours in its argument, also while its parent has no worker."""
         topic = self._children_topic
         for child in self._node.ok("/queue/consume", topic=topic, max=100)["messages"]:
             if child["id"] in self._child_ends:
                 self._node.ok("/queue/ack", topic=topic, receipt=child["receipt"])
-                self._advance(0)  # wakes the parent
+                yield self._hour  # the node wakes the parent
             else:
                 (hours,) = child["message"]["data"]["args"]
                 self._child_ends[child["id"]] = self._hour + hours
@@ -141,12 +138,33 @@ class _Recording:
         return min((hour for hour in hours if hour > self._hour), default=None)
 
 
-def ledger_of(program: Program, node: HttpNode, workers: Sequence[Worker]) -> Ledger:
-    """The next of the workers takes over at each suspension."""
+def _advance(node: HttpNode, hours: int) -> None:
+    """Also waits for the node's background work. The added milliseconds cover the rounding of timers."""
+    if not node.ok("/test/advance", ms=hours * HOUR_MS + 2)["is_done"]:
+        wait_until(lambda: node.ok("/test/advance", ms=2)["is_done"], "the node's background work")
 
-    def record() -> list[Ledger]:
-        recording = _Recording(program, node, workers)
-        recording.record()
-        return [] if recording.was_too_slow else [recording.ledger]
 
-    return wait_until(record, "a recording whose lock requests were fast enough")[0]
+def _record_together(recordings: Sequence[_Recording], node: HttpNode) -> None:
+    """The recordings share each move of the clock, because that costs more than a run."""
+    now, due_at = 0, {recording.record(): 0 for recording in recordings}
+    while due_at:
+        hour = min(due_at.values())
+        _advance(node, hour - now)
+        now = hour
+        for events in [events for events in due_at if due_at[events] == now]:
+            try:
+                due_at[events] = next(events)
+            except StopIteration:
+                del due_at[events]
+
+
+def ledgers_of(program: Program, node: HttpNode, setups: Mapping[str, Sequence[Worker]]) -> dict[str, Ledger]:
+    """Runs one job for each setup. The next of its workers takes over at each suspension."""
+    ledgers: dict[str, Ledger] = {}
+    for _ in range(_RECORDINGS_MAX):
+        recordings = {name: _Recording(program, node, setups[name]) for name in setups if name not in ledgers}
+        _record_together(list(recordings.values()), node)
+        ledgers |= {name: recording.ledger for name, recording in recordings.items() if not recording.was_too_slow}
+        if len(ledgers) == len(setups):
+            return ledgers
+    raise AssertionError(f"each recording had a lock request that took over {_LOCK_DELAY_S_MAX} s")
