@@ -13,6 +13,7 @@ from simpul.cache.caching import CachedFunction, Caching
 from simpul.cache.class_methods import class_of
 from simpul.common import function_checks
 from simpul.common.cancellation import shielded
+from simpul.common.decorator_order import warn_if_registered
 
 Arguments = ParamSpec("Arguments")
 Others = ParamSpec("Others")
@@ -93,6 +94,7 @@ def cached(
 ) -> Callable[[Callable[Arguments, Awaitable[Result]]], AsyncCached[Arguments, Result]]:
     def decorate(function: Callable[Arguments, Awaitable[Result]]) -> AsyncCached[Arguments, Result]:
         function_checks.require_async(function)
+        warn_if_registered("cached", function)
         rules = CachedFunction(function, template, caching, client._cache_reader, client._cache_writer)
         return AsyncCached(client, function, rules)
 

@@ -155,7 +155,7 @@ class AsyncSimpul(AsyncCacheClient):
         """Decorates a function that runs only while it holds a lock. `name` may contain arguments of the function:
         "report:{customer}". This is the same lock as `lock(f"report:{customer}")`.
 
-        With `reentrant`, the function may call itself.
+        With `reentrant`, the function may call itself. Put this decorator below that of a task or a worker.
         """
         options = LockOptions((name,), ttl=to_seconds(ttl), wait=to_seconds(wait), shared=shared, reentrant=reentrant)
         return locked(self, name, options)

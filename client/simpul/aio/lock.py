@@ -13,6 +13,7 @@ from simpul.aio.held import AsyncHeld
 from simpul.common import function_checks
 from simpul.common.argument_names import explains_arguments
 from simpul.common.cancellation import shielded
+from simpul.common.decorator_order import warn_if_registered
 from simpul.common.name_template import NameTemplate
 from simpul.common.owner import task_owner
 from simpul.errors import LockLost
@@ -138,6 +139,7 @@ class AsyncLock:
 def locked(client: AsyncBaseClient, template: str, options: LockOptions) -> Callable[[Function], Function]:
     def decorate(function: Function) -> Function:
         function_checks.require_async(function)
+        warn_if_registered("locked", function)
         name = NameTemplate(template, function)
 
         @functools.wraps(function)

@@ -11,6 +11,7 @@ from simpul.aio.topic import AsyncTopic
 from simpul.api_types import OutgoingMessage
 from simpul.common import function_checks
 from simpul.common.argument_names import explains_arguments
+from simpul.common.decorator_order import registered_by
 from simpul.common.seconds import Seconds, to_ms, to_seconds
 from simpul.errors import MessageUnknown
 from simpul.queue.publish_options import JobOptions, checked, outgoing
@@ -195,7 +196,7 @@ def task(
         function_checks.require_async(function)
         task_function = TaskFunction(function, name_of_task(function, name), to_seconds(time_limit), schedule)
         register_task(topic, task_function, concurrency)
-        return AsyncTask(topic, task_function, {"keep": keep})
+        return registered_by(task.__name__, AsyncTask(topic, task_function, {"keep": keep}))
 
     return decorate
 
@@ -207,6 +208,6 @@ def fallback_task(
         function_checks.require_async(function)
         task_function = TaskFunction(function, repr(function), to_seconds(time_limit))
         register_task(topic, task_function, concurrency, is_fallback=True)
-        return function
+        return registered_by("fallback_task", function)
 
     return decorate

@@ -11,6 +11,7 @@ from simpul.aio.atomic import AsyncAtomic
 from simpul.aio.base_client import AsyncBaseClient
 from simpul.api_types import CONSUME_WAIT_S_MAX, Delivery, OutgoingMessage
 from simpul.common.argument_names import explains_arguments
+from simpul.common.decorator_order import registered_by
 from simpul.common.function_checks import require_async, require_handler
 from simpul.common.owner import task_owner
 from simpul.common.payload import Data, encode
@@ -223,7 +224,7 @@ class AsyncTopic(Generic[Data]):
             require_handler(function)
             require_async(function)
             register(RegisteredWorker(self, function, options))
-            return function
+            return registered_by("worker", function)
 
         return decorate if function is None else decorate(function)
 

@@ -13,6 +13,7 @@ from simpul.cache.caching import CachedFunction, Caching
 from simpul.cache.class_methods import class_of
 from simpul.common import function_checks
 from simpul.common.cancellation import shielded
+from simpul.common.decorator_order import warn_if_registered
 
 Arguments = ParamSpec("Arguments")
 Others = ParamSpec("Others")
@@ -92,6 +93,7 @@ def cached(
 ) -> Callable[[Callable[Arguments, Result]], Cached[Arguments, Result]]:
     def decorate(function: Callable[Arguments, Result]) -> Cached[Arguments, Result]:
         function_checks.require_blocking(function)
+        warn_if_registered("cached", function)
         rules = CachedFunction(function, template, caching, client._cache_reader, client._cache_writer)
         return Cached(client, function, rules)
 

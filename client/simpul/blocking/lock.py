@@ -14,6 +14,7 @@ from simpul.blocking.held import Held
 from simpul.common import function_checks
 from simpul.common.argument_names import explains_arguments
 from simpul.common.cancellation import shielded
+from simpul.common.decorator_order import warn_if_registered
 from simpul.common.name_template import NameTemplate
 from simpul.common.owner import thread_owner
 from simpul.errors import LockLost
@@ -131,6 +132,7 @@ class Lock:
 def locked(client: BaseClient, template: str, options: LockOptions) -> Callable[[Function], Function]:
     def decorate(function: Function) -> Function:
         function_checks.require_blocking(function)
+        warn_if_registered("locked", function)
         name = NameTemplate(template, function)
 
         @functools.wraps(function)

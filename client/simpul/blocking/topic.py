@@ -12,6 +12,7 @@ from simpul.api_types import CONSUME_WAIT_S_MAX, Delivery, OutgoingMessage
 from simpul.blocking.atomic import Atomic
 from simpul.blocking.base_client import BaseClient
 from simpul.common.argument_names import explains_arguments
+from simpul.common.decorator_order import registered_by
 from simpul.common.function_checks import require_blocking, require_handler
 from simpul.common.owner import thread_owner
 from simpul.common.payload import Data, encode
@@ -224,7 +225,7 @@ class Topic(Generic[Data]):
             require_handler(function)
             require_blocking(function)
             register(RegisteredWorker(self, function, options))
-            return function
+            return registered_by("worker", function)
 
         return decorate if function is None else decorate(function)
 

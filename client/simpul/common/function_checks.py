@@ -6,13 +6,18 @@ import asyncio
 import inspect
 import sys
 from collections.abc import Callable, Iterator
+from contextlib import AsyncContextDecorator, ContextDecorator
 from functools import partial
+from types import AsyncGeneratorType, GeneratorType
 from typing import Any, TypeVar
+
+from simpul.common.warn_once import warn_once
 
 if sys.version_info >= (3, 14):
     import annotationlib
 
 Value = TypeVar("Value")
+_LAZY_RESULTS = (GeneratorType, AsyncGeneratorType, ContextDecorator, AsyncContextDecorator)
 
 
 def require_blocking(function: Callable[..., Any]) -> None:
@@ -26,7 +31,7 @@ def require_async(function: Callable[..., Any]) -> None:
     """Raises TypeError for a function that cannot be awaited."""
     _refuse_generator(function)
     # A decorator from another package may return a plain function that calls the async one.
-    if not any(map(_is_async, _layers(function))):
+    if not any(map(_is_async, layers(function))):
         raise TypeError(f"{_name(function)} is not async: use Simpul, or make it `async def`")
 
 
@@ -55,20 +60,21 @@ def signature_of(function: Callable[..., Any]) -> inspect.Signature:
 
 def innermost(function: Any) -> Any:
     """The function below all decorators, partials, bound methods and callable objects."""
-    *_, last = _layers(function)
+    *_, last = layers(function)
     return last
 
 
-def _layers(function: Any) -> Iterator[Any]:
+def layers(function: Any) -> Iterator[Any]:
+    """The callable and all that it wraps, the outermost first."""
     yield function
     if _is_wrapper(function):
-        yield from _layers(function.__wrapped__)
+        yield from layers(function.__wrapped__)
     elif isinstance(function, partial):
-        yield from _layers(function.func)
+        yield from layers(function.func)
     elif inspect.ismethod(function):
-        yield from _layers(function.__func__)
+        yield from layers(function.__func__)
     elif callable(function) and not isinstance(function, type) and inspect.isfunction(type(function).__call__):
-        yield from _layers(type(function).__call__)
+        yield from layers(type(function).__call__)
 
 
 def _is_wrapper(function: Any) -> bool:
@@ -84,6 +90,13 @@ def finished(function: Callable[..., Any], value: Value) -> Value:
     if inspect.iscoroutine(value):
         value.close()
         raise TypeError(f"{_name(function)} returned a coroutine, which nobody awaits: use AsyncSimpul")
+    if issubclass(type(value), _LAZY_RESULTS) and _has_yield(innermost(function)):
+        warn_once(
+            _name(function),
+            "%s() has a yield, so its body has not run when the call returns, and no lock or job covers it. Do the "
+            "work in a function without yield, or take the lock in its body: `with sp.lock(name):`.",
+            _name(function),
+        )
     return value
 
 
@@ -100,11 +113,12 @@ def _is_async(function: Callable[..., Any]) -> bool:
     return any(map(inspect.iscoroutinefunction, _callables(function)))
 
 
+def _has_yield(function: Callable[..., Any]) -> bool:
+    return inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function)
+
+
 def _refuse_generator(function: Callable[..., Any]) -> None:
-    if any(
-        inspect.isgeneratorfunction(candidate) or inspect.isasyncgenfunction(candidate)
-        for candidate in _callables(function)
-    ):
+    if any(map(_has_yield, _callables(function))):
         raise TypeError(f"{_name(function)} has a yield, so calling it does no work yet: return a list instead")
 
 

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from simpul.common import stop_signals
 from simpul.common.cancellation import shielded
+from simpul.common.decorator_order import warn_of_bypassed_decorators
 from simpul.common.owner import new_process_name
 from simpul.worker import start_checks, task_schedules
 from simpul.worker.handler_pool import MakePool
@@ -90,6 +91,7 @@ async def run_crews(crews: Sequence[Crew], health: Health | None = None, stop: a
             "No tasks or workers are registered: decorate a function with `sp.task` or `topic.worker` first."
         )
     start_checks.warn_of_disabled_logger()
+    warn_of_bypassed_decorators()
     for crew in crews:
         for worker in crew.workers:
             start_checks.warn_of_other_clients(worker)

@@ -7,6 +7,7 @@ from collections.abc import Callable, Mapping
 from contextlib import AbstractAsyncContextManager, AbstractContextManager
 from typing import TYPE_CHECKING, Any, TypeVar
 
+from simpul.common.decorator_order import registered_by
 from simpul.common.function_checks import finished
 
 if TYPE_CHECKING:
@@ -31,7 +32,7 @@ class Hooks:
         if inspect.iscoroutinefunction(hook) or _has_yield(hook):
             raise TypeError(f"before_publish: {hook!r} would never run. Use a plain function, without async or yield")
         if hook not in self._before_publish:
-            self._before_publish.append(hook)
+            self._before_publish.append(registered_by("before_publish", hook))
 
     def add_around_job(self, hook: Callable[..., Any]) -> None:
         _require_callable("around_job", hook)
@@ -41,7 +42,7 @@ class Hooks:
                 "@asynccontextmanager below @around_job, and yield where the job runs"
             )
         if hook not in self._around_job:
-            self._around_job.append(hook)
+            self._around_job.append(registered_by("around_job", hook))
 
     def publish_headers(self, topic: str, headers: Mapping[str, str] | None) -> Mapping[str, str] | None:
         """The headers of one message after all hooks have run. The caller's mapping is not changed."""
@@ -66,7 +67,7 @@ def around_every_job(hook: JobHook) -> JobHook:
     frameworks, which do not know the clients of a program.
     """
     _process_hooks.add_around_job(hook)
-    return hook
+    return registered_by("around_every_job", hook)
 
 
 def _require_callable(decorator: str, hook: object) -> None:

@@ -1,0 +1,64 @@
+"""Warns of decorators that have no effect, because they stand above one that registers the function, such as `task`."""
+
+from __future__ import annotations
+
+import inspect
+from collections.abc import Callable
+from contextlib import suppress
+from itertools import takewhile
+from typing import Any, TypeVar
+from weakref import WeakKeyDictionary
+
+from simpul.common.function_checks import innermost, layers
+from simpul.common.warn_once import warn_once
+
+Function = TypeVar("Function", bound=Callable[..., Any])
+
+_registered: WeakKeyDictionary[Callable[..., Any], str] = WeakKeyDictionary()
+"""What the registering decorators have returned, with the name of each decorator."""
+
+
+def registered_by(decorator: str, function: Function) -> Function:
+    """Records and returns the result of a registering decorator."""
+    with suppress(TypeError):  # a callable object may lack a hash or weak references
+        _registered[function] = decorator
+    return function
+
+
+def warn_if_registered(decorator: str, function: Callable[..., Any]) -> None:
+    """For a decorator of Simpul that is about to wrap `function`."""
+    if inspect.ismethod(function) or _global_of_same_name(function) is function:
+        return  # its definition is complete, so this makes a variant for other callers
+    for layer in layers(function):
+        with suppress(TypeError):
+            if layer in _registered:
+                _warn(layer, f"@{decorator}")
+
+
+def warn_of_bypassed_decorators() -> None:
+    """Finds any decorator that uses `functools.wraps`, for functions at the top level of an imported module."""
+    for reference in _registered.keyrefs():
+        function = reference()
+        if function is not None and _is_wrapped_in_its_module(function):
+            _warn(function, "the outer decorator")
+
+
+def _is_wrapped_in_its_module(function: Callable[..., Any]) -> bool:
+    stack = list(layers(_global_of_same_name(function)))
+    above = list(takewhile(lambda layer: layer is not function, stack))
+    # An object, such as a second task or one of Celery, registers the function and adds nothing to its calls.
+    return len(above) < len(stack) and any(map(inspect.isroutine, above))
+
+
+def _global_of_same_name(function: Callable[..., Any]) -> object:
+    defined = innermost(function)
+    return defined.__globals__.get(defined.__qualname__) if inspect.isfunction(defined) else None
+
+
+def _warn(function: Callable[..., Any], outer: str) -> None:
+    name, inner = getattr(function, "__qualname__", type(function).__name__), _registered[function]
+    warn_once(
+        (getattr(function, "__module__", None), name),
+        "%s(): Simpul calls this function without %s, because @%s registers only what is below it. Put @%s above %s.",
+        *(name, outer, inner, inner, outer),
+    )

@@ -1,0 +1,141 @@
+"""Each pair of decorators, in both orders: a function runs under all its decorators, or one warning says why not."""
+
+import contextlib
+import functools
+import inspect
+from itertools import permutations, product
+from weakref import WeakKeyDictionary
+
+import pytest
+from simpul import AsyncSimpul, around_every_job
+from simpul.common import decorator_order, warn_once
+from simpul.worker import hooks
+
+from tests.client.either_client import done, for_client, run_next_job
+from tests.client.own_node import nodes, urls  # noqa: F401
+
+pytestmark = pytest.mark.slow
+HANDLERS = ("task", "worker", "fallback_task")
+HOOKS = ("before_publish", "around_job", "around_every_job")
+WRAPPERS = ("locked", "cached", "context_decorator", "wraps", "lru_cache", "singledispatch")
+
+
+@pytest.fixture(autouse=True)
+def fresh_program(monkeypatch):
+    monkeypatch.setattr(warn_once, "_subjects", {})
+    monkeypatch.setattr(decorator_order, "_registered", WeakKeyDictionary())
+
+
+def transaction():
+    yield
+
+
+async def async_transaction():
+    yield
+
+
+def decorators(client, name):
+    is_async = isinstance(client, AsyncSimpul)
+    manager = contextlib.asynccontextmanager(async_transaction) if is_async else contextlib.contextmanager(transaction)
+    return {
+        "task": client.task(name()),
+        "worker": client.topic(name()).worker,
+        "fallback_task": client.fallback_task(name()),
+        "before_publish": client.before_publish,
+        "around_job": client.around_job,
+        "around_every_job": around_every_job,
+        "locked": client.locked(name()),
+        "cached": client.cached(name(), ttl=600, ignore=["args"]),
+        "context_decorator": manager(),
+        "wraps": lambda function: functools.wraps(function)(lambda *args: function(*args)),  # noqa: PLW0108
+        "lru_cache": functools.lru_cache(maxsize=0),
+        "singledispatch": functools.singledispatch,
+        "contextmanager": contextlib.contextmanager,
+    }
+
+
+def module_with(client, name, stack, body="calls.append(1)"):
+    """The globals of a module that defines one function under this stack of decorators."""
+    function = "_above_".join(stack)
+    keyword = "async def" if isinstance(client, AsyncSimpul) else "def"
+    lines = [f"@{decorator}" for decorator in stack] + [f"{keyword} {function}(*args): {body}"]
+    scope = {**decorators(client, name), "calls": []}
+    exec("\n".join(lines), scope)  # noqa: S102
+    return {"function": scope[function], "calls": scope["calls"]}
+
+
+async def start_and_stop_workers(client):
+    async with contextlib.AsyncExitStack() as stack:
+        enter = stack.enter_async_context if isinstance(client, AsyncSimpul) else stack.enter_context
+        await done(enter(client.running_workers()))
+
+
+async def run_once(client, stack, function):
+    if set(stack).isdisjoint(HANDLERS):
+        await done(function(1))
+    else:
+        await done(client.enqueue(client._workers[-1].topic, "_above_".join(stack), [1]))
+        await run_next_job(client)
+
+
+def check_warnings(pairs, caplog, subtests):
+    for outer, inner in pairs:
+        with subtests.test(f"{outer} above {inner}"):
+            warnings = [text for text in caplog.messages if text.startswith(f"{outer}_above_{inner}()")]
+            is_bypassed = outer in WRAPPERS and inner not in WRAPPERS
+            assert [f"Put @{inner} above" in text for text in warnings] == [True] * is_bypassed
+
+
+async def test_only_a_decorator_that_workers_bypass_causes_a_warning(client, name, caplog, subtests):
+    pairs = list(permutations(HANDLERS + WRAPPERS, 2))
+    for pair in pairs:
+        with subtests.test(str(pair)):
+            module = module_with(client, name, pair)
+            await run_once(client, pair, module["function"])
+            assert module["calls"] == [1]
+    await start_and_stop_workers(client)
+    check_warnings(pairs, caplog, subtests)
+
+
+async def test_only_a_decorator_above_that_of_a_hook_causes_a_warning(sp, name, caplog, subtests, monkeypatch):
+    monkeypatch.setattr(hooks, "_process_hooks", hooks.Hooks())
+    pairs = [*product(HOOKS, WRAPPERS), *product(WRAPPERS, HOOKS)]
+    for pair in pairs:
+        module_with(sp, name, pair)
+    sp.topic(name()).worker(print)
+    await start_and_stop_workers(sp)
+    check_warnings(pairs, caplog, subtests)
+
+
+@pytest.mark.parametrize("outer", ["locked", "worker"])
+@pytest.mark.parametrize("inner", ["contextmanager", "wraps", "context_decorator"])
+async def test_generator_that_another_decorator_hides_causes_one_warning(sp, name, caplog, outer, inner):
+    module = module_with(sp, name, (outer, inner), "yield calls.append(1)")
+    for _ in range(2):
+        await run_once(sp, (outer, inner), module["function"])
+    assert (module["calls"], ["has a yield" in text for text in caplog.messages]) == ([], [True])
+
+
+def test_locked_function_may_consume_or_return_a_generator(sp, name, caplog):
+    consuming = functools.wraps(transaction)(lambda: list(transaction()))
+    assert sp.locked(name())(consuming)() == [None]
+    assert inspect.isgenerator(sp.locked(name())(lambda: (row for row in ()))())
+    assert not caplog.messages
+
+
+@pytest.mark.parametrize("inner", HANDLERS)
+async def test_locked_above_a_local_handler_warns_at_its_definition(client, name, caplog, inner):
+    @client.locked(name())
+    @decorators(client, name)[inner]
+    @functools.partial(for_client, client)
+    def handle(message): ...
+
+    assert [f"Put @{inner} above @locked" in text for text in caplog.messages] == [True]
+
+
+@pytest.mark.parametrize("handler", HANDLERS)
+async def test_locked_variant_of_a_handler_under_another_name_causes_no_warning(client, name, caplog, handler):
+    module = module_with(client, name, (handler,))
+    await done(client.locked(name())(module["function"])())
+    await start_and_stop_workers(client)
+    assert (module["calls"], caplog.messages) == ([1], [])
