@@ -163,7 +163,7 @@ def test_results_of_different_arguments_cannot_share_a_key(sp: Any) -> None:
         (r'ids: .* \["cat.png"\]', lambda sp: sp.topic("images").publish_many([1], ids="cat.png")),
         (r"data: .* \[\{'to': 'ada'\}\]", lambda sp: sp.topic("mails").publish_many({"to": "ada"})),
         (r"data: .* \['ada'\]", lambda sp: sp.topic("mails").publish_many("ada")),
-        (r'locks\("a", "b"\)', lambda sp: sp.locks(["a", "b"])),
+        (r'locks\("a", "b"\)', lambda sp: sp.lock(["a", "b"])),
         (r'locks\("a", "b"\)', lambda sp: sp.locks()),
         ("'30' is not a number of seconds", lambda sp: sp.topic("images").worker(visibility="30")),
     ],

@@ -151,7 +151,7 @@ MISUSED: list[tuple[Callable[[Simpul], object], str]] = [
     (lambda _: Simpul(tls=True), "True is neither the file of a certificate authority nor"),  # type: ignore[arg-type]
     (lambda sp: sp.lock(None), "None is not a lock name: it must be a string$"),  # type: ignore[arg-type]
     (lambda sp: sp.locked(print), r'as in locked\("report"\)$'),  # type: ignore[arg-type]
-    (lambda sp: sp.locks(["a", "b"]), r'Name several locks one by one: locks\("a", "b"\)$'),  # type: ignore[arg-type]
+    (lambda sp: sp.lock(["a", "b"]), r'Name several locks one by one: locks\("a", "b"\)$'),  # type: ignore[arg-type]
     (lambda sp: sp.lock("a", wait=-1).acquire(), "wait: -1 is below 0. None waits without a limit, and 0 not at all"),
     (lambda sp: sp.topic("a").worker(concurrency="4"), "concurrency: '4' is not an integer"),  # type: ignore[call-overload]
 ]

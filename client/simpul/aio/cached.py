@@ -66,7 +66,7 @@ class AsyncCached(Generic[Arguments, Result]):
         """
         owner = None if self._own_object else self._owner
         keys = self._rules.keys_to_invalidate(owner, (*self._own_object, *args), kwargs)
-        return await self._client._run(self._client._cache_writer.invalidate(keys)) if keys else 0
+        return await self._client._run(self._client._cache_writer.invalidate(keys))
 
     @functools.cached_property
     def _owner(self) -> type | None:

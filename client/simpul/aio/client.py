@@ -20,6 +20,7 @@ from simpul.common.argument_names import explains_arguments
 
 # blocking only: from simpul.lock.hold import LockOptions, OnLost
 from simpul.common.payload import Data
+from simpul.common.require_list import flattened
 from simpul.common.seconds import Seconds, to_seconds
 from simpul.lock.hold import LockOptions  # async only
 from simpul.queue import schedules, topic_admin
@@ -94,7 +95,7 @@ class AsyncSimpul(AsyncCacheClient):
 
     def locks(
         self,
-        *names: str,
+        *names: str | Iterable[str],
         ttl: Seconds = 30.0,
         wait: Seconds | None = 5.0,
         shared: bool = False,
@@ -102,10 +103,10 @@ class AsyncSimpul(AsyncCacheClient):
         # blocking only: on_lost: OnLost | None = None,
     ) -> AsyncLock:
         """Several locks that are taken together, all or none. Names with the same part in braces, such as {bank}:a and
-        {bank}:b, need only one request.
+        {bank}:b, need only one request. Give at least one name, one by one or as a list.
         """
         options = LockOptions(
-            names,
+            flattened(names),
             owner=owner,
             ttl=to_seconds(ttl),
             wait=to_seconds(wait),

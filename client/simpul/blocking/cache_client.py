@@ -17,6 +17,7 @@ from simpul.cache.writer import require_ttl
 from simpul.common.argument_names import explains_arguments
 from simpul.common.cancellation import shielded
 from simpul.common.payload import decode
+from simpul.common.require_list import by_key, flattened, require_list
 from simpul.common.seconds import Seconds, to_seconds
 from simpul.errors import KeyAbsent
 
@@ -74,13 +75,19 @@ class CacheClient(BaseClient):
         reply = self._run(self._cache_writer.write(request, evictable=evictable))
         return cache_calls.version_of(reply.body)
 
-    def put_many(self, values: Mapping[str, Any], *, ttl: Seconds | None = None, evictable: bool = False) -> None:
+    def put_many(
+        self,
+        values: Mapping[str, Any] | Iterable[tuple[str, Any]],
+        *,
+        ttl: Seconds | None = None,
+        evictable: bool = False,
+    ) -> None:
         """Store several values by key, for `ttl` seconds or without an expiry. After an error, some may be stored.
 
         `evictable` is as for `put`.
         """
         require_ttl(ttl, evictable=evictable)
-        for request in cache_calls.put_many(values, ttl):
+        for request in cache_calls.put_many(by_key(values), ttl):
             self._run(self._cache_writer.write(request, evictable=evictable))
 
     def get_or_put(
@@ -170,9 +177,14 @@ class CacheClient(BaseClient):
         """
         return self._run(listing.list_keys(prefix))
 
-    def invalidate(self, *keys: str, tag: str | None = None, prefix: str | None = None) -> int:
-        """Remove values, and return how many there were. Name their `keys`, a tag, or a prefix of their keys."""
-        return self._run(self._cache_writer.invalidate(keys, tag, prefix))
+    def invalidate(self, *keys: str | Iterable[str], tag: str | None = None, prefix: str | None = None) -> int:
+        """Remove values, and return how many there were. Name their `keys`, a tag, or a prefix of their keys.
+
+        Give the keys one by one or as a list. Without any key, tag or prefix, nothing is removed.
+        """
+        if sum((bool(keys), tag is not None, prefix is not None)) > 1:
+            raise TypeError("invalidate: name keys, or a tag, or a prefix")
+        return self._run(self._cache_writer.invalidate(flattened(keys), tag, prefix))
 
     def cached(
         self,
@@ -211,6 +223,10 @@ class CacheClient(BaseClient):
         computes it.
         """
         caching = Caching(
-            ttl=to_seconds(ttl), stale=to_seconds(stale), tags=tags, ignore=ignore, compute=to_seconds(compute)
+            ttl=to_seconds(ttl),
+            stale=to_seconds(stale),
+            tags=require_list("tags", tags),
+            ignore=require_list("ignore", ignore),
+            compute=to_seconds(compute),
         )
         return cached(self, key, caching)

@@ -129,8 +129,6 @@ def put_many(values: Mapping[str, Any], ttl: Seconds | None) -> list[PutManyRequ
 
 def invalidate(keys: Sequence[str], tag: str | None = None, prefix: str | None = None) -> Flow[int]:
     """Removes values by their keys, a tag or a prefix. Returns how many there were."""
-    if sum((bool(keys), tag is not None, prefix is not None)) != 1:
-        raise TypeError("invalidate: name keys, or a tag, or a prefix")
     removed, left = 0, list(keys)
     while True:
         batch, left = left[:INVALIDATE_BATCH_MAX], left[INVALIDATE_BATCH_MAX:]

@@ -23,7 +23,6 @@ from simpul.common.clock import steady_s
 from simpul.common.function_checks import innermost, signature_of
 from simpul.common.name_template import NameTemplate
 from simpul.common.orm_rows import LOAD_ADVICE, describe_unloaded, rows_in
-from simpul.common.require_list import require_list
 from simpul.common.seconds import require_seconds, to_ms
 from simpul.common.value_changes import warn_of_change
 from simpul.error import NoAnswer, SimpulError
@@ -49,8 +48,6 @@ class Caching:
     compute: float
 
     def __post_init__(self) -> None:
-        for name in ("tags", "ignore"):
-            require_list(name, getattr(self, name))
         require_seconds(self.stale)
         if not to_ms(self.ttl) > 0:
             raise ValueError(f"ttl: {self.ttl:g} is not above 0 seconds")

@@ -40,6 +40,8 @@ class CacheWriter:
 
     def invalidate(self, keys: Sequence[str], tag: str | None = None, prefix: str | None = None) -> Flow[int]:
         """A tag or a prefix drops all copies. Their tags are not known here."""
+        if not keys and tag is None and prefix is None:
+            return 0
         with self._local.writing(keys or None):
             return (yield from cache_calls.invalidate(keys, tag, prefix))
 

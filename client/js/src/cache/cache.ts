@@ -2,7 +2,7 @@
 
 import { hide } from "../common/hide";
 import { newRequestId } from "../common/names";
-import { checkOptions, wholeMs } from "../common/options";
+import { checkOptions, isCollection, wholeMs } from "../common/options";
 import type { CacheContext } from "./context";
 import type { Read } from "./reader";
 
@@ -103,13 +103,14 @@ export class Cache {
   }
 
   /** Removes values by their keys, a tag or a prefix. Returns how many there were. */
-  async invalidate(which: string | readonly string[] | { tag: string } | { prefix: string }): Promise<number> {
+  async invalidate(which: string | Iterable<string> | { tag: string } | { prefix: string }): Promise<number> {
     const { transport, writer } = this.context;
     if (typeof which === "string") return this.invalidate([which]);
     let removed = 0;
-    if ("length" in which) {
-      for (let at = 0; at < which.length; at += INVALIDATE_BATCH_MAX) {
-        const request = { keys: which.slice(at, at + INVALIDATE_BATCH_MAX), request_id: newRequestId() };
+    if (isCollection(which)) {
+      const keys = [...which];
+      for (let at = 0; at < keys.length; at += INVALIDATE_BATCH_MAX) {
+        const request = { keys: keys.slice(at, at + INVALIDATE_BATCH_MAX), request_id: newRequestId() };
         const send = () => transport.post("/cache/invalidate", request);
         removed += (await writer.change(request.keys, send)).invalidated;
       }
@@ -128,10 +129,6 @@ function read({ reader, sharedReads }: CacheContext, key: string, options?: GetO
   if (options !== undefined) checkOptions(options, ["strong"]);
   const strong = Boolean(options?.strong);
   return reader.copyOf(key, strong) ?? sharedReads.read(key, strong);
-}
-
-function isCollection(value: unknown): value is Iterable<unknown> {
-  return typeof value === "object" && value !== null && Symbol.iterator in value;
 }
 
 function valuesByKey(values: unknown): Map<string, unknown> {

@@ -80,9 +80,13 @@ export class Simpul {
    * Runs `work` under one or several locks, which are renewed meanwhile, and returns its result.
    * Throws `lock_held` if they are not free within `waitMs`, and `lock_lost` if one was lost before `work` ended.
    */
-  withLock<Result>(names: LockNames, options: LockOptions, work: Work<Result>): Promise<Awaited<Result>>;
-  withLock<Result>(names: LockNames, work: Work<Result>): Promise<Awaited<Result>>;
-  withLock(names: LockNames, second: LockOptions | Work<unknown>, third?: Work<unknown>) {
+  withLock<Result>(
+    names: LockNames | Iterable<string>,
+    options: LockOptions,
+    work: Work<Result>,
+  ): Promise<Awaited<Result>>;
+  withLock<Result>(names: LockNames | Iterable<string>, work: Work<Result>): Promise<Awaited<Result>>;
+  withLock(names: LockNames | Iterable<string>, second: LockOptions | Work<unknown>, third?: Work<unknown>) {
     if (typeof second !== "function") return withLock(this.context.transport, names, second, third!);
     if (third !== undefined) throw new TypeError("withLock takes its options before the function");
     return withLock(this.context.transport, names, {}, second);
@@ -92,7 +96,7 @@ export class Simpul {
    * Acquires one or several locks, and renews them until `release()`. That does not keep the process alive.
    * Throws `lock_held` if they are not free within `waitMs`.
    */
-  async acquire(names: LockNames, options: LockOptions = {}): Promise<AcquiredLock> {
+  async acquire(names: LockNames | Iterable<string>, options: LockOptions = {}): Promise<AcquiredLock> {
     const hold = await acquire(this.context.transport, names, options);
     hold.startRenewing(false);
     return hold;

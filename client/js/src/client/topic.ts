@@ -3,7 +3,7 @@
 import type { Schemas } from "../common/api";
 import { hide } from "../common/hide";
 import { newRequestId } from "../common/names";
-import { checkOptions } from "../common/options";
+import { checkOptions, isCollection } from "../common/options";
 import { listSchedules } from "../queue/listings";
 import { encodeMessage, type Published, type PublishOptions } from "../queue/outgoing";
 import type { ScheduleOptions } from "../queue/schedules";
@@ -21,7 +21,10 @@ export type TopicCounts = Pick<Schemas["TopicState"], "ready" | "delayed" | "inf
 /** A message that was read without being consumed. */
 export type Peeked<Data = unknown> = Schemas["Peeked"] & { message: { data: Data } };
 
-type PurgeTarget = Exclude<Schemas["MessageState"], "inflight"> | { ids: readonly string[] } | { group: string };
+/** An array, a Set or another collection of ids. */
+type Ids = Iterable<string> & object;
+
+type PurgeTarget = Exclude<Schemas["MessageState"], "inflight"> | Ids | { ids: Ids } | { group: string };
 
 export interface SearchOptions {
   /** Finds only messages in this state. */
@@ -170,8 +173,9 @@ export class Topic<Data = unknown> {
    * Messages in flight stay: cancel them instead.
    */
   async purge(which: PurgeTarget = "ready"): Promise<number> {
-    if (typeof which !== "string") checkOptions<{ ids?: unknown; group?: unknown }>(which, ["ids", "group"]);
-    const target = (typeof which === "string" ? { state: which } : which) as Schemas["PurgeRequest"];
+    const target = (
+      typeof which === "string" ? { state: which } : selection(which, ["ids", "group"])
+    ) as Schemas["PurgeRequest"];
     if (target.ids?.length === 0) return 0;
     let removed = 0;
     for (;;) {
@@ -182,9 +186,9 @@ export class Topic<Data = unknown> {
     }
   }
 
-  /** Makes dead letters ready again. */
-  async redrive(options: RedriveOptions = {}): Promise<Redriven> {
-    checkOptions(options, ["ids", "max", "group", "to", "restart"]);
+  /** Makes dead letters ready again. Takes options, or only the ids. An empty list of ids redrives nothing. */
+  async redrive(which: Ids | (Omit<RedriveOptions, "ids"> & { ids?: Ids }) = {}): Promise<Redriven> {
+    const options: RedriveOptions = selection(which, ["ids", "max", "group", "to", "restart"]);
     const request = { ...this.source, ...options, restart: options.restart || undefined, request_id: newRequestId() };
     const { redriven, left, skipped, skipped_jobs } = await this.context.transport.post("/queue/redrive", request);
     return { redriven, left, skipped: skipped ?? 0, skippedJobs: skipped_jobs ?? [] };
@@ -204,4 +208,11 @@ export class Topic<Data = unknown> {
     const handler = async (message: Message) => void (await handle(message as Message<Data>));
     return new Worker(this.context, this.source, handler, options);
   }
+}
+
+/** Checked options with `ids` as an array. A bare collection must not pass for empty options, which select all. */
+function selection(which: object, known: string[]): object {
+  const options = (isCollection(which) ? { ids: which } : which) as Record<string, unknown>;
+  checkOptions(options, known);
+  return isCollection(options.ids) ? { ...options, ids: [...options.ids] } : options;
 }

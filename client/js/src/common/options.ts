@@ -17,6 +17,11 @@ export function checkOptions<Options extends object>(options: Options, known: re
   }
 }
 
+/** Whether it is an array, a Set or another iterable, but not a string. */
+export function isCollection(value: unknown): value is Iterable<unknown> & object {
+  return typeof value === "object" && value !== null && Symbol.iterator in value;
+}
+
 export function checkPositiveInteger(name: string, value: number): number {
   if (!Number.isInteger(value) || value < 1) throw new TypeError(`${name}: ${value} is not an integer of 1 or more`);
   return value;

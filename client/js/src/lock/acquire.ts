@@ -4,7 +4,7 @@ import type { Request } from "../common/api";
 import { now } from "../common/clock";
 import { asSimpulError, clientClosed } from "../common/errors";
 import { newName, newRequestId } from "../common/names";
-import { checkOptions } from "../common/options";
+import { checkOptions, isCollection } from "../common/options";
 import { currentScope, type Scope } from "../common/scope";
 import { CLEANUP_TIMEOUT_MS, type SendOptions, type Transport } from "../transport/transport";
 import { type HeldLocks, Hold } from "./hold";
@@ -38,11 +38,12 @@ export type LockNames = string | readonly string[];
 
 export async function withLock<Result>(
   transport: Transport,
-  names: LockNames,
+  given: Iterable<string>,
   options: LockOptions,
   work: (held: HeldLocks) => Result,
 ): Promise<Awaited<Result>> {
   if (typeof work !== "function") throw new TypeError("withLock needs the function to run as its last argument");
+  const names = listOf(given);
   const run = async (scope?: Scope): Promise<Awaited<Result>> => {
     const hold = await acquire(transport, names, options);
     // In a job, `work` never ends if the job is suspended in it, and does not begin if it was suspended meanwhile.
@@ -69,9 +70,10 @@ async function runUnder<Result>(hold: Hold, work: (held: HeldLocks) => Result): 
 }
 
 /** The caller starts the renewals. */
-export async function acquire(transport: Transport, names: LockNames, options: LockOptions): Promise<Hold> {
+export async function acquire(transport: Transport, given: Iterable<string>, options: LockOptions): Promise<Hold> {
   checkOptions(options, ["ttlMs", "waitMs", "shared", "limit", "owner", "metadata", "signal"]);
   const { waitMs = 5_000, signal } = options;
+  const names = listOf(given);
   const request = acquireRequest(names, options);
   const send = async (request_id: string, timeout: number, sendOptions: SendOptions) => {
     const grant = await transport.postTimed("/lock/acquire", { ...request, timeout, request_id }, sendOptions);
@@ -106,10 +108,14 @@ export async function acquire(transport: Transport, names: LockNames, options: L
   }
 }
 
-function acquireRequest(names: LockNames, options: LockOptions): Request<"/lock/acquire"> & { ttl_ms: number } {
+function listOf(names: Iterable<string>): string[] {
+  return isCollection(names) ? [...names] : [names];
+}
+
+function acquireRequest(names: string[], options: LockOptions): Request<"/lock/acquire"> & { ttl_ms: number } {
   const { owner = newName("lock"), shared, limit, metadata, ttlMs = 30_000 } = options;
   const common = { owner, mode: shared ? ("shared" as const) : undefined, ttl_ms: Math.ceil(ttlMs) };
-  const resources = Array.isArray(names) ? [...new Set<string>(names)] : [names as string];
+  const resources = [...new Set(names)];
   if (resources.length === 1) return { ...common, resource: resources[0]!, limit, metadata };
   if (resources.length === 0) throw new TypeError("The list of locks is empty");
   if (limit !== undefined || metadata !== undefined) throw new TypeError("limit and metadata need a single lock");
