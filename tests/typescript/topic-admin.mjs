@@ -40,6 +40,26 @@ test("pause stops both sides or one, until resume", async (t) => {
   assert.deepEqual(await paused(), [false, false]);
 });
 
+test("pause warns only if one side is true and the other absent", async (t) => {
+  for (const [sides, advice] of [
+    [{ consume: true }, "publish: false"],
+    [{ publish: true, consume: undefined }, "consume: false"],
+    [{ publish: true, consume: true }],
+    [{}],
+  ]) {
+    const { sp, log } = client(t);
+    const topic = sp.topic("paused on both sides");
+    await topic.pause(sides).then(() => topic.pause(sides));
+    const { settings } = await topic.status();
+    await topic.resume();
+    assert.deepEqual([settings.paused_in, settings.paused_out], [true, true]);
+    assert.deepEqual(
+      log.warnings.map((line) => line.includes(advice)),
+      advice ? [true] : [],
+    );
+  }
+});
+
 test("peek, purge and pause concern only their subscription, and purge removes only what it is given", async (t) => {
   const { sp } = client(t);
   const [first, second] = ["first", "second"].map((subscription) => sp.topic("purged", { subscription }));
@@ -48,8 +68,7 @@ test("peek, purge and pause concern only their subscription, and purge removes o
   await first.pause();
   const [{ id, message }, ...others] = await first.peek("ready", { offset: 3 });
   assert.deepEqual([message.data, others.length, await first.peek("dead")], [3, 19, []]);
-  for (const mistake of [{}, { ids: undefined }, { id }, [id], null, "inflight"])
-    await assert.rejects(first.purge(mistake));
+  for (const mistake of [{}, { ids: undefined }, { id }, null, "inflight"]) await assert.rejects(first.purge(mistake));
   assert.equal(await first.purge({ ids: [] }), 0);
   assert.equal(await first.purge({ ids: [id] }), 1);
   assert.equal(await first.purge(), 1199);

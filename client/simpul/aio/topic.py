@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+import functools
 import sys
 from collections.abc import Callable, Coroutine, Iterable, Mapping, Sequence
 from datetime import datetime, tzinfo
-from typing import IO, Any, Generic, Unpack, overload
+from typing import IO, Any, Generic, Unpack, cast, overload
 
 from simpul.aio.atomic import AsyncAtomic
 from simpul.aio.base_client import AsyncBaseClient
+from simpul.aio.lock import Function
 from simpul.api_types import CONSUME_WAIT_S_MAX, Delivery, OutgoingMessage
 from simpul.common.argument_names import explains_arguments
 from simpul.common.decorator_order import registered_by
@@ -17,6 +19,7 @@ from simpul.common.owner import task_owner
 from simpul.common.payload import Data, encode
 from simpul.common.require_list import require_list, require_values
 from simpul.common.seconds import Seconds, seconds_to_wait, to_seconds
+from simpul.common.warn_once import warn_once
 from simpul.errors import AlreadyAcked, TopicFull
 from simpul.queue import schedules, settling, topic_admin, topic_status, transfer
 from simpul.queue.failure import Failure
@@ -122,6 +125,24 @@ class AsyncMessage(Delivered[Data]):
 
 Handler = Callable[[AsyncMessage[Data]], Coroutine[Any, Any, Any]]
 """A function that handles messages."""
+
+
+def _warns_of_unnamed_side(pause: Function) -> Function:
+    """Decorates `pause`, which cannot distinguish an argument from its default."""
+
+    @functools.wraps(pause)
+    async def checked_pause(*args: Any, **sides: bool) -> None:
+        await pause(*args, **sides)
+        for named, other in (("consume", "publish"), ("publish", "consume")):
+            if sides.get(named) and other not in sides:
+                warn_once(
+                    named,
+                    "pause(%s=True) pauses both publishing and deliveries. For one side, use pause(%s=False). For "
+                    "both, use pause().",
+                    *(named, other),
+                )
+
+    return cast("Function", checked_pause)
 
 
 @explains_arguments
@@ -266,8 +287,13 @@ class AsyncTopic(Generic[Data]):
         """How many messages the topic has in each state, and its settings."""
         return topic_status.status_of((await self._client._call(read_topic(self.name, self.subscription))).body)
 
+    @_warns_of_unnamed_side
     async def pause(self, *, publish: bool = True, consume: bool = True) -> None:
-        """Pause publishing, deliveries or both until `resume`. Waiting consumers keep waiting."""
+        """Pause publishing and deliveries until `resume`. Waiting consumers keep waiting.
+
+        False leaves a side as it is, so `pause(publish=False)` pauses only deliveries. The topic's subscriptions keep
+        delivering: pause each with `topic(name, subscription=...).pause()`.
+        """
         await self._client._call(topic_status.pause(self, publish or None, consume or None))
 
     async def resume(self) -> None:

@@ -3,14 +3,16 @@
 
 from __future__ import annotations
 
+import functools
 import sys
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import datetime, tzinfo
-from typing import IO, Any, Generic, Unpack, overload
+from typing import IO, Any, Generic, Unpack, cast, overload
 
 from simpul.api_types import CONSUME_WAIT_S_MAX, Delivery, OutgoingMessage
 from simpul.blocking.atomic import Atomic
 from simpul.blocking.base_client import BaseClient
+from simpul.blocking.lock import Function
 from simpul.common.argument_names import explains_arguments
 from simpul.common.decorator_order import registered_by
 from simpul.common.function_checks import require_blocking, require_handler
@@ -18,6 +20,7 @@ from simpul.common.owner import thread_owner
 from simpul.common.payload import Data, encode
 from simpul.common.require_list import require_list, require_values
 from simpul.common.seconds import Seconds, seconds_to_wait, to_seconds
+from simpul.common.warn_once import warn_once
 from simpul.errors import AlreadyAcked, TopicFull
 from simpul.queue import schedules, settling, topic_admin, topic_status, transfer
 from simpul.queue.failure import Failure
@@ -123,6 +126,24 @@ class Message(Delivered[Data]):
 
 Handler = Callable[[Message[Data]], Any]
 """A function that handles messages."""
+
+
+def _warns_of_unnamed_side(pause: Function) -> Function:
+    """Decorates `pause`, which cannot distinguish an argument from its default."""
+
+    @functools.wraps(pause)
+    def checked_pause(*args: Any, **sides: bool) -> None:
+        pause(*args, **sides)
+        for named, other in (("consume", "publish"), ("publish", "consume")):
+            if sides.get(named) and other not in sides:
+                warn_once(
+                    named,
+                    "pause(%s=True) pauses both publishing and deliveries. For one side, use pause(%s=False). For "
+                    "both, use pause().",
+                    *(named, other),
+                )
+
+    return cast("Function", checked_pause)
 
 
 @explains_arguments
@@ -267,8 +288,13 @@ class Topic(Generic[Data]):
         """How many messages the topic has in each state, and its settings."""
         return topic_status.status_of(self._client._call(read_topic(self.name, self.subscription)).body)
 
+    @_warns_of_unnamed_side
     def pause(self, *, publish: bool = True, consume: bool = True) -> None:
-        """Pause publishing, deliveries or both until `resume`. Waiting consumers keep waiting."""
+        """Pause publishing and deliveries until `resume`. Waiting consumers keep waiting.
+
+        False leaves a side as it is, so `pause(publish=False)` pauses only deliveries. The topic's subscriptions keep
+        delivering: pause each with `topic(name, subscription=...).pause()`.
+        """
         self._client._call(topic_status.pause(self, publish or None, consume or None))
 
     def resume(self) -> None:

@@ -144,10 +144,20 @@ export class Topic<Data = unknown> {
     }
   }
 
-  /** Pauses publishing and deliveries for all programs, until `resume`. `false` leaves that side as it is. */
+  /**
+   * Pauses publishing and deliveries for all programs, until `resume`. `false` leaves that side as it is.
+   * The topic's subscriptions keep delivering: pause each with `sp.topic(name, { subscription }).pause()`.
+   */
   async pause(options: { publish?: boolean; consume?: boolean } = {}): Promise<void> {
     checkOptions(options, ["publish", "consume"]);
     const { publish = true, consume = true } = options;
+    const [named, other] = options.consume ? (["consume", "publish"] as const) : (["publish", "consume"] as const);
+    if (options[named] && options[other] === undefined) {
+      this.context.log.warnOnce(
+        `pause({ ${named}: true }) pauses both publishing and deliveries. ` +
+          `For one side, use pause({ ${other}: false }). For both, use pause().`,
+      );
+    }
     const sides = { publish: publish || undefined, consume: consume || undefined };
     await this.context.transport.post("/queue/pause", { ...this.source, ...sides, request_id: newRequestId() });
   }
