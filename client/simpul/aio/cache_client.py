@@ -214,8 +214,9 @@ class AsyncCacheClient(AsyncBaseClient):
         values with one of the `tags`. These may have fields, too: with `tags=["sku:{sku}"]`, name the tag "sku:b-7".
 
         Values are stored as JSON. A value from the cache is converted to the function's annotated return type. Without
-        an annotation, a date comes back as a string, and a tuple as a list; one warning says so. Results are evicted
-        when Redis runs short of memory.
+        an annotation, a date comes back as a string, and a tuple as a list; one warning says so. A result that would
+        come back with other contents, or as another member of a union such as `bytes | str`, is returned but not
+        cached. Results are evicted when Redis runs short of memory.
 
         If the function raises an error, the old value is returned if there is one; otherwise the error is raised, and
         the next caller computes the value. If no node responds, the function runs without the cache. A result that the

@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
-from typing import Any, get_type_hints
+from typing import Any, cast, get_type_hints
 
 import msgspec
 
@@ -24,7 +24,7 @@ from simpul.common.function_checks import innermost, signature_of
 from simpul.common.name_template import NameTemplate
 from simpul.common.orm_rows import LOAD_ADVICE, describe_unloaded, rows_in
 from simpul.common.seconds import require_seconds, to_ms
-from simpul.common.value_changes import warn_of_change
+from simpul.common.value_changes import misreading, warn_of_change
 from simpul.error import NoAnswer, SimpulError
 from simpul.errors import FillSuperseded, VersionMismatch
 from simpul.transport.call import Call, Flow, Reply
@@ -34,6 +34,7 @@ BYPASS_S = 5.0
 a node that hangs takes seconds."""
 _MARGIN = 2.0
 """If a function took longer than its lease, the next lease is this many times as long as the function took."""
+_MISREAD_ADVICE = "Results are stored as JSON, so annotate a return type that restores them unambiguously"
 _log = logging.getLogger("simpul")
 
 
@@ -92,9 +93,10 @@ class CachedFunction:
         self._lease_s = caching.compute
         """How many seconds others wait for a result. This grows if the function takes longer."""
         self._function = function
+        self._label = getattr(function, "__qualname__", template)
         self._has_warned = False
         """Whether it was logged that the cached result differs from the computed one."""
-        self._has_warned_of_unloaded = False
+        self._has_warned_of_skip = False
         self._has_warned_of_unfit = False
         self._bypass_until = 0.0
         self._log_muted_until = 0.0
@@ -170,19 +172,26 @@ class CachedFunction:
         """Without a lease, nothing is stored: the key or a tag may have been invalidated during the computation."""
         if found.fill_token is None:
             return None
-        options, name = self._caching, getattr(self._function, "__qualname__", key)
+        options = self._caching
         if problem := next(filter(None, map(describe_unloaded, rows_in(value))), None):
-            if not self._has_warned_of_unloaded:
-                self._has_warned_of_unloaded = True
-                _log.warning("%s(): the result is not cached: %s. %s. This is logged once.", name, problem, LOAD_ADVICE)
-            # Not for the whole ttl: a function that has just created the row will load it the next time.
-            return self._write(cache_calls.put_absence(key, min(options.ttl, found.lease_s), found.fill_token))
+            return self._skip(key, found.fill_token, found.lease_s, f"{problem}. {LOAD_ADVICE}")
         request = cache_calls.put_request(
             key, value, ttl=options.ttl, stale=options.stale, tags=tags, fill_token=found.fill_token
         )
-        if not self._has_warned and isinstance(request.value, msgspec.Raw):
-            self._has_warned = warn_of_change(name, value, request.value, self._kind or object)
+        raw = cast(msgspec.Raw, request.value)
+        if problem := misreading(value, raw, self._kind):
+            return self._skip(key, found.fill_token, found.lease_s, f"{problem}. {_MISREAD_ADVICE}")
+        if not self._has_warned:
+            self._has_warned = warn_of_change(self._label, value, raw, self._kind or object)
         return self._write(request)
+
+    def _skip(self, key: str, fill_token: str, lease_s: float, reason: str) -> Flow[Reply]:
+        """Stores that there is no value, so that callers compute it without waiting for each other."""
+        if not self._has_warned_of_skip:
+            self._has_warned_of_skip = True
+            _log.warning("%s(): the result is not cached: %s. This is logged once.", self._label, reason)
+        # Not for the whole ttl, because the next result may be one that can be cached.
+        return self._write(cache_calls.put_absence(key, min(self._caching.ttl, lease_s), fill_token))
 
     def _write(self, request: PutRequest) -> Flow[Reply]:
         return self._writer.write(request, evictable=True, is_optional=True, lane="fills")

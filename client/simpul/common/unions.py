@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import dataclasses
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from functools import lru_cache, partial
 from types import GenericAlias, UnionType
 from typing import (
@@ -50,7 +51,7 @@ def with_placeholders(kind: Any, codec: Codec) -> Any:
     bound = dict(zip(variables, arguments, strict=False)) if isinstance(variables, tuple) else {}
     if origin in (Union, UnionType):
         convert = partial(_best_member, kind, codec)
-    elif aliased := getattr(origin, "__value__", None) or getattr(origin, "__supertype__", None):
+    elif aliased := _aliased(origin):
         convert = partial(codec.from_plain, _substituted(aliased, bound))  # not resolved now: it may be recursive
     elif _is_record(origin):
         hints = get_type_hints(origin, include_extras=True)
@@ -64,6 +65,44 @@ def with_placeholders(kind: Any, codec: Codec) -> Any:
     else:  # a qualifier, such as Final
         return with_placeholders(arguments[0], codec)
     return Placeholder(str(kind), (), {"convert": staticmethod(convert)})
+
+
+def union_members(kind: Any) -> set[type]:
+    """The classes between which a decoder must choose, anywhere within a type. `X | None` is no such choice."""
+    members, seen, pending = set[type](), [], [(kind, False)]
+    while pending:
+        current = pending.pop()
+        if current in seen:
+            continue
+        seen.append(current)
+        hint, is_member = current
+        origin, arguments = get_origin(hint) or hint, get_args(hint)
+        if origin in (Union, UnionType):
+            choices = [argument for argument in arguments if argument is not type(None)]
+            pending += [(choice, is_member or len(choices) > 1) for choice in choices]
+        elif origin is Annotated:
+            pending.append((arguments[0], is_member))
+        else:
+            pending += [(part, False) for part in (*arguments, *_field_types(origin))]
+            if aliased := _aliased(origin):
+                pending.append((aliased, is_member))
+            elif is_member and isinstance(origin, type) and origin is not object:
+                members.add(origin)
+    return members
+
+
+def _field_types(kind: Any) -> list[Any]:
+    if hasattr(kind, "model_fields"):
+        return [field.annotation for field in kind.model_fields.values()]
+    with suppress(NameError):  # only type checkers import it
+        if _is_record(kind):
+            return list(get_type_hints(kind).values())
+    return []
+
+
+def _aliased(kind: Any) -> Any:
+    """What a type alias or a NewType stands for. None for other types."""
+    return getattr(kind, "__value__", None) or getattr(kind, "__supertype__", None)
 
 
 def _is_supported(kind: Any) -> bool:

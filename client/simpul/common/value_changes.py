@@ -8,16 +8,39 @@ import re
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from datetime import datetime, time
-from typing import Any
+from typing import Any, NamedTuple
 
 import msgspec
 
 from simpul.common.orm_rows import is_table_model, unloaded_columns, written_fields
 from simpul.common.payload import decode, to_json
+from simpul.common.unions import union_members
 
 _SCALARS = (str, int, float, type(None))
 _CLOCK_TIME = re.compile(rb"\d:\d\d:\d")
 _log = logging.getLogger("simpul")
+
+
+class _Difference(NamedTuple):
+    text: str
+    lost_type: type | None
+    """The type of the given part, if its copy has another."""
+
+
+def misreading(value: Any, raw: bytes | msgspec.Raw, kind: Any) -> str | None:
+    """Describes how the copy of a result would be wrong: it has other contents, or is another member of a union.
+
+    Conversions that come from a missing or inexact annotation, such as a tuple to a list, do not count.
+    """
+    if isinstance(value, bytes) and kind is None:
+        return "the result would arrive as str instead of bytes"
+    with suppress(Exception):  # a result that does not fit its type is computed again where it is read
+        differences = list(_differences(value, decode(raw, kind), "the result")) if kind else []
+        members = union_members(kind) if differences else set()
+        for text, lost_type in differences:
+            if lost_type is None or not members.isdisjoint(lost_type.__mro__):
+                return text
+    return None
 
 
 def warn_of_change(function: str, value: Any, raw: bytes | msgspec.Raw, kind: Any) -> bool:
@@ -60,22 +83,25 @@ def _key_change(key: object, path: str) -> str:
 
 def first_change(given: Any, arrived: Any, path: str) -> str | None:
     """Describes the first difference between a value and its copy. It names types, because values may be secret."""
-    return _first_difference(given, arrived, path) or _first_lost_zone(given, arrived, path)
+    difference = next(_differences(given, arrived, path), None)
+    return difference.text if difference else _first_lost_zone(given, arrived, path)
 
 
-def _first_difference(given: Any, arrived: Any, path: str) -> str | None:
+def _differences(given: Any, arrived: Any, path: str) -> Iterator[_Difference]:
     pending = [(given, arrived, path)]
     while pending:
         given, arrived, path = pending.pop()
         if _is_equal(given, arrived):
             continue
+        parts = []
         if isinstance(given, Mapping) and isinstance(arrived, Mapping):
             for key in given:
                 if key not in arrived:
-                    return _key_change(key, path)
-            parts = [(given[key], arrived[key], f"{path}[{key!r}]") for key in given]
+                    yield _Difference(_key_change(key, path), type(key))
+            parts = [(given[key], arrived[key], f"{path}[{key!r}]") for key in given if key in arrived]
         elif type(given) is not type(arrived):
-            return f"{path} would arrive as {type(arrived).__name__} instead of {type(given).__name__}"
+            text = f"{path} would arrive as {type(arrived).__name__} instead of {type(given).__name__}"
+            yield _Difference(text, type(given))
         elif isinstance(given, (list, tuple)) and len(given) == len(arrived):
             parts = [(item, arrived[index], f"{path}[{index}]") for index, item in enumerate(given)]
         elif _is_record(given):
@@ -84,9 +110,8 @@ def _first_difference(given: Any, arrived: Any, path: str) -> str | None:
                 names = [name for name in names if name in arrived.model_fields_set]
             parts = [(getattr(given, name), getattr(arrived, name, None), f"{path}.{name}") for name in names]
         else:
-            return f"{path} would arrive with another value"
+            yield _Difference(f"{path} would arrive with another value", None)
         pending += reversed(parts)
-    return None
 
 
 def _first_lost_zone(given: Any, arrived: Any, path: str) -> str | None:

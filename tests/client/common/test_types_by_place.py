@@ -20,7 +20,7 @@ from simpul import current_job
 from simpul.common import payload
 
 from tests.client.either_client import done, for_client, run_next_job
-from tests.harness.support import redis_server, shared_cluster
+from tests.client.own_node import nodes, urls  # noqa: F401
 
 pytestmark = pytest.mark.slow
 Item = TypeVar("Item")
@@ -78,6 +78,10 @@ class Color(Enum):
 
 class Model(pydantic.BaseModel):
     day: date
+
+
+class Login(pydantic.BaseModel):
+    password: pydantic.SecretStr
 
 
 TRANSFER = Transfer(5, DAY)
@@ -202,19 +206,6 @@ async def step(client, name, kind, value):
     return arrived
 
 
-@pytest.fixture(scope="module")
-def nodes(tmp_path_factory):
-    """With this many topics, the shared cluster would serve its listings to other tests from a cache."""
-    folder = tmp_path_factory.mktemp("types")
-    with redis_server(folder / "redis") as server, shared_cluster(folder, server.url) as running:
-        yield running
-
-
-@pytest.fixture
-def urls(nodes):
-    return [node.url for node in nodes]
-
-
 @pytest.fixture(params=["with-pydantic", "without-pydantic"])
 def kept(request, monkeypatch):
     payload._decoder.cache_clear()
@@ -249,6 +240,62 @@ async def test_value_arrives_equal_or_with_one_warning(client, name, kept, place
             if not is_right and (is_kept or len(caplog.messages) != 1):
                 faults.append(f"{kind}: {arrived}, {len(caplog.messages)} warnings")
     assert not faults, "\n".join(faults)
+
+
+MISREAD = [
+    (bytes | str, "abcd"),
+    (str | bytes, b"abcd"),
+    (None, b"abcd"),
+    (UUID | str, str(ID)),
+    (str | UUID, ID),
+    (date | str | None, "2031-05-01"),
+    (Decimal | str, "1.10"),
+    (Color | str, "red"),
+    (list[int] | tuple[int, ...], (1, 2)),
+    (dict[str, list[bytes | str]], {"a": ["abcd", b"abcd"]}),
+    (dict[int | str, int], {1: 1, "2": 2}),
+    (tuple[Any, bytes | str, bytes | str], (DAY, "abcd", b"abcd")),
+    (Row, {"id": str(ID)}),
+    (Page[Cash], Page([Cash(str(ID))])),
+    (Card | Refund, Refund(5)),
+    (Login, Login(password="secret")),
+]
+CONVERTED = [
+    *CHANGED_KEYS,
+    (None, [(1, DAY)]),
+    (list[dict] | None, [{"day": DAY}]),
+    (Sequence[int], (1, 2)),
+    (Card, {"amount": 5}),
+    (datetime, datetime(2031, 5, 1, tzinfo=ZoneInfo("Europe/Berlin"))),
+]
+
+
+@pytest.mark.usefixtures("kept")
+async def test_cached_function_never_returns_a_misread_result(client, name, caplog, subtests):
+    for kind, value in MISREAD:
+        with subtests.test(str(kind)):
+            caplog.clear()
+            assert await cached(client, name, kind, value) == [value] * 3
+            assert len(caplog.messages) <= 1
+
+
+@pytest.mark.parametrize(("kind", "value"), CONVERTED)
+def test_result_that_only_lacks_its_annotation_is_still_cached(sp, name, kind, value):
+    key = name()
+    sp.cached(key, ttl=600)(returning(sp, name, kind, value))()
+    assert sp.entry(key)
+
+
+def test_misread_result_does_not_keep_other_results_from_being_cached(sp, name, caplog):
+    calls = []
+
+    @sp.cached(name() + ":{text}", ttl=600)
+    def echo(text: str) -> date | str:
+        calls.append(text)
+        return text
+
+    assert [echo(text) for text in ("2031-05-01", "soon") * 2] == ["2031-05-01", "soon"] * 2
+    assert (len(calls), ["is not cached" in text for text in caplog.messages]) == (3, [True])
 
 
 @pytest.mark.parametrize(("kind", "unfit"), [(Card, "text"), (Card | Transfer, {})])
