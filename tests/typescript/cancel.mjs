@@ -1,9 +1,11 @@
-// A job with cleanups whose function returns after a cancel. test_package.py runs this with a real node.
+// A job with cleanups that returns after a cancel, and progress after one.
+// test_package.py runs this with a real node.
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { test } from "node:test";
 import { setTimeout as delay } from "node:timers/promises";
 
-import { durable, until } from "./helpers.mjs";
+import { client, durable, KEEP, until } from "./helpers.mjs";
 
 for (const [title, storedIn, state, react] of [
   ["catches it from progress", "this run", "cancelled", ({ progress }) => progress(1)],
@@ -29,5 +31,30 @@ for (const [title, storedIn, state, react] of [
     await Promise.allSettled([job.result()]);
     assert.equal((await job.status()).state, state);
     if (state === "cancelled") await until(() => events.length === 1);
+  });
+}
+
+for (const code of ["job_cancelled", "time_limit_exceeded"]) {
+  test(`progress throws the signal's ${code}, whose text shows the guard for event handlers`, async (t) => {
+    const tasks = client(t).sp.tasks(`progress after ${code}`, KEEP);
+    await tasks.topic.configure({ max_deliveries: 1 });
+    const job = await tasks.enqueue("run", []);
+    const isCancel = code === "job_cancelled";
+    const { progress, signal } = await new Promise((report) => {
+      const run = async (message) => {
+        await Promise.all([once(message.signal, "abort"), isCancel && job.cancel()]);
+        report(message);
+      };
+      tasks.topic.worker(run, isCancel ? {} : { timeLimitMs: 1 });
+    });
+    for (const value of [1, 2])
+      assert.throws(
+        () => progress(value),
+        (error) => error === signal.reason,
+      );
+    assert.equal(signal.reason.code, code);
+    for (const text of [signal.reason.message, signal.reason.stack]) {
+      assert.equal(text.split("if (!job.signal.aborted)").length, 2);
+    }
   });
 }

@@ -21,7 +21,12 @@ export interface Message<Data = unknown> {
   readonly receipt: string;
   /** Aborted with `job_cancelled`, `time_limit_exceeded`, `worker_stopped`, `job_suspended`, or another error. */
   readonly signal: AbortSignal;
-  /** Reports progress, as any JSON. The latest value is sent in the background. Throws once `signal` is aborted. */
+  /**
+   * Reports progress, as any JSON. The latest value is sent in the background.
+   *
+   * Throws once `signal` is aborted, as after a cancel or at the time limit. In an event handler or a timer, that ends
+   * the process, so write `if (!job.signal.aborted) job.progress(value)` there.
+   */
   progress(value: unknown): void;
   /**
    * Calls `run` and stores its result, unless an earlier attempt has stored a step of this name. Returns the result as

@@ -11,6 +11,7 @@ import type { Message } from "../tasks/message";
 import { CLEANUP_TIMEOUT_MS } from "../transport/transport";
 
 const PROGRESS_BYTES_MAX = 16 * 1024;
+const PROGRESS_ADVICE = "In an event handler or a timer, write `if (!job.signal.aborted) job.progress(value)`.";
 
 /** @internal */
 export class Delivery {
@@ -157,10 +158,20 @@ export class Delivery {
 
   private setProgress(value: unknown): void {
     this.hasNoticedCancel ||= this.isCancelled;
-    if (this.interruption) throw this.interruption;
+    if (this.interruption) throw withProgressAdvice(this.interruption);
     const json = toJson(value ?? null, this.requests.log, `The progress of a job of ${this.message.topic}`);
     const bytes = Buffer.byteLength(json);
     if (bytes > PROGRESS_BYTES_MAX) throw new RangeError(`progress: ${bytes} bytes exceed ${PROGRESS_BYTES_MAX}`);
     this.unsentProgress = json;
   }
+}
+
+/** Changes the error itself, because programs compare it with the signal's reason. Node prints only its stack. */
+function withProgressAdvice(error: SimpulError): SimpulError {
+  const { message, stack } = error;
+  if (!message.endsWith(PROGRESS_ADVICE)) {
+    error.message = `${message} ${PROGRESS_ADVICE}`;
+    error.stack = stack?.replace(message, () => error.message);
+  }
+  return error;
 }
