@@ -372,7 +372,11 @@ class AsyncTopic(Generic[Data]):
     ) -> int:
         """Remove all messages in one state, those with these `ids`, or a `group` of `dead_groups`. Returns how many.
 
-        Messages in flight stay: `cancel` ends them.
+        Messages in flight stay: `cancel` ends them. `ids` are removed in any other state, whatever `state` says.
+
+        Purging "ready" also removes the messages that wait behind a ready one with the same key, but not those behind
+        one that is in flight or awaits a retry. To remove them all, purge "waiting" first. The topic's subscriptions
+        keep their messages: purge each with `topic(name, subscription=...).purge()`.
         """
         removed, _ = await self._client._run(topic_admin.purging(self, state, ids, group))
         return removed

@@ -67,6 +67,8 @@ class CacheClient(BaseClient):
         With `if_version`, the value is stored only if the key still has that version (0: no value). `invalidate` can
         remove all values with one of the `tags`. Raises VersionMismatch if the key has another version.
 
+        Every put replaces the expiry and the tags, also with `if_version`: without a `ttl`, the value is permanent.
+
         An `evictable` value can be computed again, and needs a `ttl`. When Redis runs short of memory, such values are
         evicted, least recently used first. If there is no room at all, the old value is removed, and this returns 0.
         """
@@ -126,6 +128,8 @@ class CacheClient(BaseClient):
     ) -> int:
         """Add to an integer, and return the sum. A missing value counts as 0; the new value then expires after `ttl`
         seconds, or never. With `must_exist`, a missing value raises KeyAbsent instead.
+
+        The value keeps its expiry, but has only these `tags`. Give them each time, or `invalidate(tag=...)` misses it.
         """
         request = cache_calls.increment(key, by, ttl, tags, must_exist=must_exist)
         reply = self._run(self._cache_writer.change(key, request))
@@ -139,7 +143,10 @@ class CacheClient(BaseClient):
         A refusal is a result, not an error, and counts nothing. Each pair of `key` and `per` has its own count, and a
         changed `limit` applies at once. An allowed call that you repeat with the same `request_id` counts once.
 
-        `key` may be any text. `cost=0` counts nothing and is always allowed, so check its `remaining`.
+        `key` may be any text. `cost=0` counts nothing and is always allowed, so check its `remaining`. Its
+        `retry_after` is always 0: only a refused call says when the limit opens.
+
+        A count cannot be reset. To start anew, put a generation number into `key`, and increment that number.
         """
         return self._run(rate_limit(key, limit, per, cost, request_id))
 

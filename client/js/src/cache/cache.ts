@@ -61,7 +61,10 @@ export class Cache {
     return (await this.context.track(reader.readMany(keys, Boolean(options.strong)))) as Map<string, Value>;
   }
 
-  /** Stores a value and returns its version, or 0 if an evictable value was skipped. */
+  /**
+   * Stores a value and returns its version, or 0 if an evictable value was skipped. Every put replaces the expiry and
+   * the tags, also with `ifVersion`: without `ttlMs`, the value is permanent.
+   */
   async put(key: string, value: unknown, options: PutOptions = {}): Promise<number> {
     const { writer } = this.context;
     checkOptions(options, ["ttlMs", "tags", "ifVersion", "evictable"]);
@@ -94,7 +97,10 @@ export class Cache {
     return (await filler.getOrPut(key, options, compute)) as Awaited<Value>;
   }
 
-  /** Adds to an integer, which starts at 0, and returns the sum. */
+  /**
+   * Adds to an integer, which starts at 0, and returns the sum. The value keeps its expiry, but loses its tags, so
+   * `invalidate({ tag })` misses it. For a counter with tags, use `sp.call("/cache/increment", { key, tags })`.
+   */
   async increment(key: string, options: { by?: number; ttlMs?: number } = {}): Promise<number> {
     const { transport, writer } = this.context;
     checkOptions(options, ["by", "ttlMs"]);

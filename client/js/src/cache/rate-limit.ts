@@ -10,7 +10,7 @@ export interface RateLimitOptions {
   limit: number;
   /** The length of the window. Each pair of a key and `perMs` has its own count. */
   perMs: number;
-  /** How much of the limit this call takes. 0 only reads `remaining`. Default: 1. */
+  /** How much of the limit this call takes. 0 only reads `remaining`, and not when the limit opens. Default: 1. */
   cost?: number;
   /** Calls with the same id count once. */
   requestId?: string;

@@ -102,7 +102,10 @@ export class Simpul {
     return hold;
   }
 
-  /** Counts a call against a limit that all programs share. A refusal is a result, and not an error. */
+  /**
+   * Counts a call against a limit that all programs share. A refusal is a result, and not an error.
+   * A count cannot be reset. To start anew, put a generation number into `key`, and increment that number.
+   */
   rateLimit(key: string, options: RateLimitOptions): Promise<RateLimitVerdict> {
     return rateLimit(this.context.transport, key, options);
   }

@@ -181,6 +181,10 @@ export class Topic<Data = unknown> {
   /**
    * Removes all messages in one state, those with these `ids`, or a `group` of `/queue/dead-groups`. Returns how many.
    * Messages in flight stay: cancel them instead.
+   *
+   * Purging "ready" also removes the messages that wait behind a ready one with the same key, but not those behind one
+   * that is in flight or awaits a retry. To remove them all, purge "waiting" first. The topic's subscriptions keep
+   * their messages: purge each with `sp.topic(name, { subscription }).purge()`.
    */
   async purge(which: PurgeTarget = "ready"): Promise<number> {
     const target = (
