@@ -144,14 +144,16 @@ if sys.argv[1:2] == ["test"]:
     import_module("simpul.transport.real_node_guard")
 
 
-def __getattr__(name: str) -> Any:
-    """Imports a name when it is first used. So blocking programs load nothing that only async ones need, and commands
-    start fast.
-    """
-    if name not in __all__:
-        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    module = next((module for module, names in _MODULES.items() if name in names), "simpul.errors")
-    return getattr(import_module(module), name)
+if not TYPE_CHECKING:  # type checkers would accept every name
+
+    def __getattr__(name: str) -> Any:
+        """Imports a name when it is first used. So blocking programs load nothing that only async ones need, and
+        commands start fast.
+        """
+        if name not in __all__:
+            raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+        module = next((module for module, names in _MODULES.items() if name in names), "simpul.errors")
+        return getattr(import_module(module), name)
 
 
 def __dir__() -> list[str]:

@@ -5,11 +5,13 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any, TypeVar, assert_type
 
+import simpul
 from simpul import (
     AsyncJob,
     AsyncMessage,
     AsyncSimpul,
     Deadlock,
+    Entry,
     Job,
     JobFailed,
     LockHeld,
@@ -163,3 +165,60 @@ def durations_are_given_as_timedeltas_and_read_as_seconds(sp: Simpul, time: time
     topic = sp.topic("orders", visibility=time)
     sp.enqueue(topic, "ship", delay=time).result(time)
     return (topic.status().settings.get("visibility") or 0) > 30
+
+
+def misspelled_name() -> None:
+    print(simpul.LockHelld)  # type: ignore[attr-defined]
+
+
+async def cache_reads(sp: Simpul, asp: AsyncSimpul) -> None:
+    assert_type(sp.get("a"), Any)
+    assert_type(sp.get("a", type=Order), Order | Any)
+    assert_type(await asp.get("a", [], type=list[Order]), list[Order] | Any)
+    assert_type(sp.get_many(["a"], type=Order), dict[str, Order | Any])
+    assert_type(sp.get_or_put("a", lambda: Order(7), type=Order), Order | Any)
+    assert_type(sp.entry("a", type=Order), Entry[Order | Any] | None)
+    assert_type(sp.changes({"a": 0}, type=Order), dict[str, Entry[Order | Any] | None])
+    print(sp.get("a", type=Order).number)  # type: ignore[union-attr]
+    # Programs that were written when these returned Any.
+    entry: Entry | None = sp.entry("a", type=Order)
+    optional: dict[str, Order | None] = sp.get_many(["a"], type=Order)
+    if sp.get("a", type=Order) is None:
+        print(entry, optional, sp.get("a", type=Order).id, sp.get("a", type=Order | None).id)
+    with sp.locks(["a", "b"]):
+        sp.invalidate({"a", "b"})
+
+
+async def cached_methods(sp: Simpul, asp: AsyncSimpul) -> None:
+    class Shop:
+        @sp.cached("method:{number}", ttl=60, ignore=["self"])
+        def method(self, number: int) -> str:
+            return str(number)
+
+        @classmethod
+        @sp.cached("page:{number}", ttl=60, ignore=["cls"])
+        def page(cls, number: int) -> str:
+            return str(number)
+
+        @classmethod
+        @asp.cached("async-page:{number}", ttl=60, ignore=["cls"])
+        async def async_page(cls, number: int) -> str:
+            return str(number)
+
+        @staticmethod
+        @sp.cached("static:{number}", ttl=60)
+        def static(number: int) -> str:
+            return str(number)
+
+    class Outlet(Shop): ...
+
+    assert_type(Shop.page(2), str)
+    assert_type(Outlet().page(2), str)
+    assert_type(Outlet.page.invalidate(2), int)
+    assert_type(await Shop.async_page(2), str)
+    assert_type(Shop.static(2), str)
+    assert_type(Shop().static(2), str)
+    assert_type(Shop().method(2), str)
+    assert_type(Shop.method(Shop(), 2), str)
+    Shop().method("2")  # type: ignore[arg-type]
+    Shop.static("2")  # type: ignore[arg-type]

@@ -93,3 +93,20 @@ export async function administer(sp: Simpul, rows: Record<string, Row>) {
   // @ts-expect-error: there is no such order
   await sp.topics("", { sort: "size" });
 }
+
+export async function collections(sp: Simpul, rows: { id: string }[], ofInterface: Row, ids: ReadonlySet<string>) {
+  const pairs = rows.map((row) => [row.id, row]);
+  await sp.cache.putMany(pairs);
+  await sp.cache.putMany(rows.map((row) => [row.id, row]));
+  await sp.cache.putMany(ofInterface);
+  await sp.cache.putMany({ a: 1 });
+  await sp.cache.putMany(new Map([["a", 1]]));
+  // @ts-expect-error: these are no pairs
+  await sp.cache.putMany(rows);
+  // @ts-expect-error: an await is missing
+  await sp.cache.putMany(Promise.resolve(pairs));
+  await sp.withLock(ids, () => sp.cache.invalidate(ids));
+  await sp.topic("t").purge(ids);
+  await sp.topic("t").redrive({ ids, restart: true });
+  await sp.tasks("t").enqueue("run", [], { kwargs: ofInterface });
+}

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio  # async only
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
-from typing import Any
+from typing import Any, overload
 
 from simpul.aio.base_client import AsyncBaseClient
 from simpul.aio.cached import Arguments, AsyncCached, Result, cached
@@ -24,6 +24,11 @@ from simpul.errors import KeyAbsent
 
 @explains_arguments
 class AsyncCacheClient(AsyncBaseClient):
+    # With Any in the results, callers need not check for a default or narrow a value that they know.
+    @overload
+    async def get(self, key: str, default: Any = None, *, type: type[Result], strong: bool = False) -> Result | Any: ...
+    @overload
+    async def get(self, key: str, default: Any = None, *, type: Any = None, strong: bool = False) -> Any: ...
     async def get(self, key: str, default: Any = None, *, type: Any = None, strong: bool = False) -> Any:
         """The value of `key` in the cache, or `default`. The value may be up to a second old; `strong` reads the
         latest.
@@ -31,16 +36,34 @@ class AsyncCacheClient(AsyncBaseClient):
         read = await self._read(key, strong=strong)
         return decode(read.value, type) if read.found else default
 
+    @overload
+    async def get_many(
+        self, keys: Iterable[str], *, type: type[Result], strong: bool = False
+    ) -> dict[str, Result | Any]: ...
+    @overload
+    async def get_many(self, keys: Iterable[str], *, type: Any = None, strong: bool = False) -> dict[str, Any]: ...
     async def get_many(self, keys: Iterable[str], *, type: Any = None, strong: bool = False) -> dict[str, Any]:
         """The values of several keys, by key. Keys without a value are left out. Raises ValueError, with a note that
         names the key, if a value is not of this `type`.
         """
         return await self._run(self._cache_reader.read_many(keys, type, strong=strong))
 
+    @overload
+    async def entry(self, key: str, *, type: type[Result], strong: bool = True) -> Entry[Result | Any] | None: ...
+    @overload
+    async def entry(self, key: str, *, type: Any = None, strong: bool = True) -> Entry | None: ...
     async def entry(self, key: str, *, type: Any = None, strong: bool = True) -> Entry | None:
         """The value of `key` and its version, for the `if_version` of a later `put`; None if there is no value."""
         return (await self._read(key, strong=strong)).entry(type)
 
+    @overload
+    async def changes(
+        self, versions: Mapping[str, int], *, wait: Seconds | None = 0, type: type[Result]
+    ) -> dict[str, Entry[Result | Any] | None]: ...
+    @overload
+    async def changes(
+        self, versions: Mapping[str, int], *, wait: Seconds | None = 0, type: Any = None
+    ) -> dict[str, Entry | None]: ...
     async def changes(
         self, versions: Mapping[str, int], *, wait: Seconds | None = 0, type: Any = None
     ) -> dict[str, Entry | None]:
@@ -92,6 +115,30 @@ class AsyncCacheClient(AsyncBaseClient):
         for request in cache_calls.put_many(by_key(values), ttl):
             await self._run(self._cache_writer.write(request, evictable=evictable))
 
+    @overload
+    async def get_or_put(
+        self,
+        key: str,
+        make: Callable[[], Awaitable[Any]],
+        *,
+        ttl: Seconds | None = None,
+        compute: Seconds = 10.0,
+        type: type[Result],
+        strong: bool = False,
+        evictable: bool = False,
+    ) -> Result | Any: ...
+    @overload
+    async def get_or_put(
+        self,
+        key: str,
+        make: Callable[[], Awaitable[Any]],
+        *,
+        ttl: Seconds | None = None,
+        compute: Seconds = 10.0,
+        type: Any = None,
+        strong: bool = False,
+        evictable: bool = False,
+    ) -> Any: ...
     async def get_or_put(
         self,
         key: str,

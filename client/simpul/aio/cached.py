@@ -72,13 +72,20 @@ class AsyncCached(Generic[Arguments, Result]):
     def _owner(self) -> type | None:
         return class_of(self)
 
+    # A class method. Its arguments are open, because a static method whose first argument is a class looks the same.
+    @overload
+    def __get__(
+        self: Callable[Concatenate[Object, Others], Any], instance: object, owner: Object
+    ) -> AsyncCached[..., Result]: ...
     @overload
     def __get__(self, instance: None, owner: type | None = None) -> AsyncCached[Arguments, Result]: ...
     @overload
     def __get__(
-        self: AsyncCached[Concatenate[Object, Others], Result], instance: Object, owner: type | None = None
+        self: Callable[Concatenate[Object, Others], Any], instance: Object, owner: type | None = None
     ) -> AsyncCached[Others, Result]: ...
-    def __get__(self, instance: Any, owner: type | None = None) -> Any:
+    @overload
+    def __get__(self, instance: object, owner: type | None = None) -> AsyncCached[Arguments, Result]: ...
+    def __get__(self, instance: Any, owner: Any = None) -> Any:
         """Binds the function to an object when it is used as a method."""
         if instance is None or self._own_object or isinstance(self._function, staticmethod):
             return self

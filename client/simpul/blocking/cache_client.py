@@ -4,7 +4,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from typing import Any
+from typing import Any, overload
 
 from simpul.blocking.base_client import BaseClient
 from simpul.blocking.cached import Arguments, Cached, Result, cached
@@ -24,6 +24,11 @@ from simpul.errors import KeyAbsent
 
 @explains_arguments
 class CacheClient(BaseClient):
+    # With Any in the results, callers need not check for a default or narrow a value that they know.
+    @overload
+    def get(self, key: str, default: Any = None, *, type: type[Result], strong: bool = False) -> Result | Any: ...
+    @overload
+    def get(self, key: str, default: Any = None, *, type: Any = None, strong: bool = False) -> Any: ...
     def get(self, key: str, default: Any = None, *, type: Any = None, strong: bool = False) -> Any:
         """The value of `key` in the cache, or `default`. The value may be up to a second old; `strong` reads the
         latest.
@@ -31,16 +36,34 @@ class CacheClient(BaseClient):
         read = self._read(key, strong=strong)
         return decode(read.value, type) if read.found else default
 
+    @overload
+    def get_many(
+        self, keys: Iterable[str], *, type: type[Result], strong: bool = False
+    ) -> dict[str, Result | Any]: ...
+    @overload
+    def get_many(self, keys: Iterable[str], *, type: Any = None, strong: bool = False) -> dict[str, Any]: ...
     def get_many(self, keys: Iterable[str], *, type: Any = None, strong: bool = False) -> dict[str, Any]:
         """The values of several keys, by key. Keys without a value are left out. Raises ValueError, with a note that
         names the key, if a value is not of this `type`.
         """
         return self._run(self._cache_reader.read_many(keys, type, strong=strong))
 
+    @overload
+    def entry(self, key: str, *, type: type[Result], strong: bool = True) -> Entry[Result | Any] | None: ...
+    @overload
+    def entry(self, key: str, *, type: Any = None, strong: bool = True) -> Entry | None: ...
     def entry(self, key: str, *, type: Any = None, strong: bool = True) -> Entry | None:
         """The value of `key` and its version, for the `if_version` of a later `put`; None if there is no value."""
         return self._read(key, strong=strong).entry(type)
 
+    @overload
+    def changes(
+        self, versions: Mapping[str, int], *, wait: Seconds | None = 0, type: type[Result]
+    ) -> dict[str, Entry[Result | Any] | None]: ...
+    @overload
+    def changes(
+        self, versions: Mapping[str, int], *, wait: Seconds | None = 0, type: Any = None
+    ) -> dict[str, Entry | None]: ...
     def changes(
         self, versions: Mapping[str, int], *, wait: Seconds | None = 0, type: Any = None
     ) -> dict[str, Entry | None]:
@@ -92,6 +115,30 @@ class CacheClient(BaseClient):
         for request in cache_calls.put_many(by_key(values), ttl):
             self._run(self._cache_writer.write(request, evictable=evictable))
 
+    @overload
+    def get_or_put(
+        self,
+        key: str,
+        make: Callable[[], Any],
+        *,
+        ttl: Seconds | None = None,
+        compute: Seconds = 10.0,
+        type: type[Result],
+        strong: bool = False,
+        evictable: bool = False,
+    ) -> Result | Any: ...
+    @overload
+    def get_or_put(
+        self,
+        key: str,
+        make: Callable[[], Any],
+        *,
+        ttl: Seconds | None = None,
+        compute: Seconds = 10.0,
+        type: Any = None,
+        strong: bool = False,
+        evictable: bool = False,
+    ) -> Any: ...
     def get_or_put(
         self,
         key: str,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any, NamedTuple
+from typing import Any, Generic, NamedTuple
 
 import msgspec
 
@@ -24,7 +24,7 @@ from simpul.api_types import (
     TouchRequest,
 )
 from simpul.common.name_template import fitted
-from simpul.common.payload import decode, encode
+from simpul.common.payload import Data, decode, encode
 from simpul.common.require_list import require_list
 from simpul.common.seconds import Seconds, to_ms
 from simpul.transport.call import Call, Flow, call
@@ -33,10 +33,10 @@ from simpul.transport.request_id import new_request_id
 _decode_put = msgspec.json.Decoder(PutDone).decode
 
 
-class Entry(NamedTuple):
+class Entry(NamedTuple, Generic[Data]):
     """A value that was found in the cache."""
 
-    value: Any
+    value: Data
     version: int
     """For the `if_version` of a later put."""
 

@@ -35,6 +35,12 @@ export interface GetOrPutOptions extends GetOptions, Omit<PutOptions, "ifVersion
   computeMs?: number;
 }
 
+/** TypeScript infers an array for `[row.id, row]`, and gives an interface no index signature. */
+type ValuesByKey =
+  | Readonly<Record<string, unknown>>
+  | Iterable<readonly unknown[]>
+  | (object & { [Symbol.iterator]?: never; then?: never });
+
 export class Cache {
   /** @internal */
   constructor(private readonly context: CacheContext) {
@@ -73,10 +79,7 @@ export class Cache {
   }
 
   /** Stores any number of values by key. It is not atomic: after an error, some may be stored. */
-  async putMany(
-    values: Readonly<Record<string, unknown>> | Iterable<readonly [string, unknown]>,
-    options: Pick<PutOptions, "ttlMs" | "evictable"> = {},
-  ): Promise<void> {
+  async putMany(values: ValuesByKey, options: Pick<PutOptions, "ttlMs" | "evictable"> = {}): Promise<void> {
     const { writer } = this.context;
     checkOptions(options, ["ttlMs", "evictable"]);
     checkEvictable(options);

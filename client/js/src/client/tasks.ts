@@ -13,7 +13,7 @@ import { Worker, type WorkerOptions } from "./worker";
 
 export interface EnqueueOptions extends PublishOptions {
   /** Keyword arguments of a Python task. A task in Node receives them as one more argument. */
-  kwargs?: Record<string, unknown>;
+  kwargs?: Record<string, any>; // eslint-disable-line @typescript-eslint/no-explicit-any -- unknown refuses interfaces
 }
 
 export type CallOptions = TaskCall["options"] & Pick<EnqueueOptions, "kwargs">;

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import cache
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from django.apps.registry import Apps
 from django.db import models
@@ -40,7 +40,11 @@ def model_at(db_table: str) -> Any:
     return type("OutboxTask", (models.Model,), {"__module__": __name__, "Meta": meta, **fields})
 
 
-def __getattr__(name: str) -> Any:
-    if name != "OutboxTask":
-        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    return outbox_model()
+if TYPE_CHECKING:  # with `__getattr__`, type checkers would accept every name
+    OutboxTask: Any
+else:
+
+    def __getattr__(name: str) -> Any:
+        if name != "OutboxTask":
+            raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+        return outbox_model()
