@@ -1,5 +1,6 @@
-"""The examples that use the client pass mypy as its users run it."""
+"""The examples that use the client pass mypy and pyright as their users run them."""
 
+import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -9,18 +10,40 @@ import pytest
 from tests.docs.pages import all_pages
 from tests.harness.support import ROOT
 
+pytestmark = pytest.mark.slow
+PARTLY_ANNOTATED = """\
+# mypy: allow-untyped-defs, allow-untyped-calls, allow-untyped-decorators
+# mypy: disable-error-code="no-any-return, var-annotated"
+# pyright: reportFunctionMemberAccess=false
+"""
+"""For examples that are tests. Their fixtures have no annotations, so `@simpul.task` has no type."""
 
-@pytest.mark.slow
-def test_the_examples_that_use_the_client_pass_mypy_strict(tmp_path: Path) -> None:
-    programs: list[str] = []
+
+@pytest.fixture
+def programs(tmp_path: Path) -> Path:
+    """A folder with the examples. Tests keep their names, because they import each other."""
     for page in all_pages():
         for block in page.blocks:
-            is_program = block.language == "python" and not block.reason and not block.file.startswith("test_")
-            if is_program and "simpul import" in block.text:
-                program = tmp_path / f"{page.path.stem.replace('-', '_')}_{block.line}.py"
-                program.write_text(block.text)
-                programs.append(program.name)
-    assert programs
-    command = [sys.executable, "-m", "mypy", "--strict", "--config-file=", f"--cache-dir={ROOT / '.mypy_cache/docs'}"]
-    done = subprocess.run([*command, *programs], cwd=tmp_path, capture_output=True, text=True, check=False)
+            if block.language != "python" or block.reason or "simpul import" not in block.text:
+                continue
+            if not block.file.startswith("test_"):
+                (tmp_path / f"{page.path.stem.replace('-', '_')}_{block.line}.py").write_text(block.text)
+            elif ") -> " in block.text:
+                (tmp_path / block.file).write_text(PARTLY_ANNOTATED + block.text)
+    assert any(tmp_path.iterdir())
+    return tmp_path
+
+
+def check(folder: Path, *command: str) -> None:
+    done = subprocess.run([*command, "."], cwd=folder, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout + done.stderr
+
+
+def test_the_examples_that_use_the_client_pass_mypy_strict(programs: Path) -> None:
+    cache = ROOT / ".mypy_cache/docs"
+    check(programs, sys.executable, "-m", "mypy", "--strict", "--config-file=", f"--cache-dir={cache}")
+
+
+@pytest.mark.skipif(not shutil.which("pyright"), reason="pyright is not installed (npm install -g pyright)")
+def test_the_examples_that_use_the_client_pass_pyright(programs: Path) -> None:
+    check(programs, "pyright", "--pythonpath", sys.executable)
