@@ -7,6 +7,7 @@ The exit status is 1 if a row misses its aim.
 
 import argparse
 import itertools
+import os
 import signal
 import sys
 import tempfile
@@ -19,6 +20,7 @@ from typing import NamedTuple
 
 from simpul import Simpul, SimpulError
 
+from simpul_server.cli.host.redis_setup import RESTART_AFTER_S
 from simpul_server.decisions.recovery.leases import RELEASES_REMEMBERED_MAX
 from tests.chaos.second_faults import trial
 from tests.chaos.second_faults.workload import HOLDERS, is_lost
@@ -27,7 +29,7 @@ from tests.cluster.traffic import consume_all
 from tests.harness.proxy import Proxy, ProxyThread
 from tests.harness.redis_servers import SERVICE, Watched, ask, watched
 from tests.harness.shipped_redis import AS_SHIPPED, Overrides
-from tests.harness.support import DEFAULT_FLAVOUR, NodeProcess, RedisServer, cluster, wait_until
+from tests.harness.support import OWN_FLAVOUR, NodeProcess, RedisServer, cluster, founders, running, wait_until
 
 AIM_S = 2.0
 LEASE_S = 30
@@ -61,6 +63,8 @@ class Cost(NamedTuple):
     acknowledged: int
     publishes_lost: int
     is_loss_reported: bool
+    write_pause_s: float
+    """The longest time between two acknowledged publishes."""
 
 
 def _restart(stage: Stage) -> None:
@@ -95,6 +99,18 @@ def _kill_the_primary(stage: Stage) -> None:
     _promotion(stage)
 
 
+def _crash_and_restart(stage: Stage) -> None:
+    """The append-only file loses its last second, as `appendfsync everysec` allows."""
+    file = stage.watched.primary.append_only_file
+    size = file.stat().st_size
+    time.sleep(1)
+    stage.primary.kill()
+    os.truncate(file, size)
+    time.sleep(RESTART_AFTER_S)
+    stage.primary.start(wait=False)
+    _promotion(stage)
+
+
 def _planned_failover(stage: Stage) -> None:
     ask(stage.watched.sentinels[0], "SENTINEL", "FAILOVER", SERVICE)
     _promotion(stage)
@@ -118,6 +134,9 @@ EVENTS = {
     "restart": Event("clean restart of Redis", _restart),
     "long": Event("the same after a lease of an hour", _restart_after_a_long_lease),
     "failover": Event("the primary dies, Sentinel fails over", _kill_the_primary, has_replicas=True),
+    "crash": Event(
+        "the primary crashes, and is restarted without its last writes", _crash_and_restart, has_replicas=True
+    ),
     "planned": Event("`SENTINEL FAILOVER`", _planned_failover, has_replicas=True),
     "host": Event("a host is lost: the leader, the primary and a sentinel", _lose_a_host, has_replicas=True),
     "host-long": Event("the same with leases of 2 h", _lose_a_host, has_replicas=True, lease_s=7_200),
@@ -141,11 +160,11 @@ def _stage(event: Event, folder: Path, overrides: Overrides) -> Iterator[Stage]:
     with ExitStack() as stack:
         behind = replication = None
         if event.has_replicas:
-            behind = stack.enter_context(watched(folder / "redis", DEFAULT_FLAVOUR, 2, overrides=overrides))
+            behind = stack.enter_context(watched(folder / "redis", OWN_FLAVOUR, 2, overrides=overrides))
             behind.primary.before_fault()
             primary, url = behind.primary, behind.url
         else:
-            primary = RedisServer(folder / "redis", DEFAULT_FLAVOUR, "--appendonly", "yes").start()
+            primary = RedisServer(folder / "redis", OWN_FLAVOUR, "--appendonly", "yes").start()
             stack.callback(primary.kill)
             url = primary.url
         if event.happen is _lag_then_fail_over:
@@ -155,7 +174,8 @@ def _stage(event: Event, folder: Path, overrides: Overrides) -> Iterator[Stage]:
             for replica in behind.replicas:
                 ask(replica, "REPLICAOF", "127.0.0.1", replication.port)
             wait_until(lambda: replication.connections == 2, "the replicas to follow through the proxy")
-        nodes = stack.enter_context(cluster(folder, url))
+        # Tests get the long timeouts of `cluster`, and figures the defaults.
+        nodes = stack.enter_context(cluster(folder, url) if overrides else running(founders(folder, url)))
         if behind:
             wait_until(lambda: all(complete_replicas(node) == 2 for node in nodes), "the replicas to be in sync")
         client = Simpul([node.url for node in nodes])
@@ -168,6 +188,7 @@ class _Program:
 
     def __init__(self, client: Simpul) -> None:
         self.acknowledged: list[int] = []
+        self.acknowledged_at: list[float] = []
         self.granted_at: list[float] = []
         self.is_over = threading.Event()
         self._client = client
@@ -183,6 +204,7 @@ class _Program:
     def _publish(self, number: int) -> None:
         self._client.topic("numbers").publish(number)
         self.acknowledged.append(number)
+        self.acknowledged_at.append(time.monotonic())
 
     def _lock(self, number: int) -> None:
         with self._client.lock(f"free {number}", wait=0):
@@ -203,27 +225,34 @@ def measure(event: Event, folder: Path, overrides: Overrides = AS_SHIPPED, relea
             _use(node, releases)
         holds = [stage.client.lock(f"held {number}", ttl=event.lease_s).acquire() for number in range(HOLDERS)]
         program = _Program(stage.client)
-        generation = stage.nodes[0].get("/raft/state").json["generation"]
+        generation = _generation(stage.nodes[0])
         for thread in program.threads:
             thread.start()
         try:
             wait_until(lambda: len(program.acknowledged) > 50 and program.granted_at, "some traffic")
             event.happen(stage)
-            back_at, before = time.monotonic(), len(program.acknowledged)
+            back_at = time.monotonic()
             live = [node for node in stage.nodes if _state_of(node.process.pid) != "T"]
             # A grant that was in flight at the event does not count.
             wait_until(lambda: sum(at > back_at for at in program.granted_at) > 1, "grants", FAILOVER_S_MAX)
             granted_at = [at for at in program.granted_at if at > back_at][1]
+            wait_until(lambda: _generation(live[0]) > generation, "a new generation")
+            before = len(program.acknowledged)
             wait_until(lambda: len(program.acknowledged) > before + 50, "publishes", FAILOVER_S_MAX)
         finally:
             program.is_over.set()
             for thread in program.threads:
                 thread.join()
-        wait_until(lambda: live[0].get("/raft/state").json["generation"] > generation, "a new generation")
         wait_until(lambda: live[0].post("/cache/put", {"key": "k", "value": 1}).status == 200, "writes")
         lost = {*program.acknowledged} - {*consume_all(live[0], "numbers")}
         is_reported = bool(live[0].get("/readyz").json.get("data_losses"))
-        return Cost(granted_at - back_at, sum(map(is_lost, holds)), len(program.acknowledged), len(lost), is_reported)
+        pause_s = max(later - earlier for earlier, later in itertools.pairwise(program.acknowledged_at))
+        locks_lost = sum(map(is_lost, holds))
+        return Cost(granted_at - back_at, locks_lost, len(program.acknowledged), len(lost), is_reported, pause_s)
+
+
+def _generation(node: NodeProcess) -> int:
+    return node.get("/raft/state").json["generation"]
 
 
 def _state_of(pid: int) -> str:
@@ -233,13 +262,14 @@ def _state_of(pid: int) -> str:
 def _print_row(name: str, cost: Cost | trial.Result) -> None:
     lost = f"{cost.locks_lost} of {HOLDERS} | {cost.publishes_lost} of {cost.acknowledged}"
     status = "reports it" if cost.is_loss_reported else "no loss"
-    print(f"| {name} | {cost.granted_after_s:.2f} s | {lost} | {status} |", flush=True)
+    pause = f" {cost.write_pause_s:.1f} s |" if isinstance(cost, Cost) else ""
+    print(f"| {name} | {cost.granted_after_s:.2f} s | {lost} | {status} |{pause}", flush=True)
 
 
 def _misses_aim(name: str, folder: Path) -> bool:
     """Measures and prints one row."""
     if name in SECOND_FAULTS:
-        result = trial.run(name, folder)
+        result = trial.run(name, folder, OWN_FLAVOUR)
         _print_row(SECOND_FAULTS[name], result)
         for violation in result.violations:
             print(violation, file=sys.stderr)
@@ -263,8 +293,9 @@ def main(arguments: Sequence[str]) -> int:
             parser.error(reason)
         print(f"skipped: {reason}", file=sys.stderr)
         chosen = list(EVENTS)
-    print("| event | free locks are granted after | held locks lost | acknowledged publishes lost | status |")
-    print("|---|--:|--:|--:|---|")
+    losses = "held locks lost | acknowledged publishes lost"
+    print(f"| event | free locks are granted after | {losses} | status | writes pause for |")
+    print("|---|--:|--:|--:|---|--:|")
     missed = 0
     for name in chosen:
         with tempfile.TemporaryDirectory(prefix="simpul-failover-") as folder:

@@ -217,6 +217,12 @@ class Deployment:
             if server.process is None:
                 server.start()
 
+    def rename_promoted_to_candidate(self) -> None:
+        """With the shipped settings, Sentinel prefers neither replica."""
+        if self.setup.is_as_shipped and self.is_primary("replica"):
+            for by_name in (self.servers, self.hosts):
+                by_name["candidate"], by_name["replica"] = by_name["replica"], by_name["candidate"]
+
     # Observations
 
     def responding(self, names: Iterable[str]) -> list[str]:

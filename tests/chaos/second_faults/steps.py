@@ -121,3 +121,5 @@ class Until:
         while not _CONDITIONS[self.condition](site):
             assert time.monotonic() < deadline_s, f"the stage {self.condition!r} was not reached"
             time.sleep(pause_s)
+        if self.condition == "promoted":
+            site.rename_promoted_to_candidate()
