@@ -6,10 +6,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import NamedTuple
 
-from simpul_server.cli.host.redis_setup import RESTART_AFTER_S, START_SCRIPT, RedisSetup, conf_text
-
-LOG_AS_REDIS = "SyslogIdentifier=redis-server"
-"""By default the journal would name the interpreter of the start script."""
+from simpul_server.cli.host.redis_setup import LOG_AS_REDIS, RESTART_AFTER_S, START_SCRIPT, RedisSetup, conf_text
 
 
 class Host(NamedTuple):

@@ -36,7 +36,7 @@ def test_repeated_upgrade_keeps_the_former_release(tmp_path: Path, monkeypatch: 
         monkeypatch.setattr(releases, name, value)
     monkeypatch.setattr(releases, "run", lambda *_: "1")
     monkeypatch.setattr(releases, "_next_step", lambda _: "")
-    monkeypatch.setattr(releases, "tolerate_failed_snapshots", lambda: None)
+    monkeypatch.setattr(releases, "upgrade_redis", lambda _: None)
     monkeypatch.setattr(safety, "node_obstacle", lambda _: "")
     monkeypatch.setattr(backups, "schedule", lambda *_, **__: None)
     monkeypatch.setattr(signal, "signal", lambda *_: None)

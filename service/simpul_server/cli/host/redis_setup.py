@@ -14,6 +14,8 @@ SERVICE = "simpul"
 RESTART_AFTER_S = 2
 """How long systemd waits before it restarts a unit."""
 START_SCRIPT = Path(__file__).with_name("start_redis.py")
+LOG_AS_REDIS = "SyslogIdentifier=redis-server"
+"""A line of the unit. By default the journal would name the interpreter of the start script."""
 SYNC_AT_ONCE = {"repl-diskless-sync-delay": "0"}
 """A new primary accepts no writes until it has a replica, and by default lets that wait 5 s for a full copy."""
 

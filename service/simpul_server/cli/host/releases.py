@@ -16,7 +16,8 @@ import click
 
 from simpul_server.cli.common import Failure, Misuse
 from simpul_server.cli.host import backups, safety
-from simpul_server.cli.host.machine import Machine, run, tolerate_failed_snapshots, wait_for
+from simpul_server.cli.host.machine import Machine, run, wait_for
+from simpul_server.cli.host.redis_upgrade import upgrade_redis
 from simpul_server.cli.scripts import activation_warning
 from simpul_server.store.lua_build.bundle import shipped
 
@@ -37,7 +38,7 @@ def upgrade(machine: Machine, wait_s: float, *, force: bool) -> None:
     _require_readable_data(machine, release)
     _switch(machine, release, wait_s, force=force)
     if machine.has_redis:
-        tolerate_failed_snapshots()
+        upgrade_redis(machine)
     backups.schedule(machine, keep_disabled=True)
     for folder in RELEASES.resolve().iterdir():
         if (folder / "pyvenv.cfg").exists() and folder.resolve() not in (release, PREVIOUS.resolve()):
