@@ -56,14 +56,17 @@ class Container:
         self._supervisor = threading.Thread(target=self._supervise)
         self._supervisor.start()
 
+    def kill_init(self) -> None:
+        with suppress(ProcessLookupError):
+            if init := self._init_pid():
+                os.kill(init, signal.SIGKILL)
+
     def cut_power(self) -> None:
-        def kill_init() -> bool:
-            with suppress(ProcessLookupError):
-                if init := self._init_pid():
-                    os.kill(init, signal.SIGKILL)
+        def is_off() -> bool:
+            self.kill_init()
             return not (self._supervisor and self._supervisor.is_alive())
 
-        wait_until(kill_init, f"{self.address} to be off", 60)
+        wait_until(is_off, f"{self.address} to be off", 60)
 
     def wait_until_booted(self) -> None:
         def is_booted() -> bool:

@@ -16,12 +16,24 @@ from simpul_server.tls import private_authority
 from tests.harness.support import wait_until
 from tests.hosts import image
 from tests.hosts.containers import Container
+from tests.hosts.crashes import (
+    crash_primary,
+    cut_power_at_once,
+    power_on_in_order,
+    redis_pid,
+    restart_primary,
+    role,
+    start_script_log,
+    surviving_job,
+)
 from tests.hosts.site import Site, bare_site, blocks, copy_work_tree
 from tests.upgrade.releases import Release
 
 pytestmark = pytest.mark.timeout(3600)
 
 RELEASE_0_5_0 = "3c2a413c"
+RELEASE_0_9_0 = "687f234a"
+"""The last one whose units start Redis directly."""
 BUILD, UPGRADE, ACTIVATE = blocks("upgrade.md", "Upgrade three hosts")
 RENEW, INSTALL_CERTIFICATES = blocks("secure.md", "Renew certificates")
 STOP, START = blocks("nodes.md", "Take a host down")
@@ -35,15 +47,20 @@ def old(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture(scope="module")
+def without_script(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return Release(RELEASE_0_9_0, tmp_path_factory.mktemp("without_script")).tree
+
+
+@pytest.fixture(scope="module")
 def new(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return copy_work_tree(tmp_path_factory.mktemp("new"))
 
 
 @pytest.fixture(scope="class")
 def site(
-    request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory, old: Path, new: Path
+    request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory, old: Path, without_script: Path, new: Path
 ) -> Iterator[Site]:
-    image.prepare([old, new])
+    image.prepare([old, without_script, new])
     folder = tmp_path_factory.mktemp("hosts")
     with bare_site(folder, image.FOLDER / "journals" / request.cls.__name__) as started:
         yield started
@@ -118,6 +135,33 @@ class TestInstalled:
         lost.wait_until_booted()
         site.wait_until_healthy()
 
+    @pytest.mark.parametrize("loses_all_data", [False, True])
+    def test_crashed_primary_returns_as_a_replica(self, site: Site, loses_all_data: bool) -> None:
+        crash_primary(site, loses_all_data=loses_all_data)
+
+    def test_clean_restart_of_the_primary_does_not_wait(self, site: Site) -> None:
+        restart_primary(site)
+
+    @pytest.mark.parametrize("order", ["primary stale current", "stale primary current", "current primary stale"])
+    def test_all_hosts_lose_power_while_a_replica_is_stale(self, site: Site, order: str) -> None:
+        primary = site.primary()
+        stale, current = (host for host in site.hosts if host is not primary)
+        hosts = {"primary": primary, "stale": stale, "current": current}
+        stale.run("systemctl stop simpul-redis")
+        with surviving_job(site, "outage"):
+            cut_power_at_once(site.hosts)
+            power_on_in_order([hosts[name] for name in order.split()])
+        assert "Starting as the primary: no replica" in start_script_log(primary)
+
+    def test_all_hosts_lose_power_and_the_primary_returns_last(self, site: Site) -> None:
+        primary = site.primary()
+        replicas = [host for host in site.hosts if host is not primary]
+        with surviving_job(site, "outage"):
+            cut_power_at_once(site.hosts)
+            power_on_in_order(replicas)
+            wait_until(lambda: "master" in map(role, replicas), "an election", 180)
+            power_on_in_order([primary])
+
     def test_each_host_is_rebooted_without_a_failed_request(self, site: Site, new: Path) -> None:
         generation, first = site.status()["generation"], site.primary()
         with site.load(new / "client"):
@@ -182,6 +226,7 @@ class TestInstalled:
                 host.run(block)
         site.wait_until_healthy()
         assert site.as_client("simpul queue consume restored --max 5") == "1\n"
+        assert [start_script_log(host) for host in site.hosts] == ["", "", ""]
 
     def test_keys_of_the_backup_work_after_a_lost_majority(self, site: Site) -> None:
         site.as_client("simpul queue publish adopted 1")
@@ -257,3 +302,34 @@ class TestUpgradedFrom050:
             site.type(on(host, START) + BACK_UP)
         assert "simpul-backup.timer" in host.run("systemctl list-timers")
         assert {path.name for path in (site.folder / "backup").iterdir()} == {"cluster.json", "redis.rdb"}
+
+
+class TestUpgradedFrom090:
+    def test_upgrade_keeps_redis_running_with_its_secrets_roles_and_data(
+        self, site: Site, without_script: Path, new: Path
+    ) -> None:
+        def state() -> list[tuple[str, str, str]]:
+            secrets = "sha256sum /etc/simpul/*.pem /etc/simpul/node.env; simpul-redis-cli config get masterauth"
+            return [(redis_pid(host), role(host), host.run(secrets)) for host in site.hosts]
+
+        site.install(without_script)
+        site.check_out(new)
+        site.type(BUILD)
+        before = state()
+        with surviving_job(site, "upgrade"):
+            output = site.type(UPGRADE)
+            assert output.count(".post1, script set") == 3, output
+            assert "not up to date" not in output
+        assert state() == before
+        for host in site.hosts:
+            assert "repl-diskless-sync-delay 0" in host.run("cat /var/lib/simpul-redis/redis.conf")
+
+    def test_first_crash_after_the_upgrade_and_a_rollback_loses_nothing(self, site: Site) -> None:
+        assert "is ready with simpul 0.9.0," in site.primary().run("simpul host rollback")
+        crash_primary(site)
+
+    def test_first_clean_restart_after_the_upgrade_does_not_wait(self, site: Site) -> None:
+        host = site.primary()
+        host.run("systemctl is-active simpul-redis-offset")
+        restart_primary(site)
+        host.run("! systemctl is-active simpul-redis-offset")
