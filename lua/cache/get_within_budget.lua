@@ -6,8 +6,8 @@
 --   bytes_max=0: the values that are sent have at most this many bytes together, even if that leaves all out; 0 = no such limit
 --   known?+: version of the caller's copy of this entry, empty = it has none
 -- Replies:
---   OK counter:digits entries[entry:bytes left_ms]: as for cache.get; the entry "?" = left out, because the budget is spent.
---     With bytes_max, left_ms is then the size of its value in bytes
+--   OK counter:digits entries[entry:bytes left_ms]: as for cache.get, so left_ms is the value's remaining lifetime. The entry
+--     "?" = left out, because the budget is spent. With bytes_max, such an entry has its value's size in bytes in place of left_ms
 --   FENCE_MISSING: the version counter was lost
 -- Complexity: O(n) with n entries, at most 1000
 -- Retry: read-only
@@ -34,20 +34,22 @@ end
 for at = FIRST.entry, #KEYS do
   local key, entry = KEYS[at], ""
   local head = read_head(key)
-  local left_ms = head ~= "" and fresh_left_ms(head, key) or nil
-  if left_ms and entry_version(head) == ARGV[FIRST.known + at - FIRST.entry] then
-    entry, left_ms = "=", -1
-  elseif left_ms then
+  local lifetime_ms = head ~= "" and fresh_left_ms(head, key) or nil -- nil = there is no fresh value
+  local left_out_bytes
+  if lifetime_ms and entry_version(head) == ARGV[FIRST.known + at - FIRST.entry] then
+    entry, lifetime_ms = "=", -1
+  elseif lifetime_ms then
     local head_bytes = string.find(head, " ", 1, true)
-    local beyond = head_bytes + bytes_max - read_bytes
-    if read_bytes >= script_read_bytes_max or bytes_max > 0 and redis.call("GETRANGE", key, beyond, beyond) ~= "" then
-      entry, left_ms = "?", bytes_max > 0 and length_of(key) - head_bytes or left_ms
+    local excess_at = head_bytes + bytes_max - read_bytes -- the offset of the first byte that would exceed bytes_max
+    if read_bytes >= script_read_bytes_max or (bytes_max > 0 and redis.call("GETRANGE", key, excess_at, excess_at) ~= "") then
+      entry = "?"
+      left_out_bytes = bytes_max > 0 and length_of(key) - head_bytes
     else
       entry = redis.call("GET", key)
       read_bytes = read_bytes + #entry - head_bytes
     end
   end
   reply[#reply + 1] = entry
-  reply[#reply + 1] = left_ms or -1
+  reply[#reply + 1] = left_out_bytes or lifetime_ms or -1
 end
 return reply
