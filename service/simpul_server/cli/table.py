@@ -9,13 +9,19 @@ from simpul.common.terminal_text import escaped
 
 def table(rows: Iterable[Sequence[str]]) -> list[str]:
     """Lines with aligned columns. The last column can have any width."""
-    cells = [[escaped(cell) for cell in row] for row in rows]
-    widths = [max(map(len, column)) for column in zip(*cells, strict=True)]
-    return ["  ".join(cell.ljust(width) for cell, width in zip(row, widths, strict=True)).rstrip() for row in cells]
+    escaped_rows = [[escaped(cell) for cell in row] for row in rows]
+    columns = zip(*escaped_rows, strict=True)
+    widths = [max(len(cell) for cell in column) for column in columns]
+    return [_aligned_line(row, widths) for row in escaped_rows]
+
+
+def _aligned_line(row: Sequence[str], widths: Sequence[int]) -> str:
+    padded_cells = [cell.ljust(width) for cell, width in zip(row, widths, strict=True)]
+    return "  ".join(padded_cells).rstrip()
 
 
 def titled_table(rows: Iterable[Sequence[str]]) -> list[str]:
-    """The same, with the first row in bold."""
+    """A table with the first row in bold."""
     head, *lines = table(rows)
     return [click.style(head, bold=True), *lines]
 
@@ -26,7 +32,7 @@ def when(at_ms: int) -> str:
 
 
 def lasting(ms: int) -> str:
-    """A duration in the most readable unit."""
+    """A duration in a readable unit. Minutes, hours and days are used from 2 on: `90 s`, but `2.5 min`."""
     if ms < 1000:
         return f"{ms} ms"
     seconds = ms / 1000

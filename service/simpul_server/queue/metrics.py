@@ -42,7 +42,7 @@ class TopicMetrics:
 
     async def _count_topics(self) -> _Counts:
         topics = await self._own.counted()
-        return _Counts(topics, await unattended.among(self._queues, topics))
+        return _Counts(topics, await unattended.from_counts(self._queues, topics))
 
     async def _count_dead_tasks(self) -> dict[bytes, Mapping[str, int]]:
         """Dead letters by queue and task."""

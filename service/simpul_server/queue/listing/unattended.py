@@ -20,18 +20,24 @@ _EVERY_NAME = (b"",)
 async def in_cluster(queues: QueueContext, listing: TopicListing) -> list[TopicState]:
     """The unattended topics of all partitions, the oldest backlog first. Raises store errors."""
     page = await listing.page("ready_age", "", CHECKED_MAX, "", _EVERY_NAME)
-    return await _confirm(queues, [(topic.topic, topic.subscription) for topic in page.topics if _is_idle(topic)])
+    candidates = [(topic.topic, topic.subscription) for topic in page.topics if _seems_unattended(topic)]
+    return await _confirm(queues, candidates)
 
 
-async def among(queues: QueueContext, counted: Iterable[Counted]) -> list[TopicState]:
-    """The unattended topics among these. Redis is queried only for candidates. Raises store errors."""
-    oldest = heapq.nlargest(CHECKED_MAX, filter(_is_idle, counted), key=lambda topic: topic.ready_age_ms)
-    names = (topic.name.decode().partition("\1") for topic in oldest)
-    return await _confirm(queues, [(topic, subscription or None) for topic, _, subscription in names])
+async def from_counts(queues: QueueContext, counts: Iterable[Counted]) -> list[TopicState]:
+    """Like `in_cluster`, but only of topics whose messages the caller has already counted. Raises store errors."""
+    candidates = heapq.nlargest(CHECKED_MAX, filter(_seems_unattended, counts), key=lambda topic: topic.ready_age_ms)
+    return await _confirm(queues, [_topic_and_subscription(candidate) for candidate in candidates])
 
 
-def _is_idle(topic: Counted | ListedTopic | TopicState) -> bool:
-    return (topic.ready_age_ms or 0) >= BACKLOG_AGE_MS and not topic.inflight and not topic.consumers
+def _topic_and_subscription(counted: Counted) -> tuple[str, str | None]:
+    topic, _, subscription = counted.name.decode().partition("\1")
+    return topic, subscription or None
+
+
+def _seems_unattended(topic: Counted | ListedTopic | TopicState) -> bool:
+    has_backlog = (topic.ready_age_ms or 0) >= BACKLOG_AGE_MS
+    return has_backlog and not topic.inflight and not topic.consumers
 
 
 async def _confirm(queues: QueueContext, names: list[tuple[str, str | None]]) -> list[TopicState]:
@@ -39,11 +45,12 @@ async def _confirm(queues: QueueContext, names: list[tuple[str, str | None]]) ->
     if not names:
         return []
     states = await few_at_a_time((state_of(queues, *name) for name in names), _CHECKS_AT_ONCE)
-    keys = [topic.partition.ready + topic.name_in_keys for topic in (queues.topics.get(*name) for name in names)]
-    rates = await queues.rates.read(keys)
-    acknowledged_per_s = (rates[key][1] for key in keys)
-    return [
-        state
-        for state, rate in zip(states, acknowledged_per_s, strict=True)
-        if _is_idle(state) and not state.settings.paused_out and not rate
-    ]
+    topics = [queues.topics.get(*name) for name in names]
+    ready_keys = [topic.partition.ready + topic.name_in_keys for topic in topics]
+    rates = await queues.rates.read(ready_keys)
+    unattended = []
+    for state, ready_key in zip(states, ready_keys, strict=True):
+        _, acknowledged_per_s = rates[ready_key]
+        if _seems_unattended(state) and not state.settings.paused_out and not acknowledged_per_s:
+            unattended.append(state)
+    return unattended
