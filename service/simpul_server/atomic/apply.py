@@ -186,7 +186,7 @@ def _result(
     if isinstance(done, IncrementValue):
         caches.wrote(of, entry_key, None)
         return ValueIncremented(result)
-    caches.near.written(entry_key, INTEGER_MAX)
+    caches.near.drop_older(entry_key, INTEGER_MAX)
     return KeyInvalidated(result)
 
 

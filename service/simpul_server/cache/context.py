@@ -75,7 +75,7 @@ class CacheContext:
         """
         number = partition.number
         if version is None:
-            self.near.written(entry_key, INTEGER_MAX)
+            self.near.drop_older(entry_key, INTEGER_MAX)
         else:
             self.near.wrote(entry_key, number, version)
         self.key_names.wrote(number, version)
@@ -86,7 +86,7 @@ class CacheContext:
             self.wrote(partition, entry_key, version)
             self.evictor.wrote(partition)
         else:
-            self.near.written(entry_key, INTEGER_MAX)
+            self.near.drop_older(entry_key, INTEGER_MAX)
             self.evictor.skipped(partition)
 
     def wrote_key(self, key: str, version: int) -> None:

@@ -130,7 +130,7 @@ async def _invalidate_keys(caches: CacheContext, request: InvalidateRequest) -> 
         if not reply.is_ok:
             raise _refusal_of(reply, request)
         for key in keys:
-            caches.near.written(key, INTEGER_MAX)
+            caches.near.drop_older(key, INTEGER_MAX)
         return int(reply.removed)
 
     removed = await all_at_once(remove(partition, keys) for partition, keys in by_partition.items())
@@ -158,7 +158,7 @@ async def _invalidate_tagged(caches: CacheContext, tag: bytes) -> Invalidated:
                 removed += (await caches.scripts.call(REMOVE_TAGGED, place, keys=entries, items=names)).removed
                 changes.note()
                 for key in entries:
-                    caches.near.written(key, INTEGER_MAX)
+                    caches.near.drop_older(key, INTEGER_MAX)
         return removed, tagged.count > len(tagged.names)
 
     replies = await all_at_once(remove(Place(partition, tag)) for partition in caches.keys.partitions)

@@ -96,6 +96,6 @@ class PrefixRemoval:
         entries = [partition.cache + name for name in names]
         reply = await self._caches.scripts.call(REMOVE_UP_TO_VERSION, partition, keys=entries, up_to=until)
         for key in entries:
-            self._caches.near.written(key, INTEGER_MAX)
+            self._caches.near.drop_older(key, INTEGER_MAX)
         self.removed += reply.removed
         self._changes.note()

@@ -213,7 +213,7 @@ async def test_an_audit_measures_for_how_long_an_overwritten_copy_is_served(
     await copies(node, *(f"k{number}" for number in range(5)), "stale")
     await overwrite(node, "stale")
     key = node.keys.partition_of(b"stale").cache + b"stale"
-    time.later[0.25] = lambda: node.near.written(key, 1 << 50)  # its message
+    time.later[0.25] = lambda: node.near.drop_older(key, 1 << 50)  # its message
     found = await node.ask("/caches/audit", sample=100)
     assert 200 <= found.pop("oldest_stale_ms") <= 250
     assert found == {"entries": 6, "sampled": 6, "stale": 1, "broken": 0, "bound_ms": 60_000}

@@ -61,7 +61,8 @@ class Freshness:
         write whose message was lost."""
         self._suspect = bytearray(PARTITIONS)
         self._expected: dict[int, tuple[int, float]] = {}
-        self._up_since: float | None = None
+        """By partition: a counter in a reply whose messages have yet to arrive, and when that reply was requested."""
+        self._listening_since: float | None = None
         self.gaps = 0
         self.rollbacks = 0
         self.repeats = 0
@@ -69,11 +70,11 @@ class Freshness:
     def begin(self, now: float) -> None:
         """Start listening: every message from now on should be received. Copies from before are suspect."""
         self.end()
-        self._up_since = now
+        self._listening_since = now
 
     def end(self) -> None:
         """Stop listening: messages are no longer received, and all copies are suspect."""
-        self._up_since = None
+        self._listening_since = None
         for number in range(PARTITIONS):
             self._reset(number)
             self._suspect[number] = 1
@@ -81,7 +82,7 @@ class Freshness:
     @property
     def is_on(self) -> bool:
         """Whether messages are received."""
-        return self._up_since is not None
+        return self._listening_since is not None
 
     def begin_generation(self, now: float) -> None:
         """Begin a new generation: no copies are held any more, and replies to requests from before `now` do not
@@ -89,8 +90,8 @@ class Freshness:
         for number in range(PARTITIONS):
             self._reset(number)
             self._suspect[number] = 0
-        if self._up_since is not None:
-            self._up_since = now
+        if self._listening_since is not None:
+            self._listening_since = now
 
     def emptied(self, number: int) -> None:
         """Record that no copies of the partition are held any more."""
@@ -138,7 +139,7 @@ class Freshness:
 
     def on_reply(self, number: int, counter: int, stamp: RequestStamp) -> Verdict:
         """Process a reply from Redis that contains the partition's counter."""
-        if self._up_since is None:
+        if self._listening_since is None:
             # What is read now may be overwritten without a notification. It is compared before it is served, like all
             # older copies.
             self._suspect[number] = 1
@@ -157,7 +158,7 @@ class Freshness:
         return Verdict.KEEP
 
     def _verdict_for(self, number: int, counter: int, stamp: RequestStamp) -> Verdict:
-        if self._up_since is None or stamp.at < self._up_since:
+        if self._listening_since is None or stamp.at < self._listening_since:
             return Verdict.DISCARD
         if counter < stamp.seen:
             # The counter is lower than a version already seen. Redis lost data, or another server replied.

@@ -41,11 +41,12 @@ class Entry(Struct, frozen=True):
     is_evictable: bool = False
 
 
-class Fill(Struct):
-    """Reads of one key that are in progress, and the newest write of the key that was reported meanwhile."""
+class PendingReads(Struct):
+    """Reads of one key that are in flight."""
 
     readers: int = 0
-    written: int = 0
+    lowest_to_keep: int = 0
+    """Version of the newest write of the key that was reported meanwhile. Older values are not kept."""
 
 
 class NearCache:
@@ -57,7 +58,7 @@ class NearCache:
         self._used = self.freshness.used
         self._entries: OrderedDict[bytes, Entry] = OrderedDict()
         self._in_partition: list[dict[bytes, None]] = [{} for _ in range(PARTITIONS)]
-        self._fills: dict[bytes, Fill] = {}
+        self._pending_reads: dict[bytes, PendingReads] = {}
         self.evictable_reads: list[dict[bytes, None]] = [{} for _ in range(PARTITIONS)]
         """For each partition, the evictable keys that were served from a copy or from Redis. The evictor takes them."""
         self._entries_max = entries_max
@@ -73,6 +74,7 @@ class NearCache:
         self.not_found = 0
         self.lag = LatencyHistogram()
         self._lag_sample = (0, 0, 0.0)
+        """Partition number, version and time of the write that is being timed. Version 0 means none."""
 
     def __len__(self) -> int:
         return len(self._entries)
@@ -158,20 +160,20 @@ class NearCache:
         """Record a request about this partition. Call this before asking Redis."""
         return self.freshness.stamp_request(number, steady_s())
 
-    def begin_fill(self, key: bytes) -> Fill:
+    def begin_read(self, key: bytes) -> PendingReads:
         """Announce a read of this key. Call this before asking Redis."""
-        fill = self._fills.get(key)
-        if fill is None:
-            fill = self._fills[key] = Fill()
-        fill.readers += 1
-        return fill
+        pending = self._pending_reads.get(key)
+        if pending is None:
+            pending = self._pending_reads[key] = PendingReads()
+        pending.readers += 1
+        return pending
 
-    def end_fill(self, key: bytes, fill: Fill) -> int:
+    def end_read(self, key: bytes, pending: PendingReads) -> int:
         """End a read, with or without a reply. Returns the lowest version that may be kept."""
-        fill.readers -= 1
-        if fill.readers == 0 and self._fills.get(key) is fill:
-            del self._fills[key]
-        return fill.written
+        pending.readers -= 1
+        if pending.readers == 0 and self._pending_reads.get(key) is pending:
+            del self._pending_reads[key]
+        return pending.lowest_to_keep
 
     def on_reply(self, number: int, counter: int, stamp: RequestStamp) -> bool:
         """Process the counter in a reply from Redis. Returns whether the state of the partition allows keeping the
@@ -226,7 +228,7 @@ class NearCache:
     def on_invalidation(self, key: bytes, number: int, version: int) -> None:
         """Process the message of a script that wrote or removed the key."""
         self.invalidations += 1
-        self.written(key, version)
+        self.drop_older(key, version)
         self.freshness.on_invalidation(number, version)
         if number == self._lag_sample[0] and version >= self._lag_sample[1] > 0:
             self.lag.observe(steady_s() - self._lag_sample[2])
@@ -234,15 +236,16 @@ class NearCache:
 
     def wrote(self, key: bytes, number: int, version: int) -> None:
         """Process the reply to a write of this node. Readers on this node see the write from now on."""
-        self.written(key, version)
+        self.drop_older(key, version)
         if version % LAG_SAMPLE_EVERY == 0 and not self.freshness.covers(number, version):
             self._lag_sample = (number, version, steady_s())
 
-    def written(self, key: bytes, version: int) -> None:
-        """Drop an older copy, because a reply or a message reported that the key was written or removed."""
-        fill = self._fills.get(key)
-        if fill is not None:
-            fill.written = max(fill.written, version)
+    def drop_older(self, key: bytes, version: int) -> None:
+        """Drop a copy that is older than `version`, because the key was written or removed. Reads in flight keep no
+        older value either. Pass INTEGER_MAX if the version is unknown."""
+        pending = self._pending_reads.get(key)
+        if pending is not None:
+            pending.lowest_to_keep = max(pending.lowest_to_keep, version)
         entry = self._entries.get(key)
         if entry is not None and entry.version < version:
             self._drop(key)
@@ -262,9 +265,9 @@ class NearCache:
         """Drop everything, because a new generation has begun."""
         for number in range(PARTITIONS):
             self._empty(number)
-        for fill in self._fills.values():
-            fill.written = INTEGER_MAX
-        self._fills.clear()
+        for pending in self._pending_reads.values():
+            pending.lowest_to_keep = INTEGER_MAX
+        self._pending_reads.clear()
         self.freshness.begin_generation(steady_s())
 
     # -- suspect copies

@@ -51,14 +51,14 @@ class Reader:
     async def read_one(self, partition: Partition, key: bytes, *, is_strong: bool = False) -> Entry | None:
         """The latest value of a key. Raises store errors."""
         near, number = self._near, partition.number
-        copy, fill, stamp = near.held(key), near.begin_fill(key), near.stamp_request(number)
+        copy, pending, stamp = near.held(key), near.begin_read(key), near.stamp_request(number)
         try:
             known = (b"" if copy is None else copy.version,)
             reply = await self._scripts.call(STRONG_GET if is_strong else GET, partition, keys=(key,), items=known)
             may_keep = near.on_reply(number, reply.counter, stamp)
         finally:
-            written = near.end_fill(key, fill)
-        entry = self._received(number, key, copy, reply.entries[0], stamp, written if may_keep else inf)
+            lowest_to_keep = near.end_read(key, pending)
+        entry = self._received(number, key, copy, reply.entries[0], stamp, lowest_to_keep if may_keep else inf)
         if near.is_used(number):
             self._request_check(number)
         return entry
@@ -73,7 +73,7 @@ class Reader:
         """
         near, number = self._near, partition.number
         held = [near.held(key) for key in keys]
-        fills = [near.begin_fill(key) for key in keys]
+        pending_reads = [near.begin_read(key) for key in keys]
         stamp = near.stamp_request(number)
         try:
             known = [b"" if entry is None else entry.version for entry in held]
@@ -88,10 +88,10 @@ class Reader:
                 reply = await self._scripts.call(STRONG_GET if is_strong else GET, partition, keys=keys, items=known)
             may_keep = near.on_reply(number, reply.counter, stamp)
         finally:
-            # A list and not a generator, because every fill must be ended.
-            written = [near.end_fill(key, fill) for key, fill in zip(keys, fills, strict=True)]
+            # A list and not a generator, because every read must be ended.
+            lowest_to_keep = [near.end_read(key, pending) for key, pending in zip(keys, pending_reads, strict=True)]
         found = [
-            self._received(number, key, held[at], reply.entries[at], stamp, written[at] if may_keep else inf)
+            self._received(number, key, held[at], reply.entries[at], stamp, lowest_to_keep[at] if may_keep else inf)
             for at, key in enumerate(keys)
         ]
         if near.is_used(number):
@@ -99,14 +99,14 @@ class Reader:
         return found
 
     def _received(  # noqa: PLR0917
-        self, number: int, key: bytes, copy: Entry | None, sent: Record, stamp: RequestStamp, kept_from: float
+        self, number: int, key: bytes, copy: Entry | None, sent: Record, stamp: RequestStamp, lowest_to_keep: float
     ) -> Entry | None:
-        """The entry in a reply of cache.get. The near cache keeps it if its version is at least `kept_from`."""
+        """The entry in a reply of cache.get. The near cache keeps it if its version is at least `lowest_to_keep`."""
         near = self._near
         if copy is not None and sent.entry == _UNCHANGED:
             near.unchanged += 1
             entry = replace(copy, read_at=stamp.at)
-            if kept_from < inf:
+            if lowest_to_keep < inf:
                 near.confirm(key, copy, stamp)
         else:
             if copy is not None:
@@ -117,7 +117,7 @@ class Reader:
             near.sent += 1
             # Counted from before the request, so that the copy never outlives the original.
             entry = parsed(sent.entry, stamp.at + sent.left_ms / 1000 if sent.left_ms >= 0 else inf, number, stamp.at)
-            if entry.version >= kept_from:
+            if entry.version >= lowest_to_keep:
                 near.keep(key, entry)
         if entry.is_evictable:
             near.evictable_reads[number][key] = None
@@ -150,7 +150,7 @@ class Reader:
         store errors."""
         place = Place(partition, key.removeprefix(partition.cache))
         near, number = self._near, partition.number
-        fill = near.begin_fill(key)
+        pending = near.begin_read(key)
         stamp = near.stamp_request(number)
         may_keep = False
         try:
@@ -159,7 +159,7 @@ class Reader:
             )
             may_keep = near.on_reply(number, reply.counter, stamp)
         finally:
-            written = near.end_fill(key, fill)
+            lowest_to_keep = near.end_read(key, pending)
         # The reader may have to wait for the message that another caller has computed the value.
         self._request_check(number)
         stored, left_ms = reply.entry, reply.left_ms
@@ -169,7 +169,7 @@ class Reader:
         is_fresh = reply.state == "fresh" or (reply.state == "granted" and left_ms != 0)
         near.sent += 1
         entry = parsed(stored, stamp.at + left_ms / 1000 if left_ms >= 0 else inf, number, stamp.at)
-        if is_fresh and may_keep and entry.version >= written:
+        if is_fresh and may_keep and entry.version >= lowest_to_keep:
             near.keep(key, entry)
         if entry.is_evictable:
             near.evictable_reads[number][key] = None
@@ -179,8 +179,11 @@ class Reader:
 def _value_bytes(sent: Record, copy: Entry | None) -> int:
     """The size of a value in a reply of cache.get_within_budget, whether it was sent or not."""
     if sent.entry == _LEFT_OUT:
-        return int(sent.left_ms)
-    return len(copy.value if copy is not None and sent.entry == _UNCHANGED else sent.entry.partition(b" ")[2])
+        return int(sent.left_ms)  # the script sends the size in place of the lifetime
+    if copy is not None and sent.entry == _UNCHANGED:
+        return len(copy.value)
+    _, _, value = sent.entry.partition(b" ")
+    return len(value)
 
 
 def parsed(stored: bytes, expires_at: float, number: int, read_at: float = 0.0) -> Entry:

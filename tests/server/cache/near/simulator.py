@@ -303,7 +303,7 @@ class Life:
         assert not self.caches.filler._parked.awaited_keys(), "what was kept for readers that waited"
         assert not self.caches.filler._lease_timers, "timers of readers that waited"
         assert not self.caches.filler._reads._pending, "what was kept for readers that shared an answer"
-        assert not self.near._fills, "what was kept for reads in progress"
+        assert not self.near._pending_reads, "what was kept for reads in progress"
         near = self.near
         assert near.hits + near.misses + near.lapsed == self.lookups
         assert near.unchanged + near.sent + near.not_found == self.asked_for

@@ -7,7 +7,7 @@ import pytest
 
 from simpul_server.cache.near import near_cache
 from simpul_server.cache.near.freshness import RequestStamp
-from simpul_server.cache.near.near_cache import Entry, Fill, NearCache
+from simpul_server.cache.near.near_cache import Entry, NearCache, PendingReads
 
 P = 7
 """The partition of every key here."""
@@ -40,18 +40,18 @@ def opened(*, entries_max: int = 100, bytes_max: int = 10_000) -> NearCache:
 
 
 class Read(NamedTuple):
-    fill: Fill
+    pending: PendingReads
     asked: RequestStamp
 
 
 def begin(cache: NearCache, key: bytes) -> Read:
-    return Read(cache.begin_fill(key), cache.stamp_request(P))
+    return Read(cache.begin_read(key), cache.stamp_request(P))
 
 
 def end(cache: NearCache, key: bytes, read: Read, entry: Entry | None, *, counter: int = 1) -> None:
     """What simpul_server.cache.near.reading does with an answer."""
     may_keep = cache.on_reply(P, counter, read.asked)
-    written = cache.end_fill(key, read.fill)
+    written = cache.end_read(key, read.pending)
     if entry is not None and may_keep and entry.version >= written:
         cache.keep(key, entry)
 
@@ -153,7 +153,7 @@ def test_bytes_are_freed_however_an_entry_is_removed(clock: Clock) -> None:
     read(cache, b"replaced", 1, b"long value")
     read(cache, b"replaced", 2, b"")
     read(cache, b"removed")
-    cache.written(b"removed", 5)
+    cache.drop_older(b"removed", 5)
     read(cache, b"ended", expires_at=clock.now + 1)
     clock.now += 2
     cache.get(b"ended", P)
@@ -243,8 +243,8 @@ def test_a_write_drops_an_older_value() -> None:
 def test_invalidation_for_the_cached_version_drops_nothing() -> None:
     cache = opened()
     read(cache, b"k", 2)
-    cache.written(b"k", 2)
-    cache.written(b"k", 1)
+    cache.drop_older(b"k", 2)
+    cache.drop_older(b"k", 1)
     assert version_of(cache, b"k") == 2
 
 
@@ -252,7 +252,7 @@ def test_a_write_to_one_key_does_not_touch_another() -> None:
     cache = opened()
     read(cache, b"a")
     fill = begin(cache, b"a")
-    cache.written(b"b", 9)
+    cache.drop_older(b"b", 9)
     end(cache, b"a", fill, Entry(2, b"v", inf, P))
     assert version_of(cache, b"a") == 2
 
@@ -260,7 +260,7 @@ def test_a_write_to_one_key_does_not_touch_another() -> None:
 def test_a_reply_from_before_a_write_that_arrives_after_its_publication_is_not_kept() -> None:
     cache = opened()
     fill = begin(cache, b"k")
-    cache.written(b"k", 2)
+    cache.drop_older(b"k", 2)
     end(cache, b"k", fill, Entry(1, b"old", inf, P))
     assert cache.get(b"k", P) is None
 
@@ -268,14 +268,14 @@ def test_a_reply_from_before_a_write_that_arrives_after_its_publication_is_not_k
 def test_a_reply_from_before_a_write_that_arrives_before_its_publication_is_dropped_by_it() -> None:
     cache = opened()
     read(cache, b"k", 1, b"old")
-    cache.written(b"k", 2)
+    cache.drop_older(b"k", 2)
     assert cache.get(b"k", P) is None
 
 
 def test_a_read_begun_after_a_write_is_kept_though_an_older_read_is_void() -> None:
     cache = opened()
     stale = begin(cache, b"k")
-    cache.written(b"k", 2)
+    cache.drop_older(b"k", 2)
     fresh = begin(cache, b"k")
     end(cache, b"k", fresh, Entry(2, b"new", inf, P))
     end(cache, b"k", stale, Entry(1, b"old", inf, P))
@@ -285,10 +285,10 @@ def test_a_read_begun_after_a_write_is_kept_though_an_older_read_is_void() -> No
 def test_the_end_of_a_void_read_does_not_end_the_protection_of_a_later_one() -> None:
     cache = opened()
     first = begin(cache, b"k")
-    cache.written(b"k", 2)
+    cache.drop_older(b"k", 2)
     second = begin(cache, b"k")
     end(cache, b"k", first, None)
-    cache.written(b"k", 3)
+    cache.drop_older(b"k", 3)
     end(cache, b"k", second, Entry(2, b"old", inf, P))
     assert cache.get(b"k", P) is None
 
@@ -296,7 +296,7 @@ def test_the_end_of_a_void_read_does_not_end_the_protection_of_a_later_one() -> 
 def test_reply_that_includes_a_concurrently_notified_write_is_kept() -> None:
     cache = opened()
     fill = begin(cache, b"k")
-    cache.written(b"k", 2)
+    cache.drop_older(b"k", 2)
     end(cache, b"k", fill, Entry(2, b"new", inf, P))
     assert version_of(cache, b"k") == 2
 
@@ -395,11 +395,11 @@ def test_replies_that_overtake_each_other_leave_the_newer_value() -> None:
     assert version_of(cache, b"k") == 2
 
 
-def test_a_write_voids_all_reads_that_share_a_fill() -> None:
+def test_a_write_voids_all_pending_reads_of_its_key() -> None:
     cache = opened()
     fills = [begin(cache, b"k") for _ in range(3)]
     end(cache, b"k", fills[0], Entry(1, b"old", inf, P))
-    cache.written(b"k", 2)
+    cache.drop_older(b"k", 2)
     for fill in fills[1:]:
         end(cache, b"k", fill, Entry(1, b"old", inf, P))
     assert cache.get(b"k", P) is None
@@ -408,13 +408,13 @@ def test_a_write_voids_all_reads_that_share_a_fill() -> None:
 def test_reads_leave_no_trace_when_they_end() -> None:
     cache = opened()
     fills = [begin(cache, b"k") for _ in range(3)]
-    cache.written(b"k", 2)
+    cache.drop_older(b"k", 2)
     fills += [begin(cache, b"k")]
     for fill in fills:
         end(cache, b"k", fill, None)
     fresh = begin(cache, b"k")
-    assert fresh.fill not in [one.fill for one in fills]
-    assert fresh.fill.readers == 1
+    assert fresh.pending not in [read.pending for read in fills]
+    assert fresh.pending.readers == 1
 
 
 # -- the subscription
