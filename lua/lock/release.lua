@@ -45,12 +45,12 @@ end
 -- The fast paths for plain holds: of one lock, or of several that nobody waits for. They precede the functions that the other cases
 -- need, because defining those costs more than a whole fast path.
 local token, ttl_ms, holder = string.match(hold or "", "^x(%d+) (%d+) 0 (.*)$")
-local is_plain = holder == owner and redis.call("EXISTS", KEYS.waiters, KEYS.lock_events) == 0
+local has_nobody_to_notify = holder == owner and redis.call("EXISTS", KEYS.waiters, KEYS.lock_events) == 0
 local is_long = holder == owner and ttl_ms - lease_ms_short > 0
 local is_single = holder == owner and not KEYS[FIRST.other_hold] and (ARGV.tokens == "" or ARGV.tokens == token)
-if is_single and (is_plain or redis.call("EXISTS", KEYS.lock_events, KEYS.ended_holds) == 0) then
+if is_single and (has_nobody_to_notify or redis.call("EXISTS", KEYS.lock_events, KEYS.ended_holds) == 0) then
   redis.call("DEL", KEYS.hold) -- a full Redis lets a script continue if this is its first write
-  if not is_plain then
+  if not has_nobody_to_notify then
     -- In a quarantine, the counter is no number.
     local may_grant = (tonumber(redis.call("GET", KEYS.tokens) or nil) or 0) > first_count(fence)
     if not (may_grant and plain_turn(KEYS.wait_queue, redis_now_ms(), ARGV.wake_channel)) then
@@ -65,7 +65,7 @@ if is_single and (is_plain or redis.call("EXISTS", KEYS.lock_events, KEYS.ended_
   end
   return token + 0
 end
-if is_plain and KEYS[FIRST.other_hold] then
+if has_nobody_to_notify and KEYS[FIRST.other_hold] then
   local hold_keys = { KEYS.hold }
   local found_tokens = token -- separated by spaces; false if a lock needs the general path
   local endings = { "ok", -1, is_long and token or "" }

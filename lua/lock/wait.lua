@@ -89,7 +89,7 @@ end
 local options = parse_options(ARGV.detail)
 local place_count = 0 -- in how many of the queues the request already waits
 local full_number -- the number of the first lock whose queue is full
-local is_turn = begins_in_ms == 0
+local has_all_turns = begins_in_ms == 0
 for number, lock in ipairs(locks) do
   local place = redis.call("HGET", lock.waiter_info, waiter)
   if place then
@@ -98,9 +98,9 @@ for number, lock in ipairs(locks) do
       return { REQUEST_ID_REUSED }
     end
     place_count = place_count + 1
-    is_turn = is_turn and tonumber(turn_ends_at) > now_ms
+    has_all_turns = has_all_turns and tonumber(turn_ends_at) > now_ms
   else
-    is_turn = false
+    has_all_turns = false
     if not full_number and redis.call("ZCARD", lock.waiters) >= lock_waiters_max then
       full_number = number
     end
@@ -109,14 +109,14 @@ for number, lock in ipairs(locks) do
       return { LIMIT_MISMATCH, limit }
     end
   end
-  is_turn = is_turn and has_room_for(lock, state_of(lock, now_ms), mode, options.permits, owner, now_ms)
+  has_all_turns = has_all_turns and has_room_for(lock, state_of(lock, now_ms), mode, options.permits, owner, now_ms)
 end
 if full_number then
   return { LOCK_WAITERS_FULL, full_number }
 end
 
 -- Joins the queues, or stays in them. The request waits, unless a hand-over now gives it the turn in every queue.
-if not is_turn then
+if not has_all_turns then
   local session_ms = tonumber(ARGV.session_ms)
   local turn_count = 0
   local ends_at = {} -- by the number of the lock: until when it blocks the request; false if it is the request's turn
@@ -138,11 +138,11 @@ if not is_turn then
     keep_queue(lock, session_ms + ARGV.wait_ms)
   end
   for number, lock in ipairs(locks) do
-    local sooner_at, is_next, _
+    local sooner_at, has_turn_here, _
     if begins_in_ms == 0 then
-      _, sooner_at, is_next = hand_over(lock, now_ms, wake_channel, waiter)
+      _, sooner_at, has_turn_here = hand_over(lock, now_ms, wake_channel, waiter)
     end
-    if is_next then
+    if has_turn_here then
       turn_count = turn_count + 1
       ends_at[number] = false
     else

@@ -18,6 +18,7 @@ from simpul_server.store.scripts.script_reply import Reply
 
 State = Literal["trying", "waiting", "checking", "restarting", "held", "refused"]
 Event = Literal["got_part", "got_rest", "got_all", "busy", "timed_out", "denied", "valid", "lost", "rolled_back"]
+"""A grant is `got_part` if more groups follow, `got_rest` for the last of several, and `got_all` for the only group."""
 
 _GRANTS: dict[Event, State] = {"got_part": "trying", "got_rest": "checking", "got_all": "held"}
 TRANSITIONS: dict[State, dict[Event, State]] = {
@@ -71,7 +72,7 @@ class Acquisition:
                 claim.roll_back_later()
                 raise
             if self._waiting_since is None:
-                claim.is_pending = False  # the call was refused, and the request has no place in a queue
+                claim.is_next_group_pending = False  # the call was refused, and the request has no place in a queue
             await claim.roll_back(error)
             raise
         if state == "refused":
@@ -152,7 +153,7 @@ class Acquisition:
     def _take(self, result: LeaseResult) -> Event:
         claim = self._claim
         claim.taken.append(result)
-        claim.is_pending = False
+        claim.is_next_group_pending = False
         if len(claim.groups) == 1:
             return "got_all"
         return "got_rest" if len(claim.taken) == len(claim.groups) else "got_part"

@@ -71,7 +71,7 @@ class Claim:
         """Id of the request in the wait queues. A repeat has the same id, whichever node it goes to."""
         self.taken: list[LeaseResult] = []
         """For each group that the request holds, the latest script result for its leases."""
-        self.is_pending = False
+        self.is_next_group_pending = False
         """Whether Redis may have a grant or places for the next group."""
         self.positions: dict[bytes, int] = {}
         """Last places in the queues, after a wait that ended without the lock."""
@@ -119,7 +119,7 @@ class Claim:
     async def try_next(self) -> LeaseResult:
         """Ask for the next group without joining its queues."""
         locks = self.next_group
-        self.is_pending = True
+        self.is_next_group_pending = True
         waiting = self._context.waiting
         waiting.count_try(locks, 1)
         try:
@@ -135,7 +135,7 @@ class Claim:
                     break
         finally:
             waiting.count_try(locks, -1)
-        self.is_pending = False
+        self.is_next_group_pending = False
         return result
 
     @contextmanager
@@ -152,11 +152,11 @@ class Claim:
         queued = QueuedRequest(
             waiting, locks, ask, deadline, owner=self._owner, waiter=waiter, access=access, is_standby=is_standby
         )
-        self.is_pending = True
+        self.is_next_group_pending = True
         try:
             yield queued
         finally:
-            self.is_pending = queued.leave()
+            self.is_next_group_pending = queued.leave()
 
     async def _call(self, script: Script, locks: Group, **more: Any) -> LeaseResult:
         """Call a script that grants. Raises NoDelegation, LeaseNotCovered, OutcomeUnknown, or store errors."""
@@ -231,7 +231,7 @@ class Claim:
 
     async def leave_queues(self) -> None:
         """Give up only the places. So the grant of a last try stays, even if Redis handles this call later."""
-        if self.is_pending:
+        if self.is_next_group_pending:
             locks = self.next_group
             places = await leave_queues(self._context, locks, owner=self._owner, waiter=self._waiter)
             self.positions.update({lock.lock: place for lock, place in zip(locks, places, strict=False) if place})
@@ -239,12 +239,12 @@ class Claim:
     def roll_back_later(self) -> None:
         """Roll back all grants and queue places in the background, for a caller that has disconnected or that got
         OutcomeUnknown."""
-        if self.taken or self.is_pending:
+        if self.taken or self.is_next_group_pending:
             self._context.waiting.rollbacks.start(self._withdraw_all())
 
     async def roll_back(self, because: SimpulError | None = None) -> None:
         """Roll back all grants and queue places. Raises OutcomeUnknown if some of it may still be held."""
-        if (self.taken or self.is_pending) and not await self._withdraw_all():
+        if (self.taken or self.is_next_group_pending) and not await self._withdraw_all():
             raise OutcomeUnknown(reason=_ROLLBACK_FAILED) from because
 
     async def _withdraw_all(self) -> bool:
@@ -252,9 +252,9 @@ class Claim:
         ask for these locks again."""
         to_withdraw = [_locks_and_tokens(result.holds) for result in self.taken]
         held_groups = len(self.taken)
-        if self.is_pending and self._identity.fingerprint:
+        if self.is_next_group_pending and self._identity.fingerprint:
             to_withdraw.append((self.next_group, []))
-        self.taken, self.is_pending = [], False
+        self.taken, self.is_next_group_pending = [], False
         run = self._context.waiting.withdrawals.run
         are_withdrawn = await asyncio.gather(
             *(

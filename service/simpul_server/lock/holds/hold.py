@@ -84,7 +84,7 @@ async def call_and_record_leases(
     """Run a script that grants, renews or changes holds of one owner, and record their leases.
 
     Set `has_new_token` if the script issues tokens. Set `may_prove` if the script may proceed in a quarantine with
-    holds that are proven. `undo` is for grants only.
+    holds whose latest state Redis is known to have (`LockContext.is_proven`). `undo` is for grants only.
 
     Raises NoDelegation or LeaseNotCovered if nothing was changed or everything was rolled back. Raises OutcomeUnknown
     if Redis has changed a hold but this node may not confirm it. Also raises store errors.

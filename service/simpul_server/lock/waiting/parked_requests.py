@@ -120,13 +120,13 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
         """Channel on which this node learns that it is the turn of one of its waiters."""
         self._queues: dict[bytes, _LocalQueue] = {}
         self._by_waiter: dict[bytes, list[Parked]] = {}
-        self._tries: dict[bytes, int] = {}
+        self._tries_in_flight: dict[bytes, int] = {}
         self._renewed_at: dict[Partition, float] = {}
         """When the last acknowledged renewal was sent, or when the first request began to wait."""
         self._renew_requested = asyncio.Event()
         self._has_waiters = asyncio.Event()
         self.rollbacks = Rollbacks()
-        self._turns = StepScheduler(STEPS_PER_ITERATION)
+        self._throttle = StepScheduler(STEPS_PER_ITERATION)
         self.withdrawals = Withdrawals(self._by_waiter.__contains__, on_postponed=wait_reporter.report_ends_now)
         self._count = self._arrivals = 0
         self._is_closed = False
@@ -152,14 +152,14 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
 
     def may_follow_others(self, lock: LockKeys) -> bool:
         """Whether requests wait here for the lock, none has yet to join them, and there is room for one more."""
-        is_next_in_order = lock.lock in self._queues and lock.lock not in self._tries
+        is_next_in_order = lock.lock in self._queues and lock.lock not in self._tries_in_flight
         return is_next_in_order and self._count < self._parked_max and not self._is_closed
 
     def count_try(self, locks: Group, step: int) -> None:
         """Note that a request asks for these locks without a place in their queues (1), or has its response (-1)."""
         for lock in locks:
-            if count := self._tries.pop(lock.lock, 0) + step:
-                self._tries[lock.lock] = count
+            if count := self._tries_in_flight.pop(lock.lock, 0) + step:
+                self._tries_in_flight[lock.lock] = count
 
     def park(self, locks: Group, waiter: bytes, owner: bytes, access: Access, *, is_standby: bool = False) -> Parked:
         """Register a request. Call this before it joins its queues, so that a wake-up finds it. Raises LockWaitersFull,
@@ -184,9 +184,9 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
 
     def joined(self, parked: Parked, positions: tuple[int, ...], behind: bytes) -> None:
         """Note that the request is in its queues, at these positions."""
-        is_new = not parked.is_queued or any(map(gt, positions, parked.positions))
+        has_kept_places = parked.is_queued and not any(map(gt, positions, parked.positions))
         parked.is_queued, parked.positions = True, positions
-        if is_new:
+        if not has_kept_places:
             parked.behind, parked.is_next = behind, positions == (1,)
             resources = tuple(lock.resource for lock in parked.locks)
             client, may_use = parked.access.client, parked.access.beginnings("lock:use")
@@ -231,7 +231,7 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
             if why:
                 parked.refuse(refusal(why, parked.access))
             else:
-                self._turns.call(parked.wake)
+                self._throttle.call(parked.wake)
 
     def on_wake(self, message: bytes) -> None:
         """Handle the key of a lock that becomes free earlier than announced, or a prefix of keys whose quarantine has
@@ -241,7 +241,7 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
             return
         prefix = message[len(EVERY) :]
         for lock in [lock for lock in self._queues if lock.startswith(prefix)]:
-            self._turns.call(partial(self.start_hand_over, lock))
+            self._throttle.call(partial(self.start_hand_over, lock))
 
     def renew_now(self) -> None:
         """Renew the sessions now, after a gap in the subscription in which messages were lost."""
@@ -349,4 +349,4 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
         # the order in which they were sent.
         missing = {parked for queue in queues for parked in queue.parked if not parked.is_queued}
         for parked in sorted(missing, key=lambda parked: parked.arrival):
-            self._turns.call(parked.wake)
+            self._throttle.call(parked.wake)
