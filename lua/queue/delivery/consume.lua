@@ -29,6 +29,7 @@ end
 -- The fast path for one message of a topic without settings, for which the time of the next due work is known. It comes before
 -- the functions that the other cases need, because creating those costs more than the whole fast path.
 local consumer_id = ARGV.consumer_id
+-- Only a call with all keys of the queue has `flow`, and only a subscription has `shared`.
 local has_empty_settings = packed_settings == empty_settings and KEYS.flow and not KEYS.shared
 local wants_one_plain = ARGV.max == "1" and (packed_settings == "" and consumer_id == "" or has_empty_settings)
 local is_new_request = wants_one_plain and (ARGV.fingerprint == "" or redis.call("EXISTS", KEYS.outcome) == 0)
@@ -57,11 +58,11 @@ if due_at and due_at ~= "inf" then
     redis.call("LPUSH", KEYS.ready, id)
   elseif stored and stored[1] then
     local generation = generation_of(ARGV.fence)
-    local delivered, delivery, attempt = begin_delivery(stored[2], now_ms, us, ARGV.consumer, generation, priority, 0, key)
+    local delivery_record, delivery, attempt = begin_delivery(stored[2], now_ms, us, ARGV.consumer, generation, priority, 0, key)
     if consumer_id ~= "" then
       redis.call("ZREM", KEYS.waiting_consumers, consumer_id)
     end
-    redis.call("HSET", KEYS.messages, delivery_field .. id, delivered)
+    redis.call("HSET", KEYS.messages, delivery_field .. id, delivery_record)
     redis.call("ZADD", KEYS.inflight, ends_at, id)
     if ARGV.fingerprint ~= "" then
       keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, outcome_of_one(id, delivery))

@@ -21,6 +21,7 @@ local fence, packed_settings = redis.call("GET", KEYS.fence), redis.call("GET", 
 if fence ~= ARGV.fence then
   return refuse_fence(fence, ARGV.fence)
 end
+-- The settings are false for a new topic, and "" for one that is a plain list. Only a subscription has the key `shared`.
 if packed_settings ~= "" or KEYS.shared then
   -- Only the first message of a topic comes here without settings: the topic is listed then, which needs another key.
   local refusal = refuse_keys(packed_settings, KEYS.flow, KEYS.shared) or not KEYS.flow and { TOPIC_KEYS_WANTED, 0 }

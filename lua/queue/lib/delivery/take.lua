@@ -48,15 +48,15 @@ end
 -- Delivers from a queue that is only a list, while nothing is due in it. Creating all functions that `take` needs would cost
 -- more than this. `queue` has only messages, ready and inflight.
 local function take_plainly(queue, request, reply, outcome)
-  local left = math.min(request.max, consume_batch_max)
+  local to_take = math.min(request.max, consume_batch_max)
   local bytes, taken = 0, 0
   local deliveries, timeouts = {}, {} -- the arguments of HSET and of ZADD
   local generation, ends_at = request.generation, request.ends_at
   -- All first deliveries of a call have the same record.
-  local first_delivered, first_delivery = begin_delivery(nil, request.now_ms, request.us, request.consumer, generation)
+  local first_delivery_record, first_delivery = begin_delivery(nil, request.now_ms, request.us, request.consumer, generation)
   local first_receipt_prefix = receipt_of(generation, first_delivery, "")
-  while left > 0 and bytes <= script_read_bytes_max do
-    local ids = redis.call("LPOP", queue.ready, math.min(left, read_group_max))
+  while to_take > 0 and bytes <= script_read_bytes_max do
+    local ids = redis.call("LPOP", queue.ready, math.min(to_take, read_group_max))
     if not ids then
       break
     end
@@ -76,16 +76,17 @@ local function take_plainly(queue, request, reply, outcome)
       -- An id without a record is left over from a partial loss of data: there is nothing to deliver.
       elseif record then
         taken = taken + 1
-        local delivered, delivery = first_delivered, first_delivery
+        local delivery_record, delivery = first_delivery_record, first_delivery
         local attempt = 1
         local receipt_prefix = first_receipt_prefix
         local previous_delivery = found[2 * at]
         if previous_delivery then
-          delivered, delivery, attempt = begin_delivery(previous_delivery, request.now_ms, request.us, request.consumer, generation)
+          delivery_record, delivery, attempt =
+            begin_delivery(previous_delivery, request.now_ms, request.us, request.consumer, generation)
           receipt_prefix = receipt_of(generation, delivery, "")
         end
         deliveries[#deliveries + 1] = fields[2 * at]
-        deliveries[#deliveries + 1] = delivered
+        deliveries[#deliveries + 1] = delivery_record
         -- Fractions of a millisecond keep the order of messages of a batch when they time out together.
         timeouts[#timeouts + 1] = ends_at + taken / timeout_positions_per_ms
         timeouts[#timeouts + 1] = id
@@ -99,7 +100,7 @@ local function take_plainly(queue, request, reply, outcome)
           outcome[#outcome + 1] = delivery
         end
         bytes = bytes + #record
-        left = left - 1
+        to_take = to_take - 1
       end
     end
   end
@@ -175,18 +176,18 @@ local function take(queue, request, consumer_id, due_at, reply, outcome)
   if not request.overrides and config.visibility_ms then
     ends_at = now_ms + config.visibility_ms
   end
-  local left = share_of(queue, consumer_id, request.max)
+  local to_take = share_of(queue, consumer_id, request.max)
   local skipped, taken = 0, 0
   -- Whatever this call has read before, there is budget for one message.
   queue.bytes_read = math.min(queue.bytes_read or 0, script_read_bytes_max)
-  if left == 0 then
+  if to_take == 0 then
     -- Otherwise the first write takes an id from its list, which needs no memory.
     ignore_maxmemory(queue.due)
   end
   -- The rate of a key, and the end of a job, can make the queue due earlier than `due_at`.
   local may_be_earlier = config.key_rate
-  while left > 0 and has_read_budget(queue) and skipped < skipped_ids_max do
-    local ids, scores, removed_skipped = next_ids(queue, math.min(left, read_group_max))
+  while to_take > 0 and has_read_budget(queue) and skipped < skipped_ids_max do
+    local ids, scores, removed_skipped = next_ids(queue, math.min(to_take, read_group_max))
     skipped = skipped + removed_skipped
     if #ids == 0 and removed_skipped == 0 then
       break
@@ -206,14 +207,14 @@ local function take(queue, request, consumer_id, due_at, reply, outcome)
       queue.bytes_read = queue.bytes_read + #(record or "") + #(payload or "")
       local is_lost = record and queue.shared and not payload -- there is nothing to deliver
       local has_expired = expires_at > 0 and expires_at <= now_ms
-      local must_stop = not has_budget or left == 0 or (handle_alone and taken > 0)
+      local must_stop = not has_budget or to_take == 0 or (handle_alone and taken > 0)
       local is_held = false
       if config.key_rate and key ~= "" and not (must_stop or is_lost or has_expired) then -- rare
         is_held = is_held_back(queue, id, key)
       end
       if must_stop then
         put_back(queue, ids, scores, at)
-        left = 0
+        to_take = 0
         break
       elseif not record then
         -- An id without a record is left over from a partial loss of data.
@@ -228,12 +229,12 @@ local function take(queue, request, consumer_id, due_at, reply, outcome)
         -- Deliveries to several consumers get places of their own, because each may be requeued separately.
         local consumer = request.consumers and request.consumers[taken + 1] or request.consumer
         local later_us = request.consumers and taken
-        local delivered, delivery, attempt = begin_delivery(
+        local delivery_record, delivery, attempt = begin_delivery(
           previous_delivery, request.now_ms, request.us, consumer, request.generation, priority, expires_at, key, later_us
         )
         record = payload and record .. payload or record
         deliveries[#deliveries + 1] = delivery_field .. id
-        deliveries[#deliveries + 1] = delivered
+        deliveries[#deliveries + 1] = delivery_record
         -- Fractions of a millisecond keep the order of messages of a batch when they time out together.
         timeouts[#timeouts + 1] = ends_at + taken / timeout_positions_per_ms
         timeouts[#timeouts + 1] = id
@@ -243,7 +244,7 @@ local function take(queue, request, consumer_id, due_at, reply, outcome)
           outcome[#outcome + 1] = delivery
         end
         taken = taken + 1
-        left = handle_alone and 0 or left - 1
+        to_take = handle_alone and 0 or to_take - 1
       end
     end
     if #timeouts > 0 then
