@@ -63,7 +63,7 @@ class Raft(Follower):
             ReadRequest: self.on_read_request,
             ReadReply: self.on_read_reply,
         }
-        self.shown = self.soft_state()
+        self.reported_soft_state = self.soft_state()
 
     # Inputs
 
@@ -140,7 +140,7 @@ class Raft(Follower):
             bool(self.outbox)
             or self.needs_write()
             or bool(self.log.next_committed(0))
-            or self.shown != self.soft_state()
+            or self.reported_soft_state != self.soft_state()
         )
 
     def ready(self) -> Ready:
@@ -148,8 +148,8 @@ class Raft(Follower):
         self.flush()
         outbox, self.outbox = self.outbox, Outbox()
         soft = self.soft_state()
-        changed = soft if soft != self.shown else None
-        self.shown = soft
+        changed = soft if soft != self.reported_soft_state else None
+        self.reported_soft_state = soft
         committed = self.log.next_committed(self.config.max_apply_bytes)
         if committed:
             self.log.applying = committed[-1].index
@@ -169,7 +169,7 @@ class Raft(Follower):
 
     def hand_to_storage(self) -> WriteAck:
         """Puts everything unwritten into one numbered write."""
-        self.unwritten = False
+        self.term_or_vote_changed = False
         self.unhanded_snapshot = None
         log = self.log
         log.handed = log.last

@@ -158,13 +158,13 @@ class Election(Changes):
             return not message.transfer and self.has_live_leader()
         return isinstance(message, PreVoteRequest) and self.has_live_leader()
 
-    def is_complete(self, message: PreVoteRequest | VoteRequest) -> bool:
+    def is_candidate_up_to_date(self, message: PreVoteRequest | VoteRequest) -> bool:
         """Whether a candidate's log is at least as up-to-date as this one. Only such a log certainly has every
         committed entry (§5.4.1).
         """
         return self.log.is_up_to_date(message.last_index, message.last_term)
 
-    def has_vote_for(self, candidate: NodeId) -> bool:
+    def may_vote_for(self, candidate: NodeId) -> bool:
         """Whether this member can vote for the candidate. There is one vote in each term (§5.2), and a repeated request
         gets the same reply. Once a leader is known, there is none.
         """
@@ -172,13 +172,13 @@ class Election(Changes):
 
     def on_prevote_request(self, message: PreVoteRequest) -> None:
         """Says what a vote would be. Nothing changes here: neither term, nor vote, nor timer (thesis §9.6)."""
-        granted = message.term > self.term and self.is_complete(message)
+        granted = message.term > self.term and self.is_candidate_up_to_date(message)
         term = message.term if granted else self.term
         self.send(PreVoteReply(self.id, message.sender, term, granted))
 
     def on_vote_request(self, message: VoteRequest) -> None:
-        """Votes at most once in this term, and only for a complete log. The vote is sent when it is durable."""
-        granted = self.has_vote_for(message.sender) and self.is_complete(message)
+        """Votes at most once in this term, and only for an up-to-date log. The vote is sent when it is durable."""
+        granted = self.may_vote_for(message.sender) and self.is_candidate_up_to_date(message)
         if granted:
             self.record_vote(message.sender)
         self.send(VoteReply(self.id, message.sender, self.term, granted))
@@ -187,5 +187,5 @@ class Election(Changes):
         """Stores the vote, and gives the candidate time to win."""
         if self.vote != candidate:
             self.vote = candidate
-            self.unwritten = True
+            self.term_or_vote_changed = True
         self.election_elapsed = 0

@@ -91,12 +91,14 @@ class State:
         self.timeout_ticks = 0
         self.outbox = Outbox()
         self.history: deque[tuple[int, Event]] = deque(maxlen=config.history_events)
-        self.unwritten = False
+        self.term_or_vote_changed = False
         self.written_term = self.term
         self.write_number = 0
         self.writes_out: deque[WriteAck] = deque()
+        """Writes that storage has not confirmed yet. `write_ticks` has the tick at which each began."""
         self.write_ticks: deque[int] = deque()
         self.held: deque[tuple[int, Message]] = deque()
+        """Messages that wait for the disk, each with the number of the write that it needs."""
         self.unhanded_snapshot: Snapshot | None = None
         self.reset_election_timer()
 
@@ -149,7 +151,7 @@ class State:
         if term > self.term:
             self.term = term
             self.vote = None
-            self.unwritten = True
+            self.term_or_vote_changed = True
 
     def become_follower(self, term: int, leader: NodeId | None, why: Why) -> None:
         """Follows `leader` (None: unknown) in `term`, and drops everything that only a leader or candidate has."""
@@ -204,7 +206,7 @@ class State:
 
     def has_unwritten(self) -> bool:
         """Whether storage lacks something that a message may promise. No message promises the commit index."""
-        return self.unwritten or self.log.handed < self.log.last or self.unhanded_snapshot is not None
+        return self.term_or_vote_changed or self.log.handed < self.log.last or self.unhanded_snapshot is not None
 
     def is_undurable(self, number: int) -> bool:
         """Whether write `number` or an earlier one is not confirmed yet."""
