@@ -32,17 +32,18 @@ if installed_generation > generation or (is_adopted and installed_generation == 
 end
 
 local tokens, versions, floor = KEYS.tokens, KEYS.versions, ARGV.floor
-local function lifted(counter, least)
+local function at_least(counter, least)
   if tonumber(counter or 0) < tonumber(least) then
     return least, true
   end
   return counter, false
 end
-local counted, last_version = redis.call("GET", tokens), redis.call("GET", versions)
-local left_ms, counter = quarantine_left(counted)
-local token, is_token_low = lifted(counter or counted, string.format("%.0f", floor + 1))
-local version, is_version_low = lifted(last_version, floor)
-local is_lost, lost_ms = installed == "" or not counted or not last_version, tonumber(ARGV.lost_ms)
+local stored_tokens, last_version = redis.call("GET", tokens), redis.call("GET", versions)
+local left_ms, quarantined_counter = quarantine_left(stored_tokens)
+local token, is_token_low = at_least(quarantined_counter or stored_tokens, string.format("%.0f", floor + 1))
+local version, is_version_low = at_least(last_version, floor)
+local is_lost = installed == "" or not stored_tokens or not last_version
+local lost_ms = tonumber(ARGV.lost_ms)
 if is_lost and lost_ms < 0 then
   return { FENCE_MISSING }
 end

@@ -24,7 +24,15 @@ from simpul_server.decisions.leader.loss_reason import OLDER, UNREACHED, LossRea
 from simpul_server.decisions.leader.primary_failures import PrimaryFailures
 from simpul_server.decisions.leader.raise_limit import RAISES_AN_HOUR, RaiseLimit
 from simpul_server.decisions.node.fence import blessing, is_accepted_primary
-from simpul_server.decisions.node.fence_scripts import CHECK, INSTALL, REMOVE, FenceScripts, Refused, closed_fence
+from simpul_server.decisions.node.fence_scripts import (
+    CHECK,
+    INSTALL,
+    REFUSE_IF_LOST,
+    REMOVE,
+    FenceScripts,
+    Refused,
+    closed_fence,
+)
 from simpul_server.decisions.recovery.earlier_leases import EarlierLeases
 from simpul_server.decisions.recovery.highest_tokens import HighestTokens
 from simpul_server.decisions.replicated.commands import BeginGeneration, RaiseGeneration
@@ -133,7 +141,7 @@ class GenerationControl:
         """Partitions that had data of an adopted cluster when they were last outdated, with the id of that cluster."""
         self._other_clusters: set[str] = set()
         """Other clusters whose data this leader has seen in Redis and has not taken over yet."""
-        self._serving: set[str] = set()
+        self._last_serving_run_ids: set[str] = set()
         """The run ids of the primaries that had the partitions when all were last in order in this term."""
 
     def check_all_again(self) -> None:
@@ -149,7 +157,7 @@ class GenerationControl:
         link = self._primaries.table[partition.number]
         if link.incarnation is None or link in self.failures:
             return False
-        return self._checked.get(link) == self._mark(link, link.incarnation)
+        return self._checked.get(link) == self._check_stamp(link, link.incarnation)
 
     def refused_partitions(self) -> list[tuple[SimpulError, tuple[Partition, ...]]]:
         """The permanent errors of the current pass, each with the partitions that it affects."""
@@ -166,7 +174,7 @@ class GenerationControl:
         self._unfenced.clear()
         self._highest_found.clear()
         self._other_clusters.clear()
-        self._serving.clear()
+        self._last_serving_run_ids.clear()
 
     async def settle(self, hold_ms: Callable[[], int], outvotes: Outvotes) -> None:
         """Bring Redis into agreement with the log. `hold_ms` returns how long leases of older generations can still
@@ -182,7 +190,7 @@ class GenerationControl:
         state = self._machine.state
         if not connected or not state.script_set or (is_any_unreachable and state.generation == 0):
             return
-        is_unchanged = all(self._checked.get(link) == self._mark(link, connected[link]) for link in connected)
+        is_unchanged = all(self._checked.get(link) == self._check_stamp(link, connected[link]) for link in connected)
         if is_unchanged and not self._needs_check and not self.failures.previous:
             return
         self._needs_check, self._checked = False, {}
@@ -190,17 +198,17 @@ class GenerationControl:
         in_sync_index = state.in_sync_index
         loss = await self._find_loss(connected)
         inspected = self._working(connected)
-        is_complete = not is_any_unreachable and len(inspected) == len(connected)
-        if state.generation == 0 and not is_complete:
+        has_inspected_all = not is_any_unreachable and len(inspected) == len(connected)
+        if state.generation == 0 and not has_inspected_all:
             return
         # Partitions without the new fence may have lost their data since, so their locks are held back, too.
         held_back = {*self._unfenced}
         if loss is not None and await self._may_raise(loss):
-            if not (await self._record_findings(inspected, loss) and is_complete):
+            if not (await self._record_findings(inspected, loss) and has_inspected_all):
                 if state.generation == 0 or all(link in self.failures for link in loss.links):
                     return
                 loss = loss._replace(why=loss.why + UNREACHED)
-            await self._raise(inspected, loss, in_sync_index, is_complete=is_complete)
+            await self._raise_generation(inspected, loss, in_sync_index, has_inspected_all=has_inspected_all)
             held_back |= loss.partitions
         elif state.generation == 0:
             return
@@ -209,16 +217,16 @@ class GenerationControl:
                 await self._install(link, held_back, hold_ms)
                 if link in self.failures.previous:
                     await self._try_write(link)
-                self._checked[link] = self._mark(link, incarnation)
+                self._checked[link] = self._check_stamp(link, incarnation)
         if not self.failures.errors:
             self._other_clusters.clear()
-            if is_complete:
-                self._serving = self._owners(connected)
+            if has_inspected_all:
+                self._last_serving_run_ids = self._serving_run_ids(connected)
 
     def _working(self, connected: _Connected) -> _Connected:
         return {link: incarnation for link, incarnation in connected.items() if link not in self.failures}
 
-    def _owners(self, connected: _Connected) -> set[str]:
+    def _serving_run_ids(self, connected: _Connected) -> set[str]:
         """The run ids of the accepted primaries that have partitions."""
         accepted = self._machine.state.primaries
         return {
@@ -233,15 +241,16 @@ class GenerationControl:
         state = self._machine.state
         seen = [incarnation.run_id for incarnation in connected.values()]
         for link, incarnation in connected.items():
-            if not is_accepted_primary(incarnation, state.primaries) and (
-                against := outvotes(incarnation.run_id, seen)
-            ):
+            if is_accepted_primary(incarnation, state.primaries):
+                continue
+            if against := outvotes(incarnation.run_id, seen):
                 raise Disputed(
                     f"the leader reaches a different Redis at {link.address} than {', '.join(against)}, which reach "
                     "the accepted one: check REDIS_URL on every node"
                 )
 
-    def _mark(self, link: Link, incarnation: Incarnation) -> str:
+    def _check_stamp(self, link: Link, incarnation: Incarnation) -> str:
+        """A text that changes whenever the primary must be checked again."""
         return f"{incarnation} {link.connection_number} {self._fence()} {len(self._primaries.partitions_of(link))}"
 
     def _fence(self) -> str:
@@ -252,20 +261,21 @@ class GenerationControl:
         self._outdated.clear()
         self._found.clear()
         # A failover or a restart takes all partitions from a process. If none has lost them, a new process was added.
-        is_none_replaced = (self._serving or {known.run_id for known in state.primaries}) <= self._owners(connected)
+        served_before = self._last_serving_run_ids or {known.run_id for known in state.primaries}
+        is_none_replaced = served_before <= self._serving_run_ids(connected)
         reasons: dict[Link, LossReason] = {}
         for link, incarnation in connected.items():
             with self.failures.isolate(link):
                 await self._layouts.settle({link: incarnation})
                 reasons[link] = await self._inspect(link, incarnation, is_none_replaced=is_none_replaced)
         highest = max([state.generation, *(reason.highest_generation for reason in reasons.values())])
-        reasons = {link: reason for link, reason in reasons.items() if reason.is_any}
+        reasons = {link: reason for link, reason in reasons.items() if reason.needs_new_generation}
         lost = frozenset(p for reason in reasons.values() if reason.needs_restoration for p in reason.partitions)
         # The data of an adopted cluster may be lost before it is taken over. Its leases still run.
-        formers = state.adopted if state.generation == 0 else self._other_clusters.intersection(state.adopted)
-        holds_ms = [state.adopted[former] for former in formers]
+        adopted_clusters = state.adopted if state.generation == 0 else self._other_clusters.intersection(state.adopted)
+        holds_ms = [state.adopted[cluster_id] for cluster_id in adopted_clusters]
         if state.generation == 0:
-            if highest == 0 and not formers:
+            if highest == 0 and not adopted_clusters:
                 return _Loss("first start", (*connected,), frozenset(), 0, 0)
             hold_ms = max(holds_ms, default=LEASE_COVER_MS_DEFAULT)
             return _Loss(f"took over data of generation {highest}", (*connected,), lost, highest, hold_ms)
@@ -300,7 +310,10 @@ class GenerationControl:
                 if finding.other_cluster not in state.adopted:
                     raise Foreign(finding.other_cluster)
                 self._adopted_from[partition] = finding.other_cluster
-            (self.closed.add if finding.is_closed else self.closed.discard)(partition)
+            if finding.is_closed:
+                self.closed.add(partition)
+            else:
+                self.closed.discard(partition)
             reason.highest_generation = max(reason.highest_generation, finding.generation)
             if finding.is_in_order:
                 self._unfenced.pop(partition, None)
@@ -389,14 +402,15 @@ class GenerationControl:
                 )
         return recorded == len(inspected)
 
-    async def _raise(self, inspected: _Connected, loss: _Loss, in_sync_index: int, *, is_complete: bool) -> None:
-        """`in_sync_index`: the decision on the in-sync replicas by which the loss was judged. `is_complete`: all
-        primaries were inspected."""
+    async def _raise_generation(
+        self, inspected: _Connected, loss: _Loss, in_sync_index: int, *, has_inspected_all: bool
+    ) -> None:
+        """`in_sync_index`: the decision on the in-sync replicas by which the loss was judged."""
         state = self._machine.state
         if loss.hold_ms:
             await self._earlier_leases.adopt_leases(loss.hold_ms)
         primaries = {blessing(incarnation) for incarnation in inspected.values()}
-        if not is_complete:
+        if not has_inspected_all:
             # As far as is known, the other primaries keep their data. If another incarnation responds later, that will
             # be noticed.
             primaries |= {*state.primaries}
@@ -413,11 +427,8 @@ class GenerationControl:
         self._unfenced = dict.fromkeys(self._keys.partitions, False)
         self._highest_found = dict(self._found)
         self._outdated = {p for link in inspected for p in self._primaries.partitions_of(link)}
-        log.log(
-            logging.INFO if loss.is_planned or command.expected == 0 else logging.WARNING,
-            "generation %d (was %d): %s",
-            *(command.number, command.expected, command.why),
-        )
+        level = logging.INFO if loss.is_planned or command.expected == 0 else logging.WARNING
+        log.log(level, "generation %d (was %d): %s", command.number, command.expected, command.why)
 
     async def _install(self, link: Link, held_back: Collection[Partition], hold_ms: Callable[[], int]) -> None:
         """Installs the current fence in each of a primary's partitions that has another one. This is safe to repeat."""
@@ -463,6 +474,11 @@ class GenerationControl:
             layout=state.layout,
             adopted=self._adopted_from.get(p, ""),
             quarantine_ms=hold_ms if is_closed else 0,
-            # A partition may lose its data after this leader has checked it.
-            lost_ms=(hold_ms if len(state.generations) > 1 else 0) if p in self._unfenced else -1,
+            lost_ms=self._quarantine_if_lost_ms(p, hold_ms),
         )
+
+    def _quarantine_if_lost_ms(self, partition: Partition, hold_ms: int) -> int:
+        """The quarantine of a partition that loses its data after this leader has checked it."""
+        if partition not in self._unfenced:
+            return REFUSE_IF_LOST
+        return hold_ms if len(self._machine.state.generations) > 1 else 0

@@ -51,8 +51,7 @@ class LossReason:
             self._others.append(what)
 
     @property
-    def is_any(self) -> bool:
-        """Whether a new generation must begin."""
+    def needs_new_generation(self) -> bool:
         return self.is_new or self.is_certain or self.is_unfenced or self.is_in_doubt
 
     @property

@@ -20,6 +20,7 @@ from simpul_server.decisions.leader.hold_merge import ended, latest_holds
 from simpul_server.decisions.leader.node_status import NodeStatuses
 from simpul_server.decisions.node.fence_scripts import (
     INSTALL,
+    REFUSE_IF_LOST,
     RESTORE_HOLD,
     SHORTEN_QUARANTINE,
     FenceScripts,
@@ -95,17 +96,16 @@ class Restoration:
 
     def doubt_ended_ms_ago(self) -> int | None:
         """For how long no hold has had a change that Redis lacks; None if that is not known of all partitions."""
-        is_known = self._generation == self._machine.state.generation and len(self._ends_at) == len(
-            self._keys.partitions
-        )
+        has_all_partitions = len(self._ends_at) == len(self._keys.partitions)
+        is_known = self._generation == self._machine.state.generation and has_all_partitions
         passed_s = steady_s() - self._restored.doubt_until
-        if not is_known or not 0 < passed_s < inf or self._running() - self._restored.partitions:
+        if not is_known or not 0 < passed_s < inf or self._quarantined() - self._restored.partitions:
             return None
         return int(passed_s * 1000 / DRIFT_FACTOR)
 
     def hold_ms(self) -> int:
         """How long leases of older generations can still run. Raises NotCommitted if that is not known any more."""
-        return self._left_ms(_Restored())
+        return self._unrestored_leases_ms(_Restored())
 
     async def settle(self) -> None:
         """Restore and open the closed partitions, and shorten quarantines.
@@ -118,29 +118,32 @@ class Restoration:
             self._begin(state.generation)
         if not state.generation:
             return
-        closed_text, open_text = closed_fence(self._generation), self._fence()
-        await self._shorten(self._reached(self._keys.partitions) - self._control.closed - self._running(), open_text)
-        closed, running = self._reached(self._control.closed), self._reached(self._running())
-        if closed or (running and await self._can_learn_more(running)):
-            self._control.closed |= running
-            closed |= await self._each(running - closed, partial(self._install, closed_text))
-            restored = await self._shorten(await self._restore(closed), closed_text)
-            self._control.closed -= await self._each(restored, partial(self._install, open_text))
+        fence_when_closed, fence_when_open = closed_fence(self._generation), self._fence()
+        no_known_quarantine = self._fenced_among(self._keys.partitions) - self._control.closed - self._quarantined()
+        await self._shorten(no_known_quarantine, fence_when_open)  # Redis reports those that this leader does not know
+        closed = self._fenced_among(self._control.closed)
+        quarantined = self._fenced_among(self._quarantined())
+        if closed or (quarantined and await self._can_learn_more(quarantined)):
+            self._control.closed |= quarantined
+            closed |= await self._each(quarantined - closed, partial(self._install, fence_when_closed))
+            restored = await self._restore(closed)
+            ready_to_open = await self._shorten(restored, fence_when_closed)
+            self._control.closed -= await self._each(ready_to_open, partial(self._install, fence_when_open))
         else:
             # Only now: a node that is back may end the quarantine, and its releases must be merged before that.
-            await self._shorten(running, open_text)
+            await self._shorten(quarantined, fence_when_open)
 
     def _fence(self) -> str:
         return f"{self._generation}.{self._machine.state.script_set}"
 
-    def _reached(self, partitions: Iterable[Partition]) -> frozenset[Partition]:
+    def _fenced_among(self, partitions: Iterable[Partition]) -> frozenset[Partition]:
         return frozenset(p for p in partitions if self._control.is_fenced(p))
 
-    def _running(self) -> frozenset[Partition]:
+    def _quarantined(self) -> frozenset[Partition]:
         now = steady_s()
         return frozenset(p for p, ends_at in self._ends_at.items() if ends_at > now)
 
-    def _left_ms(self, restored: _Restored) -> int:
+    def _unrestored_leases_ms(self, restored: _Restored) -> int:
         """How long leases can still run that were not restored."""
         if not self._is_in_term():
             raise NotCommitted(reason="this node is no longer the leader")
@@ -171,10 +174,11 @@ class Restoration:
     async def _shorten(self, partitions: Collection[Partition], fence: str) -> frozenset[Partition]:
         """Returns the partitions whose quarantine is now as short as it can be."""
         now, restored = steady_s(), self._restored
-        left_ms = {True: self._left_ms(restored), False: self.hold_ms()}
+        shortened_ms = self._unrestored_leases_ms(restored)
+        full_ms = self.hold_ms()
 
         async def shorten(p: Partition) -> None:
-            wanted_ms = left_ms[p in restored.partitions]
+            wanted_ms = shortened_ms if p in restored.partitions else full_ms
             known_s = self._ends_at.get(p, inf) - now
             if known_s > 0 and (not wanted_ms or wanted_ms / 1000 < known_s - _WORTHWHILE_S):
                 reply = await self._run(SHORTEN_QUARANTINE, p, fence, quarantine_ms=wanted_ms)
@@ -182,9 +186,9 @@ class Restoration:
 
         return await self._each(partitions, shorten)
 
-    async def _can_learn_more(self, running: Collection[Partition]) -> bool:
+    async def _can_learn_more(self, quarantined: Collection[Partition]) -> bool:
         """Whether another restoration would know more than the last one. It is worth closing partitions only then."""
-        if not self._restored.partitions.issuperset(running):
+        if not self._restored.partitions.issuperset(quarantined):
             return True
         state = self._machine.state
         back = [node for node in self._node_statuses.working_with(state) if node not in self._restored.nodes]
@@ -268,7 +272,7 @@ class Restoration:
     async def _install(self, fence: str, partition: Partition) -> None:
         state = self._machine.state
         same = {"floor": self._generation << COUNTER_BITS, "cluster_id": state.cluster_id, "layout": state.layout}
-        await self._run(INSTALL, partition, fence, lost_ms=-1, **same)
+        await self._run(INSTALL, partition, fence, lost_ms=REFUSE_IF_LOST, **same)
 
     async def _run(self, script: str, partition: Partition, fence: str, /, **arguments: Any) -> Reply:
         """Raises StoreUnavailable if the connection has changed since its check, and FenceMissing if the data has. The

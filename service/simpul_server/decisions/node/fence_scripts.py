@@ -28,6 +28,9 @@ INSTALL, CHECK, SHORTEN_QUARANTINE, REMOVE = "fence.install", "fence.check", "fe
 CHECK_WRITABLE, RESTORE_HOLD, RECORD_FINDING = "fence.check_writable", "fence.restore_hold", "fence.record_finding"
 _LASTING = (StoreTooFewReplicas, StoreDiskFailed, StoreReadOnly, StoreOutOfMemory, StoreRefused)
 
+REFUSE_IF_LOST = -1
+"""As `lost_ms` of fence.install: install nothing if the fence or a counter is missing."""
+
 
 def closed_fence(generation: int) -> str:
     """The fence of a partition while its holds are restored. No node works with it."""

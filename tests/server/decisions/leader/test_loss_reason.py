@@ -22,6 +22,6 @@ def test_loss_reason_describes_what_happened_to_redis(found: list[str], is_anoth
     reason = LossReason("redis:6379", Keys("test").partitions[:4], is_another)
     for one in found:
         reason.note(one)
-    assert (reason.is_any, reason.is_certain) == (words is not None, bool(found))
+    assert (reason.needs_new_generation, reason.is_certain) == (words is not None, bool(found))
     if words:
         assert str(reason) == f"Redis at redis:6379 {words}"
