@@ -281,9 +281,6 @@ class Channel(virtual.Channel):  # type: ignore[misc]
 
     def _deliver(self, fetcher: Fetcher, received: Received) -> None:
         """Runs in the thread that drains the connection."""
-        if fetcher.is_cancelled:
-            self.settle(received.tag, "release")
-            return
         is_bound = self._is_bound(fetcher.queue, received.message)
         if fetcher.queue in self._no_ack or not is_bound:
             self.settle(received.tag, "ack")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 import threading
+import time
 from collections import deque
 from typing import Any, Protocol
 
@@ -11,6 +12,7 @@ from kombu.utils.scheduling import priority_cycle
 
 BATCH_MAX = 100
 _MORE_QUEUES_WITHIN_S = 0.5
+_READ_AHEAD_S = 1.0
 
 
 class Contender(Protocol):
@@ -25,13 +27,19 @@ class Prefetch:
 
     A queue contends until a request has shown that it has no backlog. It also contends while its own request is in
     flight, so that a fast fetcher cannot overtake it.
+
+    Without a limit, a program may hold any number of messages. Only the unread ones are bounded: to as many as it has
+    read within `_READ_AHEAD_S`. So a fast reader gets batches, and a slow one leaves the backlog to others.
     """
 
-    def __init__(self, cycle: Any, limit: int = 0) -> None:
+    def __init__(self, cycle: Any) -> None:
         self._lock = threading.Condition()
         self._cycle = cycle
-        self._limit = limit
+        self._limit = 0
         self._taken = 0
+        self._read_tags: set[str] = set()
+        """Messages that take a slot, but do not count as read-ahead."""
+        self._read_times: deque[float] = deque(maxlen=BATCH_MAX)
         self._fetchers: list[Contender] = []
         self._contenders: dict[Contender, None] = {}
         self._expects_queues = False
@@ -42,6 +50,20 @@ class Prefetch:
         """0 means no limit."""
         with self._lock:
             self._limit = limit
+            self._lock.notify_all()
+
+    @property
+    def has_limit(self) -> bool:
+        return bool(self._limit)
+
+    def mark_read(self, tags: list[str]) -> None:
+        """Records that these messages no longer count as read-ahead."""
+        with self._lock:
+            now = time.monotonic()
+            self._read_tags.update(tags)
+            self._read_times.append(now)
+            while self._read_times[0] < now - _READ_AHEAD_S:
+                self._read_times.popleft()
             self._lock.notify_all()
 
     def add(self, fetcher: Contender, *, more_follow: bool) -> None:
@@ -70,7 +92,7 @@ class Prefetch:
             if not fetcher.is_cancelled:
                 self._contenders[fetcher] = None
             self._lock.wait_for(lambda: fetcher.is_cancelled or (self._free() and self._is_first(fetcher)))
-            self._lock.wait_for(lambda: fetcher.is_cancelled or 2 * self._free() >= self._limit, gather_s)
+            self._lock.wait_for(lambda: fetcher.is_cancelled or 2 * self._free() >= self._capacity(), gather_s)
             if fetcher.is_cancelled:
                 return 0
             return self._grant(fetcher, min(self._free(), self._share(), BATCH_MAX))
@@ -96,6 +118,7 @@ class Prefetch:
     def release(self, slots: int, tag: str = "") -> None:
         with self._lock:
             self._taken -= slots
+            self._read_tags.discard(tag)
             if tag in self._suspects:
                 self._suspects.remove(tag)
             self._lock.notify_all()
@@ -121,7 +144,7 @@ class Prefetch:
         """Round-robin queues leave slots for each other. Smaller shares would cost more requests."""
         if len(self._contenders) == 1 or isinstance(self._cycle, priority_cycle):
             return BATCH_MAX
-        return math.ceil((self._limit or BATCH_MAX) / 2)
+        return math.ceil(self._capacity() / 2)
 
     def _grant(self, fetcher: Contender, slots: int) -> int:
         if slots:
@@ -130,7 +153,11 @@ class Prefetch:
             self._lock.notify_all()
         return slots
 
+    def _capacity(self) -> int:
+        return self._limit or len(self._read_times) or 1
+
     def _free(self) -> int:
         if self._suspects:
             return 0
-        return max(self._limit - self._taken, 0) if self._limit else BATCH_MAX
+        used = self._taken if self._limit else self._taken - len(self._read_tags)
+        return max(self._capacity() - used, 0)

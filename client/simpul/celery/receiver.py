@@ -19,7 +19,7 @@ from simpul.celery.deliveries import Deliveries, Delivery, Outcome
 from simpul.celery.envelope import Envelope
 from simpul.celery.fetcher import ConsumedQueue, Fetcher
 from simpul.celery.inbox import Inbox
-from simpul.celery.prefetch import BATCH_MAX, Prefetch
+from simpul.celery.prefetch import Prefetch
 from simpul.celery.revocations import Revocations
 
 _tags = count(1)
@@ -56,13 +56,15 @@ class Receiver:
         self._cancelled: list[Fetcher] = []
         self._slots: dict[str, Prefetch] = {}
         """For the tag of each fetched message that is not settled, the limit in which it takes a slot."""
+        self._unread: dict[str, Fetcher] = {}
+        """The messages in the inbox, by their tags. Both sides use it: the one that pops a tag has the message."""
 
     def set_prefetch_limit(self, limit: int) -> None:
         self._bridge.submit(partial(self._prefetch.set_limit, limit))
 
     def consume(self, queue: ConsumedQueue, *, no_ack: bool, more_follow: bool) -> Fetcher:
-        # The prefetch count does not apply with `no_ack`, but the inbox must not grow without a limit.
-        prefetch = Prefetch(round_robin_cycle(), BATCH_MAX) if no_ack else self._prefetch
+        # The prefetch count does not apply with `no_ack`.
+        prefetch = Prefetch(round_robin_cycle()) if no_ack else self._prefetch
         fetcher = Fetcher(queue, self, prefetch, self._visibility_s)
         self._bridge.submit(partial(prefetch.add, fetcher, more_follow=more_follow and not no_ack))
         self._bridge.submit(fetcher.start)
@@ -87,6 +89,14 @@ class Receiver:
         self._bridge.call(self._close)
         self._bridge.close()
 
+    def _hand_over(self, fetcher: Fetcher, received: Received, is_read_ahead: bool) -> None:
+        """Runs in the thread that drains the inbox."""
+        if fetcher.is_cancelled or not self._unread.pop(received.tag, None):
+            return  # the background side requeues it
+        if is_read_ahead:
+            self._bridge.submit(partial(fetcher.prefetch.mark_read, [received.tag]))
+        self._deliver(fetcher, received)
+
     # -- on the background side
 
     def on_deliveries(self, fetcher: Fetcher, deliveries: list[Delivery]) -> None:
@@ -94,10 +104,16 @@ class Receiver:
         self._slots.update((received.tag, fetcher.prefetch) for received in accepted)
         if len(accepted) < len(deliveries):
             fetcher.prefetch.release(len(deliveries) - len(accepted))
+        is_read_ahead = not fetcher.prefetch.has_limit
+        if not is_read_ahead:  # once for the batch, which saves a Celery worker a call over the bridge for each task
+            fetcher.prefetch.mark_read([received.tag for received in accepted])
         for received in accepted:
             if received.delivery.message.handle_alone:
                 fetcher.prefetch.wait_until_alone(fetcher, received.tag)
-            self._bridge.reply(partial(self._inbox.put, partial(self._deliver, fetcher, received)))
+            self._unread[received.tag] = fetcher
+            self._bridge.reply(partial(self._inbox.put, partial(self._hand_over, fetcher, received, is_read_ahead)))
+        if fetcher.is_cancelled:
+            self._requeue_unread()
 
     def on_error(self, fetcher: Fetcher, error: Exception) -> None:
         if not fetcher.is_cancelled:
@@ -106,6 +122,13 @@ class Receiver:
     def _remove(self, fetcher: Fetcher) -> None:
         fetcher.prefetch.remove(fetcher)
         self._cancelled = [*(earlier for earlier in self._cancelled if earlier.is_running), fetcher]
+        self._requeue_unread()
+
+    def _requeue_unread(self) -> None:
+        """Requeues what cancelled consumers have left in the inbox. The program may never drain it again."""
+        for tag, fetcher in self._unread.copy().items():
+            if fetcher.is_cancelled and self._unread.pop(tag, None):
+                self._settle(tag, "release")
 
     def _get(self, open_source: Callable[[], Topic[Raw]]) -> Received | None:
         source = open_source()
@@ -115,6 +138,7 @@ class Receiver:
         return None
 
     def _settle(self, tag: str, outcome: Outcome) -> None:
+        self._unread.pop(tag, None)  # `basic_recover` also requeues unread messages
         self._deliveries.end(tag, outcome)
         if prefetch := self._slots.pop(tag, None):
             prefetch.release(1, tag)
