@@ -12,7 +12,7 @@ import re
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, field
-from functools import cached_property, partial
+from functools import partial
 from queue import Empty
 from typing import Any
 from uuid import uuid4
@@ -82,6 +82,8 @@ class Channel(virtual.Channel):  # type: ignore[misc]
         self._inbox = connection.inbox
         self._revocations = Revocations(self._client, self._prefix, self._options.revoke_expires)
         self._pid = os.getpid()
+        self._receivers: dict[int, Receiver] = {}
+        """By process id. A child has none of its parent's threads, and must not settle its parent's messages."""
         self._fetchers: dict[str, Fetcher] = {}
         self._no_ack: set[str] = set()
         self._subscribed: set[str] = set()
@@ -240,11 +242,15 @@ class Channel(virtual.Channel):  # type: ignore[misc]
 
     # -- consuming
 
-    @cached_property
+    @property
     def _receiver(self) -> Receiver:
         """Created at first use, because a channel that only publishes needs no background threads."""
+        if receiver := self._receivers.get(os.getpid()):
+            return receiver
         visibility_s, cycle = self._options.visibility_timeout, self._options.queue_cycle()
-        return Receiver(self._inbox, self._deliver, self._revocations, visibility_s=visibility_s, cycle=cycle)
+        receiver = Receiver(self._inbox, self._deliver, self._revocations, visibility_s=visibility_s, cycle=cycle)
+        receiver.set_prefetch_limit(self.qos.prefetch_count or 0)
+        return self._receivers.setdefault(os.getpid(), receiver)
 
     def basic_qos(self, prefetch_size: int = 0, prefetch_count: int = 0, apply_global: bool = False) -> None:
         super().basic_qos(prefetch_size, prefetch_count, apply_global)
@@ -269,7 +275,7 @@ class Channel(virtual.Channel):  # type: ignore[misc]
     def basic_cancel(self, consumer_tag: str) -> None:
         super().basic_cancel(consumer_tag)
         fetcher = self._fetchers.pop(consumer_tag, None)
-        if fetcher is not None and self._pid == os.getpid():
+        if fetcher is not None and os.getpid() in self._receivers:
             self._receiver.cancel(fetcher)
 
     def basic_recover(self, requeue: bool = False) -> None:
@@ -318,12 +324,13 @@ class Channel(virtual.Channel):  # type: ignore[misc]
         return received.message
 
     def close(self) -> None:
-        is_own = self._pid == os.getpid() and not self.closed  # a child must not settle the messages of its parent
-        super().close()
-        if not is_own:
+        if self.closed:
             return
-        if "_receiver" in vars(self):
-            self._receiver.close()
+        super().close()
+        if receiver := self._receivers.get(os.getpid()):
+            receiver.close()
+        if self._pid != os.getpid():
+            return  # the parent still uses the subscriptions
         for queue in list(self._subscribed):
             try:
                 self.queue_delete(queue)

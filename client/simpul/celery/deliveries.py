@@ -42,6 +42,7 @@ class Deliveries:
         """By their tags, with the time of the next extension, earliest first."""
         self._ended: list[tuple[Delivery, Outcome]] = []
         self._thread: threading.Thread | None = None
+        self._is_settling = False
         self._is_closed = False
 
     def hold(self, tag: str, delivery: Delivery) -> bool:
@@ -59,6 +60,11 @@ class Deliveries:
                 self._ended.append((found[0], outcome))
                 if len(self._ended) == 1:
                     self._lock.notify()
+
+    def is_flushed(self) -> bool:
+        """Whether the cluster has responded to every outcome."""
+        with self._lock:
+            return not self._ended and not self._is_settling
 
     def close(self) -> None:
         """Release what is still held, and wait until all is settled or has been tried once more."""
@@ -81,6 +87,7 @@ class Deliveries:
                 while not self._ended and not self._is_closed and (left_s := self._extension_in_s()) > 0:
                     self._lock.wait(left_s)
                 ended, self._ended, is_last = self._ended, [], self._is_closed
+                self._is_settling = bool(ended)
             unsettled = self._settle(ended)
             if is_last:
                 if unsettled:
@@ -89,6 +96,7 @@ class Deliveries:
             is_available = self._extend() and not unsettled
             with self._lock:
                 self._ended += unsettled
+                self._is_settling = False
                 self._lock.wait_for(lambda: self._is_closed, _GATHER_S if is_available else PAUSE_S)
 
     def _extension_in_s(self) -> float:

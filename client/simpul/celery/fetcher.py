@@ -66,12 +66,13 @@ class Fetcher:
         self._thread.start()
 
     @property
-    def is_running(self) -> bool:
-        return self._thread is not None and self._thread.is_alive()
+    def must_be_awaited(self) -> bool:
+        """Whether it may still receive a message that another consumer would miss."""
+        return self._thread is not None and self._thread.is_alive() and not self._consumed.is_temporary
 
     def join(self) -> None:
         """Call this after cancelling. It does not wait for the end of an outage."""
-        if self._thread is not None and self._thread.is_alive() and not self._consumed.is_temporary:
+        if self._thread is not None and self.must_be_awaited:
             self._thread.join(2 * _POLL_S)
 
     def _run(self) -> None:
@@ -107,7 +108,7 @@ class Fetcher:
         else:
             messages = []
             self.prefetch.release(slots)
-        if not messages:
+        if not messages and not self.is_cancelled:
             messages = self._poll(source, slots)
         if messages:
             self._listener.on_deliveries(self, [Delivery(source, message) for message in messages])

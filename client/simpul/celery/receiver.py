@@ -14,6 +14,7 @@ from msgspec import Raw
 from simpul import SimpulError
 from simpul.blocking import Topic
 from simpul.celery import envelope
+from simpul.celery.at_exit import ExitFlush
 from simpul.celery.background import open_bridge
 from simpul.celery.deliveries import Deliveries, Delivery, Outcome
 from simpul.celery.envelope import Envelope
@@ -53,11 +54,14 @@ class Receiver:
         self._visibility_s = visibility_s
         self._prefetch = Prefetch(cycle)
         self._deliveries = Deliveries(visibility_s)
+        self._active: set[Fetcher] = set()
         self._cancelled: list[Fetcher] = []
         self._slots: dict[str, Prefetch] = {}
         """For the tag of each fetched message that is not settled, the limit in which it takes a slot."""
         self._unread: dict[str, Fetcher] = {}
         """The messages in the inbox, by their tags. Both sides use it: the one that pops a tag has the message."""
+        self._was_flushed = False
+        self._exit_flush = ExitFlush(self._cancel_all, self._is_flushed)
 
     def set_prefetch_limit(self, limit: int) -> None:
         self._bridge.submit(partial(self._prefetch.set_limit, limit))
@@ -66,8 +70,7 @@ class Receiver:
         # The prefetch count does not apply with `no_ack`.
         prefetch = Prefetch(round_robin_cycle()) if no_ack else self._prefetch
         fetcher = Fetcher(queue, self, prefetch, self._visibility_s)
-        self._bridge.submit(partial(prefetch.add, fetcher, more_follow=more_follow and not no_ack))
-        self._bridge.submit(fetcher.start)
+        self._bridge.submit(partial(self._add, fetcher, more_follow=more_follow and not no_ack))
         return fetcher
 
     def cancel(self, fetcher: Fetcher) -> None:
@@ -87,7 +90,17 @@ class Receiver:
     def close(self) -> None:
         """Cancel all fetchers first. This requeues what is not settled."""
         self._bridge.call(self._close)
+        self._exit_flush.unregister()
         self._bridge.close()
+
+    def _cancel_all(self) -> None:
+        for fetcher in self._active.copy():
+            self.cancel(fetcher)
+
+    def _is_flushed(self) -> bool:
+        """Does not wait for a reply over the bridge, because the thread that opened it may have ended."""
+        self._bridge.submit(self._check_flushed)
+        return self._was_flushed
 
     def _hand_over(self, fetcher: Fetcher, received: Received, is_read_ahead: bool) -> None:
         """Runs in the thread that drains the inbox."""
@@ -119,9 +132,21 @@ class Receiver:
         if not fetcher.is_cancelled:
             self._bridge.reply(partial(self._inbox.put, partial(_raise, error)))
 
+    def _check_flushed(self) -> None:
+        is_fetching = any(fetcher.must_be_awaited for fetcher in self._cancelled)
+        self._was_flushed = not is_fetching and self._deliveries.is_flushed()
+
+    def _add(self, fetcher: Fetcher, *, more_follow: bool) -> None:
+        self._active.add(fetcher)
+        fetcher.prefetch.add(fetcher, more_follow=more_follow)
+        fetcher.start()
+
     def _remove(self, fetcher: Fetcher) -> None:
+        if fetcher not in self._active:
+            return  # it belongs to the parent process, or the exit has cancelled it
+        self._active.discard(fetcher)
         fetcher.prefetch.remove(fetcher)
-        self._cancelled = [*(earlier for earlier in self._cancelled if earlier.is_running), fetcher]
+        self._cancelled = [*(earlier for earlier in self._cancelled if earlier.must_be_awaited), fetcher]
         self._requeue_unread()
 
     def _requeue_unread(self) -> None:

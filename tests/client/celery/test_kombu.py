@@ -1,0 +1,173 @@
+"""Programs that use kombu without Celery, on Redis and on Simpul."""
+
+import subprocess
+import sys
+from uuid import uuid4
+
+import pytest
+import simpul.celery  # noqa: F401 - registers simpul://
+from kombu import Connection
+
+from tests.celery.workers import url_of
+from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, START_MOST_S, redis_server, wait_until
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture(scope="module", params=["redis", "simpul"])
+def url(request, nodes, tmp_path_factory):
+    if request.param == "simpul":
+        yield url_of(nodes)
+    else:
+        with redis_server(tmp_path_factory.mktemp("kombu") / "redis", DEFAULT_FLAVOUR) as redis:
+            yield f"redis://127.0.0.1:{redis.port}"
+
+
+@pytest.fixture
+def backlog(url, monkeypatch):
+    """A SimpleQueue with the numbers below 300."""
+    monkeypatch.setattr("simpul.celery.fetcher._POLL_S", 0.1)
+    with Connection(url) as connection, connection.SimpleQueue(uuid4().hex) as queue:
+        with queue.producer.batch():
+            for number in range(300):
+                queue.put(number)
+        yield queue
+
+
+@pytest.mark.parametrize("no_ack", [False, True])
+def test_one_get_leaves_the_backlog_to_other_readers(url, backlog, no_ack):
+    with Connection(url) as connection:
+        assert connection.SimpleQueue(backlog.queue.name, no_ack=no_ack).get(timeout=DEADLINE_S).payload == 0
+        assert len({backlog.get_nowait().payload for _ in range(298)}) == 298
+
+
+def test_reader_gets_150_messages_in_order_before_any_ack(backlog):
+    assert [backlog.get(timeout=DEADLINE_S).payload for _ in range(150)] == list(range(150))
+    assert backlog.qsize() >= 50
+
+
+@pytest.mark.parametrize("prefetch_count", [0, 20])
+def test_closed_queue_of_an_open_connection_holds_no_unread_message(backlog, prefetch_count):
+    backlog.consumer.qos(prefetch_count=prefetch_count)
+    for _ in range(5):
+        backlog.get(timeout=DEADLINE_S).ack()
+    backlog.close()
+    wait_until(lambda: backlog.qsize() == 295, "the unread messages to return")
+
+
+READER = """
+import atexit, multiprocessing, sys, threading
+from kombu import Connection
+from simpul.celery import at_exit, deliveries
+
+at_exit.FLUSH_S, deliveries._GATHER_S = 600, 0.5  # so acks are still pending at the exit
+
+def read(block=True, prefetch_count=0):
+    queue = Connection(sys.argv[1], transport_options={"visibility_timeout": 3600}).SimpleQueue(sys.argv[2])
+    queue.consumer.qos(prefetch_count=prefetch_count)
+    for _ in range(5):
+        yield queue.get(block)
+
+def ack(messages):
+    for message in messages:
+        message.ack()
+
+def ack_after_the_main_thread(messages):
+    first = next(messages)
+    def finish():
+        threading.main_thread().join()
+        ack([first, *messages])
+        first.channel.close()
+    threading.Thread(target=finish).start()
+
+def in_child(function):
+    multiprocessing.get_context("fork").Process(target=function, args=[read()]).start()
+"""
+SCRIPTS = {
+    "get": f"{READER}ack(read())",
+    "get_nowait": f"{READER}ack(read(block=False))",
+    "prefetch count": f"{READER}ack(read(prefetch_count=20))",
+    "gevent": f"import gevent.monkey; gevent.monkey.patch_all(){READER}ack(read())",
+    "multiprocessing": f"{READER}in_child(ack)",
+    "atexit": f"{READER}held = []; atexit.register(ack, held); held += read()",
+}
+SCRIPTS_THAT_ACK_AFTER_THE_FLUSH = {
+    "thread of a child": f"{READER}in_child(ack_after_the_main_thread)",
+    "early atexit": f"import atexit; atexit.register(lambda: [ack(held), held[0].channel.close()]){READER}"
+    "held = [*read()]",
+}
+
+
+def assert_script_consumes_five_messages(script, url, backlog, sp):
+    command = [sys.executable, "-c", script, url, backlog.queue.name]
+    assert subprocess.check_output(command, stderr=subprocess.STDOUT, text=True, timeout=START_MOST_S) == ""
+    assert (backlog.qsize(), backlog.get_nowait().payload) == (295, 5)
+    if url.startswith("simpul"):
+        assert sp.topic(f"{url.rpartition('/')[2]}:{backlog.queue.name}").status().inflight == 1
+
+
+@pytest.mark.parametrize("script", SCRIPTS)
+def test_script_that_exits_without_close_keeps_its_acks_and_leaves_the_rest(url, backlog, sp, script):
+    assert_script_consumes_five_messages(SCRIPTS[script], url, backlog, sp)
+
+
+@pytest.mark.parametrize("url", ["simpul"], indirect=True)  # on Redis, kombu has requeued these messages by then
+@pytest.mark.parametrize("script", SCRIPTS_THAT_ACK_AFTER_THE_FLUSH)
+def test_channel_still_works_after_the_flush_at_exit(url, backlog, sp, script):
+    assert_script_consumes_five_messages(SCRIPTS_THAT_ACK_AFTER_THE_FLUSH[script], url, backlog, sp)
+
+
+FORKS = f"""{READER}
+import ctypes, os, time
+from simpul import Simpul
+from simpul.celery import fetcher
+
+fetcher._POLL_S = deliveries._GATHER_S = 600  # no thread may run during a fork from C
+connection = Connection(sys.argv[1], transport_options={{"visibility_timeout": 3600}})
+queue = connection.SimpleQueue(sys.argv[2])
+address = connection.transport.address
+
+def report():
+    with Simpul(address.nodes, timeout=600) as sp:
+        status = sp.topic(address.prefix + sys.argv[2]).status()
+    print(status.ready, status.inflight, flush=True)
+
+queue.get_nowait().ack()
+queue.get()  # held, with one more read ahead
+while not len(connection.transport.inbox) or not queue.channel._receiver._deliveries.is_flushed():
+    time.sleep(0.01)
+queue.get_nowait().ack()  # pending
+report()
+if not FORK():
+    deliveries._GATHER_S = 0
+    CHILD
+    sys.exit()
+assert os.wait()[1] == 0
+report()
+connection.close()
+report()
+"""
+
+
+@pytest.mark.parametrize("url", ["simpul"], indirect=True)
+@pytest.mark.parametrize(
+    ("fork", "child", "consumed"),
+    [
+        ("os.fork", "pass", 0),
+        ("os.fork", "queue.get_nowait().ack()", 1),
+        ("ctypes.PyDLL(None).fork", "pass", 0),
+        ("ctypes.PyDLL(None).fork", "connection.close()", 0),
+    ],
+)
+def test_exit_of_a_forked_child_settles_only_its_own_messages(url, backlog, fork, child, consumed):
+    command = [sys.executable, "-c", FORKS.replace("FORK", fork).replace("CHILD", child), url, backlog.queue.name]
+    output = subprocess.check_output(command, text=True, timeout=START_MOST_S)
+    assert output.splitlines() == ["296 3", f"{296 - consumed} 3", f"{298 - consumed} 0"]
+
+
+@pytest.mark.parametrize("url", ["simpul"], indirect=True)
+def test_exit_gives_up_with_a_warning_if_acks_get_no_response(url, backlog):
+    script = f"{READER}at_exit.FLUSH_S = 0.1; deliveries._ack = lambda *_: threading.Event().wait(); ack(read())"
+    command = [sys.executable, "-c", script, url, backlog.queue.name]
+    output = subprocess.check_output(command, stderr=subprocess.STDOUT, text=True, timeout=START_MOST_S)
+    assert "may be delivered again" in output
