@@ -9,12 +9,31 @@ from typing import NamedTuple
 
 from simpul import Simpul, VersionMismatch
 
+_EXPIRES = re.compile(r"\(\?#expires=(.+)\)")
+
 
 class Binding(NamedTuple):
     pattern: str
     """A regular expression for the routing keys."""
     topic: str
     message_ttl: float | None
+
+    def expiring(self, expires_s: float) -> Binding:
+        """This binding of a fanout exchange, for a queue with `expires`.
+
+        The time is a comment in the pattern, because clients up to 0.9.0 accept no further field. They renew no lease
+        either, but add a binding without the comment, and that keeps the queue.
+        """
+        return self._replace(pattern=f"(?#expires={expires_s})")
+
+    def without_expiry(self) -> Binding:
+        return self._replace(pattern="") if self.expires_s else self
+
+    @property
+    def expires_s(self) -> float:
+        """0 if the queue does not expire."""
+        comment = _EXPIRES.fullmatch(self.pattern)
+        return float(comment[1]) if comment else 0
 
 
 class Bindings:
@@ -32,16 +51,20 @@ class Bindings:
         self._own.setdefault(table, set()).add(binding)
 
     def remove(self, table: str, binding: Binding) -> None:
-        self._change(table, lambda found: found - {binding}, None)
-        if own := self._own.pop(table, set()) - {binding}:
-            self._own[table] = own
+        """Removes a binding, with whichever `expires` its queue was declared."""
+        self._remove(table, lambda found: {other for other in found if other.without_expiry() != binding})
 
-    def matching(self, table: str, routing_key: str) -> dict[str, float | None]:
-        """The topics that get a message, each with the longest lifetime that one of its bindings allows."""
+    def remove_expired(self, table: str, binding: Binding) -> None:
+        self._remove(table, lambda found: found - {binding})
+
+    def read(self, table: str) -> set[Binding]:
         found: list[Binding] = self._client().get(self._key(table), [], type=list[Binding], strong=True)
-        matches = [binding for binding in {*found, *self._own.get(table, ())} if re.match(binding.pattern, routing_key)]
-        matches.sort(key=lambda binding: binding.message_ttl or float("inf"))
-        return {binding.topic: binding.message_ttl for binding in matches}
+        return {*found, *self._own.get(table, ())}
+
+    def _remove(self, table: str, remaining: Callable[[set[Binding]], set[Binding]]) -> None:
+        self._change(table, remaining, None)
+        if own := remaining(self._own.pop(table, set())):
+            self._own[table] = own
 
     def _change(self, table: str, change: Callable[[set[Binding]], set[Binding]], ttl: float | None) -> None:
         key = self._key(table)
@@ -59,6 +82,13 @@ class Bindings:
 
     def _key(self, table: str) -> str:
         return f"{self._prefix}bindings:{table}"
+
+
+def matching(bindings: set[Binding], routing_key: str) -> dict[str, float | None]:
+    """The topics that get a message, each with the longest lifetime that one of its bindings allows."""
+    matches = [binding for binding in bindings if re.match(binding.pattern, routing_key)]
+    matches.sort(key=lambda binding: binding.message_ttl or float("inf"))
+    return {binding.topic: binding.message_ttl for binding in matches}
 
 
 def pattern_of(binding_key: str) -> str:

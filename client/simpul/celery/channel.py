@@ -25,13 +25,14 @@ from msgspec import Raw
 from simpul import Simpul, SimpulError
 from simpul.blocking import Topic
 from simpul.celery import envelope
-from simpul.celery.bindings import Binding, Bindings, pattern_of
+from simpul.celery.bindings import Binding, Bindings, matching, pattern_of
 from simpul.celery.deliveries import Outcome
 from simpul.celery.envelope import Envelope
 from simpul.celery.fetcher import ConsumedQueue, Fetcher
 from simpul.celery.options import options_of
 from simpul.celery.outages import as_lost_connection
 from simpul.celery.publish_batch import Destination, PublishBatch
+from simpul.celery.queue_expiry import EXPIRES_S_MAX, QueueExpiry
 from simpul.celery.receiver import Received, Receiver
 from simpul.celery.revocations import RECORDED_HEADER, Revocations, is_control_exchange, revoke_in_this_worker
 from simpul.celery.task_stats import observe_tasks
@@ -47,14 +48,19 @@ _log = logging.getLogger("simpul.celery")
 @dataclass
 class DeclaredQueue:
     is_temporary: bool = False
-    idle_s: float = _IDLE_S
+    expires_s: float = 0
     message_ttl: float | None = None
     bindings: set[tuple[str, Binding]] = field(default_factory=set)
     """Each with the name of its table."""
+    fanout_tables: set[str] = field(default_factory=set)
     subscription: tuple[str, str] | None = None
     """A topic, and the name of this queue among its subscriptions."""
     sources: dict[Simpul, Topic[Raw]] = field(default_factory=dict)
     """The subscription, for each client that has used it."""
+
+    def expires_in(self, table: str) -> bool:
+        """On Redis, too, the queue of a direct or topic exchange gets messages after it was unused for `expires`."""
+        return table in self.fanout_tables and not self.is_temporary and 0 < self.expires_s <= EXPIRES_S_MAX
 
 
 class QoS(virtual.QoS):  # type: ignore[misc]
@@ -79,6 +85,7 @@ class Channel(virtual.Channel):  # type: ignore[misc]
         self._prefix: str = connection.address.prefix
         self._queues: dict[str, DeclaredQueue] = connection.queues
         self._bindings: Bindings = connection.bindings
+        self._expiry: QueueExpiry = connection.queue_expiry
         self._inbox = connection.inbox
         self._revocations = Revocations(self._client, self._prefix, self._options.revoke_expires)
         self._pid = os.getpid()
@@ -99,7 +106,7 @@ class Channel(virtual.Channel):  # type: ignore[misc]
         if not passive:
             declared, arguments = self._queues.setdefault(queue, DeclaredQueue()), options.get("arguments") or {}
             declared.is_temporary = bool(options.get("auto_delete") or options.get("exclusive"))
-            declared.idle_s = max(arguments.get("x-expires", 0) / 1000, _IDLE_S)
+            declared.expires_s = arguments.get("x-expires", 0) / 1000
             declared.message_ttl = arguments.get("x-message-ttl", 0) / 1000 or None
         return queue_declare_ok_t(queue, self._size(queue), 0)
 
@@ -114,7 +121,11 @@ class Channel(virtual.Channel):  # type: ignore[misc]
                 declared.subscription = binding.topic, f"{queue}~{uuid4().hex[:8]}"
                 self._subscribed.add(queue)
         declared.bindings.add((table, binding))
+        if self.typeof(exchange).type == "fanout":
+            declared.fanout_tables.add(table)
         with as_lost_connection():
+            if declared.expires_in(table):
+                self._expiry.live_bindings(table)  # if this queue has expired, it starts empty
             self._declare(declared)
 
     def queue_unbind(self, queue: str, exchange: str | None = None, routing_key: str = "", *_: Any, **__: Any) -> None:
@@ -139,6 +150,7 @@ class Channel(virtual.Channel):  # type: ignore[misc]
                     self._bindings.remove(*bound)
                 self._purge(queue)
         self._queues.pop(queue, None)
+        self._expiry.forget(self._prefix + queue)
         self._subscribed.discard(queue)
 
     def _binding(self, queue: str, exchange: str, routing_key: str) -> tuple[str, Binding]:
@@ -158,10 +170,26 @@ class Channel(virtual.Channel):  # type: ignore[misc]
         if declared.subscription:
             topic, name = declared.subscription
             client = self._client()
-            declared.sources[client] = client.topic(topic, Raw).subscribe(name, idle=declared.idle_s)
+            declared.sources[client] = client.topic(topic, Raw).subscribe(name, idle=max(declared.expires_s, _IDLE_S))
         expires = declared.is_temporary and not declared.subscription
         for table, binding in list(declared.bindings):
-            self._bindings.add(table, binding, _LEFT_BEHIND_S if expires else None)
+            if declared.expires_in(table):
+                self._expiry.declare(binding.topic, declared.expires_s)
+                self._bindings.add(table, binding.expiring(declared.expires_s), None)
+            else:
+                self._bindings.add(table, binding, _LEFT_BEHIND_S if expires else None)
+
+    def _reader_of(self, queue: str) -> Callable[[], Topic[Raw]]:
+        """A function that records a use of the queue, and returns its source."""
+        topic, declared = self._prefix + queue, self._queues.get(queue, DeclaredQueue())
+        if not declared.is_temporary:
+            self._expiry.discover(topic)
+
+        def open_source() -> Topic[Raw]:
+            self._expiry.renew(topic, partial(self._declare, declared))
+            return self._source(queue)
+
+        return open_source
 
     def _source(self, queue: str) -> Topic[Raw]:
         declared, client = self._queues.get(queue), self._client()
@@ -210,11 +238,11 @@ class Channel(virtual.Channel):  # type: ignore[misc]
     def _bound_topics(self, message: Envelope, exchange: str, routing_key: str) -> dict[str, float | None]:
         """The topics that get a message, each with the lifetime of the message there."""
         table, is_task = self._table(exchange, routing_key), envelope.is_task(message)
-        topics = self._bindings.matching(table, routing_key)
+        topics = matching(self._expiry.live_bindings(table), routing_key)
         if not topics and (is_task or exchange not in self.state.exchanges):
             # Whoever bound the queues knows the type of the exchange. This sender may only have assumed it.
             other_table = f"{exchange}:{routing_key}" if table == exchange else exchange
-            topics = self._bindings.matching(other_table, routing_key)
+            topics = matching(self._expiry.live_bindings(other_table), routing_key)
         if not topics and is_task:
             _log.error(
                 "Task %s (id %s) is unroutable and %s: no queue is bound to the exchange %r with the routing key %r. "
@@ -258,6 +286,8 @@ class Channel(virtual.Channel):  # type: ignore[misc]
 
     def basic_consume(self, queue: str, no_ack: bool, callback: Any, consumer_tag: str, **options: Any) -> None:
         self.basic_cancel(consumer_tag)
+        with as_lost_connection():
+            open_source = self._reader_of(queue)
         observe_tasks()
         super().basic_consume(queue, no_ack, partial(self._on_message, queue, callback), consumer_tag, **options)
         if no_ack:
@@ -265,9 +295,7 @@ class Channel(virtual.Channel):  # type: ignore[misc]
         else:
             self._no_ack.discard(queue)
         declared = self._queues.get(queue, DeclaredQueue())
-        consumed = ConsumedQueue(
-            queue, declared.is_temporary, partial(self._source, queue), partial(self._declare, declared)
-        )
+        consumed = ConsumedQueue(queue, declared.is_temporary, open_source, partial(self._declare, declared))
         # Kombu sets `nowait` for all queues of a consumer but the last.
         more_follow = bool(options.get("nowait"))
         self._fetchers[consumer_tag] = self._receiver.consume(consumed, no_ack=no_ack, more_follow=more_follow)
@@ -318,7 +346,7 @@ class Channel(virtual.Channel):  # type: ignore[misc]
 
     def _get(self, queue: str, timeout: float | None = None) -> Envelope:
         with as_lost_connection():
-            received = self._receiver.get(partial(self._source, queue))
+            received = self._receiver.get(self._reader_of(queue))
         if received is None:
             raise Empty
         return received.message

@@ -33,6 +33,7 @@ class ConsumedQueue(NamedTuple):
     name: str
     is_temporary: bool
     source: Callable[[], Topic[Raw]]
+    """Also keeps the queue from expiring. So it is called after each `_POLL_S`, even while no slot is free."""
     declare: Callable[[], None]
 
 
@@ -98,7 +99,7 @@ class Fetcher:
                 self._is_failing = False
 
     def _fetch(self, source: Topic[Raw]) -> None:
-        slots = self.prefetch.reserve(self, _GATHER_S)
+        slots = self.prefetch.reserve(self, _GATHER_S, timeout_s=_POLL_S)
         if not slots:
             return
         # A rival would take the slots during a long poll, so this queue first uses its reserved slots. If it is

@@ -81,7 +81,7 @@ class Prefetch:
             self._contenders.pop(fetcher, None)
             self._update_cycle()
 
-    def reserve(self, fetcher: Contender, gather_s: float) -> int:
+    def reserve(self, fetcher: Contender, gather_s: float, *, timeout_s: float) -> int:
         """Wait until this queue is first in the order, and take its share of the free slots. Returns how many, maybe 0.
 
         If fewer than half of the slots are free, it waits up to `gather_s` for more.
@@ -91,7 +91,8 @@ class Prefetch:
                 self._expects_queues = False
             if not fetcher.is_cancelled:
                 self._contenders[fetcher] = None
-            self._lock.wait_for(lambda: fetcher.is_cancelled or (self._free() and self._is_first(fetcher)))
+            if not self._lock.wait_for(lambda: fetcher.is_cancelled or self._is_next(fetcher), timeout_s):
+                return 0
             self._lock.wait_for(lambda: fetcher.is_cancelled or 2 * self._free() >= self._capacity(), gather_s)
             if fetcher.is_cancelled:
                 return 0
@@ -135,6 +136,9 @@ class Prefetch:
     def _update_cycle(self) -> None:
         self._cycle.update([fetcher.queue for fetcher in self._fetchers])
         self._lock.notify_all()
+
+    def _is_next(self, fetcher: Contender) -> bool:
+        return self._free() > 0 and self._is_first(fetcher)
 
     def _is_first(self, fetcher: Contender) -> bool:
         order = self._cycle.consume(len(self._fetchers))

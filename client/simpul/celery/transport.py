@@ -13,6 +13,7 @@ from simpul.celery.bindings import Bindings
 from simpul.celery.channel import Channel, DeclaredQueue
 from simpul.celery.inbox import Inbox
 from simpul.celery.outages import Unavailable, as_lost_connection
+from simpul.celery.queue_expiry import QueueExpiry
 from simpul.celery.registration import sending_without_retry
 from simpul.celery.url_parts import with_key
 
@@ -46,6 +47,10 @@ class Transport(virtual.Transport):  # type: ignore[misc]
     @cached_property
     def bindings(self) -> Bindings:
         return Bindings(self.simpul_client, self.address.prefix)
+
+    @cached_property
+    def queue_expiry(self) -> QueueExpiry:
+        return QueueExpiry(self.simpul_client, self.bindings, self.address.prefix)
 
     def simpul_client(self) -> Simpul:
         """The client for the current call. Do not keep it: it depends on the caller."""
