@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+import inspect
 import logging
 import math
+import sys
 import threading
 import time
+import traceback
 import uuid
+from collections.abc import Callable
 from types import SimpleNamespace
 from typing import Any, Self
 
@@ -47,6 +51,8 @@ class Lock:
     """As in Redis, the lock lasts for `timeout` seconds unless it is extended or released, even if its process ends.
 
     Without a timeout, or with one above a day, it is renewed for as long as its process lives.
+
+    An override in a subclass may call any other method. That call uses the built-in version of the overridden method.
     """
 
     def __init__(  # noqa: PLR0917 - the signature of redis-py
@@ -148,7 +154,7 @@ class Lock:
         """Raises LockError if the lock was not acquired, and LockNotOwnedError if it has expired."""
         token = self._token("release")
         try:
-            self.do_release(token)
+            _call_overridable(self, "do_release", token)
         except LockNotOwnedError:
             self._forget(token)
             raise
@@ -176,12 +182,12 @@ class Lock:
         """Adds seconds to the remaining time. `replace_ttl` replaces that time instead, but never shortens it."""
         if self.timeout is None:
             raise LockError(f"Cannot extend {self.name}: it has no timeout", self.name)
-        return self.do_extend(additional_time, replace_ttl)
+        return _call_overridable(self, "do_extend", additional_time, replace_ttl)
 
     def do_extend(self, additional_time: Seconds, replace_ttl: bool) -> bool:
         token = self._token("extend")
         hold = self._holds.get(_as_name(token))
-        if isinstance(hold, Held) and self.owned():
+        if isinstance(hold, Held) and _call_overridable(self, "owned"):
             return True  # it is renewed anyway
         holder = hold or self._holder(token)
         if holder is None or isinstance(holder, Held):
@@ -199,10 +205,10 @@ class Lock:
 
     def reacquire(self) -> bool:
         """Starts the timeout again."""
-        return self.do_reacquire()
+        return _call_overridable(self, "do_reacquire")
 
     def do_reacquire(self) -> bool:
-        return self.extend(self.timeout or 0, replace_ttl=True)
+        return _call_overridable(self, "extend", self.timeout or 0, replace_ttl=True)
 
     def _holder(self, token: str | bytes) -> Holder | None:
         """The hold that another object has acquired with this token."""
@@ -213,13 +219,13 @@ class Lock:
             return None
 
     def __enter__(self) -> Self:
-        if not self.acquire():
+        if not _call_overridable(self, "acquire"):
             raise LockError(f"Could not acquire {self.name} in time", self.name)
         return self
 
     def __exit__(self, *_: object) -> None:
         try:
-            self.release()
+            _call_overridable(self, "release")
         except LockError as error:
             if self.raise_on_release_error:
                 raise
@@ -238,6 +244,29 @@ class Lock:
 
     def _not_owned(self, action: str) -> Exception:
         return LockNotOwnedError(f"Cannot {action} {self.name}: it has expired, or has another owner", self.name)
+
+
+_BUILT_IN: dict[str, Callable[..., bool]] = dict(vars(Lock))
+"""A copy, because a program may also replace methods in the class itself."""
+
+
+def _call_overridable(lock: Lock, name: str, *args: object, **kwargs: object) -> bool:
+    """Calls a method of the lock. If the call comes from that method's override, calls the built-in one instead."""
+    method: Callable[..., bool] = getattr(lock, name)
+    if getattr(method, "__func__", None) is not _BUILT_IN[name] and _is_inside_override(lock, name):
+        return _BUILT_IN[name](lock, *args, **kwargs)
+    return method(*args, **kwargs)
+
+
+def _is_inside_override(lock: Lock, name: str) -> bool:
+    """Reads the stack, because a flag would miss an override that the program has called directly."""
+    override = getattr(inspect.unwrap(getattr(lock, name)), "__code__", None)
+    for frame, _ in traceback.walk_stack(sys._getframe(2)):
+        code = frame.f_code
+        is_override = code is override or (code is _call_overridable.__code__ and frame.f_locals["name"] == name)
+        if is_override and code.co_argcount and frame.f_locals.get(code.co_varnames[0]) is lock:
+            return True
+    return False
 
 
 def _as_name(text: str | bytes) -> str:
