@@ -10,7 +10,9 @@ import django
 from tests.docs.pages import page
 from tests.harness.support import ROOT
 
-SETTINGS, ENVIRON, CACHALOT, TASKS, VIEWS, WORKER, TESTS = (block.text for block in page("docs/guide/django.md").blocks)
+SETTINGS, ENVIRON, CACHALOT, TASKS, VIEWS, WORKER, ASYNC_TASK, TESTS = (
+    block.text for block in page("docs/guide/django.md").blocks
+)
 
 
 def create_project(folder: Path, more_settings: str = "") -> Path:

@@ -68,6 +68,11 @@ _RESULT_ID = re.compile(r"(.+)\.[0-9a-f]{24}")
 _RAISED = re.compile(r"([^\s:]+\.\w+):")
 """The reason of a dead letter whose task has raised an error begins with the path of the error's class."""
 _BEFORE_REJECT = "\nThe above exception was the direct cause of the following exception:\n"
+_WRONG_LOOP = re.compile("RuntimeError: (Event loop is closed|.* to a different (event )?loop)")
+_NEW_LOOP_NOTE = (
+    "An async task of Django gets a new event loop for each job, so it cannot use a client or a connection pool of "
+    "another job. Create that inside the task, or define the task with AsyncSimpul, whose jobs share one loop."
+)
 _STATUS_OF = {
     **dict.fromkeys(("ready", "delayed", "waiting"), "READY"),
     **dict.fromkeys(("dead", "cancelled", "expired"), "FAILED"),
@@ -81,7 +86,11 @@ _serving = ProcessLocal(new_mutex)
 
 
 class SimpulBackend:
-    """Tasks as jobs in a Simpul cluster. LOCATION names the nodes, and `manage.py simpul_worker` runs the tasks."""
+    """Tasks as jobs in a Simpul cluster. LOCATION names the nodes, and `manage.py simpul_worker` runs the tasks.
+
+    An async task gets a new event loop for each job. So create a client of httpx or redis.asyncio inside the task, or
+    define the task with `AsyncSimpul`, whose jobs share one loop.
+    """
 
     supports_async_task = True
     supports_defer = True
@@ -201,6 +210,8 @@ class SimpulBackend:
                 task.func, error, [*context, *call.args], call.kwargs
             ):
                 job._on_call_error(error)
+            if iscoroutinefunction(task.func) and _WRONG_LOOP.search("".join(format_exception(error))):
+                error.add_note(_NEW_LOOP_NOTE)
             path = f"{type(error).__module__}.{type(error).__qualname__}"
             result.errors.append(base.TaskError(exception_class_path=path, traceback="".join(format_exception(error))))
             self._finish(result, "FAILED")

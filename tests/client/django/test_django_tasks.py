@@ -7,7 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.harness.support import DEADLINE_S, START_MOST_S
+from tests.django.guide_project import ASYNC_TASK
+from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, START_MOST_S, redis_server
 
 SETUP = f"""
 import sys
@@ -88,3 +89,40 @@ def test_task_with_a_cleanup_waits_if_it_is_removed_or_needs_other_arguments(
     command = [sys.executable, "-c", DEPLOYS, urls[0], name()]
     output = subprocess.check_output(command, cwd=tmp_path, text=True, timeout=START_MOST_S)
     assert output.split() == ["READY", "READY", "refund", "FAILED"]
+
+
+SHARED_POOL = """
+import functools
+shared_client = functools.cache(Redis.from_url)
+
+@task
+async def with_shared_pool(url, page):
+    return await shared_client(url).incr(page)
+
+@task
+async def with_another_error(url, page):
+    raise RuntimeError("no such page")
+"""
+ASYNC_JOBS = f"""{SETUP}
+import shop
+
+with SimpulFixture(url, timeout={DEADLINE_S}) as simpul:
+    for task in [shop.count_visit] * 2 + [shop.with_shared_pool] * 2 + [shop.with_another_error]:
+        result = task.enqueue(shop.REDIS_URL, "home")
+        simpul.drain(retry=True)
+        result.refresh()
+        print("new event loop" in result.errors[0].traceback if result.errors else result.return_value)
+"""
+
+
+@pytest.mark.slow
+def test_async_task_works_with_its_own_pool_and_the_error_of_a_shared_pool_says_so(
+    urls: list[str], name: Callable[[], str], tmp_path: Path
+) -> None:
+    with redis_server(tmp_path / "redis", DEFAULT_FLAVOUR) as redis:
+        tasks = ASYNC_TASK.replace("django.tasks", "django_tasks") + SHARED_POOL
+        (tmp_path / "shop.py").write_text(f"{tasks}REDIS_URL = {redis.url!r}")
+        command = [sys.executable, "-c", ASYNC_JOBS, urls[0], name()]
+        done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, timeout=START_MOST_S, check=True)
+    assert done.stdout.split() == ["1", "2", "3", "True", "False"]
+    assert "Create that inside the task, or define the task with AsyncSimpul" in done.stderr
