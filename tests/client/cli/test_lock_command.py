@@ -176,48 +176,61 @@ def caller(setup):
     return "env", "--default-signal", "sh", "-c", f'{setup}; exec "$0" "$@" < /dev/null', PROGRAM
 
 
-@pytest.mark.parametrize(
-    ("setup", "inner", "number"),
-    [
-        ("true", "./service", signal.SIGTERM),
-        ("true", "./service < /dev/null", signal.SIGKILL),
-        ("true", "bash/service", signal.SIGTERM),
-        ("trap '' HUP INT QUIT", "./service", signal.SIGTERM),
-    ],
-)
-def test_lock_is_held_until_the_service_of_a_killed_inner_wrapper_has_ended(sp, name, setup, inner, number):
-    lock, in_bash = name(), Path("bash/service")
+def exits(start, code=143):
+    """A script that starts a service in the background, and exits by itself. Its lock should be released."""
+    return "bash", f"{start} & until [ -e started ]; do sleep 0.01; done; exit {code}", code
+
+
+def is_killed(inner, number=signal.SIGTERM, interpreter="sh"):
+    """A script whose inner wrapper is killed while it waits for its service. Its lock should stay held."""
+    return "sh", f"{interpreter} -c 'echo $$ > wrapper; {inner}; true'; exit $?", 128 + number
+
+
+NODE = """nohup node -e 'child_process.spawn("./service", { stdio: ["pipe", 1, 2] })'"""
+TEE = "exec > >(tee log); nohup ./service"
+PIPELINE = "nohup node app.js 2>&1 | cat"
+SCRIPTS = {
+    # The caller's setup, the script, and whether the lock stays held. 0.7.0 held it for all, and 0.8.0 for none.
+    "nohup": ("true", exits("nohup ./service < service"), False),
+    "ampersand": ("true", exits("./service"), False),
+    "pipeline in a subshell": ("true", exits("cd . && true | ./service", 129), False),
+    "child of node": ("true", exits(NODE), False),
+    "timeout": ("true", exits("nohup timeout 600 ./service", 137), False),
+    "caller ignores signals": ("trap '' INT QUIT", exits("./service"), False),
+    "killed": ("true", is_killed("./service"), True),
+    "killed, no input": ("true", is_killed("./service < /dev/null", signal.SIGKILL), True),
+    "killed, service in Bash": ("true", is_killed("bash/service"), True),
+    "killed, caller ignores signals": ("trap '' HUP INT QUIT", is_killed("./service"), True),
+    # The scripts of each pair leave the same processes and the same exit code, so no rule is right for both.
+    "tee": ("true", exits(TEE), True),
+    "tee, killed": ("true", is_killed(f"{TEE} & wait", interpreter="bash"), True),
+    "pipeline": ("true", exits(PIPELINE), True),
+    "pipeline, killed": ("true", is_killed(f"{PIPELINE} & wait", interpreter="bash"), True),
+    # What the manual recommends instead.
+    "tee, with setsid": ("true", exits("exec > >(setsid tee log); setsid ./service"), False),
+    "pipeline, with setsid": ("true", exits(f"setsid sh -c '{PIPELINE}'"), False),
+}
+
+
+@pytest.mark.parametrize("row", SCRIPTS)
+def test_exit_code_above_128_holds_the_lock_only_for_foreground_processes(sp, name, row):
+    setup, (shell, script, code), stays_held = SCRIPTS[row]
+    lock, in_bash, wrapper = name(), Path("bash/service"), Path("wrapper")
     in_bash.parent.mkdir()
-    in_bash.write_text("#!/bin/bash\nmkfifo idle; echo $$; echo $PPID; read -t 600 <> idle\n")
+    in_bash.write_text("#!/bin/bash\nmkfifo idle; echo $$; read -t 600 <> idle\n")
     in_bash.chmod(0o755)
-    with running("lock", lock, "--", "sh", "-c", f"sh -c '{inner}; true'; exit $?", program=caller(setup)) as process:
-        service, wrapper = pids(process, 2)
-        os.kill(wrapper, number)
-        assert_held_until_service_ends(sp.lock(lock), process, service)
-        assert process.returncode == 128 + number
-
-
-@pytest.mark.parametrize(
-    ("setup", "start", "code"),
-    [
-        ("true", "nohup ./service < service", 143),
-        ("true", "./service", 143),
-        ("true", "cd . && true | ./service", 129),
-        ("true", """nohup node -e 'child_process.spawn("./service", { stdio: ["pipe", 1, 2] })'""", 143),
-        ("true", "nohup timeout 600 ./service", 137),
-        ("trap '' INT QUIT", "./service", 143),
-    ],
-)
-def test_own_exit_code_above_128_releases_the_lock_beside_a_background_service(sp, name, setup, start, code):
-    lock, script = name(), f"{start} & until [ -e started ]; do sleep 0.01; done; exit {code}"
-    with running("lock", lock, "--", "bash", "-c", script, program=caller(setup)) as process:
-        service, _ = pids(process, 2)
-        Path("started").touch()
+    Path("app.js").write_text("console.log(`${process.pid}`); setTimeout(() => {}, 600_000);")
+    with running("lock", lock, "--", shell, "-c", script, program=caller(setup)) as process:
+        (service,) = pids(process, 1)
         try:
+            if wrapper.exists():
+                os.kill(int(wrapper.read_text()), code - 128)
+            Path("started").touch()
             wait_until(lambda: process.poll() or "is held until" in read_now(process.stderr), "the end of the script")
-            assert (process.poll(), runs(service), sp.lock(lock).locked()) == (code, True, False)
+            assert (process.poll() is None, sp.lock(lock).locked(), runs(service)) == (stays_held, stays_held, True)
         finally:
             os.kill(service, signal.SIGUSR2)
+        assert (process.wait(DEADLINE_S), sp.lock(lock).locked()) == (code, False)
 
 
 def test_zombie_in_the_process_group_does_not_keep_the_lock(name):
