@@ -1,5 +1,6 @@
 /** The parsed certificate authorities of this process. Parsing a system's bundle blocks the event loop noticeably. */
 
+import { readFileSync } from "node:fs";
 import tls from "node:tls";
 
 const CONTEXTS_MAX = 16;
@@ -13,4 +14,21 @@ export function trusting(ca: string | undefined): Pick<tls.ConnectionOptions, "c
     contexts.set(ca, tls.createSecureContext({ ca }));
   }
   return { ca, secureContext: contexts.get(ca) };
+}
+
+/**
+ * The TLS options for an agent that replaces ours, as global-agent does. `ca` would turn NODE_EXTRA_CA_CERTS off, which
+ * a proxy that inspects TLS depends on, so those certificates are added.
+ */
+export function trustingThroughProxy(ca: string | undefined): ReturnType<typeof trusting> {
+  return trusting(ca && ca + extraCertificates());
+}
+
+function extraCertificates(): string {
+  const path = process.env.NODE_EXTRA_CA_CERTS;
+  try {
+    return path ? `\n${readFileSync(path, "utf8")}` : "";
+  } catch {
+    return ""; // Node has warned of that file at its start, and ignores it too
+  }
 }

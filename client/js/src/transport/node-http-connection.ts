@@ -6,7 +6,7 @@
 import http from "node:http";
 import https from "node:https";
 
-import { trusting } from "./certificate-authority";
+import { trusting, trustingThroughProxy } from "./certificate-authority";
 import { type Connection, type Endpoint, type ResponseListener, trackAddress } from "./connection";
 import type { RequestHeaders } from "./headers";
 
@@ -22,6 +22,8 @@ export class NodeHttpConnection implements Connection {
   readonly #endpoint: Endpoint;
   readonly #module: typeof http | typeof https;
   readonly #agent: http.Agent;
+  /** Passed with each request, for an interceptor that replaces the agent. Otherwise the options of the agent win. */
+  readonly #requestTrust: https.RequestOptions;
   #request: http.ClientRequest | undefined;
 
   constructor(endpoint: Endpoint) {
@@ -29,12 +31,14 @@ export class NodeHttpConnection implements Connection {
     this.#module = endpoint.url.protocol === "https:" ? https : http;
     const trust = this.#module === https ? trusting(endpoint.ca) : {};
     this.#agent = new this.#module.Agent({ keepAlive: true, maxSockets: 1, ...trust });
+    this.#requestTrust = this.#module === https ? trustingThroughProxy(endpoint.ca) : {};
   }
 
   send(path: string, extraHeaders: RequestHeaders, body: string, listener: ResponseListener): void {
     const { url, basePath, authorization, lookup } = this.#endpoint;
     const headers = { "content-type": "application/json", ...(authorization && { authorization }), ...extraHeaders };
-    const options = { method: body ? "POST" : "GET", headers, agent: this.#agent, ...(lookup && { lookup }) };
+    const method = body ? "POST" : "GET";
+    const options = { method, headers, agent: this.#agent, ...this.#requestTrust, ...(lookup && { lookup }) };
     const request = (this.#request = this.#module.request(url.origin + basePath + path, options));
     const onError = (error: Error) => this.isOpen && listener.onError(error);
     request.on("error", onError).on("socket", (socket) => {
