@@ -152,7 +152,7 @@ class Receiver:
     def _requeue_unread(self) -> None:
         """Requeues what cancelled consumers have left in the inbox. The program may never drain it again."""
         for tag, fetcher in self._unread.copy().items():
-            if fetcher.is_cancelled and self._unread.pop(tag, None):
+            if fetcher.is_cancelled and self._unread.pop(tag, None) is not None:
                 self._settle(tag, "release")
 
     def _get(self, open_source: Callable[[], Topic[Raw]]) -> Received | None:
