@@ -20,6 +20,7 @@ class Scenario(NamedTuple):
     serves_before_repair: bool = False
 
 
+SHIPPED = Setup(is_as_shipped=True)
 CLUSTER = Setup(is_cluster=True)
 CANDIDATE = ("candidate",)
 MAJORITY = ("candidate", "elector2", "elector3")
@@ -41,21 +42,25 @@ _CUT_OFF_PROMOTER = [Cut(("candidate", "elector2")), RequestFailover(), Until("p
 
 NAMED = {
     # A replica is silent because it is being promoted.
-    "stalled": Scenario(_STALLED, serves_before_repair=True),
+    "stalled": Scenario(_STALLED, SHIPPED, serves_before_repair=True),
     "stalled-minimum-0": Scenario(_STALLED, Setup(minimum=0), serves_before_repair=True),
     "clock-ahead": Scenario(
-        [Skew("candidate", 0.5), Until("unverified"), RequestFailover(), Until("promoted")], serves_before_repair=True
+        [Skew("candidate", 0.5), Skew("replica", 0.5), Until("unverified"), RequestFailover(), Until("promoted")],
+        SHIPPED,
+        serves_before_repair=True,
     ),
     "unreachable": Scenario([Cut(CANDIDATE, NODES), RequestFailover(), Until("announced"), Continue(2)]),
-    "split": Scenario(_SPLIT),
+    "split": Scenario(_SPLIT, SHIPPED),
     "split-of-redis": Scenario(_SPLIT_OF_REDIS),
     "split-old-followers": Scenario(_SPLIT, Setup(has_old_followers=True)),
     "cluster-split": Scenario(_SPLIT, CLUSTER),
     "cluster-split-of-redis": Scenario(_SPLIT_OF_REDIS, CLUSTER),
     # The healthy side serves, and errors say what may have happened.
-    "leader-at-old-primary": Scenario(_LEADER_AT_OLD_PRIMARY, serves_before_repair=True),
+    "leader-at-old-primary": Scenario(_LEADER_AT_OLD_PRIMARY, SHIPPED, serves_before_repair=True),
     "cluster-leader-at-old-primary": Scenario(_LEADER_AT_OLD_PRIMARY, CLUSTER, serves_before_repair=True),
-    "node-cut-off": Scenario([Cut(("primary", "elector1", "leader")), Until("announced")], serves_before_repair=True),
+    "node-cut-off": Scenario(
+        [Cut(("primary", "elector1", "leader")), Until("announced")], SHIPPED, serves_before_repair=True
+    ),
     "redis-hangs": Scenario([Stall(("primary",), for_s=4)], serves_before_repair=True),
     # Nobody promotes the replica.
     "hung-replica": Scenario(_HUNG, fails_no_request=True),
