@@ -33,16 +33,20 @@ class ClusterFault(msgspec.Struct):
     """Path of a page with more information. Each node serves it."""
 
 
-def faults_of(authority: Authority, found: NodeHealth, nodes: dict[str, ClusterNode]) -> list[ClusterFault]:
+def faults_of(authority: Authority, health: NodeHealth, nodes: dict[str, ClusterNode]) -> list[ClusterFault]:
     """Current faults, the worst first."""
     if excluded := exclusion_of(authority):
         return [_refused(_ALL, excluded)]
-    leaderless = _leader_faults(authority, nodes)
-    # Only the leader knows the state of the other nodes.
-    elsewhere = [] if leaderless else _peer_faults(authority, found, nodes)
-    refusal_of_keys = authority.refusal_of_keys()
-    keys = [] if refusal_of_keys is None else [_refused(_ALL, refusal_of_keys)]
-    return [*keys, *leaderless, *_blocked_writes(authority), *_local_faults(found), *elsewhere]
+    faults = []
+    if refusal_of_keys := authority.refusal_of_keys():
+        faults.append(_refused(_ALL, refusal_of_keys))
+    leader_faults = _leader_faults(authority, nodes)
+    faults += leader_faults
+    faults += _blocked_writes(authority)
+    faults += _local_faults(health)
+    if not leader_faults:  # only the leader knows the state of the other nodes
+        faults += _peer_faults(authority, health, nodes)
+    return faults
 
 
 def exclusion_of(authority: Authority) -> SimpulError | None:
@@ -65,15 +69,18 @@ def _blocked_writes(authority: Authority) -> list[ClusterFault]:
     return [ClusterFault(_ALL, reason, action, page_about(StoreTooFewReplicas.code)) for reason in reasons if reason]
 
 
-def _local_faults(found: NodeHealth) -> list[ClusterFault]:
+def _local_faults(health: NodeHealth) -> list[ClusterFault]:
     """Faults that this node would report when it refuses requests."""
-    if found.store is not None:
-        return [_refused(_ALL, found.store, found.store_partitions)]
-    return [
-        *([] if found.locks is None else [_refused(["locks"], found.locks)]),
-        *([] if found.storing is None else [_refused(["queues", "caches"], found.storing, found.storing_partitions)]),
-        *([] if found.caches is None else [_refused(["caches"], found.caches)]),
-    ]
+    if health.store is not None:
+        return [_refused(_ALL, health.store, health.store_partitions)]
+    faults = []
+    if health.locks is not None:
+        faults.append(_refused(["locks"], health.locks))
+    if health.storing is not None:
+        faults.append(_refused(["queues", "caches"], health.storing, health.storing_partitions))
+    if health.caches is not None:
+        faults.append(_refused(["caches"], health.caches))
+    return faults
 
 
 def _refused(concerns: list[str], refusal: SimpulError, partitions: int = 0) -> ClusterFault:
@@ -113,21 +120,28 @@ def _leader_faults(authority: Authority, nodes: dict[str, ClusterNode]) -> list[
 def _peer_faults(authority: Authority, here: NodeHealth, nodes: dict[str, ClusterNode]) -> list[ClusterFault]:
     silent_ms = authority.member.machine.setting("owner_silent_ms")
     unreachable = {url: node.name for url, node in nodes.items() if node.heard_ms is None or node.heard_ms > silent_ms}
-    found = [_lost(name, url_in(url)) for url, name in unreachable.items() if url_in(url) != url]
-    silent = sorted(name for url, name in unreachable.items() if url_in(url) == url)
+    faults = [_displaced_voter(name, url_in(url)) for url, name in unreachable.items() if _is_displaced(url)]
+    silent = sorted(name for url, name in unreachable.items() if not _is_displaced(url))
     if silent:
         detail = f"Unreachable from the leader: {', '.join(silent)}. No lock is granted there."
         action = "Restart it if its process has exited. If it is running, its GET /readyz and its log name the cause."
-        found.append(ClusterFault(["locks"], detail, action, "docs/operate/runbook.md#simpulnodedown"))
-    apart = sorted(node.name for url, node in nodes.items() if node.reaches_redis is False and url not in unreachable)
-    if apart and here.store is None:
-        detail = f"Nodes without a connection to Redis: {', '.join(apart)}."
+        faults.append(ClusterFault(["locks"], detail, action, "docs/operate/runbook.md#simpulnodedown"))
+    without_redis = sorted(
+        node.name for url, node in nodes.items() if node.reaches_redis is False and url not in unreachable
+    )
+    if without_redis and here.store is None:
+        detail = f"Nodes without a connection to Redis: {', '.join(without_redis)}."
         action = "Check GET /readyz on those nodes."
-        found.append(ClusterFault(_ALL, detail, action, page_about(StoreUnavailable.code)))
-    return found
+        faults.append(ClusterFault(_ALL, detail, action, page_about(StoreUnavailable.code)))
+    return faults
 
 
-def _lost(name: str, url: str) -> ClusterFault:
+def _is_displaced(listed_as: str) -> bool:
+    """Whether another node has this node's address. It is then listed under its URL with a `#` suffix."""
+    return url_in(listed_as) != listed_as
+
+
+def _displaced_voter(name: str, url: str) -> ClusterFault:
     detail = f"The voter {name} is unreachable from the leader, and another node waits at its address."
     action = f"Give that node its vote: simpul members promote {url} --in-place-of {url}"
     return ClusterFault(["locks"], detail, action, "docs/operate/nodes.md#replace-a-host-that-is-gone")
