@@ -12,7 +12,7 @@ SETS := pyproject.toml constraints.txt
 ifeq ($(origin PYTHON),command line)
 version_of = $(shell $(1) -c 'import sys; print(sys.version_info[:2], sys.abiflags)' 2> /dev/null)
 ifneq ($(call version_of,$(PYTHON)),$(call version_of,$(BIN)/python))
-.PHONY: $(BIN)/python $(VENV)/.run $(VENV)/.test $(VENV)/.test-slow $(VENV)/.load
+.PHONY: $(BIN)/python $(VENV)/.run $(VENV)/.core $(VENV)/.test $(VENV)/.test-slow $(VENV)/.load
 endif
 endif
 
@@ -23,18 +23,21 @@ export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help run redis servers test test-slow test-newest-python test-all check check-rest lint types imports lua node bun axe js js-lint generate simulate-raft simulate mutants model job-programs fuzz chaos install-test upgrade-test hosts-test compose-test kubernetes-test pods-test version dist image celery-test django-test clients bench load clean
+.PHONY: help run redis servers test test-core test-full test-slow test-newest-python test-all check check-rest lint types imports lua node bun axe js js-lint generate simulate-raft simulate mutants model job-programs fuzz chaos install-test upgrade-test hosts-test compose-test kubernetes-test pods-test version dist image celery-test django-test clients bench load clean
 
 ##@ Start here
 
 run: $(VENV)/.run $(if $(findstring --redis-url,$(ARGS)),,redis)  ## Start Redis and three nodes on 8001-8003 and follow their logs; ARGS="--nodes 1" goes to simpul up
 	@$(BIN)/simpul up $(ARGS)
 
-PYTEST := $(BIN)/python -m pytest -q --dist loadfile --no-loadscope-reorder
-test: $(VENV)/.test redis js  ## The quick tests of every capability; ARGS="tests/lua -k fence" chooses some
-	@$(PYTEST) -n 3 -m "not slow" $(ARGS)
+test: $(if $(ARGS),test-full,test-core)  ## The core tests of every capability; ARGS="tests/lua -k fence" chooses among those of test-full
 
-check: test test-newest-python check-rest  ## All linters, type checkers and tests that CI runs
+PYTEST := $(BIN)/python -m pytest -q --dist loadfile --no-loadscope-reorder
+test-core: $(VENV)/.core redis
+	@$(PYTEST) -n 3 -m "not slow" $$(grep '^tests/' tests/core.txt)
+	@echo "More tests: make test-full (all logic, TypeScript, integrations), make test-slow (clusters under faults), make check (all of CI)"
+
+check: test-full test-newest-python check-rest  ## All linters, type checkers and tests that CI runs
 
 ##@ While you change the code
 
@@ -83,18 +86,21 @@ help:  ## Show this list
 
 ##@ More of the test suite (see tests/README.md)
 
-test-slow: $(VENV)/.test $(VENV)/.test-slow $(VENV)/.load redis js axe  ## The tests that make test leaves out: long ones, and repeats on other versions of Redis; takes ARGS
+test-full: $(VENV)/.test redis js  ## All tests that are not slow; installs the frameworks and the TypeScript tools; takes ARGS
+	@$(PYTEST) -n 3 -m "not slow" $(ARGS)
+
+test-slow: $(VENV)/.test $(VENV)/.test-slow $(VENV)/.load redis js axe  ## The tests that test-full leaves out: long ones, and repeats on other versions of Redis; takes ARGS
 	@$(PYTEST) -n 4 -m slow $(ARGS)
 
 NEWEST := 3.14
-test-newest-python:  ## All of make test on Python 3.14, with Django 6; needs micromamba
+test-newest-python:  ## make test-full on Python 3.14, with Django 6; needs micromamba
 	@if command -v micromamba > /dev/null; then echo "test-newest-python"; $(MAKE) -s build/python-$(NEWEST) \
-	&& $(MAKE) -s test PYTHON="$(CURDIR)/build/python-$(NEWEST)/bin/python3" VENV=build/venv-$(NEWEST); \
+	&& $(MAKE) -s test-full PYTHON="$(CURDIR)/build/python-$(NEWEST)/bin/python3" VENV=build/venv-$(NEWEST); \
 	else echo "$@: SKIPPED, there is no micromamba"; fi
 
-test-all: test test-slow test-newest-python install-test  ## make test, test-slow, test-newest-python and install-test
+test-all: test-full test-slow test-newest-python install-test  ## make test-full, test-slow, test-newest-python and install-test
 
-check-rest: lint imports lua types js-lint test-slow install-test  ## All of make check except the two runs of make test
+check-rest: lint imports lua types js-lint test-slow install-test  ## All of make check except the two runs of test-full
 
 ##@ Generated tests and fault injection
 
@@ -224,8 +230,13 @@ $(VENV)/bin/python:
 $(VENV)/.run: $(SETS) | $(VENV)/bin/python
 	@echo "installing simpul"; $(PIP_INSTALL) -e . && touch $@
 
+# The part of the extra `test` that the files of tests/core.txt need.
+CORE_PACKAGES := hypothesis pytest pytest-timeout pytest-xdist pyyaml
+$(VENV)/.core: $(SETS) | $(VENV)/bin/python
+	@echo "installing simpul and pytest"; $(PIP_INSTALL) -e . $(CORE_PACKAGES) && touch $@ $(VENV)/.run
+
 $(VENV)/.test: $(SETS) | $(VENV)/bin/python
-	@echo "installing simpul and its tests"; $(PIP_INSTALL) -e '.[test]' && touch $@ $(VENV)/.run
+	@echo "installing simpul and its tests"; $(PIP_INSTALL) -e '.[test]' && touch $@ $(VENV)/.core $(VENV)/.run
 
 $(VENV)/.test-slow: $(SETS) | $(VENV)/bin/python
 	@echo "installing the servers that host the client in slow tests"; $(PIP_INSTALL) -e '.[test-slow]' && touch $@ $(VENV)/.run

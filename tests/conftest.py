@@ -79,7 +79,7 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
     if missing := server_flavours.missing():
         terminalreporter.line(f"not tested with {', '.join(missing)}: `make servers` installs other versions")
     if reason := determinism.skip_reason():
-        terminalreporter.line(f"`make test` leaves the tests of Lua scripts to `make test-slow`: {reason}", yellow=True)
+        terminalreporter.line(f"the tests of Lua scripts are left to `make test-slow`: {reason}", yellow=True)
 
 
 @pytest.fixture(scope="session")

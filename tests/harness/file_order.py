@@ -1,4 +1,4 @@
-"""The order in which the workers of `make test` take the test files."""
+"""The order in which the workers of pytest-xdist take the test files."""
 
 from pathlib import Path
 

@@ -1,4 +1,4 @@
-"""Decides which tests `make test` runs. No verdict there may depend on the speed of the machine.
+"""Decides which tests are quick: those of `make test-full`. No verdict there may depend on the machine's speed.
 
 Servers keep time by the real clock. So a test that starts servers of its own, or kills, pauses or fills a process, is
 `slow`. That is found by following the names in the test, its helpers and its fixtures. If a quick test gets there in

@@ -1,4 +1,4 @@
-"""Which tests `make test` leaves out, and its guard for those that the marking misses."""
+"""Which tests `make test-full` leaves out, and its guard for those that the marking misses."""
 
 import os
 import signal
