@@ -175,8 +175,8 @@ def test_a_topic_that_was_deleted_since_the_last_count_is_not_listed(loop_node: 
 
 def test_metrics_of_many_topics_ask_redis_nothing_about_them(loop_node: LoopNode, many: str) -> None:
     assert not any(calls_about_topics(loop_node, lambda: loop_node.get("/metrics")).values())
-    text = loop_node.get("/metrics").body.decode()
-    assert f'simpul_topic_messages{{subscription="",topic="{many}large"}} 3.0' in text
+    large = f'simpul_topic_messages{{subscription="",topic="{many}large"}} 3.0'
+    wait_until(lambda: large in loop_node.get("/metrics").body.decode(), "a scrape that has the latest count")
 
 
 def test_topics_are_not_counted_for_later_where_redis_has_too_few_keys_for_many(
@@ -220,7 +220,8 @@ def test_metrics_show_the_topics_with_most_messages_and_say_how_many_are_left_ou
         text = loop_node.get("/metrics").body.decode()
         return [line for line in text.splitlines() if line.startswith(name) and (prefix in line or "{" not in line)]
 
-    assert f'simpul_topic_messages{{subscription="",topic="{prefix}large"}} 3.0' in lines("simpul_topic_messages")
+    large = f'simpul_topic_messages{{subscription="",topic="{prefix}large"}} 3.0'
+    wait_until(lambda: large in lines("simpul_topic_messages"), "a scrape that has the latest count")
     assert lines("simpul_topics_counted") == ["simpul_topics_counted 1.0"]
     monkeypatch.setattr(loop_node.context.topic_metrics, "_series_max", 0)
     assert lines("simpul_topic_messages") == []
