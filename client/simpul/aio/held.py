@@ -12,6 +12,7 @@ from simpul.common.clock import steady_s
 from simpul.common.owner import current_task
 from simpul.common.seconds import Seconds, to_seconds
 from simpul.error import SimpulError
+from simpul.lock import lock_calls
 from simpul.lock.hold import Hold, LockOptions
 from simpul.lock.owner import Claim
 from simpul.transport.call import RELEASE_TIMEOUT_S, Reply
@@ -46,7 +47,8 @@ class AsyncHeld(Hold):
 
     async def downgrade(self) -> None:
         """Convert an exclusive hold into a shared one, which lets other readers in."""
-        self._apply_downgrade(await self._client._call(self._downgrade_request()))
+        with lock_calls.releasing(self.names):
+            self._apply_downgrade(await self._client._call(self._downgrade_request()))
 
     async def release(self) -> None:
         """End the hold. Raises LockLost if it had already ended. Does nothing in a forked child of the process that has
@@ -58,7 +60,8 @@ class AsyncHeld(Hold):
         self._stop_renewal()
         request, timeout_s = self._begin_release(self._client._timeout_s)
         try:
-            await self._client._call(request, timeout_s=timeout_s)
+            with lock_calls.releasing(self.names):
+                await self._client._call(request, timeout_s=timeout_s)
         except SimpulError as error:
             self._apply_failed_release(request, error)
         except BaseException:

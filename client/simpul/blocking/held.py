@@ -11,6 +11,7 @@ from simpul.common.clock import steady_s
 from simpul.common.process import start_thread
 from simpul.common.seconds import Seconds, to_seconds
 from simpul.error import SimpulError
+from simpul.lock import lock_calls
 from simpul.lock.hold import Hold, LockOptions
 from simpul.lock.owner import Claim
 from simpul.transport.call import RELEASE_TIMEOUT_S, Reply
@@ -47,7 +48,8 @@ class Held(Hold):
 
     def downgrade(self) -> None:
         """Convert an exclusive hold into a shared one, which lets other readers in."""
-        self._apply_downgrade(self._client._call(self._downgrade_request()))
+        with lock_calls.releasing(self.names):
+            self._apply_downgrade(self._client._call(self._downgrade_request()))
 
     def release(self) -> None:
         """End the hold. Raises LockLost if it had already ended. Does nothing in a forked child of the process that has
@@ -59,7 +61,8 @@ class Held(Hold):
         self._client._timers.cancel(self._renewal_timer, self._end_timer)
         request, timeout_s = self._begin_release(self._client._timeout_s)
         try:
-            self._client._call(request, timeout_s=timeout_s)
+            with lock_calls.releasing(self.names):
+                self._client._call(request, timeout_s=timeout_s)
         except SimpulError as error:
             self._apply_failed_release(request, error)
         except BaseException:

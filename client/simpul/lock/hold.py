@@ -40,6 +40,7 @@ from simpul.common.seconds import seconds_to_wait, to_ms, warn_of_hours
 from simpul.common.warn_once import warn_once
 from simpul.error import SimpulError
 from simpul.errors import LockHeld, LockLost, LockNotHeld, LockQuarantine, LockReleased, TokenStale
+from simpul.lock import lock_calls
 from simpul.lock.owner import Claim
 from simpul.lock.place import Block, Place
 from simpul.transport.call import RELEASE_TIMEOUT_S, Call, Flow, Reply, call
@@ -120,7 +121,8 @@ class LockOptions(msgspec.Struct, frozen=True):
             request_id = new_request_id()
             request = self._acquire_request(owner, wait_s, request_id)
             try:
-                reply = yield request
+                with lock_calls.acquiring(self.names):
+                    reply = yield request
                 if was_late or not self._is_late(reply):
                     return reply
                 # The program was suspended, and the lease is nearly over. Release it, and try once more.
@@ -276,6 +278,7 @@ class Hold:
         self._claim = claim or Claim()
         self._claim.keep_until(self._ends_at)
         holds[id(self)] = self
+        lock_calls.on_granted(self)
 
     @property
     def token(self) -> int:
@@ -482,7 +485,8 @@ class Hold:
             wait_s = min(left_s, LOCK_WAIT_S_MAX)
             left_s -= wait_s
             try:
-                return self._apply_upgrade((yield self._upgrade_request(wait_s, new_request_id())))
+                with lock_calls.acquiring(self.names):
+                    return self._apply_upgrade((yield self._upgrade_request(wait_s, new_request_id())))
             except LockHeld:
                 if left_s <= 0:
                     raise

@@ -15,6 +15,7 @@ from simpul.cache import cache_calls
 from simpul.common.name_template import fitted, name_of
 from simpul.common.signal_exits import is_caused_by_stop_signal
 from simpul.error import AlreadyDone
+from simpul.lock import lock_calls
 from simpul.lock.hold import Hold
 from simpul.transport.call import Flow, call
 from simpul.transport.request_id import new_request_id
@@ -32,6 +33,11 @@ _WORK_BYTES_MAX = 487
 def begin(held: Hold) -> Flow[None]:
     """Store the markers before the work begins. Raises AlreadyDone."""
     _warn_about_constant_period(held)
+    with lock_calls.acquiring(held.names):
+        yield from _store_markers(held)
+
+
+def _store_markers(held: Hold) -> Flow[None]:
     note = _marker_of(held)
     # Earlier releases name every period by its text, also one that the text does not identify.
     for key in dict.fromkeys((note, _marker_of(held, format(held._once)))):
@@ -67,7 +73,9 @@ def mark_done(held: Hold) -> Flow[None]:
     """Record that the work is done. Call this after it has succeeded, while the lock is held."""
     if held._once is not None:
         held.check()
-        yield call(InvalidateRequest(keys=[_marker_of(held) + _UNFINISHED], request_id=new_request_id()), lane="locks")
+        request = InvalidateRequest(keys=[_marker_of(held) + _UNFINISHED], request_id=new_request_id())
+        with lock_calls.releasing(held.names):
+            yield call(request, lane="locks")
 
 
 def has_succeeded(kind: type[BaseException] | None, error: BaseException | None) -> bool:

@@ -63,6 +63,7 @@ class Delivery:
         response = _decode_suspension(body)
         if response.suspended:
             self._warn_of_deferred_timeout(request)
+            self._warn_of_unacquired_lock()
             self._run.pitfalls.on_suspended()
             raise self._run.suspension.suspend()
         self._has_ended_call = True
@@ -103,6 +104,16 @@ class Delivery:
         if not self.has_concurrent_waits:
             return None
         return [_open_call(pause) for pause in calls if pause.name != first.name]
+
+    def _warn_of_unacquired_lock(self) -> None:
+        if names := [
+            lock_call.names[0] for lock_call in self._run.lock_calls.in_flight.copy() if not lock_call.is_release
+        ]:
+            self._run.attempt.warn_once(
+                "is suspended while a branch still acquires the lock %r. That branch continues only when another call "
+                "wakes the job. Take the lock inside a step.",
+                min(names),
+            )
 
     def _warn_of_deferred_timeout(self, request: SuspendRequest) -> None:
         if deferred := self._unstarted_timeouts(request):

@@ -6,10 +6,12 @@ from functools import partial
 
 from simpul.common.clock import steady_s
 from simpul.steps.activities import Activity
+from simpul.steps.busy_locks import POLL_S, BusyLocks
 from simpul.steps.effects import LetOthersRun
 from simpul.steps.run import Run
 from simpul.steps.step_order import StepOrder
 from simpul.transport.call import Flow
+from simpul.transport.flow_driver import Sleep
 
 _THREAD_START_S = 0.001
 _THREAD_CONTINUE_S = 0.05
@@ -17,19 +19,23 @@ _THREAD_CONTINUE_S = 0.05
 
 
 class Idleness:
-    def __init__(self, run: Run, order: StepOrder) -> None:
+    def __init__(self, run: Run, order: StepOrder, locks: BusyLocks) -> None:
         self._run = run
         self._order = order
+        self._locks = locks
 
     def has_running_steps(self, pause: Activity) -> bool:
         return bool(self._run.steps.awaited_by(pause))
 
     def until_idle(self, pause: Activity, *, may_have_peers: bool) -> Flow[None]:
-        """Waits for the running steps within the grace period, and for the code that follows them. That code may start
-        further steps. With `may_have_peers`, other threads get more time to reach their own sleeps and waits.
+        """Waits for the running steps, for lock calls, and for the code that follows them. That code may start further
+        steps. With `may_have_peers`, other threads get more time to reach their own sleeps and waits.
         """
         has_waited = yield from self._run.drain(pause)
         yield from self.until_quiet(pause, _THREAD_CONTINUE_S if has_waited or may_have_peers else _THREAD_START_S)
+        while self._locks.delay_suspension() and not self._run.is_leftover(pause):
+            yield Sleep(POLL_S)
+            yield from self.until_quiet(pause)
 
     def until_quiet(self, caller: Activity, thread_wait_s: float = _THREAD_CONTINUE_S) -> Flow[None]:
         """Waits until the other branches have got their stored outcomes, and have had time to make their next call."""

@@ -65,6 +65,10 @@ class Journal:
     def is_full(self) -> bool:
         return len(self.positions) + len(self.open_steps) >= STEPS_MAX
 
+    def earlier_outcome(self, name: str) -> Step | None:
+        stored = self.earlier_steps.get(name)
+        return None if stored is None or stored.state in ("sleeping", "waiting") else stored
+
     def has_started_timer(self, name: str) -> bool:
         """Whether an earlier run has started this sleep, or the timeout of this wait."""
         stored = self.earlier_steps.get(name)

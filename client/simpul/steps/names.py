@@ -43,7 +43,7 @@ class Names:
             raise ValueError(f"The step {name!r} is used twice in this job. {_advice_for_loop(activity)}")
         if kind in ("wait", WAIT_FOR_ANY):
             self._pending_waits[name] = kind, activity.signals
-        return None if stored is None or stored.state in ("sleeping", "waiting") else stored
+        return self._journal.earlier_outcome(name)
 
     def reserve_cleanup(self, name: str) -> None:
         """Cleanups have their own names, and do not count as steps."""

@@ -14,6 +14,7 @@ from simpul.common.clock import steady_s
 from simpul.common.tracebacks import free_locals
 from simpul.error import SimpulError
 from simpul.errors import StoreNearlyFull, StoreOutOfMemory
+from simpul.lock.lock_calls import LockCalls
 from simpul.queue.failure import Reject, Retry, described
 from simpul.queue.message import Attempt
 from simpul.steps.activities import Activity, RunningSteps, resumed_scope
@@ -27,6 +28,7 @@ from simpul.transport.flow_driver import run_flow, run_flow_async
 
 PATIENCE_S_MIN = 30.0
 """A run waits for a leftover step as long as its worker's visibility timeout, but at least this many seconds."""
+BRIEF_WAIT_S = 1.0
 MEMORY_RETRY_S = 10.0
 _TIME_LIMIT_MARGIN_S = 1.0
 """A wait for leftover steps ends this long before the time limit, so that the job keeps its function's outcome."""
@@ -69,6 +71,7 @@ class Run:
         self.client = client
         self.patience_s = patience_s(visibility_s)
         self.pitfalls = Pitfalls(attempt)
+        self.lock_calls = LockCalls()
         self.steps_in_backoff: set[str] = set()
         """The steps that have failed in this run and await their next attempt. A suspension then counts as failed."""
         self._began_at = steady_s()
@@ -200,6 +203,11 @@ class Run:
     def _is_out_of_time(self) -> bool:
         left_s, margin_s = self._time_left()
         return left_s <= margin_s
+
+    @property
+    def brief_wait_s(self) -> float:
+        """The bound on a wait for another branch that is usually quick, but may itself wait for long."""
+        return min(BRIEF_WAIT_S, (self.attempt.time_limit_s or math.inf) / 10)
 
     def has_used_time_limit(self, share: float) -> bool:
         limit_s = self.attempt.time_limit_s

@@ -14,6 +14,7 @@ from simpul.common.payload import encode
 from simpul.common.seconds import Seconds, require_seconds, to_seconds
 from simpul.error import JobCancelled, JobFailed
 from simpul.former_modules import pickled_by_former_name
+from simpul.lock import lock_calls
 from simpul.queue.message import cancelled as cancel  # noqa: F401 - was here in 0.6.0
 from simpul.queue.message import task_name_of
 from simpul.steps.activities import Activity, enclosing_steps
@@ -347,6 +348,7 @@ def current_job() -> RunningJob:
 
 def make_current(run: Run) -> RunningJob:
     """Sets the current job, in a context that ends with the attempt."""
+    lock_calls.of_current_job.set(run.lock_calls)
     current.set(job := RunningJob(run))
     return job
 

@@ -7,10 +7,12 @@ import heapq
 from collections import defaultdict
 from contextvars import Context, ContextVar, copy_context
 from itertools import count
-from typing import Any
+from typing import Any, NamedTuple
 
+from simpul.steps.busy_locks import POLL_S, BusyLocks
 from simpul.steps.effects import LOOP_ITERATIONS, LetOthersRun, Pending
 from simpul.transport.call import Flow
+from simpul.transport.flow_driver import Sleep
 
 current: ContextVar[Any] = ContextVar("simpul_job")
 """The RunningJob."""
@@ -18,13 +20,22 @@ _CALLBACKS_MAX = 256
 """Searching more callbacks would cost more than waiting."""
 
 
+class _Outcome(NamedTuple):
+    position: int
+    arrival: int
+    """The calls of one wait share a position."""
+    task_id: int
+    replayed_kind: str | None
+    released: Pending[None]
+
+
 class StepOrder:
     """Each event loop has its own order. Threads have none, because no order of returning decides which of them
     continues first.
     """
 
-    def __init__(self, run: object) -> None:
-        self._by_loop: dict[object, LoopOrder] = defaultdict(lambda: LoopOrder(run))
+    def __init__(self, run: object, locks: BusyLocks) -> None:
+        self._by_loop: dict[object, LoopOrder] = defaultdict(lambda: LoopOrder(run, locks))
 
     def of(self, task: asyncio.Task[Any] | None) -> LoopOrder:
         return self._by_loop[task and task.get_loop()]
@@ -35,20 +46,23 @@ class LoopOrder:
     replayed.
     """
 
-    def __init__(self, run: object) -> None:
+    def __init__(self, run: object, locks: BusyLocks) -> None:
         self._run = run
+        self._locks = locks
+        self._is_delayed = False
+        """Whether the next outcome waits for a lock call."""
         self._has_foreign_tasks = False
         """Whether a task without the job's context runs steps, so that any callback may be the job's."""
         self.loading = 0
         """How many steps wait for the journal, and so do not know their position yet."""
-        self._waiting: list[tuple[int, int, int, Pending[None]]] = []
-        """A heap of positions, each with its arrival and the id of its task. The calls of one wait share a position."""
+        self._waiting: list[_Outcome] = []
+        """A heap."""
         self._arrivals = count()
         self._last: tuple[int, int | None] = -1, None
         self._iterations = 0
         """How often the event loop has run since a step has returned."""
 
-    def wait(self, position: int, task: asyncio.Task[object]) -> Flow[None]:
+    def wait(self, position: int, task: asyncio.Task[object], replayed_kind: str | None) -> Flow[None]:
         """Waits until the earlier steps of other tasks have returned, and the program has seen that."""
         self._has_foreign_tasks |= not self._is_own(copy_context())
         if self._last in ((position - 1, id(task)), (position - 1, None)):
@@ -57,7 +71,7 @@ class LoopOrder:
         if not self._waiting:
             task.get_loop().call_soon(self._release_next, task.get_loop())
         released: Pending[None] = Pending()
-        heapq.heappush(self._waiting, (position, next(self._arrivals), id(task), released))
+        heapq.heappush(self._waiting, _Outcome(position, next(self._arrivals), id(task), replayed_kind, released))
         yield released
 
     def until_quiet(self) -> Flow[None]:
@@ -65,7 +79,7 @@ class LoopOrder:
         last = None
         while self._waiting or last != self._last:
             last = self._last
-            yield LetOthersRun(0)
+            yield Sleep(POLL_S) if self._is_delayed else LetOthersRun(0)
 
     def _is_own(self, context: Context) -> bool:
         return self._has_foreign_tasks or ((job := context.get(current)) is not None and job._run is self._run)
@@ -76,13 +90,27 @@ class LoopOrder:
             return False
         return not ready or not any(self._is_own(callback._context) for callback in ready.copy())
 
+    def _awaits_locks(self, outcome: _Outcome, *, is_next: bool) -> bool:
+        """A branch at a lock may be about to replay an earlier outcome. One that releases may be about to win a race:
+        a step can have ended meanwhile in the first run, but a sleep or a wait cannot.
+        """
+        if outcome.replayed_kind is None or (is_next and outcome.replayed_kind == "step"):
+            return False
+        return self._locks.delay_replay(only_releases=is_next)
+
     def _release_next(self, loop: asyncio.AbstractEventLoop) -> None:
         """Runs in each iteration of the event loop while a step waits."""
+        first = self._waiting[0]
+        is_next = first.position == self._last[0] + 1
+        if self._awaits_locks(first, is_next=is_next):
+            self._is_delayed, self._iterations = True, 0
+            loop.call_later(POLL_S, self._release_next, loop)
+            return
+        self._is_delayed = False
         self._iterations += 1
-        is_due = self._waiting[0][0] == self._last[0] + 1 and self._is_job_idle(loop)
-        if not self.loading and (is_due or self._iterations > LOOP_ITERATIONS):
-            position, _, task_id, released = heapq.heappop(self._waiting)
-            self._last, self._iterations = (position, task_id), 0
-            released.set(None)
+        if not self.loading and ((is_next and self._is_job_idle(loop)) or self._iterations > LOOP_ITERATIONS):
+            heapq.heappop(self._waiting)
+            self._last, self._iterations = (first.position, first.task_id), 0
+            first.released.set(None)
         if self._waiting:
             loop.call_soon(self._release_next, loop)

@@ -12,6 +12,7 @@ from simpul.common.frozen_errors import PassingFrozenErrors
 from simpul.common.seconds import to_ms
 from simpul.queue.failure import stored_failure_in
 from simpul.steps.activities import Activity, enclosing_steps
+from simpul.steps.busy_locks import BusyLocks
 from simpul.steps.delivery import Delivery
 from simpul.steps.entries import is_open_pause, result_of
 from simpul.steps.idleness import Idleness
@@ -34,9 +35,10 @@ class Steps:
         self.misfits = Misfits(run)
         self.replay_check = ReplayCheck()
         self._names = Names(self.journal, self.misfits)
-        self._order = StepOrder(run)
+        self._locks = BusyLocks(run)
+        self._order = StepOrder(run, self._locks)
         self._delivery = Delivery(run, self.journal)
-        self.idleness = Idleness(run, self._order)
+        self.idleness = Idleness(run, self._order, self._locks)
         self.open_calls = OpenCalls(run, self.idleness, self._delivery)
         self._is_loaded = False
 
@@ -68,6 +70,8 @@ class Steps:
         """Returns the stored step. Without one that has ended, the step is running, and `running` must follow."""
         try:
             yield from self._prepare(step)
+            if self._may_overtake_replay(step):
+                yield from self.idleness.until_quiet(step)
             stored = self._names.reserve(step)
             if stored is not None:
                 yield from self._in_order(step)
@@ -77,6 +81,13 @@ class Steps:
         if stored is not None:
             self.run.steps.end(step)
         return stored
+
+    def _may_overtake_replay(self, step: Activity) -> bool:
+        """Locks change the timing of a replay, so a branch may reach a new step before the outcome that cancels it."""
+        if step.task is None or not self.run.lock_calls.is_used or self.journal.earlier_outcome(step.name):
+            return False
+        earlier_count = len(self.journal.earlier_steps)
+        return earlier_count > 0 and len(self.journal.positions) <= earlier_count
 
     def replay(self, step: Activity, stored: Step, function: Callable[..., Any]) -> Any:
         """The result of a step that `begin` has returned. Raises its stored failure."""
@@ -190,7 +201,9 @@ class Steps:
 
     def _in_order(self, step: Activity) -> Flow[None]:
         if step.task is not None:
-            yield from self._order.of(step.task).wait(self.journal.positions[step.name], step.task)
+            replayed_kind = step.kind if self.journal.earlier_outcome(step.name) else None
+            yield from self._order.of(step.task).wait(self.journal.positions[step.name], step.task, replayed_kind)
+        self._locks.on_outcome()
         self.replay_check.on_return(step.name)
         self.run.pitfalls.on_outcome(step, is_replayed=step.name in self.journal.earlier_steps)
 
