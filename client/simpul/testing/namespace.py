@@ -162,8 +162,9 @@ class Namespace:
         names.
         """
         path, _, query = path.partition("?")
-        if path.startswith("/queue/"):
-            return f"/queue/{self._add(path.removeprefix('/queue/'))}" + (f"?{query}" if query else "")
+        for route in ("/queue/", "/lock/"):
+            if path.startswith(route):
+                return route + self._add(path.removeprefix(route)) + (f"?{query}" if query else "")
         fields = dict(parse_qsl(query))
         named = "topic" if "topic" in fields else "prefix"
         return read(path, **{**fields, named: self._add(fields.get(named, ""))}).path
