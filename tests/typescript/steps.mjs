@@ -7,6 +7,7 @@ import { setImmediate as nextIteration } from "node:timers/promises";
 import { currentJob } from "simpul";
 
 import { client, collected, durable, gate, KEEP, mockWorker, NEVER, range, shorten, until } from "./helpers.mjs";
+import "./open-calls.mjs";
 
 /** Long enough for the run to end, if it did not wait for the caller: it needs only one request for that. */
 async function roundTrips({ sp }) {

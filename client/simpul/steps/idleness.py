@@ -44,6 +44,18 @@ class Idleness:
         else:
             yield from self._order.of(caller.task).until_quiet()
 
+    def while_busy(self, pause: Activity, ends_at: float) -> Flow[None]:
+        """Like `until_idle`, but it stops waiting at `ends_at`, and abandons no step."""
+        yield from self.until_quiet(pause)
+        while steady_s() < ends_at and not self._run.is_leftover(pause):
+            if self.has_running_steps(pause):
+                yield from self.while_steps_run(pause, ends_at)
+            elif self._locks.delay_suspension():
+                yield Sleep(POLL_S)
+            else:
+                return
+            yield from self.until_quiet(pause)
+
     def while_steps_run(self, pause: Activity, ends_at: float) -> Flow[None]:
         """Waits while other steps hold the worker, but not beyond `ends_at`. It abandons none of them."""
         is_leftover = partial(self._run.is_leftover, pause)

@@ -45,6 +45,10 @@ class Names:
             self._pending_waits[name] = kind, activity.signals
         return self._journal.earlier_outcome(name)
 
+    def is_repeated_beside_wait(self, pause: Activity) -> bool:
+        """Whether it is a sleep with a used name, in a run that a signal may still continue."""
+        return pause.kind == "sleep" and pause.name in self._used and bool(self._pending_waits)
+
     def reserve_cleanup(self, name: str) -> None:
         """Cleanups have their own names, and do not count as steps."""
         if self._used_cleanups.setdefault(name, claim := object()) is not claim:

@@ -5,6 +5,8 @@ from __future__ import annotations
 import math
 import threading
 from bisect import insort
+from collections.abc import Callable
+from functools import partial
 
 from simpul import api_types
 from simpul.api_types import Step
@@ -91,6 +93,23 @@ class OpenCalls:
         pause.duration_ms = check_in_ms
         yield from self.await_outcome(pause)
         yield from self._run.resume(step)
+
+    def until_none_is_open(self, pause: Activity) -> Flow[None]:
+        """Returns when the job has nothing else to await. Raises Suspended if it is suspended for another call."""
+        if pause.task is not None:
+            pause.task.add_done_callback(retrieve_unwinding)
+        with self._run.steps.blocking(pause):
+            yield from self._stand_by(pause, lambda: not self._pauses and not self._step_pauses, math.inf)
+        self._run.require_admitted(pause)
+
+    def _stand_by(self, pause: Activity, may_continue: Callable[[], bool], ends_at: float) -> Flow[None]:
+        """Waits for a condition, without a request. Until `ends_at`, it also waits for the other branches' work."""
+        is_leftover = partial(self._run.is_leftover, pause)
+        while not is_leftover():
+            yield Wait(self._run.waiters, lambda: may_continue() or is_leftover())
+            yield from self._idleness.while_busy(pause, ends_at)
+            if may_continue():
+                return
 
     def _is_sender(self, pause: Activity) -> bool:
         return not self._outcomes and (self._pauses[:1] or self._step_pauses[:1]) == [pause]

@@ -54,6 +54,13 @@ class Pitfalls:
                 wait,
             )
 
+    def on_repeated_sleep(self, name: str) -> None:
+        self._attempt.warn_once(
+            "calls its sleep %r a second time. That call never ends, so the job waits only for its other calls. In a "
+            "loop, add the round to the name.",
+            name,
+        )
+
     def on_outcome(self, step: Activity, *, is_replayed: bool) -> None:
         if not step.parents:
             self.outcomes += 1

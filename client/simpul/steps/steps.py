@@ -49,6 +49,9 @@ class Steps:
         pause.duration_ms = None if seconds is None and pause.kind != "sleep" else _duration_ms(seconds)
         pause.signals = signals
         yield from self._prepare(pause)
+        if self._names.is_repeated_beside_wait(pause):
+            self.run.pitfalls.on_repeated_sleep(pause.name)
+            yield from self.open_calls.until_none_is_open(pause)  # then its name is refused
         outcome = self._names.reserve(pause)
         if outcome is None:
             may_have_peers = self._delivery.has_concurrent_waits or self.replay_check.has_other_threads

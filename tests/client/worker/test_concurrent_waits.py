@@ -120,6 +120,45 @@ def test_loop_of_races_calls_the_losing_wait_again(
     assert (job.result(0), caplog.messages) == (2, [])
 
 
+@pytest.mark.parametrize("is_sleep_first", [True, False])
+@pytest.mark.parametrize("cancels", [True, False])
+def test_repeated_sleep_stays_pending_beside_a_wait(
+    sp: SimpulFixture, asp: AsyncSimpul, caplog: Log, cancels: bool, is_sleep_first: bool
+) -> None:
+    async def function() -> Any:
+        job, payment = current_job(), None
+        while not payment:
+            branches = [job.await_signal("paid"), job.asleep("tick", HOUR_S)]
+            payment = await race(*(reversed(branches) if is_sleep_first else branches), cancels=cancels)
+        await job.asleep("transit", HOUR_S)
+        return await job.astep("ship", asyncio.sleep, 0, payment)
+
+    job = start(sp, asp, function)
+    pass_hour(sp)
+    job.signal("paid", 7)
+    sp.drain()
+    pass_hour(sp)
+    gc.collect()
+    (warning,) = caplog.messages
+    assert "calls its sleep 'tick' a second time" in warning
+    assert job.result(0) == 7
+
+
+@pytest.mark.parametrize("wait", ["cancelled", "returns later"])
+def test_repeated_sleep_raises_with_nothing_else_to_await(sp: SimpulFixture, asp: AsyncSimpul, wait: str) -> None:
+    async def function() -> str:
+        job = current_job()
+        await race(job.await_signal("paid"), job.asleep("tick", 0), cancels=wait == "cancelled")
+        with pytest.raises(ValueError, match="used twice"):
+            await job.asleep("tick", 0)
+        return "raised"
+
+    job = start(sp, asp, function)
+    assert job.signal("paid") == (wait == "returns later")
+    sp.drain()
+    assert job.result(0) == "raised"
+
+
 def test_uncancelled_loser_does_not_delay_the_step_around_its_race(sp: SimpulFixture, asp: AsyncSimpul) -> None:
     async def offer() -> str:
         await race(current_job().await_signal("taken"), current_job().asleep("expiry", HOUR_S), cancels=False)

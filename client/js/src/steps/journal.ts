@@ -105,12 +105,14 @@ export class Journal {
     return new Error(`"${name}" is stored as a ${kindOf(step)}. Give the ${kind} another name.`);
   }
 
+  isUsed(name: string): boolean {
+    return this.usedNames.has(name.toWellFormed());
+  }
+
   /** Reserves a name for this run, and returns its stored step. */
   reserveName(given: string, kind: StepKind, isNested: boolean): StoredStep | undefined {
     const name = given.toWellFormed(); // as a node stores it
-    if (this.usedNames.has(name)) {
-      throw new Error(`The step "${name}" is used twice in this job. ${adviceForLoop(name, kind)}.`);
-    }
+    if (this.usedNames.has(name)) throw usedTwice(name, kind);
     const step = this.steps.get(name);
     if (!step && this.allNames.size >= STEPS_MAX) {
       throw new Reject(`step ${name} did not run: a job can have ${STEPS_MAX} steps. Continue the work in a new job`);
@@ -345,6 +347,10 @@ function isOpenPause(step: Step): boolean {
 
 function marked(members: string, nested?: true): string {
   return nested ? `"nested":true,${members}` : members;
+}
+
+export function usedTwice(name: string, kind: StepKind): Error {
+  return new Error(`The step "${name}" is used twice in this job. ${adviceForLoop(name, kind)}.`);
 }
 
 function adviceForLoop(name: string, kind: StepKind): string {

@@ -62,6 +62,24 @@ export class OpenCalls {
     return step ? this.journal.inOrder(step) : this.run.park(scope);
   }
 
+  /** Resolves when the job has nothing else to await. */
+  async untilNoneIsOpen(scope: Scope): Promise<void> {
+    await this.standBy(scope, () => this.pauses.length === 0, Infinity);
+    if (this.admission.mustPark("sleep", scope.name) || scope.phaseOutcome) await this.run.park(scope);
+  }
+
+  /** Waits for a condition, without a request. Until `endsAt`, it also waits for the other branches' work. */
+  private async standBy(scope: Scope, mayContinue: () => boolean, endsAt: number): Promise<void> {
+    const isNeedless = () => Boolean(scope.phaseOutcome ?? this.run.owner.interruption);
+    const isOver = () => isNeedless() || mayContinue();
+    const unblock = scope.block();
+    do {
+      await scope.changed.until(isOver);
+      await this.run.whileBusy(endsAt, isNeedless);
+    } while (!isOver());
+    unblock();
+  }
+
   /** A call that has outlived its step must not defer a timeout, because no replay makes that call. */
   private firstPause(): Pause | undefined {
     const first =

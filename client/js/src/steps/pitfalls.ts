@@ -56,6 +56,14 @@ export class Pitfalls {
     this.cancellation = this.owner.interruption;
   }
 
+  onRepeatedSleep(name: string): void {
+    this.warn(
+      "repeated sleep",
+      `calls its sleep "${name}" a second time. That call never ends, so the job waits only for its other calls. ` +
+        "In a loop, add the round to the name.",
+    );
+  }
+
   /** If the job fails with the error of one step, it had got over those of the others. */
   onJobError(error: unknown): void {
     if (this.owner.interruption || storedFailureIn(error)) return;

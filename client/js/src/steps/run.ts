@@ -190,12 +190,25 @@ export class Run {
    */
   async waitUntilIdle(caller: Scope, isReady: () => boolean, isOver: () => boolean, dueAt: number): Promise<boolean> {
     const isNeedless = () => Boolean(caller.phaseOutcome ?? this.owner.interruption) || now() >= dueAt || isOver();
-    while (!isReady() && !isNeedless()) {
-      const changed = this.root.changed.wait();
-      await (dueAt < Infinity ? waitAtMost(dueAt - now(), changed) : changed);
-    }
+    while (!isReady() && !isNeedless()) await this.untilChanged(dueAt);
     await this.waitForScopes(() => (isNeedless() ? [] : [...this.runningSteps(), ...this.runningLocks()]), dueAt);
     return !isNeedless();
+  }
+
+  /** Waits for stored outcomes to return, and until `endsAt` for running steps and locks. It abandons none. */
+  async whileBusy(endsAt: number, isNeedless: () => boolean): Promise<void> {
+    for (;;) {
+      await this.order.untilEmpty();
+      await nextIteration(); // the code after a step may start the next one
+      if (this.order.untilEmpty()) continue;
+      if (now() >= endsAt || isNeedless() || this.runningSteps().length + this.runningLocks().length === 0) return;
+      await this.untilChanged(endsAt);
+    }
+  }
+
+  private untilChanged(endsAt: number): Promise<void> {
+    const changed = this.root.changed.wait();
+    return endsAt < Infinity ? waitAtMost(endsAt - now(), changed) : changed;
   }
 
   private async runPhase(scope: Scope, work: () => unknown): Promise<unknown> {

@@ -25,6 +25,7 @@ import {
   type StepKind,
   STEPS_MAX,
   type StoredStep,
+  usedTwice,
 } from "./journal";
 import { Misfits } from "./misfits";
 import { OpenCalls } from "./open-calls";
@@ -32,6 +33,7 @@ import { Pitfalls } from "./pitfalls";
 import { ReplayCheck } from "./replay-check";
 import { countsAsAttempt, describeFailure, RetryPolicy } from "./retrying";
 import type { Run } from "./run";
+import { reportIfUnawaited } from "./unawaited";
 
 const NAME_BYTES_MAX = 512;
 const SIGNALS_MAX = 100;
@@ -241,6 +243,7 @@ export class Steps {
     return this.open(kind, name, async (scope) => {
       const mismatch = this.journal.kindMismatch(name, kind);
       if (mismatch) return this.misfits.onEntryError(scope, mismatch);
+      if (kind === "sleep" && this.journal.isUsed(name)) return this.refuseRepeatedSleep(scope);
       const isNested = scope.parent!.path.some((around) => around.kind === "step");
       const stored = this.journal.reserveName(name, kind, isNested);
       const step = await (stored && isConcluded(stored) ? this.journal.replay(stored) : work(scope, stored));
@@ -249,6 +252,18 @@ export class Steps {
       this.openCalls.mayHaveRaced ||= kind !== "step" && [...scope.open].some((other) => !scope.path.includes(other));
       return step;
     });
+  }
+
+  /** While a signal may still continue the job, the sleep stays pending. */
+  private async refuseRepeatedSleep(scope: Scope): Promise<never> {
+    const warn = () => this.pitfalls.onRepeatedSleep(scope.name);
+    if (this.pendingWaits.size > 0) {
+      warn();
+      await this.openCalls.untilNoneIsOpen(scope);
+    }
+    const error = usedTwice(scope.name, "sleep");
+    reportIfUnawaited(error, warn);
+    throw error;
   }
 
   /** Calls `work` in a scope of its own, once the journal is loaded. */
