@@ -8,6 +8,7 @@ from collections import defaultdict
 from contextvars import Context, ContextVar, copy_context
 from itertools import count
 from typing import Any, NamedTuple
+from weakref import ref
 
 from simpul.steps.busy_locks import POLL_S, BusyLocks
 from simpul.steps.effects import LOOP_ITERATIONS, LetOthersRun, Pending
@@ -24,7 +25,7 @@ class _Outcome(NamedTuple):
     position: int
     arrival: int
     """The calls of one wait share a position."""
-    task_id: int
+    task: ref[asyncio.Task[Any]]
     replayed_kind: str | None
     released: Pending[None]
 
@@ -58,20 +59,20 @@ class LoopOrder:
         self._waiting: list[_Outcome] = []
         """A heap."""
         self._arrivals = count()
-        self._last: tuple[int, int | None] = -1, None
+        self._last: tuple[int, ref[asyncio.Task[Any]] | None] = -1, None
         self._iterations = 0
         """How often the event loop has run since a step has returned."""
 
     def wait(self, position: int, task: asyncio.Task[object], replayed_kind: str | None) -> Flow[None]:
         """Waits until the earlier steps of other tasks have returned, and the program has seen that."""
         self._has_foreign_tasks |= not self._is_own(copy_context())
-        if self._last in ((position - 1, id(task)), (position - 1, None)):
-            self._last, self._iterations = (position, id(task)), 0
+        if self._last in ((position - 1, ref(task)), (position - 1, None)):
+            self._last, self._iterations = (position, ref(task)), 0
             return
         if not self._waiting:
             task.get_loop().call_soon(self._release_next, task.get_loop())
         released: Pending[None] = Pending()
-        heapq.heappush(self._waiting, _Outcome(position, next(self._arrivals), id(task), replayed_kind, released))
+        heapq.heappush(self._waiting, _Outcome(position, next(self._arrivals), ref(task), replayed_kind, released))
         yield released
 
     def until_quiet(self) -> Flow[None]:
@@ -110,7 +111,7 @@ class LoopOrder:
         self._iterations += 1
         if not self.loading and ((is_next and self._is_job_idle(loop)) or self._iterations > LOOP_ITERATIONS):
             heapq.heappop(self._waiting)
-            self._last, self._iterations = (first.position, first.task_id), 0
+            self._last, self._iterations = (first.position, first.task), 0
             first.released.set(None)
         if self._waiting:
             loop.call_soon(self._release_next, loop)
