@@ -14841,6 +14841,13 @@ components:
           maxItems: 999
           description: The job's other open sleeps and waits in call order, each with `name`, `kind`, and optionally `duration_ms`,
             `signals` and `nested`. The job waits for all of them. Once you have sent this field for a job, always send it.
+        prefer:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'With `others`: a wait of this request. If it has its signal, it ends before the calls that were ready
+            earlier.'
       required:
       - receipt
       - name
@@ -18133,10 +18140,31 @@ components:
         in_saga:
           type: boolean
           description: True if the job holds a cleanup, or if its parent was in a saga when it called the job.
+        backlog:
+          $ref: '#/components/schemas/Backlog'
+          description: 'Given if the job awaits several calls at once: when their events came.'
       required:
       - steps
       - signals
       - errors
+    Backlog:
+      type: object
+      description: Times that put a job's pending outcomes in order, in milliseconds since 1970. Signals have their own.
+      properties:
+        reached_ms:
+          type: integer
+          format: int64
+          description: The time of the last event that the stored steps reflect.
+        due_ms:
+          type: object
+          additionalProperties:
+            type: integer
+            format: int64
+          description: 'By the name of an open step: since when its sleep, timeout or backoff is over, or its children have
+            ended.'
+      required:
+      - reached_ms
+      - due_ms
     Subscribed:
       type: object
       description: The topic has the subscription.

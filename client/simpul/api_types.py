@@ -1169,6 +1169,11 @@ class StepsRequest(Request):
     subscription: str | None = None
 
 
+class Backlog(Struct, kw_only=True):
+    reached_ms: int
+    due_ms: dict[str, int]
+
+
 class RunJournal(Struct, kw_only=True):
     steps: list[Step]
     signals: list[Signal]
@@ -1179,6 +1184,7 @@ class RunJournal(Struct, kw_only=True):
     now_ms: int | None = None
     still_waiting: list[str] | None = None
     in_saga: bool | None = None
+    backlog: Backlog | None = None
 
 
 class SubscribeRequest(Request):
@@ -1214,6 +1220,7 @@ class SuspendRequest(Request):
     signals: list[str] | None = None
     nested: bool | None = None
     others: list[OpenCall] | None = None
+    prefer: str | None = None
 
 
 class Suspension(Struct, kw_only=True):

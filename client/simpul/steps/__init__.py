@@ -5,7 +5,7 @@
     open_calls   what does the job await?
     idleness     can anything else still run?
     delivery     which request suspends or postpones the job?
-    step_order   which outcome returns next?
+    step_order   which stored outcome returns next? For a late worker, `backlog` says which is stored next.
     run          when has the run ended, so that the worker acks or nacks?
 
 For example, `RunningJob.await_signal` calls `Steps.pause`, which reserves the name. Unless the journal has the outcome,

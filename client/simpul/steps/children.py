@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import asyncio
 import hashlib
 import logging
+import math
 from collections.abc import Iterable
+from contextlib import suppress
 from functools import cached_property
 from typing import Any, ClassVar
 
@@ -14,7 +17,7 @@ from simpul import api_types
 from simpul.api_types import ChildrenRequest, OutgoingMessage, Step
 from simpul.common.payload import decode, encode
 from simpul.common.require_list import require_values
-from simpul.error import JobFailed
+from simpul.error import JobFailed, SimpulError
 from simpul.queue.failure import Reject
 from simpul.queue.publishing import in_requests
 from simpul.steps.activities import Activity
@@ -68,9 +71,22 @@ class ChildCalls:
         with self._steps.running(step):
             if step.name in self._steps.journal.still_waiting:
                 yield from self._steps.open_calls.await_children(step, None)
+            else:
+                yield from self._await_earlier_events(step)
             while is_open((progress := (yield from self._advance(step))).step):
                 yield from self._steps.open_calls.await_children(step, progress.check_in_ms)
+        self._steps.backlog.on_outcome(progress.step)
         return (yield from self._steps.conclude(step, lambda: self._outcomes(progress.step)))
+
+    def _await_earlier_events(self, step: Activity) -> Flow[None]:
+        try:
+            yield from self._steps.open_calls.await_earlier_events(step)
+        except asyncio.CancelledError:
+            # Children that have ended and lost a race are still collected, or their checks would keep waking the job.
+            if self._steps.backlog.due_ms(step.name) < math.inf and not self._steps.run.is_stopping:
+                with suppress(SimpulError, Reject):  # the run's next call gets the error of a lost delivery
+                    yield from self._advance(step)
+            raise
 
     def _replay(self, step: Activity, stored: Step) -> list[Any]:
         try:

@@ -8,6 +8,7 @@ import msgspec
 
 from simpul import api_types
 from simpul.api_types import OpenCall, Step, SuspendRequest
+from simpul.error import SimpulError
 from simpul.errors import FieldUnknown, ScriptAbsent
 from simpul.queue import settling
 from simpul.queue.failure import Failure
@@ -44,7 +45,7 @@ class Delivery:
         yield from settling.settle([message], self._journal.writer.write(request, "the job cannot be postponed"))
         raise self._run.suspension.suspend()
 
-    def suspend(self, first: Activity, calls: list[Activity]) -> Flow[Step]:
+    def suspend(self, first: Activity, calls: list[Activity], *, prefer: str | None) -> Flow[Step]:
         """Returns the outcome of `first` or of one of `calls`, the open sleeps and waits. Or raises Suspended."""
         if self._needs_new_run(calls):
             yield from self.postpone(0)
@@ -54,6 +55,7 @@ class Delivery:
             signals=first.signals,
             duration_ms=first.duration_ms,
             others=self._others(first, calls),
+            prefer=prefer,
             request_id=new_request_id(),
             **self._journal.receipt_fields,
         )
@@ -74,8 +76,18 @@ class Delivery:
 
     def _send(self, first: Activity, request: SuspendRequest) -> Flow[bytes]:
         problem = f"{first.kind} {first.name} cannot be stored"
+        write = self._journal.writer.write
+        if request.prefer:
+            try:
+                return (yield from write(call(request).with_reused_id(), problem, step=first, is_shared=True))
+            except SimpulError as error:
+                if error.retry != "no":
+                    raise
+            # Nodes before 0.10.0 refuse the field. The repeated request gets any other refusal again.
+            request.prefer = None
+            request.request_id = new_request_id()
         try:
-            return (yield from self._journal.writer.write(call(request).with_reused_id(), problem, step=first))
+            return (yield from write(call(request).with_reused_id(), problem, step=first))
         except (FieldUnknown, ScriptAbsent) as error:
             if request.signals is not None:
                 error.add_note("A wait for one of several signals needs release 0.6.0 on all nodes. Upgrade them.")

@@ -12,6 +12,7 @@ from simpul import api_types
 from simpul.api_types import Step
 from simpul.common.clock import steady_s
 from simpul.steps.activities import Activity
+from simpul.steps.backlog import Backlog
 from simpul.steps.delivery import Delivery
 from simpul.steps.effects import Wait
 from simpul.steps.entries import is_open_pause
@@ -23,15 +24,20 @@ from simpul.transport.flow_driver import Sleep
 
 
 class OpenCalls:
-    def __init__(self, run: Run, idleness: Idleness, delivery: Delivery) -> None:
+    def __init__(self, run: Run, idleness: Idleness, delivery: Delivery, backlog: Backlog) -> None:
         self._run = run
         self._idleness = idleness
         self._delivery = delivery
+        self._backlog = backlog
         self._lock = threading.RLock()  # the garbage collector may close an abandoned pause
         self._pauses: list[Activity] = []
         """Sleeps and waits, in call order."""
         self._step_pauses: list[Activity] = []
         """Backoffs and waits for children. They come after sleeps and waits, because they end any suspension."""
+        self._late_steps: list[Activity] = []
+        """Retries and children that let earlier events go first, earliest first. They prevent a suspension."""
+        self._head_start_ends_at = math.inf
+        """Until when they also wait for the steps that follow those events."""
         self._stored_order: dict[str, int] = {}
         """The positions of the calls that an earlier run has left open. A replay may reach later calls before them."""
         self._outcomes: dict[Activity, Step] = {}
@@ -53,9 +59,10 @@ class OpenCalls:
             return not self._is_sender(pause) or self._idleness.has_running_steps(pause)
 
         queue = self._step_pauses if pause.kind in ("retry", "children") else self._pauses
+        self._backlog.on_call(pause.name)
+        with self._lock:
+            insort(queue, pause, key=lambda other: self._stored_order.get(other.name, math.inf))
         with self._run.steps.blocking(pause):
-            with self._lock:
-                insort(queue, pause, key=lambda other: self._stored_order.get(other.name, math.inf))
             try:
                 while True:
                     yield Wait(self._run.waiters, may_proceed)
@@ -94,25 +101,63 @@ class OpenCalls:
         yield from self.await_outcome(pause)
         yield from self._run.resume(step)
 
+    def await_earlier_events(self, step: Activity) -> Flow[None]:
+        """Call this before an overdue retry, or before checking the children of an earlier run."""
+        due_ms = self._backlog.due_ms(step.name)
+        if step.task is not None and self._backlog.has_event_before(step.name):
+            # Children that are not known to have ended only keep their place.
+            yield from self._queue_late_step(step, self._head_start_end if due_ms < math.inf else steady_s)
+            yield from self._run.resume(step)
+        if due_ms < math.inf:
+            self._backlog.advance_to(due_ms)
+
+    def _queue_late_step(self, step: Activity, ends_at: Callable[[], float]) -> Flow[None]:
+        pause = Activity(step.name, step.kind, step.task)
+
+        def is_next() -> bool:
+            return self._late_steps[:1] == [pause] and self._first_wait() is None
+
+        with self._lock:
+            insort(self._late_steps, pause, key=lambda other: self._backlog.due_ms(other.name))
+        with self._run.steps.blocking(pause):
+            try:
+                yield from self._stand_by(pause, is_next, ends_at)
+            finally:
+                with self._lock:
+                    self._late_steps.remove(pause)
+
+    def _head_start_end(self) -> float:
+        """Late steps share one brief wait, so that the work after many children stays concurrent."""
+        self._head_start_ends_at = min(self._head_start_ends_at, steady_s() + self._run.brief_wait_s)
+        return self._head_start_ends_at
+
     def until_none_is_open(self, pause: Activity) -> Flow[None]:
         """Returns when the job has nothing else to await. Raises Suspended if it is suspended for another call."""
-        if pause.task is not None:
-            pause.task.add_done_callback(retrieve_unwinding)
         with self._run.steps.blocking(pause):
-            yield from self._stand_by(pause, lambda: not self._pauses and not self._step_pauses, math.inf)
+            yield from self._stand_by(pause, self._is_empty, lambda: math.inf)
         self._run.require_admitted(pause)
 
-    def _stand_by(self, pause: Activity, may_continue: Callable[[], bool], ends_at: float) -> Flow[None]:
+    def _stand_by(self, pause: Activity, may_continue: Callable[[], bool], ends_at: Callable[[], float]) -> Flow[None]:
         """Waits for a condition, without a request. Until `ends_at`, it also waits for the other branches' work."""
+        if pause.task is not None:
+            pause.task.add_done_callback(retrieve_unwinding)
         is_leftover = partial(self._run.is_leftover, pause)
         while not is_leftover():
             yield Wait(self._run.waiters, lambda: may_continue() or is_leftover())
-            yield from self._idleness.while_busy(pause, ends_at)
+            yield from self._idleness.while_busy(pause, ends_at())
             if may_continue():
                 return
 
     def _is_sender(self, pause: Activity) -> bool:
-        return not self._outcomes and (self._pauses[:1] or self._step_pauses[:1]) == [pause]
+        if self._outcomes or (self._pauses[:1] or self._step_pauses[:1]) != [pause]:
+            return False
+        return not self._late_steps or self._first_wait() is not None
+
+    def _is_empty(self) -> bool:
+        return not (self._pauses or self._step_pauses or self._late_steps)
+
+    def _first_wait(self) -> str | None:
+        return self._backlog.first_wait(self._sleeps_and_waits(), next(iter(self._late_steps), None))
 
     def _sleeps_and_waits(self) -> list[Activity]:
         """Several calls of one wait count as the first."""
@@ -123,7 +168,9 @@ class OpenCalls:
         return list(by_name.values())
 
     def _suspend(self, sender: Activity) -> Flow[None]:
-        step = yield from self._delivery.suspend(sender, self._sleeps_and_waits())
+        step = yield from self._delivery.suspend(sender, self._sleeps_and_waits(), prefer=self._first_wait())
+        self._backlog.on_outcome(step)
+        self._head_start_ends_at = math.inf
         with self._lock:
             for pause in self._pauses + self._step_pauses:
                 if pause.name == step.name:

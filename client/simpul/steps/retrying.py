@@ -87,6 +87,8 @@ def run_with_retries(steps: Steps, step: Activity, policy: RetryPolicy, step_cal
             yield from steps.idleness.until_quiet(step)
         if (left_s := steps.journal.backoff_left_s(step)) > 0:
             yield from steps.open_calls.await_retry(step, left_s, is_long=True)
+        else:
+            yield from steps.open_calls.await_earlier_events(step)
         while True:
             result, error = cast(tuple[Any, Exception | None], (yield step_call))
             if error is None:

@@ -12,6 +12,7 @@ from simpul.common.frozen_errors import PassingFrozenErrors
 from simpul.common.seconds import to_ms
 from simpul.queue.failure import stored_failure_in
 from simpul.steps.activities import Activity, enclosing_steps
+from simpul.steps.backlog import Backlog
 from simpul.steps.busy_locks import BusyLocks
 from simpul.steps.delivery import Delivery
 from simpul.steps.entries import is_open_pause, result_of
@@ -39,7 +40,8 @@ class Steps:
         self._order = StepOrder(run, self._locks)
         self._delivery = Delivery(run, self.journal)
         self.idleness = Idleness(run, self._order, self._locks)
-        self.open_calls = OpenCalls(run, self.idleness, self._delivery)
+        self.backlog = Backlog()
+        self.open_calls = OpenCalls(run, self.idleness, self._delivery, self.backlog)
         self._is_loaded = False
 
     # -- sleeps and waits
@@ -199,6 +201,7 @@ class Steps:
         self.run.attempt.is_in_saga = bool(stored.in_saga or stored.cleanups)
         self.misfits.on_loaded(stored)
         self._delivery.on_loaded(stored)
+        self.backlog.on_loaded(stored)
         self.open_calls.on_loaded(stored)
         self._is_loaded = True
 

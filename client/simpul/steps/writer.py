@@ -155,7 +155,9 @@ class StepWriter:
             try:
                 return (yield msgspec.structs.replace(request, body=b'{"nested":true,' + request.body[1:])).body
             except FieldUnknown:
+                reply = yield request  # raises again if another field is unknown
                 self._nodes_mark_nested = False
+                return reply.body
         return (yield request).body
 
     def write(

@@ -17,6 +17,7 @@
 --     of the step
 --   nested?: 1 = the step runs inside another step
 --   others?: the job's other open sleeps and waits in call order, as a MessagePack array for register_calls
+--   prefer?: the name of a wait that counts as the first to be ready, if it has its signal
 -- Replies:
 --   OK is_suspended entry:bytes signal:bytes: is_suspended = 1 if the delivery has ended; the step and the signal that it has
 --     received, if any (see queue/lib/steps/journal_entry). The step may be an earlier one of this name and of another kind, and is
@@ -122,7 +123,7 @@ local function await_open_calls()
     return outcome_reply(taken)
   end
   local entry = is_pause and in_section(calls[1].entry, step_section)
-  local ready_at, position, state = first_ready(calls, text_of(journal))
+  local ready_at, position, state = first_ready(calls, text_of(journal), ARGV.prefer)
   local concluded, refusal
   if ready_at <= now_ms or state == "received" then
     concluded, refusal = conclude_call(journal, calls, dropped, position, state)

@@ -16,13 +16,13 @@ export class Delivery {
   ) {}
 
   /** Returns the outcome of one of the run's open `pauses`, which include `first`. Otherwise it suspends the run. */
-  async suspend(first: Pause, pauses: Pause[]): Promise<Step | undefined> {
+  async suspend(first: Pause, pauses: Pause[], prefer: string | undefined): Promise<Step | undefined> {
     if (this.needsNewRun(pauses)) {
       this.run.suspend({ postponeMs: 1 });
       return undefined;
     }
     const others = this.others(first, pauses);
-    const step = await this.journal.suspend(first, others);
+    const step = await this.journal.suspend(first, others, { prefer });
     if (step) {
       this.hasEndedCall = true;
       return step;

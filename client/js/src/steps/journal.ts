@@ -7,6 +7,7 @@ import { asSimpulError, explainOldNodes, Reject, SimpulError } from "../common/e
 import { resultToJson } from "../common/jsonified";
 import { newRequestId } from "../common/names";
 import type { WorkerRequests } from "../queue/worker-requests";
+import { Backlog } from "./backlog";
 import { FailureWriter } from "./failure-writer";
 import type { RunOwner } from "./run";
 import type { StepOrder } from "./step-order";
@@ -17,6 +18,8 @@ export type StoredStep = Step & { position: number; dueAt: number };
 export type StepKind = "step" | "sleep" | "wait" | "wait for any" | "call of children";
 export type Pause = Pick<Schemas["SuspendRequest"], "name" | "kind" | "signals" | "duration_ms">;
 export type OpenCall = Pause & { kind: "sleep" | "wait" };
+/** The fields of a suspension that nodes before 0.10.0 refuse. */
+export type OptionalFields = Pick<Schemas["SuspendRequest"], "prefer">;
 
 /** A result that waits to be stored. */
 interface PendingResult {
@@ -55,6 +58,7 @@ export class Journal {
   wouldBeUndone = false;
   /** Whether a request of this job has had `others`, so that all must. Undefined if the nodes are older than 0.9.0. */
   concurrentWaits: boolean | undefined;
+  readonly backlog = new Backlog();
   private readonly steps = new Map<string, StoredStep>();
   private readonly signals = new Map<string, unknown>();
   /** The names of the stored steps, and of those that this run has begun. A sleep or a wait counts at its end. */
@@ -195,13 +199,16 @@ export class Journal {
   }
 
   /** Returns the step that is over, which may be one of `calls`. Otherwise the delivery has ended. */
-  async suspend(pause: Pause, calls: OpenCall[] | undefined): Promise<Step | undefined> {
+  async suspend(pause: Pause, calls: OpenCall[] | undefined, optional: OptionalFields): Promise<Step | undefined> {
     const others = calls?.map((call) => ({ ...call, nested: this.nestedNames.has(call.name) || undefined }));
     const request = { ...pause, others, receipt: this.owner.message.receipt, request_id: newRequestId() };
+    const post = (fields: OptionalFields) =>
+      this.withMark(pause.name, (nested) => this.requests.post("/queue/suspend", { ...request, ...fields, nested }));
     const send = () => {
-      const response = this.withMark(pause.name, (nested) =>
-        this.requests.post("/queue/suspend", { ...request, nested }),
-      );
+      const response = post(optional).catch((error: unknown) => {
+        if (asSimpulError(error).code !== "field_unknown" || !Object.values(optional).some(Boolean)) throw error;
+        return post({});
+      });
       return pause.signals ? response.catch(explainOldNodes("waitForAny")) : response;
     };
     const { suspended, step, data } = await this.write(send).catch((error: unknown) => {
@@ -273,6 +280,7 @@ export class Journal {
       const { receipt } = this.owner.message;
       const response = await this.requests.post("/queue/steps", { receipt });
       const { steps, signals, cleanups = [], postpone_ms, now_ms = 0 } = response;
+      this.backlog.onLoaded(response);
       this.cleanups = cleanups;
       this.owner.isInSaga = response.in_saga ?? cleanups.length > 0;
       const holdsCleanup = cleanups.some(({ released }) => !released);
@@ -299,10 +307,11 @@ export class Journal {
   /** Adds the mark of a nested step, unless the nodes are older than 0.8.0. */
   private withMark<Response>(name: string, post: (nested?: true) => Promise<Response>): Promise<Response> {
     if (!this.nestedNames.has(name) || !this.nodesMarkNested) return post();
-    return post(true).catch((error: unknown) => {
+    return post(true).catch(async (error: unknown) => {
       if (asSimpulError(error).code !== "field_unknown") throw error;
+      const response = await post(); // throws again if another field is unknown
       this.nodesMarkNested = false;
-      return post();
+      return response;
     });
   }
 

@@ -7,12 +7,18 @@ import { type Delivery, isSleepOrWait } from "./delivery";
 import type { Journal, Pause, Step } from "./journal";
 import type { Run } from "./run";
 
+/** For how long late steps wait for the steps that follow earlier events, but at most a tenth of the time limit. */
+export const HEAD_START_MS = 1_000;
+
 export class OpenCalls {
   /**
    * The pauses that are not over, in the order of the calls. One sends the request for all: the first sleep or wait,
    * if there is one, because every suspension also ends with a backoff or with the last of some children.
    */
   private readonly pauses: { pause: Pause; scope: Scope }[] = [];
+  /** Retries and children that let earlier events go first, earliest first. They prevent a suspension. */
+  private readonly lateSteps: Pause[] = [];
+  private headStartEndsAt: number | undefined;
   /** The outcome of a pause that has ended and not yet returned. No request is sent meanwhile. */
   private readonly outcomes = new Map<Pause, Step>();
   /** Whether a sleep, a wait or children have returned beside another call. Open ones may then have lost a race. */
@@ -30,10 +36,11 @@ export class OpenCalls {
   /** Suspends the run once it is idle. Returns the step if the pause is over, or nothing if `dueAt` comes first. */
   async awaitOutcome(scope: Scope, pause: Pause, dueAt = Infinity): Promise<Step | undefined> {
     const open = { pause, scope };
+    this.journal.backlog.onCall(pause.name);
     this.pauses.push(open);
     let step: Step | undefined;
     try {
-      const isNext = () => !this.suspending && this.outcomes.size === 0 && pause === this.firstPause();
+      const isNext = () => this.isSender(pause);
       const isOver = () => this.outcomes.has(pause);
       const untilIdle = async () => {
         while ((await this.run.waitUntilIdle(scope, isNext, isOver, dueAt)) && !isNext());
@@ -62,22 +69,62 @@ export class OpenCalls {
     return step ? this.journal.inOrder(step) : this.run.park(scope);
   }
 
+  /** Call this before an overdue retry, or before checking the children of an earlier run. */
+  async awaitEarlierEvents(scope: Scope, step: Pause): Promise<void> {
+    const { lateSteps } = this;
+    const { backlog } = this.journal;
+    const dueMs = backlog.dueMs(step.name);
+    if (backlog.hasEventBefore(step.name)) {
+      const later = lateSteps.findIndex(({ name }) => backlog.dueMs(name) > dueMs);
+      lateSteps.splice(later < 0 ? lateSteps.length : later, 0, step);
+      const isNext = () => lateSteps[0] === step && this.firstWait() === undefined;
+      // Children that are not known to have ended only keep their place.
+      await this.standBy(scope, isNext, dueMs < Infinity ? () => this.headStartEnd() : now);
+      lateSteps.splice(lateSteps.indexOf(step), 1);
+      scope.changed.notify();
+      if (!scope.parent!.admitsSteps && !this.run.owner.interruption) await this.run.park(scope);
+    }
+    if (dueMs < Infinity) backlog.advanceTo(dueMs);
+  }
+
   /** Resolves when the job has nothing else to await. */
   async untilNoneIsOpen(scope: Scope): Promise<void> {
-    await this.standBy(scope, () => this.pauses.length === 0, Infinity);
+    await this.standBy(
+      scope,
+      () => this.pauses.length + this.lateSteps.length === 0,
+      () => Infinity,
+    );
     if (this.admission.mustPark("sleep", scope.name) || scope.phaseOutcome) await this.run.park(scope);
   }
 
   /** Waits for a condition, without a request. Until `endsAt`, it also waits for the other branches' work. */
-  private async standBy(scope: Scope, mayContinue: () => boolean, endsAt: number): Promise<void> {
+  private async standBy(scope: Scope, mayContinue: () => boolean, endsAt: () => number): Promise<void> {
     const isNeedless = () => Boolean(scope.phaseOutcome ?? this.run.owner.interruption);
     const isOver = () => isNeedless() || mayContinue();
     const unblock = scope.block();
     do {
       await scope.changed.until(isOver);
-      await this.run.whileBusy(endsAt, isNeedless);
+      await this.run.whileBusy(endsAt(), isNeedless);
     } while (!isOver());
     unblock();
+  }
+
+  /** Late steps share one brief wait, so that the work after many children stays concurrent. */
+  private headStartEnd(): number {
+    return (this.headStartEndsAt ??= now() + Math.min(HEAD_START_MS, this.run.settings.timeLimitMs / 10));
+  }
+
+  private isSender(pause: Pause): boolean {
+    if (this.suspending || this.outcomes.size > 0 || pause !== this.firstPause()) return false;
+    return this.lateSteps.length === 0 || this.firstWait() !== undefined;
+  }
+
+  private firstWait(): string | undefined {
+    return this.journal.backlog.firstWait(this.awaitedPauses().filter(isSleepOrWait), this.lateSteps[0]?.name);
+  }
+
+  private awaitedPauses(): Pause[] {
+    return this.pauses.filter(({ scope }) => !scope.phaseOutcome).map(({ pause }) => pause);
   }
 
   /** A call that has outlived its step must not defer a timeout, because no replay makes that call. */
@@ -91,9 +138,11 @@ export class OpenCalls {
 
   /** Gets the outcome of one of the pauses, or suspends the run. */
   private async suspend(first: Pause): Promise<void> {
-    const pauses = this.pauses.filter(({ scope }) => !scope.phaseOutcome).map(({ pause }) => pause);
-    const request = this.delivery.suspend(first, pauses).then((step) => {
+    const pauses = [...this.awaitedPauses(), ...this.lateSteps];
+    const request = this.delivery.suspend(first, pauses, this.firstWait()).then((step) => {
       if (!step) return;
+      this.journal.backlog.onOutcome(step);
+      this.headStartEndsAt = undefined;
       const ended = this.pauses.find(({ pause }) => pause.name.toWellFormed() === step.name);
       if (ended) this.outcomes.set(ended.pause, step);
     });

@@ -93,14 +93,18 @@ export class Steps {
     checkOptions(options, ["returnFailures"]);
     const children = new Children(this.context, this.run.owner, name, calls, options.returnFailures ?? false);
     const concluded = await this.openStep("call of children", name, async (scope, stored) => {
+      const pause: Pause = { name, kind: "children" };
+      const isStillWaiting = this.journal.stillWaiting.has(name);
+      if (stored && !isStillWaiting) await this.openCalls.awaitEarlierEvents(scope, pause);
       await this.begin(scope);
-      if (this.journal.stillWaiting.has(name))
-        return (await this.openCalls.awaitOutcome(scope, { name, kind: "children" }))!;
+      if (isStillWaiting) return (await this.openCalls.awaitOutcome(scope, pause))!;
       const { step, check_in_ms } = await this.stored(scope, () =>
         children.advance(this.journal, stored, () => stepsBeside(scope)),
       );
-      if (isConcluded(step)) return step;
-      return (await this.openCalls.awaitOutcome(scope, { name, kind: "children", duration_ms: check_in_ms }))!;
+      if (!isConcluded(step))
+        return (await this.openCalls.awaitOutcome(scope, { ...pause, duration_ms: check_in_ms }))!;
+      this.journal.backlog.onOutcome(step);
+      return step;
     });
     return children.outcomes(concluded);
   }
@@ -175,6 +179,7 @@ export class Steps {
     const { run } = this;
     const backoff: Pause = { name: scope.name, kind: "retry" };
     if (stored && stored.dueAt > now()) await this.openCalls.awaitOutcome(scope, backoff, stored.dueAt);
+    else if (stored) await this.openCalls.awaitEarlierEvents(scope, backoff);
     for (let attempt = (stored?.failed_attempts ?? 0) + 1, totalMs = 0; ; attempt++) {
       scope.startedAt = now();
       const step = await this.execute(scope, work, policy, attempt);

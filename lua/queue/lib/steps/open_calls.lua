@@ -101,12 +101,14 @@ local function ready_time(call, sent_at)
 end
 
 -- Returns when the first of the calls is ready, its position, and the state in which it ends. Ties go by call order. `text` has
--- the job's signals.
-local function first_ready(calls, text)
+-- the job's signals. A wait with the name `preferred` is first if it has its signal.
+local function first_ready(calls, text, preferred)
   local sent_at, first_at, first, outcome = signal_times(text), math.huge, nil, nil
   for position, call in ipairs(calls) do
     local ready_at, state = ready_time(call, sent_at)
-    if ready_at < first_at then
+    if call.name == preferred and state == "received" then
+      return math.floor(ready_at), position, state
+    elseif ready_at < first_at then
       first_at, first, outcome = ready_at, position, state
     end
   end

@@ -14,6 +14,7 @@ from simpul_server.queue.delivery.admit import postpone_ms
 from simpul_server.queue.delivery.receipt_format import parse
 from simpul_server.queue.fields import TOPIC_DEFAULT, Receipt
 from simpul_server.queue.refusals import DELIVERY_ERRORS
+from simpul_server.queue.steps.backlog import Backlog, backlog_of
 from simpul_server.queue.steps.journal import Journal, Step, decode_journal, wake_times
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts import capabilities
@@ -43,6 +44,8 @@ class RunJournal(Journal):
     """Steps whose children have not ended. This run may suspend for them without /queue/children."""
     in_saga: bool | UnsetType = UNSET
     """True if the job holds a cleanup, or if its parent was in a saga when it called the job."""
+    backlog: Backlog | UnsetType = UNSET
+    """Given if the job awaits several calls at once: when their events came."""
 
 
 @operation(
@@ -67,9 +70,12 @@ async def steps(queues: QueueContext, request: StepsRequest) -> RunJournal:
     journal.in_saga = bool(reply.in_saga or stored.cleanups) or UNSET
     if queues.scripts.supports(capabilities.CONCURRENT_WAITS):
         journal.concurrent_waits = bool(stored.concurrent_waits)
+    woken_ms = wake_times(reply.journal) if any(step.children for step in stored.steps) else {}
+    if queues.scripts.supports(capabilities.PREFERRED_WAIT):
+        journal.backlog = backlog_of(stored, woken_ms, reply.now_ms) or UNSET
     # A failed attempt may have used up a wake-up without storing the outcomes.
-    if any(step.children for step in stored.steps) and _is_first_attempt(request.receipt):
-        journal.still_waiting = _still_waiting(stored, wake_times(reply.journal), reply.now_ms) or UNSET
+    if woken_ms and _is_first_attempt(request.receipt):
+        journal.still_waiting = _still_waiting(stored, woken_ms, reply.now_ms) or UNSET
     return journal
 
 

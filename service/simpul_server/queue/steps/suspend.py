@@ -10,7 +10,7 @@ from simpul_server.api.names import Name, RequestId, encode_name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
-from simpul_server.error_registry import FieldInvalid, FieldMissing, JournalFull
+from simpul_server.error_registry import FieldInvalid, FieldMissing, FieldUnknown, JournalFull
 from simpul_server.limits import OPEN_CALLS_MAX
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, DelayMs, Receipt
@@ -65,6 +65,8 @@ class SuspendRequest(msgspec.Struct, forbid_unknown_fields=True):
     others: Annotated[list[OpenCall], Meta(max_length=OPEN_CALLS_MAX - 1)] | UnsetType = UNSET
     """The job's other open sleeps and waits in call order, each with `name`, `kind`, and optionally `duration_ms`,
     `signals` and `nested`. The job waits for all of them. Once you have sent this field for a job, always send it."""
+    prefer: Name | UnsetType = UNSET
+    """With `others`: a wait of this request. If it has its signal, it ends before the calls that were ready earlier."""
 
 
 class Suspension(msgspec.Struct):
@@ -101,6 +103,9 @@ async def suspend(queues: QueueContext, request: SuspendRequest) -> Suspension:
     _check_call("", request)
     if request.kind in ("retry", "children"):
         queues.scripts.require(capabilities.STEP_RETRIES_AND_CHILDREN, "kind")
+    # Clients would retry script_absent. After the refusal of an older node, they continue without the field.
+    if request.prefer and not queues.scripts.supports(capabilities.PREFERRED_WAIT):
+        raise FieldUnknown(field="prefer")
     reply = await queues.call_on_delivery(
         SUSPEND,
         request,
@@ -110,6 +115,7 @@ async def suspend(queues: QueueContext, request: SuspendRequest) -> Suspension:
         signals=encode_signal_names("signals", request.signals),
         nested=nested_argument(queues, SUSPEND, request.nested),
         others=_pack_others(request),
+        prefer=encode_name("prefer", request.prefer) if request.prefer else b"",
     )
     if not reply.entry:
         raise FieldInvalid(

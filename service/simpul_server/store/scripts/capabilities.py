@@ -61,3 +61,5 @@ SAGA_MEMBERSHIP = Capability("0.8.0", "queue.publish_children", "in_saga")
 CHILD_WAIT_CHECK = Capability("0.9.0", "queue.check_child_wait")
 CONCURRENT_WAITS = Capability("0.9.0", "queue.suspend", "others")
 SAGA_WAIT_SETTING = Capability("0.9.0", "queue.saga_wait")
+
+PREFERRED_WAIT = Capability("0.10.0", "queue.suspend", "prefer")

@@ -92,6 +92,17 @@ async def test_signals_for_a_job_in_flight_are_found_in_their_order(job: Parent,
     assert await states(job) == ["large done", "any received", "yes waiting"]
 
 
+@pytest.mark.parametrize(("prefer", "winner"), [("paid", "paid"), ("never", "first"), ("second", "first")])
+async def test_preferred_call_ends_first_only_with_its_signal(job: Parent, prefer: str, winner: str) -> None:
+    await job.start()
+    calls = [sleep("first", 1_000), sleep("second", 2_000), wait("never")]
+    await suspend(job, *calls)
+    assert await job.resumes(3_000)
+    await signal(job, "paid")
+    response = await job.send("suspend", **wait("paid"), others=calls, prefer=prefer)
+    assert response["step"]["name"] == winner
+
+
 async def test_timeout_starts_when_the_calls_before_its_wait_have_ended(job: Parent) -> None:
     await job.start()
     calls = sleep("first", 5_000), wait("paid", duration_ms=1_000)
