@@ -14848,6 +14848,9 @@ components:
           minLength: 1
           description: 'With `others`: a wait of this request. If it has its signal, it ends before the calls that were ready
             earlier.'
+        eager_timeouts:
+          type: boolean
+          description: Start the timeouts of `others` now, too. One that has started keeps its end.
       required:
       - receipt
       - name

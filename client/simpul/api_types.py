@@ -1221,6 +1221,7 @@ class SuspendRequest(Request):
     nested: bool | None = None
     others: list[OpenCall] | None = None
     prefer: str | None = None
+    eager_timeouts: bool | None = None
 
 
 class Suspension(Struct, kw_only=True):

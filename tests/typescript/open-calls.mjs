@@ -2,7 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { durable, output, until } from "./helpers.mjs";
+import { currentJob } from "simpul";
+
+import { client, durable, KEEP, mockWorker, output, until } from "./helpers.mjs";
 
 test("a repeated sleep stays pending beside a wait, and throws with nothing else to await", async (t) => {
   const { job, log } = await durable(t, async ({ sleep, waitFor, attempt }) => {
@@ -37,4 +39,29 @@ test("a repeated sleep that nobody awaits does not end the process, but other re
     void tasks.enqueue("run", []);
   `);
   assert.equal(printed, "another error");
+});
+
+test("with eagerTimeouts, an escalation beside a wait pages everybody", async (t) => {
+  const { sp, log } = client(t);
+  const tasks = sp.tasks(`incidents ${process.pid}`, KEEP);
+  async function escalate({ waitFor }) {
+    for (const person of ["a", "b", "c"]) await assert.rejects(waitFor(person, { timeoutMs: 10 }));
+    return "paged all";
+  }
+  const run = () => Promise.race([currentJob().waitFor("resolved"), escalate(currentJob())]);
+  tasks.worker({ run }, { eagerTimeouts: true });
+  const job = await tasks.enqueue("run", []);
+  assert.deepEqual([await job.result(), log.warnings], ["paged all", []]);
+});
+
+test("with eagerTimeouts on an older node, the worker warns and defers", async (t) => {
+  const refusal = [422, { code: "field_unknown", field: "eager_timeouts", retry: "no" }];
+  const responses = {
+    "/queue/steps": () => [200, { steps: [], signals: [], concurrent_waits: false }],
+    "/queue/suspend": (body) => (body.eager_timeouts ? refusal : undefined),
+  };
+  const handle = ({ waitFor }) => Promise.race([waitFor("resolved"), waitFor("seen", { timeoutMs: 1 })]);
+  const { log } = await mockWorker(t, handle, responses, { eagerTimeouts: true });
+  await until(() => log.warnings.length > 0);
+  assert.match(log.warnings[0], /eagerTimeouts needs release 0\.10\.0/);
 });

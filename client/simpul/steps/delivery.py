@@ -20,6 +20,11 @@ from simpul.transport.call import Flow, call
 from simpul.transport.request_id import new_request_id
 
 _TIME_LIMIT_SHARE = 0.1
+_TIMEOUT_ADVICE = (
+    "To start it at once, give the task or worker eager_timeouts=True. For a common deadline, race the gather of the "
+    "waits against one job.asleep(). Cancel the losers of a race."
+)
+_UPGRADE_ADVICE = "eager_timeouts needs release 0.10.0 on all nodes. Upgrade them, and activate their scripts."
 _decode_suspension = msgspec.json.Decoder(api_types.Suspension).decode
 
 
@@ -59,6 +64,8 @@ class Delivery:
             request_id=new_request_id(),
             **self._journal.receipt_fields,
         )
+        if self._run.eager_timeouts and self._unstarted_timeouts(request):
+            request.eager_timeouts = True
         body = yield from settling.settle(
             [self._run.attempt.message], self._send(first, request), lambda body: _decode_suspension(body).suspended
         )
@@ -77,14 +84,14 @@ class Delivery:
     def _send(self, first: Activity, request: SuspendRequest) -> Flow[bytes]:
         problem = f"{first.kind} {first.name} cannot be stored"
         write = self._journal.writer.write
-        if request.prefer:
+        if request.prefer or request.eager_timeouts:
             try:
                 return (yield from write(call(request).with_reused_id(), problem, step=first, is_shared=True))
             except SimpulError as error:
                 if error.retry != "no":
                     raise
-            # Nodes before 0.10.0 refuse the field. The repeated request gets any other refusal again.
-            request.prefer = None
+            # Nodes before 0.10.0 refuse these fields. The repeated request gets any other refusal again.
+            request.prefer = request.eager_timeouts = None
             request.request_id = new_request_id()
         try:
             return (yield from write(call(request).with_reused_id(), problem, step=first))
@@ -128,14 +135,16 @@ class Delivery:
             )
 
     def _warn_of_deferred_timeout(self, request: SuspendRequest) -> None:
-        if deferred := self._unstarted_timeouts(request):
-            self._run.attempt.warn_once(
-                "starts the timeout of its wait %r only when the sleeps and waits that it called before have ended, "
-                "such as %r. For a common deadline, race the gather of the waits against one job.asleep(). "
-                "Cancel the losers of a race.",
-                deferred[0],
-                request.name,
-            )
+        deferred = self._unstarted_timeouts(request)
+        if not deferred or request.eager_timeouts:
+            return
+        self._run.attempt.warn_once(
+            "starts the timeout of its wait %r only when the sleeps and waits that it called before have ended, such "
+            "as %r. %s",
+            deferred[0],
+            request.name,
+            _UPGRADE_ADVICE if self._run.eager_timeouts else _TIMEOUT_ADVICE,
+        )
 
     def _unstarted_timeouts(self, request: SuspendRequest) -> list[str]:
         """The names of the further waits whose timeout no earlier run has started."""

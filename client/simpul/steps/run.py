@@ -66,7 +66,10 @@ class Run:
     _refused_step: str | None = None
     """The step that has failed because Redis refused a write for lack of memory."""
 
-    def __init__(self, attempt: Attempt, client: RuntimeClient, visibility_s: float) -> None:
+    def __init__(
+        self, attempt: Attempt, client: RuntimeClient, visibility_s: float, *, eager_timeouts: bool = False
+    ) -> None:
+        self.eager_timeouts = eager_timeouts
         self.attempt = attempt
         self.client = client
         self.patience_s = patience_s(visibility_s)

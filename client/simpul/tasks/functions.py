@@ -91,11 +91,14 @@ class TaskFunction:
         name: str,
         time_limit: float | None,
         schedule: Mapping[str, Any] | None = None,
+        *,
+        eager_timeouts: bool = False,
     ) -> None:
         require_time_limit(time_limit)
         self.function = function
         self.name = name
         self.time_limit = time_limit
+        self.eager_timeouts = eager_timeouts
         self.schedule = schedule or {}
         """When the cluster enqueues it, as arguments of `schedules.request`."""
         signature = signature_of(function)  # raises now for an object that is not callable
@@ -251,26 +254,31 @@ class TaskTable:
         self.fallback: TaskFunction | None = None
         self.concurrencies: dict[str | None, int] = {}
         """What each task has asked for, by its name. None stands for the fallback."""
-        self._has_time_limits = False
+        self._has_run_options = False
 
     def add(self, task: TaskFunction) -> None:
         known = self.tasks.get(task.name)
         if known is not None and not is_redefinition(known.function, task.function):
             raise ValueError(f"{self._topic} has a task {task.name} already: give one of them another name=...")
         self.tasks[task.name] = task
-        self._has_time_limits |= task.time_limit is not None
+        self._has_run_options |= task.time_limit is not None or task.eager_timeouts
 
     def add_fallback(self, task: TaskFunction) -> None:
         if self.fallback is not None and not is_redefinition(self.fallback.function, task.function):
             raise ValueError(f"{self._topic} has the fallback task {self.fallback.name} already")
         self.fallback = task
-        self._has_time_limits |= task.time_limit is not None
+        self._has_run_options |= task.time_limit is not None or task.eager_timeouts
 
     def time_limit_of(self, attempt: Attempt) -> float | None:
-        if not self._has_time_limits:
-            return None
-        task = self.tasks.get(task_name_of(attempt.message) or "", self.fallback)
+        task = self._task_of(attempt) if self._has_run_options else None
         return None if task is None else task.time_limit
+
+    def has_eager_timeouts(self, attempt: Attempt) -> bool:
+        task = self._task_of(attempt) if self._has_run_options else None
+        return task is not None and task.eager_timeouts
+
+    def _task_of(self, attempt: Attempt) -> TaskFunction | None:
+        return self.tasks.get(task_name_of(attempt.message) or "", self.fallback)
 
     def resolve(self, attempt: Attempt) -> Invocation:
         """Raises UnknownTask, or Reject for a job that a retry would not help."""

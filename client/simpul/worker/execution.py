@@ -177,7 +177,9 @@ async def _call_async(worker: RegisteredWorker, job: RunningJob) -> bytes | None
 
 
 def _begin(worker: RegisteredWorker, attempt: Attempt) -> RunningJob:
-    return make_current(Run(attempt, worker.client, worker.options.visibility))
+    return make_current(
+        Run(attempt, worker.client, worker.options.visibility, eager_timeouts=worker.has_eager_timeouts(attempt))
+    )
 
 
 def _invocation(worker: RegisteredWorker, attempt: Attempt) -> Invocation:

@@ -35,6 +35,7 @@ class WorkerOptions:
     time_limit: float | None = None
     """How many seconds the function may take for one message."""
     is_visibility_named: bool = True
+    eager_timeouts: bool = False
 
     def __post_init__(self) -> None:
         if not isinstance(self.concurrency, int):
@@ -47,11 +48,16 @@ class WorkerOptions:
         warn_of_hours("visibility", self.visibility, "If this program dies, others wait that long for its messages.")
 
 
-ARGUMENTS_OF["worker({}=...)"] = ("concurrency", "visibility", "time_limit")
+ARGUMENTS_OF["worker({}=...)"] = ("concurrency", "visibility", "time_limit", "eager_timeouts")
 
 
 def options_of(
-    topic: BoundTopic[WorkerClient], concurrency: int | None, visibility: float | None, time_limit: float | None = None
+    topic: BoundTopic[WorkerClient],
+    concurrency: int | None,
+    visibility: float | None,
+    time_limit: float | None = None,
+    *,
+    eager_timeouts: bool = False,
 ) -> WorkerOptions:
     """The options of a topic's worker. Without a `concurrency` it handles one message at a time. Without a
     `visibility`, that which the program names with the topic applies.
@@ -67,7 +73,9 @@ def options_of(
             "To change that, use worker(concurrency=...).",
             *(topic.name, of_topic),
         )
-    return WorkerOptions(1 if concurrency is None else concurrency, visibility, time_limit, is_visibility_named)
+    return WorkerOptions(
+        1 if concurrency is None else concurrency, visibility, time_limit, is_visibility_named, eager_timeouts
+    )
 
 
 class OutboxRelay(Protocol):
@@ -137,6 +145,11 @@ class RegisteredWorker(NamedTuple):
         if isinstance(self.handler, TaskTable):
             return self.handler.resolve(attempt)
         return Invocation(self.handler, (attempt.message,), {}, _no_result)
+
+    def has_eager_timeouts(self, attempt: Attempt) -> bool:
+        if isinstance(self.handler, TaskTable):
+            return self.handler.has_eager_timeouts(attempt)
+        return self.options.eager_timeouts
 
     def time_limit_of(self, attempt: Attempt) -> float | None:
         return self.handler.time_limit_of(attempt) if isinstance(self.handler, TaskTable) else self.options.time_limit

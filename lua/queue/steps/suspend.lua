@@ -18,6 +18,7 @@
 --   nested?: 1 = the step runs inside another step
 --   others?: the job's other open sleeps and waits in call order, as a MessagePack array for register_calls
 --   prefer?: the name of a wait that counts as the first to be ready, if it has its signal
+--   eager_timeouts?: 1 = the timeouts of `others` start, too
 -- Replies:
 --   OK is_suspended entry:bytes signal:bytes: is_suspended = 1 if the delivery has ended; the step and the signal that it has
 --     received, if any (see queue/lib/steps/journal_entry). The step may be an earlier one of this name and of another kind, and is
@@ -118,7 +119,7 @@ local function await_open_calls()
   else
     stored, dropped_before = parse_calls(take_open_steps(journal)), {}
   end
-  local calls, dropped, taken = register_calls(journal, requested_calls(stored), stored, dropped_before)
+  local calls, dropped, taken = register_calls(journal, requested_calls(stored), stored, dropped_before, ARGV.eager_timeouts == "1")
   if taken then
     return outcome_reply(taken)
   end

@@ -24,6 +24,8 @@ export interface WorkerOptions {
   visibilityMs?: number;
   /** After this time the attempt fails, and `signal` is aborted. */
   timeLimitMs?: number;
+  /** Starts a wait's timeout when a sleep would start, and not only after the job's earlier sleeps and waits. */
+  eagerTimeouts?: boolean;
 }
 
 export interface StopOptions {
@@ -46,7 +48,7 @@ export class Worker extends EventEmitter<WorkerEvents> {
   constructor(context: Context, source: Source, handler: Handler, options: WorkerOptions, functions?: object) {
     super();
     const { transport, hooks, workers, log, cluster, startChecks } = context;
-    checkOptions(options, ["concurrency", "visibilityMs", "timeLimitMs"]);
+    checkOptions(options, ["concurrency", "visibilityMs", "timeLimitMs", "eagerTimeouts"]);
     const visibilityMs = Math.ceil(options.visibilityMs ?? 60_000);
     if (visibilityMs === 0 || visibilityMs === Infinity) {
       throw new TypeError(`visibilityMs: ${visibilityMs} is not a finite time above 0`);
@@ -57,6 +59,7 @@ export class Worker extends EventEmitter<WorkerEvents> {
       concurrency: checkPositiveInteger("concurrency", options.concurrency ?? 1),
       visibilityMs,
       timeLimitMs: options.timeLimitMs ?? Infinity,
+      eagerTimeouts: options.eagerTimeouts ?? false,
       hooks,
       handler,
       emit: this.emitSafely,

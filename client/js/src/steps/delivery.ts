@@ -5,6 +5,11 @@ import type { Journal, OpenCall, Pause, Step } from "./journal";
 import type { Run } from "./run";
 
 export const TIME_LIMIT_SHARE = 0.1;
+const TIMEOUT_ADVICE =
+  "To start it at once, give the worker { eagerTimeouts: true }. " +
+  "For a common deadline, use Promise.race([Promise.all(waits), job.sleep(…)]). " +
+  "The loser of an earlier race may never end: write that race as one waitForAny().";
+const UPGRADE_ADVICE = "eagerTimeouts needs release 0.10.0 on all nodes. Upgrade them, and activate their scripts.";
 
 export class Delivery {
   private hasEndedCall = false;
@@ -22,12 +27,15 @@ export class Delivery {
       return undefined;
     }
     const others = this.others(first, pauses);
-    const step = await this.journal.suspend(first, others, { prefer });
+    const unstarted = others?.find((call) => this.hasUnstartedTimeout(call));
+    const isEager = this.run.settings.eagerTimeouts && unstarted !== undefined;
+    const step = await this.journal.suspend(first, others, { prefer, eager_timeouts: isEager || undefined });
     if (step) {
       this.hasEndedCall = true;
       return step;
     }
-    this.warnOfDeferredTimeout(first, others);
+    const hasStartedAll = isEager && !this.journal.hasDroppedOptionalFields;
+    if (unstarted && !hasStartedAll) this.warnOfDeferredTimeout(first, unstarted);
     this.run.suspend({});
     return undefined;
   }
@@ -54,17 +62,15 @@ export class Delivery {
     return pauses.some(({ kind, name }) => kind === "sleep" && this.journal.hasStartedTimer(name));
   }
 
-  private warnOfDeferredTimeout(first: Pause, others: OpenCall[] = []): void {
-    const deferred = others.find(
-      ({ kind, name, duration_ms }) =>
-        kind === "wait" && duration_ms !== undefined && !this.journal.hasStartedTimer(name),
-    );
-    if (!deferred) return;
+  private hasUnstartedTimeout({ kind, name, duration_ms }: OpenCall): boolean {
+    return kind === "wait" && duration_ms !== undefined && !this.journal.hasStartedTimer(name);
+  }
+
+  private warnOfDeferredTimeout(first: Pause, deferred: OpenCall): void {
     this.warn(
       "deferred timeout",
       `starts the timeout of its wait "${deferred.name}" only when the sleeps and waits that it called before have ` +
-        `ended, such as "${first.name}". For a common deadline, use Promise.race([Promise.all(waits), job.sleep(…)]). ` +
-        "The loser of an earlier race may never end: write that race as one waitForAny().",
+        `ended, such as "${first.name}". ${this.run.settings.eagerTimeouts ? UPGRADE_ADVICE : TIMEOUT_ADVICE}`,
     );
   }
 

@@ -19,7 +19,7 @@ export type StepKind = "step" | "sleep" | "wait" | "wait for any" | "call of chi
 export type Pause = Pick<Schemas["SuspendRequest"], "name" | "kind" | "signals" | "duration_ms">;
 export type OpenCall = Pause & { kind: "sleep" | "wait" };
 /** The fields of a suspension that nodes before 0.10.0 refuse. */
-export type OptionalFields = Pick<Schemas["SuspendRequest"], "prefer">;
+export type OptionalFields = Pick<Schemas["SuspendRequest"], "prefer" | "eager_timeouts">;
 
 /** A result that waits to be stored. */
 interface PendingResult {
@@ -58,6 +58,7 @@ export class Journal {
   wouldBeUndone = false;
   /** Whether a request of this job has had `others`, so that all must. Undefined if the nodes are older than 0.9.0. */
   concurrentWaits: boolean | undefined;
+  hasDroppedOptionalFields = false;
   readonly backlog = new Backlog();
   private readonly steps = new Map<string, StoredStep>();
   private readonly signals = new Map<string, unknown>();
@@ -207,6 +208,7 @@ export class Journal {
     const send = () => {
       const response = post(optional).catch((error: unknown) => {
         if (asSimpulError(error).code !== "field_unknown" || !Object.values(optional).some(Boolean)) throw error;
+        this.hasDroppedOptionalFields = true;
         return post({});
       });
       return pause.signals ? response.catch(explainOldNodes("waitForAny")) : response;

@@ -31,6 +31,7 @@ export interface RunSettings {
   hooks: Hooks;
   visibilityMs: number;
   timeLimitMs: number;
+  eagerTimeouts: boolean;
 }
 
 /** What a run needs of its delivery. */

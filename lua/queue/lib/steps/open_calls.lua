@@ -43,7 +43,7 @@ end
 
 -- Matches the calls of a request, each a list of name, state, duration_ms or false, signals and is_nested, with the stored ones.
 -- Returns the open calls and the dropped ones; or nil, nil and the entry of a name that has ended or is of another kind.
-local function register_calls(journal, requested, stored, dropped_before)
+local function register_calls(journal, requested, stored, dropped_before, eager_timeouts)
   local now_ms, by_name, calls, dropped = journal.queue.now_ms, {}, {}, {}
   for _, list in ipairs({ stored, dropped_before }) do
     for _, call in ipairs(list) do
@@ -60,8 +60,8 @@ local function register_calls(journal, requested, stored, dropped_before)
       end
       call = parse_calls(step_entry(name, state, now_ms, 0, signals, is_nested))[1]
     end
-    -- The timeout of a wait starts when the calls before it have ended.
-    if duration_ms and call.until_ms == 0 and (state == "sleeping" or position == 1) then
+    -- By default, the timeout of a wait starts when the calls before it have ended.
+    if duration_ms and call.until_ms == 0 and (state == "sleeping" or position == 1 or eager_timeouts) then
       call.until_ms = now_ms + duration_ms
       call.entry = with_until(call.entry, call.until_ms)
     end

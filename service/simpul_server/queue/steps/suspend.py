@@ -67,6 +67,8 @@ class SuspendRequest(msgspec.Struct, forbid_unknown_fields=True):
     `signals` and `nested`. The job waits for all of them. Once you have sent this field for a job, always send it."""
     prefer: Name | UnsetType = UNSET
     """With `others`: a wait of this request. If it has its signal, it ends before the calls that were ready earlier."""
+    eager_timeouts: bool | UnsetType = UNSET
+    """Start the timeouts of `others` now, too. One that has started keeps its end."""
 
 
 class Suspension(msgspec.Struct):
@@ -106,6 +108,8 @@ async def suspend(queues: QueueContext, request: SuspendRequest) -> Suspension:
     # Clients would retry script_absent. After the refusal of an older node, they continue without the field.
     if request.prefer and not queues.scripts.supports(capabilities.PREFERRED_WAIT):
         raise FieldUnknown(field="prefer")
+    if request.eager_timeouts and not queues.scripts.supports(capabilities.EAGER_TIMEOUTS):
+        raise FieldUnknown(field="eager_timeouts")
     reply = await queues.call_on_delivery(
         SUSPEND,
         request,
@@ -116,6 +120,7 @@ async def suspend(queues: QueueContext, request: SuspendRequest) -> Suspension:
         nested=nested_argument(queues, SUSPEND, request.nested),
         others=_pack_others(request),
         prefer=encode_name("prefer", request.prefer) if request.prefer else b"",
+        eager_timeouts=1 if request.eager_timeouts else b"",
     )
     if not reply.entry:
         raise FieldInvalid(

@@ -62,4 +62,5 @@ CHILD_WAIT_CHECK = Capability("0.9.0", "queue.check_child_wait")
 CONCURRENT_WAITS = Capability("0.9.0", "queue.suspend", "others")
 SAGA_WAIT_SETTING = Capability("0.9.0", "queue.saga_wait")
 
+EAGER_TIMEOUTS = Capability("0.10.0", "queue.suspend", "eager_timeouts")
 PREFERRED_WAIT = Capability("0.10.0", "queue.suspend", "prefer")

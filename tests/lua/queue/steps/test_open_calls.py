@@ -103,6 +103,19 @@ async def test_preferred_call_ends_first_only_with_its_signal(job: Parent, prefe
     assert response["step"]["name"] == winner
 
 
+async def test_eager_timeout_starts_at_the_next_suspension_and_keeps_its_end(job: Parent) -> None:
+    await job.start()
+    calls = wait("resolved"), wait("seen", duration_ms=5_000)
+    await suspend(job, *calls)
+    for _ in range(2):
+        await job.ask("/queue/kick", topic="t")
+        assert await job.resumes()
+        await job.send("suspend", **calls[0], others=calls[1:], eager_timeouts=True)
+        assert not await job.resumes(2_000)
+    assert await job.resumes(1_000)
+    assert await suspend(job, *calls) == "seen timed_out"
+
+
 async def test_timeout_starts_when_the_calls_before_its_wait_have_ended(job: Parent) -> None:
     await job.start()
     calls = sleep("first", 5_000), wait("paid", duration_ms=1_000)
