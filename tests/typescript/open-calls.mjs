@@ -4,7 +4,7 @@ import { test } from "node:test";
 
 import { currentJob } from "simpul";
 
-import { client, durable, KEEP, mockWorker, output, until } from "./helpers.mjs";
+import { client, durable, KEEP, mockWorker, NEVER, output, shorten, until } from "./helpers.mjs";
 
 test("a repeated sleep stays pending beside a wait, and throws with nothing else to await", async (t) => {
   const { job, log } = await durable(t, async ({ sleep, waitFor, attempt }) => {
@@ -64,4 +64,11 @@ test("with eagerTimeouts on an older node, the worker warns and defers", async (
   const { log } = await mockWorker(t, handle, responses, { eagerTimeouts: true });
   await until(() => log.warnings.length > 0);
   assert.match(log.warnings[0], /eagerTimeouts needs release 0\.10\.0/);
+});
+
+test("a job that abandons a step and has no timer says that only a signal wakes it", async (t) => {
+  shorten(t, "steps/run", "STEP_WAIT_MS_MIN", 1);
+  const handle = ({ step, waitFor }) => Promise.race([step("render", () => NEVER), waitFor("cancel")]);
+  const { log } = await mockWorker(t, handle, {}, { visibilityMs: 50 });
+  await until(() => /step "render", and only a signal wakes it.*visibilityMs/.test(log.warnings.join()));
 });

@@ -73,6 +73,7 @@ class Delivery:
         if response.suspended:
             self._warn_of_deferred_timeout(request)
             self._warn_of_unacquired_lock()
+            self._warn_of_abandoned_step(request)
             self._run.pitfalls.on_suspended()
             raise self._run.suspension.suspend()
         self._has_ended_call = True
@@ -133,6 +134,22 @@ class Delivery:
                 "wakes the job. Take the lock inside a step.",
                 min(names),
             )
+
+    def _warn_of_abandoned_step(self, request: SuspendRequest) -> None:
+        abandoned = [step.name for step in self._run.steps.copy() if step.is_abandoned]
+        if abandoned and not self._wakes_without_signal(request, abandoned):
+            self._run.attempt.warn_once(
+                "is suspended without its step %r, and only a signal wakes it. If that step is healthy, raise "
+                "`visibility` above its duration. To stop long work, use cancel() instead of a wait beside it.",
+                abandoned[0],
+            )
+
+    def _wakes_without_signal(self, request: SuspendRequest, abandoned: list[str]) -> bool:
+        if request.duration_ms is not None or request.eager_timeouts or self._journal.open_steps.keys() - abandoned:
+            return True
+        return any(
+            other.kind == "sleep" or self._journal.has_started_timer(other.name) for other in request.others or ()
+        )
 
     def _warn_of_deferred_timeout(self, request: SuspendRequest) -> None:
         deferred = self._unstarted_timeouts(request)

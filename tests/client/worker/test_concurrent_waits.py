@@ -190,6 +190,20 @@ def test_step_that_lost_a_race_in_its_backoff_has_no_further_attempt(sp: SimpulF
     assert (job.result(0), attempts) == ("expired", ["charge"])
 
 
+@pytest.mark.parametrize("timeout_s", [None, HOUR_S])
+def test_job_that_abandons_a_step_says_if_only_a_signal_wakes_it(
+    sp: SimpulFixture, asp: AsyncSimpul, caplog: Log, timeout_s: int | None
+) -> None:
+    async def function() -> None:
+        job = current_job()
+        job._run.patience_s = 0.01
+        await race(job.astep("render", asyncio.Event().wait), job.await_signal("cancel", timeout_s))
+
+    start(sp, asp, function)
+    assert "continues without them" in caplog.text
+    assert ("only a signal wakes it" in caplog.text) == (timeout_s is None)
+
+
 def test_deferred_timeout_warns_once(sp: SimpulFixture, asp: AsyncSimpul, caplog: Log) -> None:
     async def function() -> Any:
         return await asyncio.gather(current_job().await_signal("paid"), current_job().await_signal("packed", 600))

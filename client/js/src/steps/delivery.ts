@@ -36,6 +36,7 @@ export class Delivery {
     }
     const hasStartedAll = isEager && !this.journal.hasDroppedOptionalFields;
     if (unstarted && !hasStartedAll) this.warnOfDeferredTimeout(first, unstarted);
+    if (!hasStartedAll && this.awaitsOnlySignals(first, pauses)) this.warnOfAbandonedStep();
     this.run.suspend({});
     return undefined;
   }
@@ -64,6 +65,21 @@ export class Delivery {
 
   private hasUnstartedTimeout({ kind, name, duration_ms }: OpenCall): boolean {
     return kind === "wait" && duration_ms !== undefined && !this.journal.hasStartedTimer(name);
+  }
+
+  private awaitsOnlySignals(first: Pause, pauses: Pause[]): boolean {
+    if (first.duration_ms !== undefined) return false;
+    return pauses.every(({ kind, name }) => kind === "wait" && !this.journal.hasStartedTimer(name));
+  }
+
+  private warnOfAbandonedStep(): void {
+    const { abandonedStep } = this.run;
+    if (abandonedStep === undefined) return;
+    this.warn(
+      "abandoned step",
+      `is suspended without its step "${abandonedStep}", and only a signal wakes it. If that step is healthy, raise ` +
+        "visibilityMs above its duration. To stop long work, use cancel() instead of a wait beside it.",
+    );
   }
 
   private warnOfDeferredTimeout(first: Pause, deferred: OpenCall): void {

@@ -115,6 +115,11 @@ export class Run {
     return this.handlerScope && !this.handlerScope.outcome ? this.handlerScope : this.root;
   }
 
+  /** The name of a step that is still running, although the run no longer waits for it. */
+  get abandonedStep(): string | undefined {
+    return [...this.root.open].find(({ kind, isAbandoned }) => kind === "step" && isAbandoned)?.name;
+  }
+
   hasUsedTimeLimit(share: number): boolean {
     return now() - this.root.startedAt > share * this.settings.timeLimitMs;
   }
