@@ -25,7 +25,7 @@ if code ~= OK then
   return { code }
 end
 local journal = open_journal(queue, id)
-if journal.full.steps > 0 or journal.full.is_marked or next_entry(journal.last, step_section, 1) then
+if journal.full.steps > 0 or has_concurrent_waits(journal) or next_entry(journal.last, step_section, 1) then
   return { OK, 1 }
 end
 

@@ -49,7 +49,7 @@ local function period_end_ms(id, delivered)
     return tonumber(delivered_ms(delivered) or queue.now_ms) <= minute_ago_ms and queue.now_ms
   elseif (delivered == "" and journal == "") or not redis.call("ZSCORE", queue.delayed, id) then
     return false -- it has never run, or waits for a worker
-  elseif has_mark(journal) then
+  elseif has_calls_header(journal) then
     -- A wait beside a sleep or a backoff may have lost a race. It counts when these have ended.
     local open_calls = table.concat(entries_in(journal, open_section))
     return not has_failed(journal, delivered) and (sleep_start_ms(open_calls) or queue.now_ms)

@@ -1,6 +1,6 @@
 --- queue.signal: store a signal for a job, and wake the job if it waits for it.
 -- Promises: the first signal of a name stays for as long as the job exists, whether it comes before or during the wait. A signal
---   that comes after the timeout does not change the outcome of the wait. Of the open calls of a marked job, at most the first
+--   that comes after the timeout does not change the outcome of the wait. Of concurrent sleeps and waits, at most the first
 --   that is ready ends, because its outcome may make the job cancel the others. queue.suspend finds the signal later.
 -- KEYS: fence outcome queue
 -- ARGV:
@@ -34,7 +34,7 @@ end
 -- After the timeout of a wait with a list of signals, a later wait may still ask for this one.
 local open_waits, is_late = {}, false
 local steps = entries_in(text_of(journal), step_section)
-for _, call in ipairs(journal.full.is_marked and entries_in(text_of(journal), open_section) or {}) do
+for _, call in ipairs(has_concurrent_waits(journal) and entries_in(text_of(journal), open_section) or {}) do
   steps[#steps + 1] = call
 end
 for _, step in ipairs(steps) do
@@ -73,7 +73,7 @@ local function is_still_suspended()
 end
 
 ignore_maxmemory(queue.messages)
-if not journal.full.is_marked then
+if not has_concurrent_waits(journal) then
   for _, wait in ipairs(open_waits) do
     set_step_state(journal, wait, "received")
   end

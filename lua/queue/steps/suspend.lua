@@ -3,7 +3,7 @@
 --   delivery ends in the same call, so no signal is missed. It does not count as an attempt, and the job is delayed and keeps its
 --   slot of the ordering key. A job that has expired, or whose cancellation was requested, ends instead. A step that is over keeps
 --   its outcome. The job also wakes for the next attempt of any step, and to check the children of any step.
---   With `others`, the job is marked and waits for all these calls (see queue/lib/steps/open_calls). All are stored or none, and
+--   With `others`, the job waits for all these calls (see queue/lib/steps/open_calls). All are stored or none, and
 --   only the first that is ready ends.
 -- KEYS: fence outcome queue
 -- ARGV:
@@ -67,7 +67,7 @@ local function await_retry_or_children()
   return nil, state == "children" and now_ms + (tonumber(ARGV.duration_ms) or children_check_ms_max) or until_ms, entry
 end
 
--- The entry of an unmarked job never moves, because workers before 0.9.0 depend on its position.
+-- Without concurrent waits, the entry never moves, because workers before 0.9.0 depend on its position.
 local function await_single_call()
   local entry = find_entry(text_of(journal), step_section, name)
   local is_new = not entry
@@ -95,7 +95,7 @@ local function await_single_call()
   return nil, until_ms > 0 and until_ms or math.huge, entry
 end
 
--- A worker before 0.9.0 names only the first call of a marked job, so the stored ones stay open. It may hide new calls, which a
+-- A worker before 0.9.0 names only the first of concurrent waits, so the stored ones stay open. It may hide new calls, which a
 -- newer worker must start.
 local is_partial, partial_suspension_ms_max = is_pause and ARGV.others == "", 60000
 
@@ -114,7 +114,7 @@ end
 
 local function await_open_calls()
   local stored, dropped_before
-  if journal.full.is_marked then
+  if has_concurrent_waits(journal) then
     stored, dropped_before = read_open_calls(journal)
   else
     stored, dropped_before = parse_calls(take_open_steps(journal)), {}
@@ -143,7 +143,7 @@ local function await_open_calls()
   return nil, is_partial and math.min(ready_at, now_ms + partial_suspension_ms_max) or ready_at, entry
 end
 
-local has_open_calls = journal.full.is_marked or ARGV.others ~= ""
+local has_open_calls = has_concurrent_waits(journal) or ARGV.others ~= ""
 local reply, due_at, entry = nil, math.huge, nil
 if not is_pause then
   reply, due_at, entry = await_retry_or_children()

@@ -14,8 +14,8 @@
 --   m        open         marked                         0
 --   o, x     of the call  sleeping, waiting              as for a step              as for a step
 --
--- The last three sections are those of queue/lib/steps/open_calls: the mark, the open calls and the dropped calls. They follow
--- each other. The at_ms of the mark is the start of the delivery that was suspended for these calls, or 0.
+-- The last three sections are those of queue/lib/steps/open_calls: a header, the open calls and the dropped calls. They follow
+-- each other. The at_ms of the header is the start of the delivery that was suspended for these calls, or 0.
 --
 -- The four parts, with "\2" between them: the number of failed attempts, or the stem and topic of the children; hashes of the
 -- steps that ran beside a failure; details as JSON; the result. The states retrying and children are open:
@@ -162,15 +162,15 @@ local function next_in_state(text, state, from)
   end
 end
 
-local function mark_entry(suspended_ms)
+local function calls_header(suspended_ms)
   return journal_entry(mark_section, "open", "marked", suspended_ms, 0, "")
 end
 
-local function has_mark(text)
+local function has_calls_header(text)
   return string.find(text, mark_section, 1, true) ~= nil
 end
 
--- Splits a text into the mark with its calls, and the rest.
+-- Splits a text into the open calls with their header, and the rest.
 local function split_off_calls(text)
   local from = string.find(text, mark_section, 1, true)
   if not from then

@@ -11,7 +11,7 @@ local function failure_entry(text, entry)
   return has_failure(text) and without_beside(entry) or entry
 end
 
--- A sleep or a wait of a marked job gets its position at its end, but keeps the time of its start.
+-- A concurrent sleep or wait gets its position at its end, but keeps the time of its start.
 local function is_pause_from_before(entry, failed_ms)
   local state = state_of(entry)
   return (state == "slept" or state == "received" or state == "timed_out") and stored_ms_of(entry) < failed_ms

@@ -5,7 +5,7 @@
 -- was moved or imported, is all in it until the next write. queue/lib/storage/record has the fields.
 --
 -- A small index has a hash of each step's name in the full pages, so that a new step is stored without reading them.
--- The open calls of a marked job (see queue/lib/steps/open_calls) have a page of their own, and do not count towards the limits.
+-- Open concurrent waits (see queue/lib/steps/open_calls) have a page of their own, and do not count towards the limits.
 -- Replies:
 --   JOURNAL_FULL unit:text limit: refused: the job would have more than this many steps, signals or bytes
 --- @use limits, queue/lib/steps/journal, queue/lib/steps/journal_entry, queue/lib/storage/queue, queue/lib/storage/record
@@ -24,7 +24,12 @@ local function open_journal(queue, id)
   return journal
 end
 
--- The mark and the calls of a marked job.
+-- Whether the job has ever waited for several calls at once.
+local function has_concurrent_waits(journal)
+  return journal.full.is_marked
+end
+
+-- The open calls of such a job, with their header.
 local function open_text_of(journal)
   return journal.open_text or redis.call("HGET", journal.queue.messages, page_field(journal.id, open_page))
 end
@@ -198,9 +203,9 @@ local function save_journal(journal)
     local id = journal.id
     redis.call("HSET", journal.queue.messages, page_field(id, number), page, pages_field .. id, cmsgpack.pack(journal.full))
   end
-  local is_newly_marked = journal.open_text
+  local is_open_page_new = journal.open_text
     and redis.call("HSET", journal.queue.messages, page_field(journal.id, open_page), journal.open_text) == 1
-  if is_newly_marked or #journal.last > page_bytes then -- rare
+  if is_open_page_new or #journal.last > page_bytes then -- rare
     fill_pages(journal)
   end
   redis.call("HSET", journal.queue.messages, journal_field .. journal.id, journal.last)

@@ -1,5 +1,6 @@
--- The sleeps and waits of a job that waits for several calls at once. Such a job is marked, and keeps its open calls apart from its
--- steps (see queue/lib/steps/journal_entry). A call becomes a step when it ends, so the steps have the order of their outcomes.
+-- The sleeps and waits of a job with concurrent waits: one that has ever waited for several calls at once. Redis stores that fact
+-- as `is_marked`. Such a job keeps its open calls apart from its steps (see queue/lib/steps/journal_entry). A call becomes a step
+-- when it ends, so the steps have the order of their outcomes.
 --
 -- Each suspension names all open calls. A stored call that it leaves out is dropped, and neither wakes the job nor ends. It keeps
 -- its times while there is room, because its branch may only have been late.
@@ -11,7 +12,7 @@
 
 local dropped_bytes_max = 8192
 
--- Returns the open calls of a marked job in call order, and its dropped calls, latest first.
+-- Returns the open calls in call order, and its dropped calls, latest first.
 local function read_open_calls(journal)
   local calls, dropped = {}, {}
   for _, call in ipairs(parse_calls(open_text_of(journal))) do
@@ -23,7 +24,7 @@ end
 -- `suspended_ms`: when the delivery began that is suspended for exactly these calls, or 0. Returns a refusal if they do not fit.
 -- save_journal writes them.
 local function set_open_calls(journal, calls, dropped, suspended_ms)
-  local entries, bytes = { mark_entry(suspended_ms) }, 0
+  local entries, bytes = { calls_header(suspended_ms) }, 0
   for _, call in ipairs(calls) do
     entries[#entries + 1], bytes = in_section(call.entry, open_section), bytes + #call.entry
   end

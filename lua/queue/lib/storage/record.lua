@@ -23,7 +23,7 @@
 --   progress_field .. id  what its consumer reported last
 --   journal_field .. id   the last page of its journal, which has its steps and signals (see queue/lib/steps/journal_pages)
 --   pages_field .. id     if the journal has full pages, what they hold; packed, by name: pages, steps, signals, bytes;
---                         is_marked if it has the open_page (see queue/lib/steps/open_calls)
+--                         is_marked if the job has concurrent waits, in the open_page (see queue/lib/steps/open_calls)
 --   page_field(id, n)     those pages, from 1; the journal's errors, as errors_page; its index, from -1 to -index_pages
 --   coalesce_field .. group  the newest message that was published with `coalesce` for a task and key, until it ends or is
 --                         buried; packed, by name: id, first_ms, priority. Its job_field has the `group`

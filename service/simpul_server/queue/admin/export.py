@@ -200,7 +200,7 @@ def _exported(topic: Topic, part: Part, stored: Record) -> ExportedMessage:
         if wind_down_of(stored.wind_down).key:
             state = "ready"  # so that it is imported before the messages that wait for the wind-down's key
     headers = with_journal_header(None if message.headers is None else msgspec.json.decode(message.headers), journal)
-    is_marked = bool(journal and journal.concurrent_waits)
+    concurrent_waits = bool(journal and journal.concurrent_waits)
     return ExportedMessage(
         id=stored.id,
         state=state,
@@ -209,7 +209,7 @@ def _exported(topic: Topic, part: Part, stored: Record) -> ExportedMessage:
         priority=message.priority,
         key=message.key,
         headers=with_saga_header(
-            headers, topic.name, stored.job, ended_id, stored.wind_down, concurrent_waits=is_marked
+            headers, topic.name, stored.job, ended_id, stored.wind_down, concurrent_waits=concurrent_waits
         ),
         expires_ms=stored.expires_at or None,
         until_ms=float(stored.score) if state in ("delayed", "dead", "finished") else None,

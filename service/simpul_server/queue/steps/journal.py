@@ -33,7 +33,7 @@ StepState = Literal["done", "sleeping", "slept", "waiting", "received", "timed_o
 _TimeMs = Annotated[int, Meta(ge=1, le=10**14)]
 SignalNames = Annotated[list[Name], Meta(min_length=1, max_length=SIGNALS_MAX)]
 _STEP, _SIGNAL, _ERROR = b"s", b"g", b"e"
-_MARK, _OPEN_CALL = b"m", b"o"
+_CALLS_HEADER, _OPEN_CALL = b"m", b"o"
 _NESTED = b"0"
 """Precedes the at_ms of a nested step."""
 _BETWEEN_SIGNALS = _BETWEEN_PARTS = b"\2"
@@ -165,7 +165,7 @@ def decode_journal(stored: bytes) -> Journal:
             journal.signals.append(Signal(name.decode(), int(at_ms), msgspec.Raw(value)))
         elif entry.startswith(CLEANUP_SECTION):
             journal.cleanups = [*(journal.cleanups or ()), decode_cleanup(entry)]
-        elif entry.startswith(_MARK):
+        elif entry.startswith(_CALLS_HEADER):
             journal.concurrent_waits = True
         elif entry.startswith(_ERROR):  # the script may have cut the last character in two
             journal.errors.append(FailedAttempt(int(name), int(at_ms), value.decode(errors="ignore")))
@@ -245,7 +245,7 @@ def encode_journal(field: str, journal: ImportedJournal) -> bytes:
     if size > _IMPORTED_BYTES_MAX:
         raise PayloadTooLarge(field=field, size_bytes=size, limit_bytes=JOURNAL_BYTES_MAX)
     if journal.concurrent_waits:
-        entries += [_entry(_MARK, b"open", "marked", 0, b""), *open_calls]
+        entries += [_entry(_CALLS_HEADER, b"open", "marked", 0, b""), *open_calls]
     for failed in journal.errors:
         error = failed.error.replace("\0", "").encode(errors="replace")
         entries.append(_entry(_ERROR, b"%d" % failed.attempt, "failed", failed.at_ms, error))
