@@ -22,6 +22,9 @@ class BusyLocks:
     def on_outcome(self) -> None:
         self._gives_up_at = math.inf
 
+    def forget_ended_call(self) -> None:
+        self._calls.last_ended = None
+
     def delay_suspension(self) -> bool:
         """A call that has ended since the last check counts once more, so that the code after it can run."""
         ended, self._calls.last_ended = self._calls.last_ended, None

@@ -32,6 +32,7 @@ class Idleness:
         steps. With `may_have_peers`, other threads get more time to reach their own sleeps and waits.
         """
         has_waited = yield from self._run.drain(pause)
+        self._locks.forget_ended_call()  # the code after it runs now
         yield from self.until_quiet(pause, _THREAD_CONTINUE_S if has_waited or may_have_peers else _THREAD_START_S)
         while self._locks.delay_suspension() and not self._run.is_leftover(pause):
             yield Sleep(POLL_S)
