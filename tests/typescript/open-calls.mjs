@@ -72,3 +72,11 @@ test("a job that abandons a step and has no timer says that only a signal wakes 
   const { log } = await mockWorker(t, handle, {}, { visibilityMs: 50 });
   await until(() => /step "render", and only a signal wakes it.*visibilityMs/.test(log.warnings.join()));
 });
+
+test("the loser of a race under a lock does not suspend the job while the lock is released", async (t) => {
+  const { sp, job } = await durable(t, async ({ sleep, waitFor }) => {
+    await sp.withLock(`order ${process.pid}`, () => Promise.race([waitFor("cancel"), sleep("work", 1)]));
+    return "done";
+  });
+  assert.equal(await job.result(), "done");
+});

@@ -32,8 +32,8 @@ export class Scope {
   hasNestedSteps = false;
   /** The run has stopped waiting for it. */
   isAbandoned = false;
-  /** A step that is being stored does not wait for the calls in it, such as the loser of a race. */
-  isStoring = false;
+  /** A step that is being stored, or a lock that is being released, does not wait for the loser of a race in it. */
+  isFinishing = false;
   /** For a lock that is held: releases it without waiting for its function. */
   release: (() => Promise<void>) | undefined;
   /** For a phase whose function has ended. */
@@ -77,7 +77,7 @@ export class Scope {
 
   /** Whether a call in it cannot return before the run has ended or was suspended. Waiting for it would deadlock. */
   get isBlocked(): boolean {
-    return this.blockedCalls > 0 && !this.isStoring;
+    return this.blockedCalls > 0 && !this.isFinishing;
   }
 
   enter<Result>(work: () => Result): Result {

@@ -48,8 +48,15 @@ export async function withLock<Result>(
     const hold = await acquire(transport, names, options);
     // In a job, `work` never ends if the job is suspended in it, and does not begin if it was suspended meanwhile.
     if (scope?.isClosed) await hold.end().then(() => new Promise(() => {}));
-    if (scope) scope.release = () => hold.revoke("its job was suspended or has ended");
-    return await runUnder(hold, work);
+    if (!scope) return await runUnder(hold, work);
+    scope.release = () => hold.revoke("its job was suspended or has ended");
+    return await runUnder(hold, async () => {
+      try {
+        return await work(hold);
+      } finally {
+        scope.isFinishing = true;
+      }
+    });
   };
   return await (currentScope()?.child("lock", String(names), run) ?? run());
 }

@@ -202,7 +202,7 @@ export class Steps {
   private async stored<Response>(scope: Scope, write: () => Promise<Response>): Promise<Response> {
     const { run } = this;
     if (run.suspension || (run.misfit && scope.isBlocked)) return run.park(scope);
-    scope.isStoring = true;
+    scope.isFinishing = true;
     try {
       return await write();
     } catch (error) {
@@ -211,7 +211,7 @@ export class Steps {
       if (error instanceof MissingCalls) return this.misfits.onEntryError(scope, error);
       throw error;
     } finally {
-      scope.isStoring = false;
+      scope.isFinishing = false;
     }
   }
 
