@@ -204,6 +204,7 @@ class AsyncSimpul(AsyncCacheClient):
         cron: str | None = None,
         every: Seconds | None = None,
         time_zone: str | tzinfo | None = None,
+        eager_timeouts: bool = False,
     ) -> Callable[[Callable[Arguments, Awaitable[Result]]], AsyncTask[Arguments, Result]]: ...
     def task(
         self,
@@ -216,6 +217,7 @@ class AsyncSimpul(AsyncCacheClient):
         cron: str | None = None,
         every: Seconds | None = None,
         time_zone: str | tzinfo | None = None,
+        eager_timeouts: bool = False,
     ) -> Any:
         """Decorates an async function that workers run as jobs of `topic`. Several tasks may share a topic.
 
@@ -229,21 +231,36 @@ class AsyncSimpul(AsyncCacheClient):
 
         With `cron` and its `time_zone`, or with `every` so many seconds, the cluster enqueues a job without arguments
         at those times. The workers that run the task declare this schedule when they start, under the task's name.
+
+        With `eager_timeouts`, a wait's timeout starts when a sleep would, even if earlier sleeps and waits are open.
         """
         schedule = schedules.times_of_task(cron, to_seconds(every), time_zone)
         target = self._topic_of("tasks" if callable(topic) else topic)
-        decorate = task(target, name, time_limit=time_limit, keep=keep, concurrency=concurrency, schedule=schedule)
+        decorate = task(
+            target,
+            name,
+            time_limit=time_limit,
+            keep=keep,
+            concurrency=concurrency,
+            schedule=schedule,
+            eager_timeouts=eager_timeouts,
+        )
         return decorate(topic) if callable(topic) else decorate
 
     def fallback_task(
-        self, topic: str | AsyncTopic[Any], *, time_limit: Seconds | None = None, concurrency: int | None = None
+        self,
+        topic: str | AsyncTopic[Any],
+        *,
+        time_limit: Seconds | None = None,
+        concurrency: int | None = None,
+        eager_timeouts: bool = False,
     ) -> Callable[[Function], Function]:
         """Decorates an async function that runs all jobs of `topic` for which there is no task.
 
         It gets the TaskCall, and returns the result. With it, a framework finds functions in its own way, and runs its
         own code before and after each job.
         """
-        return fallback_task(self._topic_of(topic), time_limit, concurrency)
+        return fallback_task(self._topic_of(topic), time_limit, concurrency, eager_timeouts=eager_timeouts)
 
     async def enqueue(
         self,

@@ -188,13 +188,16 @@ def task(
     keep: Seconds | None,
     concurrency: int | None,
     schedule: Mapping[str, Any],
+    eager_timeouts: bool,
 ) -> Callable[[Callable[Arguments, Result]], Task[Arguments, Result]]:
     if keep is not None and to_ms(keep) < 0:
         raise ValueError(f"keep: {to_seconds(keep):g} is below 0 seconds")
 
     def decorate(function: Callable[Arguments, Result]) -> Task[Arguments, Result]:
         function_checks.require_blocking(function)
-        task_function = TaskFunction(function, name_of_task(function, name), to_seconds(time_limit), schedule)
+        task_function = TaskFunction(
+            function, name_of_task(function, name), to_seconds(time_limit), schedule, eager_timeouts=eager_timeouts
+        )
         register_task(topic, task_function, concurrency)
         return registered_by(task.__name__, Task(topic, task_function, {"keep": keep}))
 
@@ -202,11 +205,11 @@ def task(
 
 
 def fallback_task(
-    topic: Topic[Any], time_limit: Seconds | None, concurrency: int | None
+    topic: Topic[Any], time_limit: Seconds | None, concurrency: int | None, *, eager_timeouts: bool
 ) -> Callable[[Function], Function]:
     def decorate(function: Function) -> Function:
         function_checks.require_blocking(function)
-        task_function = TaskFunction(function, repr(function), to_seconds(time_limit))
+        task_function = TaskFunction(function, repr(function), to_seconds(time_limit), eager_timeouts=eager_timeouts)
         register_task(topic, task_function, concurrency, is_fallback=True)
         return registered_by("fallback_task", function)
 

@@ -217,7 +217,13 @@ class Topic(Generic[Data]):
     def worker(self, function: Handler[Data], /) -> Handler[Data]: ...
     @overload
     def worker(
-        self, /, *, concurrency: int | None = None, visibility: Seconds | None = None, time_limit: Seconds | None = None
+        self,
+        /,
+        *,
+        concurrency: int | None = None,
+        visibility: Seconds | None = None,
+        time_limit: Seconds | None = None,
+        eager_timeouts: bool = False,
     ) -> Callable[[Handler[Data]], Handler[Data]]: ...
     def worker(
         self,
@@ -227,6 +233,7 @@ class Topic(Generic[Data]):
         concurrency: int | None = None,
         visibility: Seconds | None = None,
         time_limit: Seconds | None = None,
+        eager_timeouts: bool = False,
     ) -> Any:
         """Decorates a function that handles the messages of this topic.
 
@@ -238,9 +245,11 @@ class Topic(Generic[Data]):
         times (5). The message is hidden from other consumers for `visibility` seconds, by default that of `topic()` or
         else 60. This is extended while the function runs. Call `Simpul.run_workers` to start the workers.
 
-        `time_limit`, cancellation and `current_job` work as for a task.
+        `time_limit`, `eager_timeouts`, cancellation and `current_job` work as for a task.
         """
-        options = options_of(self, concurrency, to_seconds(visibility), to_seconds(time_limit))
+        options = options_of(
+            self, concurrency, to_seconds(visibility), to_seconds(time_limit), eager_timeouts=eager_timeouts
+        )
 
         def decorate(function: Handler[Data]) -> Handler[Data]:
             require_handler(function)

@@ -1,0 +1,71 @@
+"""With `eager_timeouts`, an escalation beside the wait that ends it pages everybody."""
+
+from collections.abc import Iterator
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+import pytest
+from simpul import AsyncSimpul, current_job
+from simpul.testing import SimpulFixture
+
+from tests.client.worker import drained
+from tests.client.worker.test_concurrent_waits import HOUR_S, Log, pass_hour, race
+from tests.harness.support import NodeProcess, RedisServer, running
+from tests.upgrade.releases import Release
+
+pytestmark = pytest.mark.slow
+movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp
+WITHOUT_EAGER_TIMEOUTS = "687f234a"
+
+
+def paged_by(sp: SimpulFixture, register: Any) -> str:
+    async def escalate() -> None:
+        for person in "abc":
+            await current_job().astep(f"page {person}", paged.append, person)
+            with suppress(TimeoutError):
+                await current_job().await_signal(person, HOUR_S)
+
+    async def incident(_: Any = None) -> None:
+        await race(current_job().await_signal("resolved"), escalate())
+
+    paged: Any = []
+    register(incident)
+    sp.enqueue("incidents", "incident")
+    sp.drain()
+    pass_hour(sp)
+    pass_hour(sp)
+    return "".join(paged)
+
+
+@pytest.mark.parametrize("kind", ["task", "fallback task", "worker"])
+def test_eager_timeouts_start_beside_an_earlier_wait(
+    sp: SimpulFixture, asp: AsyncSimpul, caplog: Log, kind: str
+) -> None:
+    decorators = {
+        "task": asp.task("incidents", eager_timeouts=True),
+        "fallback task": asp.fallback_task("incidents", eager_timeouts=True),
+        "worker": asp.topic("incidents").worker(eager_timeouts=True),
+    }
+    assert (paged_by(sp, decorators[kind]), caplog.messages) == ("abc", [])
+
+
+def test_other_task_of_the_topic_defers_and_names_the_option(sp: SimpulFixture, asp: AsyncSimpul, caplog: Log) -> None:
+    @asp.task("incidents", eager_timeouts=True)
+    async def other() -> None: ...
+
+    assert paged_by(sp, asp.task("incidents")) == "a"
+    assert "eager_timeouts=True" in caplog.text
+
+
+class TestOlderNode:
+    @pytest.fixture
+    def movable_url(self, server: RedisServer, tmp_path: Path) -> Iterator[str]:
+        release = Release(WITHOUT_EAGER_TIMEOUTS, tmp_path)
+        node = release.install(NodeProcess(tmp_path, server.url, SIMPUL_MOVABLE_TIME="1"))
+        with running([node]):
+            yield node.url
+
+    def test_worker_warns_and_defers(self, sp: SimpulFixture, asp: AsyncSimpul, caplog: Log) -> None:
+        assert paged_by(sp, asp.task("incidents", eager_timeouts=True)) == "a"
+        assert "eager_timeouts needs release 0.10.0" in caplog.text
