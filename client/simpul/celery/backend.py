@@ -29,6 +29,7 @@ from simpul.celery.outages import PAUSE_S, is_transient
 from simpul.celery.read_ahead import ReadAhead
 from simpul.celery.url_parts import with_key
 from simpul.celery.values import Stored, key_part, payload_of, stored
+from simpul.common.process import ProcessLocal
 from simpul.common.seconds import to_seconds
 
 Meta = dict[str, Any]
@@ -60,7 +61,7 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
         super().__init__(app=app, url=url or "simpul://", **options)
         address = address_of(self.url, tls=app.conf.get("redis_backend_use_ssl"))
         self._client, self._prefix = client_at(address), address.prefix
-        self._read_ahead = ReadAhead()
+        self._read_ahead = ProcessLocal(ReadAhead)
         self._ttl = self._ttl_of(self.expires)
         self._failure_ttl = self._ttl_of(app.conf.get("result_failure_expires"))
         self._chord_ttl = self._ttl_of(app.conf.get("result_chord_expires"), plus_s=_CHORD_S)
@@ -98,7 +99,7 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
         self._client.invalidate(name, *self._chunk_keys(self._client.get(name, strong=True)))
 
     def _forget(self, task_id: str) -> None:
-        self._read_ahead.forget(task_id)
+        self._read_ahead.get().forget(task_id)
         super()._forget(task_id)
 
     def meta_from_decoded(self, meta: Meta) -> Any:
@@ -183,11 +184,11 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
         return result.maybe_throw(propagate=propagate, callback=callback)
 
     def on_task_call(self, producer: Any, task_id: str) -> None:
-        self._read_ahead.sent(task_id)
+        self._read_ahead.get().sent(task_id)
 
     def wait_for(self, task_id: str, timeout: float | None = None, *_: Any, **options: Any) -> Meta:
         meta: Meta | None
-        meta, ahead = self._read_ahead.ask(task_id)
+        meta, ahead = self._read_ahead.get().ask(task_id)
         if meta is None:
             ((_id, meta),) = self.get_many([task_id], timeout, ahead=ahead, **options)
         elif on_message := options.get("on_message"):
@@ -273,7 +274,7 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
         with suppress(DecodeError):  # it is raised when this result is requested
             meta = self.decode(payload_of(value))
             if meta["status"] == states.SUCCESS and _CHUNKS not in meta:
-                self._read_ahead.keep(task_id, meta)
+                self._read_ahead.get().keep(task_id, meta)
 
     # -- chords
 

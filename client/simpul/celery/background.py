@@ -7,12 +7,13 @@ and sockets of gevent belong to one loop: the two sides share neither, and only 
 
 from __future__ import annotations
 
-import os
 import sys
 from collections import deque
 from collections.abc import Callable
 from functools import partial
 from typing import TypeVar
+
+from simpul.common.process import ProcessLocal
 
 Result = TypeVar("Result")
 Action = Callable[[], object]
@@ -44,7 +45,8 @@ def open_bridge() -> Bridge:
 
 def is_on_second_loop() -> bool:
     """Whether the caller runs on the second event loop, and so needs connections of its own."""
-    return any(mailbox.hub is sys.modules["gevent"].get_hub() for mailbox in _second_loops.values())
+    mailbox = _second_loop.peek()
+    return mailbox is not None and mailbox.hub is sys.modules["gevent"].get_hub()
 
 
 class _Mailbox:
@@ -69,10 +71,6 @@ class _Mailbox:
             self._gevent.spawn(self._actions.popleft())
 
 
-_second_loops: dict[int, _Mailbox] = {}
-"""By process id, because the thread does not survive a fork."""
-
-
 def _start_second_loop() -> _Mailbox:
     start_thread, new_lock = sys.modules["gevent.monkey"].get_original("_thread", ["start_new_thread", "allocate_lock"])
     created: list[_Mailbox] = []
@@ -91,10 +89,12 @@ def _start_second_loop() -> _Mailbox:
     return created[0]
 
 
+_second_loop = ProcessLocal(_start_second_loop)
+
+
 class _GeventBridge(Bridge):
     def __init__(self) -> None:
-        pid = os.getpid()
-        self._background = _second_loops.get(pid) or _second_loops.setdefault(pid, _start_second_loop())
+        self._background = _second_loop.get()
         self._caller = _Mailbox()
 
     def submit(self, action: Action) -> None:

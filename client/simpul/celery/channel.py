@@ -7,7 +7,6 @@ subscription of the exchange's topic instead: one publish reaches all of them, a
 from __future__ import annotations
 
 import logging
-import os
 import re
 from collections.abc import Callable
 from contextlib import suppress
@@ -36,6 +35,7 @@ from simpul.celery.queue_expiry import EXPIRES_S_MAX, QueueExpiry
 from simpul.celery.receiver import Received, Receiver
 from simpul.celery.revocations import RECORDED_HEADER, Revocations, is_control_exchange, revoke_in_this_worker
 from simpul.celery.task_stats import observe_tasks
+from simpul.common.process import ProcessLocal, current_process
 from simpul.errors import SubscriptionUnknown
 
 _IDLE_S = 60.0
@@ -86,12 +86,13 @@ class Channel(virtual.Channel):  # type: ignore[misc]
         self._queues: dict[str, DeclaredQueue] = connection.queues
         self._bindings: Bindings = connection.bindings
         self._expiry: QueueExpiry = connection.queue_expiry
-        self._inbox = connection.inbox
+        self._inboxes = connection.inboxes
         self._revocations = Revocations(self._client, self._prefix, self._options.revoke_expires)
-        self._pid = os.getpid()
-        self._receivers: dict[int, Receiver] = {}
-        """By process id. A child has none of its parent's threads, and must not settle its parent's messages."""
-        self._fetchers: dict[str, Fetcher] = {}
+        self._process = current_process()
+        self._receivers = ProcessLocal(self._new_receiver)
+        self._consumed: dict[str, ConsumedQueue] = {}
+        """By consumer tag, like `_fetchers`."""
+        self._fetchers: ProcessLocal[dict[str, Fetcher]] = ProcessLocal(dict)
         self._no_ack: set[str] = set()
         self._subscribed: set[str] = set()
         """The queues whose subscriptions this channel has made. They end with it."""
@@ -273,12 +274,14 @@ class Channel(virtual.Channel):  # type: ignore[misc]
     @property
     def _receiver(self) -> Receiver:
         """Created at first use, because a channel that only publishes needs no background threads."""
-        if receiver := self._receivers.get(os.getpid()):
-            return receiver
+        return self._receivers.get()
+
+    def _new_receiver(self) -> Receiver:
         visibility_s, cycle = self._options.visibility_timeout, self._options.queue_cycle()
-        receiver = Receiver(self._inbox, self._deliver, self._revocations, visibility_s=visibility_s, cycle=cycle)
+        inbox = self._inboxes.get()
+        receiver = Receiver(inbox, self._deliver, self._revocations, visibility_s=visibility_s, cycle=cycle)
         receiver.set_prefetch_limit(self.qos.prefetch_count or 0)
-        return self._receivers.setdefault(os.getpid(), receiver)
+        return receiver
 
     def basic_qos(self, prefetch_size: int = 0, prefetch_count: int = 0, apply_global: bool = False) -> None:
         super().basic_qos(prefetch_size, prefetch_count, apply_global)
@@ -298,12 +301,22 @@ class Channel(virtual.Channel):  # type: ignore[misc]
         consumed = ConsumedQueue(queue, declared.is_temporary, open_source, partial(self._declare, declared))
         # Kombu sets `nowait` for all queues of a consumer but the last.
         more_follow = bool(options.get("nowait"))
-        self._fetchers[consumer_tag] = self._receiver.consume(consumed, no_ack=no_ack, more_follow=more_follow)
+        self._consumed[consumer_tag] = consumed
+        self._fetchers.get()[consumer_tag] = self._receiver.consume(consumed, no_ack=no_ack, more_follow=more_follow)
+
+    def start_inherited_consumers(self) -> None:
+        """A forked child has its parent's consumers, but not the threads that fetch for them."""
+        fetchers = self._fetchers.get()
+        for tag, consumed in self._consumed.items():
+            if tag not in fetchers:
+                fetchers[tag] = self._receiver.consume(
+                    consumed, no_ack=consumed.name in self._no_ack, more_follow=False
+                )
 
     def basic_cancel(self, consumer_tag: str) -> None:
         super().basic_cancel(consumer_tag)
-        fetcher = self._fetchers.pop(consumer_tag, None)
-        if fetcher is not None and os.getpid() in self._receivers:
+        self._consumed.pop(consumer_tag, None)
+        if fetcher := self._fetchers.get().pop(consumer_tag, None):
             self._receiver.cancel(fetcher)
 
     def basic_recover(self, requeue: bool = False) -> None:
@@ -355,9 +368,9 @@ class Channel(virtual.Channel):  # type: ignore[misc]
         if self.closed:
             return
         super().close()
-        if receiver := self._receivers.get(os.getpid()):
+        if receiver := self._receivers.peek():
             receiver.close()
-        if self._pid != os.getpid():
+        if self._process is not current_process():
             return  # the parent still uses the subscriptions
         for queue in list(self._subscribed):
             try:

@@ -16,6 +16,7 @@ from simpul import Message, SimpulError
 from simpul.blocking import Topic
 from simpul.celery import envelope
 from simpul.celery.outages import PAUSE_S, is_transient
+from simpul.common.process import start_thread
 
 Outcome = Literal["ack", "release", "requeue", "postpone", "reject"]
 """`release` requeues a message whose handling has not begun; `postpone` requeues one until it is due."""
@@ -78,8 +79,7 @@ class Deliveries:
 
     def _start(self) -> None:
         if self._thread is None:
-            self._thread = threading.Thread(target=self._run, name="simpul-deliveries", daemon=True)
-            self._thread.start()
+            self._thread = start_thread("simpul-deliveries", self._run)
 
     def _run(self) -> None:
         while True:

@@ -15,6 +15,7 @@ from simpul.blocking import Topic
 from simpul.celery.deliveries import Delivery
 from simpul.celery.outages import PAUSE_S, is_transient
 from simpul.celery.prefetch import Prefetch
+from simpul.common.process import start_thread
 from simpul.errors import SubscriptionUnknown
 
 _POLL_S, _POLL_S_IF_TEMPORARY = 2.0, 20.0
@@ -63,8 +64,7 @@ class Fetcher:
         self._thread: threading.Thread | None = None
 
     def start(self) -> None:
-        self._thread = threading.Thread(target=self._run, name=f"simpul-{self.queue}", daemon=True)
-        self._thread.start()
+        self._thread = start_thread(f"simpul-{self.queue}", self._run)
 
     @property
     def must_be_awaited(self) -> bool:

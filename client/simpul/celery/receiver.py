@@ -143,7 +143,7 @@ class Receiver:
 
     def _remove(self, fetcher: Fetcher) -> None:
         if fetcher not in self._active:
-            return  # it belongs to the parent process, or the exit has cancelled it
+            return  # the exit has cancelled it
         self._active.discard(fetcher)
         fetcher.prefetch.remove(fetcher)
         self._cancelled = [*(earlier for earlier in self._cancelled if earlier.must_be_awaited), fetcher]

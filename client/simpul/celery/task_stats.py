@@ -12,6 +12,7 @@ from celery.signals import task_received, worker_shutdown
 
 from simpul import SimpulError
 from simpul.celery.address import Address, client_at
+from simpul.common.process import ProcessLocal, start_thread
 from simpul.worker.task_reports import REPORT_EVERY_S, Ending, TaskReports, send_unlisted
 
 _LAST_REPORT_S = 1.0
@@ -27,8 +28,7 @@ class _Reporter:
         self._reports = TaskReports()
         self._counting = threading.Lock()
         self._stopping = threading.Event()
-        self._thread = threading.Thread(target=self._run, name="simpul-task-stats", daemon=True)
-        self._thread.start()
+        self._thread = start_thread("simpul-task-stats", self._run)
 
     def add(self, topic: str, task: str, ending: Ending, run_s: float) -> None:
         with self._counting:
@@ -53,7 +53,7 @@ class _Reporter:
             self._reports.forget_sent()
 
 
-_reporters: dict[Address, _Reporter] = {}
+_reporters: ProcessLocal[dict[Address, _Reporter]] = ProcessLocal(dict)
 
 
 def observe_tasks() -> None:
@@ -66,7 +66,8 @@ def _on_received(request: Any, **_: Any) -> None:
     if (source := getattr(request.message, "simpul_source", None)) is None:
         return
     address, topic = source
-    request.simpul_stats = _reporters.get(address) or _reporters.setdefault(address, _Reporter(address)), topic
+    reporters = _reporters.get()
+    request.simpul_stats = reporters.get(address) or reporters.setdefault(address, _Reporter(address)), topic
     # Celery's signals about a task's end are sent in the pool's child, which may be killed.
     base = type(request)
     if "simpul_observed" not in vars(base):
@@ -75,8 +76,9 @@ def _on_received(request: Any, **_: Any) -> None:
 
 
 def _on_shutdown(**_: Any) -> None:
-    while _reporters:
-        _reporters.popitem()[1].close()
+    reporters = _reporters.get()
+    while reporters:
+        reporters.popitem()[1].close()
 
 
 def _observed(base: Any) -> type:

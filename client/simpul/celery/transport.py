@@ -16,6 +16,7 @@ from simpul.celery.outages import Unavailable, as_lost_connection
 from simpul.celery.queue_expiry import QueueExpiry
 from simpul.celery.registration import sending_without_retry
 from simpul.celery.url_parts import with_key
+from simpul.common.process import ProcessLocal, current_process
 
 
 class Transport(virtual.Transport):  # type: ignore[misc]
@@ -31,12 +32,17 @@ class Transport(virtual.Transport):  # type: ignore[misc]
     def __init__(self, client: Any, **options: Any) -> None:
         super().__init__(client, **options)
         self.queues: dict[str, DeclaredQueue] = {}
-        self.inbox = Inbox()
+        self.inboxes = ProcessLocal(Inbox)
+        self._draining_process = current_process()
         self._loop: Any = None
         # `inspect stats` shows all of a connection but its password. And the client fails over, so kombu need not.
         url = ";".join(client.alt) if client.alt else client.hostname or ""
         client.password = address_of(url).key or client.password
         client.hostname, client.alt, client.cycle = with_key(url, None), [], None
+
+    @property
+    def inbox(self) -> Inbox:
+        return self.inboxes.get()
 
     @cached_property
     def address(self) -> Address:
@@ -77,6 +83,10 @@ class Transport(virtual.Transport):  # type: ignore[misc]
         self.inbox.close()
 
     def drain_events(self, connection: Any, timeout: float | None = None) -> None:
+        if self._draining_process is not current_process():
+            self._draining_process = current_process()
+            for channel in self.channels:
+                channel.start_inherited_consumers()
         action = self.inbox.take(timeout)
         if action is None:
             raise TimeoutError  # which is socket.timeout

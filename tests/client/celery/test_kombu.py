@@ -155,6 +155,7 @@ report()
     [
         ("os.fork", "pass", 0),
         ("os.fork", "queue.get_nowait().ack()", 1),
+        ("ctypes.PyDLL(None).fork", "queue.get(timeout=60).ack()", 1),
         ("ctypes.PyDLL(None).fork", "pass", 0),
         ("ctypes.PyDLL(None).fork", "connection.close()", 0),
     ],
