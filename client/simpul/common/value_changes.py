@@ -14,7 +14,7 @@ import msgspec
 
 from simpul.common.orm_rows import is_table_model, unloaded_columns, written_fields
 from simpul.common.payload import decode, to_json
-from simpul.common.unions import union_members
+from simpul.common.payload.unions import union_members
 
 _SCALARS = (str, int, float, type(None))
 _CLOCK_TIME = re.compile(rb"\d:\d\d:\d")

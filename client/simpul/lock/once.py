@@ -13,10 +13,10 @@ from datetime import UTC, datetime
 from simpul.api_types import InvalidateRequest
 from simpul.cache import cache_calls
 from simpul.common.name_template import fitted, name_of
-from simpul.common.signal_exits import is_caused_by_stop_signal
 from simpul.error import AlreadyDone
 from simpul.lock import lock_calls
 from simpul.lock.hold import Hold
+from simpul.lock.signal_exits import is_caused_by_stop_signal
 from simpul.transport.call import Flow, call
 from simpul.transport.request_id import new_request_id
 

@@ -19,11 +19,11 @@ from simpul.api_types import (
     Unsubscribed,
     UnsubscribeRequest,
 )
-from simpul.common.extended_tuple import ExtendedTuple
 from simpul.common.payload import decode
 from simpul.common.require_list import require_list
 from simpul.common.seconds import to_ms
 from simpul.common.unfit_items import raising_item, value_or_error
+from simpul.queue.extended_tuple import ExtendedTuple
 from simpul.queue.message import Source
 from simpul.transport.call import Call, Flow, call, read
 from simpul.transport.request_id import new_request_id

@@ -7,7 +7,7 @@ from typing import NamedTuple
 import msgspec
 
 from simpul.api_types import PauseRequest
-from simpul.common.extended_tuple import ExtendedTuple
+from simpul.queue.extended_tuple import ExtendedTuple
 from simpul.queue.message import Source
 from simpul.queue.topic_settings import TopicSettings, from_response
 from simpul.transport.call import Call, call

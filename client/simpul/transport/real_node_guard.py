@@ -11,8 +11,8 @@ from functools import cache
 from pathlib import PurePath
 from typing import TYPE_CHECKING, Any
 
-from simpul.common.environment import environment_reader
 from simpul.error import SimpulError
+from simpul.transport.environment import environment_reader
 
 if TYPE_CHECKING:
     from simpul.transport.nodes import Nodes

@@ -12,9 +12,9 @@ from types import FunctionType
 from typing import Any, Protocol
 
 from simpul.api_types import MESSAGE_HEADERS_MAX
-from simpul.common.environment import environment_reader
 from simpul.common.frozen_errors import PassingFrozenErrors
 from simpul.error import SimpulError
+from simpul.transport.environment import environment_reader
 
 try:
     from opentelemetry import context as otel_context

@@ -12,7 +12,6 @@ from contextvars import Context, copy_context
 
 import msgspec
 
-from simpul.common.flask_context import warn_of_shared_flask_context
 from simpul.common.frozen_errors import PassingFrozenErrors
 from simpul.common.function_checks import finished
 from simpul.common.tracebacks import free_locals
@@ -26,6 +25,7 @@ from simpul.steps.running_job import RunningJob, make_current
 from simpul.tasks.functions import Invocation
 from simpul.transport import tracing
 from simpul.transport.flow_driver import run_flow, run_flow_async
+from simpul.worker.flask_context import warn_of_shared_flask_context
 from simpul.worker.job_log import job_log, logging_attempt
 from simpul.worker.registration import RegisteredWorker
 

@@ -10,8 +10,7 @@ import pydantic
 import pytest
 from pydantic import AliasChoices, BaseModel, ConfigDict, Field
 from simpul import Simpul, current_job
-from simpul.common import alias_loss
-from simpul.common.payload import decode, encode
+from simpul.common.payload import alias_loss, decode, encode
 from simpul.queue.message import Attempt
 from simpul.steps import entries
 from simpul.tasks.functions import TaskFunction

@@ -2,7 +2,7 @@
 
 import os
 
-from simpul.common.environment import environment_reader
+from simpul.transport.environment import environment_reader
 
 
 def test_reader_follows_changes_of_the_environment(monkeypatch):

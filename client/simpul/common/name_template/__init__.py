@@ -11,7 +11,7 @@ from string import Formatter
 from typing import Any, NamedTuple
 
 from simpul.common.function_checks import signature_of
-from simpul.common.identity import Unidentified, identity_of, in_order, is_row, is_scalar, zone_of
+from simpul.common.name_template.identity import Unidentified, identity_of, in_order, is_row, is_scalar, zone_of
 from simpul.common.payload import plain
 
 _NAME_BYTES_MAX = 512

@@ -16,10 +16,10 @@ from typing import TYPE_CHECKING, Any, TypeVar, cast, get_args, get_origin
 
 import msgspec
 
-from simpul.common.alias_loss import warning_of_aliases
 from simpul.common.orm_rows import warn_of_omissions
-from simpul.common.sqlmodel_decoding import converting_rows
-from simpul.common.unions import Codec, Placeholder, with_placeholders
+from simpul.common.payload.alias_loss import warning_of_aliases
+from simpul.common.payload.sqlmodel_decoding import converting_rows
+from simpul.common.payload.unions import Codec, Placeholder, with_placeholders
 
 if TYPE_CHECKING:
     # Type checkers know this default without the package, so a bare `Message` has data of any type.
