@@ -15,6 +15,7 @@ from simpul.api_types import (
     CheckLock,
     IncrementValue,
     InvalidateKey,
+    MessagePublished,
     PublishMessage,
     PutValue,
 )
@@ -131,5 +132,5 @@ class Group:
     def _done(self, body: bytes) -> None:
         self.results = msgspec.json.decode(body, type=AtomicDone).results
         for operation, result in zip(self._operations, self.results, strict=False):
-            if isinstance(operation, PublishMessage) and result.duplicate:
+            if isinstance(operation, PublishMessage) and isinstance(result, MessagePublished) and result.duplicate:
                 warn_of_own_id(operation.topic, result.id)
