@@ -25,6 +25,8 @@ _LOOP_ITERATIONS = 12
 class Expected:
     steps: dict[str, int] = field(default_factory=dict)
     """The hour at which each step is stored."""
+    is_done: bool = False
+    """Otherwise the job waits for a signal that never comes."""
     ambiguous_from: float = math.inf
     """From this hour on, that depends on the order of concurrent steps, or of unrelated events in one hour."""
     concurrent_lock_from: float = math.inf
@@ -98,6 +100,7 @@ class _Job:
                 await asyncio.sleep(0)
             if function.done():
                 function.result()
+                self._expected.is_done = True
                 return self._expected
             self._calls = [call for call in self._calls if not call.outcome.done()]
             if len(self._calls) > 1 and any(call.kind == "lock" for call in self._calls):
@@ -156,6 +159,7 @@ def expected_of(program: Program) -> Expected:
     differences = [hour for run in runs for _, hour in run.steps.items() ^ runs[0].steps.items()]
     return Expected(
         runs[0].steps,
+        is_done=runs[0].is_done,
         ambiguous_from=min([*differences, *(run.ambiguous_from for run in runs)]),
         concurrent_lock_from=min(run.concurrent_lock_from for run in runs),
         late_choice_from=min(run.late_choice_from for run in runs),

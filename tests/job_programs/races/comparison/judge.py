@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from tests.harness.support import ROOT, HttpNode, NodeProcess, RedisServer, running
-from tests.job_programs.races.comparison.examples import LATE_WORKER, LOCKS, Example
+from tests.job_programs.races.comparison.examples import LOCKS, Example
 from tests.job_programs.races.comparison.ledger import Ledger, Worker, ledgers_of
 from tests.job_programs.races.oracle import expected_of
 from tests.job_programs.races.program import Program
@@ -44,42 +44,44 @@ class Judge:
     def check_example(self, example: Example) -> str:
         correction = example.correction if example.wrong_in in (None, self.kind) else None
         ledgers = self._ledgers(example.program)
-        released, verdict = ledgers.pop(RELEASED), "same"
+        released, checkout = ledgers.pop(RELEASED), ledgers[CHECKOUT]
         for setup, ledger in ledgers.items():
             _require_single_effects(setup, ledger)
-            effects = {(hour, name) for name, hour in example.effects.items()}
-            is_right = ledger.end == example.end and effects <= set(ledger.effects)
-            if correction is None:
+            # With locks, timing decides what an old worker does.
+            if correction is None or (setup == OLD_WORKER and correction != LOCKS):
                 _require_same(setup, ledger, released)
-                assert is_right, f"{setup}: {ledger}"
-            elif setup == CHECKOUT:
-                verdict = f"{'corrected' if is_right else 'not corrected'}: {correction}"
-            elif setup == OLD_WORKER and correction != LOCKS:  # with locks, timing decides what 0.9.0 does
-                _require_same(setup, ledger, released)
-        return verdict
+        missing = {(hour, name) for name, hour in example.effects.items()} - set(checkout.effects)
+        assert not missing, f"{CHECKOUT}: lacks {missing} in {checkout.effects}"
+        assert checkout.end == example.end, f"{CHECKOUT}: is {checkout.end} instead of {example.end}"
+        return f"corrected: {correction}" if correction else "same"
 
     def check_generated(self, program: Program) -> str:
-        """The ledgers must agree until the hour in which timing or a correction first has a say."""
+        """The ledgers must agree until the first hour that depends on timing or on a correction.
+
+        After a concurrent lock call, Python must continue as in memory. In TypeScript, timing decides.
+        """
         expected = expected_of(program)
-        limits = {"timing": expected.ambiguous_from, LATE_WORKER: expected.late_choice_from}
-        in_memory_until = min(limits.values())
-        limits[LOCKS] = expected.concurrent_lock_from
+        limits = {
+            "a tie": expected.ambiguous_from,
+            "a late worker's choice": expected.late_choice_from,
+            "a concurrent lock call": expected.concurrent_lock_from,
+        }
         reason = min(limits, key=limits.__getitem__)
-        in_memory = Ledger([(hour, name) for name, hour in expected.steps.items()])
         ledgers = self._ledgers(program)
-        released, verdict = ledgers.pop(RELEASED), "same"
+        released = ledgers.pop(RELEASED)
         for setup, ledger in ledgers.items():
             _require_single_effects(setup, ledger)
             _require_same(setup, ledger, released, limits[reason])
             assert ledger.end in ("done", "waiting"), f"{setup}: {ledger}"
             if expected.concurrent_lock_from == math.inf:
                 _require_same_replays(setup, ledger)
-            if setup == CHECKOUT and reason == LOCKS:
-                is_right = ledger.before(in_memory_until) == in_memory.before(in_memory_until)
-                verdict = f"{'corrected' if is_right else 'not corrected'}: {LOCKS}"
-            elif setup == CHECKOUT and limits[reason] < math.inf:
-                verdict = f"same until {reason} decides"
-        return verdict
+        in_memory_until = min(expected.ambiguous_from, expected.late_choice_from)
+        if self.kind == "python" and expected.concurrent_lock_from < in_memory_until:
+            effects = [(hour, name) for name, hour in expected.steps.items()]
+            in_memory = Ledger(effects, "done" if expected.is_done else "waiting")
+            _require_same(CHECKOUT, ledgers[CHECKOUT], in_memory, in_memory_until)
+            return f"same until {reason}, then as in memory"
+        return "same" if limits[reason] == math.inf else f"same until {reason}"
 
 
 def _require_same(setup: str, ledger: Ledger, reference: Ledger, until: float = math.inf) -> None:
