@@ -31,7 +31,8 @@ def _require_no_event_loop() -> None:
         return
     raise RuntimeError(
         "run_workers() of Simpul would block the event loop that runs here: use AsyncSimpul with async functions and "
-        "`await sp.run_workers()`, or run the workers in a program of their own."
+        "`await sp.run_workers()`, or run the workers in a program of their own. In a notebook, use "
+        "`with sp.running_workers():`."
     )
 
 
