@@ -69,6 +69,9 @@ class BaseClient:
     # `with_fail_fast` shares `__dict__` between two clients, so the one attribute in which they differ is a slot.
     __slots__ = ("__dict__", "__weakref__", "_fail_fast")
 
+    _process_state: ProcessLocal[_ProcessState] | None = None
+    """Set at first use: the twin of another client gets its headers after `__init__`, and older pickles lack it."""
+
     def __init__(
         self,
         urls: str | Sequence[str] | None = None,
@@ -87,7 +90,6 @@ class BaseClient:
         self._headers = Headers(self._nodes, self._key)
         context_of(tls)  # refuses a wrong one now
         self._tls = tls if tls is None or isinstance(tls, ssl.SSLContext) else os.path.abspath(tls)
-        self._process_state = ProcessLocal(partial(_ProcessState, self._headers, self._tls))
         self._workers: list[RegisteredWorker] = []
         self._relays: list[OutboxRelay] = []
         self._declared = Declarations()
@@ -128,7 +130,11 @@ class BaseClient:
 
     @property
     def _state(self) -> _ProcessState:
-        return self._process_state.get()
+        local = self._process_state
+        if local is None:
+            created = ProcessLocal(partial(_ProcessState, self._headers, self._tls))
+            local = vars(self).setdefault("_process_state", created)  # two threads get the same value
+        return local.get()
 
     @property
     def _connections(self) -> Connections:
@@ -147,7 +153,7 @@ class BaseClient:
         Held locks are still renewed. You can use the client again afterwards.
         """
         self._local_cache.clear()
-        if state := self._process_state.peek():
+        if self._process_state and (state := self._process_state.peek()):
             with state.starting:
                 if state.watching is not None:
                     state.watching.set()
@@ -194,7 +200,7 @@ class BaseClient:
             return self._send(call, headers, timeout_s)
 
     def _send(self, call: Call, headers: Mapping[str, str], timeout_s: float) -> Reply:
-        state = self._process_state.get()
+        state = self._state
         if self._declared.is_watched and state.watching is None:
             self._start_watching()
         exchange = Exchange(self._nodes, call, timeout_s, fail_fast=self._fail_fast)

@@ -31,6 +31,7 @@ from sqlalchemy.util import greenlet_spawn
 
 from tests.client.outbox.orms import async_engine_of
 from tests.client.outbox.setups import SERIALIZABLE
+from tests.client.transport.scripted_server import ScriptedServer, response
 from tests.harness.support import DEADLINE_S, eventually, wait_until
 
 on_sqlite = pytest.mark.parametrize("database", ["sqlite"], indirect=True)
@@ -486,3 +487,17 @@ def test_text_survives_a_latin1_connection(sp: Simpul, name: Callable[[], str], 
     with Session(engine) as session, session.begin():
         job = create_outbox(sp, engine, engine).enqueue(session, task.options(id="é").call("5 €"))
     assert job.status().args == ["5 €"]
+
+
+@on_sqlite
+@pytest.mark.parametrize(("login", "key", "sent"), [("", "simpul_a", "Bearer simpul_a"), ("a:b@", None, "Basic YTpi")])
+def test_blocking_commit_sends_the_credentials_of_an_async_client(
+    engine: Engine, login: str, key: str | None, sent: str
+) -> None:
+    published = response(b'{"ok":true,"id":"1","duplicate":false}')
+    with ScriptedServer(lambda _: published) as server, Session(engine) as session:
+        client = AsyncSimpul(server.url.replace("//", f"//{login}"), key=key, timeout=DEADLINE_S)
+        outbox = create_outbox(client, engine, engine)
+        outbox.enqueue(session, TaskCall("mail"), topic="mails")
+        session.commit()
+    assert {request.headers["Authorization"] for request in server.requests} == {sent}
