@@ -302,6 +302,7 @@ class Channel(virtual.Channel):  # type: ignore[misc]
         # Kombu sets `nowait` for all queues of a consumer but the last.
         more_follow = bool(options.get("nowait"))
         self._consumed[consumer_tag] = consumed
+        self.connection.consuming_process = current_process()
         self._fetchers.get()[consumer_tag] = self._receiver.consume(consumed, no_ack=no_ack, more_follow=more_follow)
 
     def start_inherited_consumers(self) -> None:

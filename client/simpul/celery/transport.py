@@ -33,7 +33,8 @@ class Transport(virtual.Transport):  # type: ignore[misc]
         super().__init__(client, **options)
         self.queues: dict[str, DeclaredQueue] = {}
         self.inboxes = ProcessLocal(Inbox)
-        self._draining_process = current_process()
+        self.consuming_process = current_process()
+        """A forked child that drains the connection takes over the consumers, unless it has started its own."""
         self._loop: Any = None
         # `inspect stats` shows all of a connection but its password. And the client fails over, so kombu need not.
         url = ";".join(client.alt) if client.alt else client.hostname or ""
@@ -83,8 +84,8 @@ class Transport(virtual.Transport):  # type: ignore[misc]
         self.inbox.close()
 
     def drain_events(self, connection: Any, timeout: float | None = None) -> None:
-        if self._draining_process is not current_process():
-            self._draining_process = current_process()
+        if self.consuming_process is not current_process():
+            self.consuming_process = current_process()
             for channel in self.channels:
                 channel.start_inherited_consumers()
         action = self.inbox.take(timeout)
