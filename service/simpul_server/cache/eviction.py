@@ -12,6 +12,9 @@ memory use:
 
 Eviction needs no partition owner. Nodes that evict at the same time choose the same keys, and the script skips those
 that are gone.
+
+The node that writes is the first to notice a shortage. The outcomes of evictable writes are in the index too, because
+with small values they would otherwise fill the memory.
 """
 
 import asyncio

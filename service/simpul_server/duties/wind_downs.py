@@ -2,6 +2,16 @@
 
 A first pass cancels all children. A second one stops at the first child that has not settled, and the next check
 continues there. Every call can be repeated, and a check that fails is due again.
+
+* A wind-down polls at least every 10 s. The end of a batch, or of a child's wind-down, only brings the next check
+  forward. The wind-down must also finish when no notification comes, as after an import or the deletion of the
+  children's topic.
+* A wind-down first marks all children of a step as already published, so that a delayed request from the parent's
+  worker cannot add a child afterwards.
+* A wind-down also visits the children of steps that have finished. Those children may be dead letters, or may be
+  running again after a redrive.
+* A dead child carries the mark "undone" itself. A redrive must skip a child whose parent was undone. With the mark, one
+  script can decide that, even if the parent is gone.
 """
 
 import msgspec

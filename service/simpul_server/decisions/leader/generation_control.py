@@ -8,6 +8,8 @@ primary that was a complete replica has lost nothing: the generation rises, and 
 One loss raises the generation only once. The new generation begins only when a primary that needs it accepts writes.
 Each primary is fenced on its own: one that fails gets its fence later, under the same generation. A partition that may
 have lost data gets the closed fence, and restoration.py opens it.
+
+Fences and restored holds are written even above `maxmemory`, because without a fence no operation could free memory.
 """
 
 import asyncio

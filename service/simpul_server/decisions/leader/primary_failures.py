@@ -1,4 +1,7 @@
-"""Keeps a failure of one Redis primary from stopping the leader's work on the others."""
+"""Keeps a failure of one Redis primary from stopping the leader's work on the others.
+
+The leader's responses to reports name the partitions of a failed primary, so only requests for those get its error.
+"""
 
 from collections.abc import Iterator
 from contextlib import contextmanager

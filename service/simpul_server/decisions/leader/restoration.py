@@ -4,6 +4,9 @@ The partitions concerned are closed meanwhile: they have a fence with which no n
 for the holds that it knows, merges them into Redis, and opens the partitions. If every node has responded, the
 quarantine ends at once. Otherwise it lasts until the leases must have ended that the missing nodes may have granted, or
 until these nodes respond. A primary that fails at any step keeps its partitions closed, and the others go on.
+
+A release among the partition's recorded lock events also proves that a hold has ended. Re-entrant holds are the
+exception. Redis may have had too low a count for such a hold, and recorded its end one release too early.
 """
 
 import asyncio

@@ -2,6 +2,9 @@
 
 This takes two decisions. After SuspendNode, no leader extends the node's delegation. If the node is still silent when
 that is decided, ExpireLeases follows. It names the suspension, so it is harmless however late it reaches the log.
+
+One decision would not be safe, because the node could return and grant a lease while the proposal is in flight. When a
+suspended node reports again, the leader commits the end of the suspension before it grants a delegation.
 """
 
 import logging

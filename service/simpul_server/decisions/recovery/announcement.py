@@ -2,6 +2,13 @@
 
 While the node is silent, the others assume that a lease of this length may run. So a longer lease is granted only after
 its announcement is decided, and not while a shorter announcement may still be decided.
+
+Each proposal names the announcement that it replaces, by its index in the log, and has no effect unless that is still
+the latest. So a node can cancel a proposal that has timed out:
+
+    the node proposes                    result                 it may then grant
+    replace entry 40 with 60 s           times out              60 s, although entry 40 says 10 minutes
+    replace entry 40 with 10 minutes     decided as entry 41    10 minutes, even if the first proposal still arrives
 """
 
 from collections.abc import Coroutine

@@ -9,6 +9,11 @@ Redis, and its delegation covers the lease. Check and record are one step: nothi
 A script that grants gets the highest token that this node knows in the partition, or the first token of the generation.
 If the counter in Redis is lower, its data went back in time, and the script grants nothing (see
 simpul_server/decisions/node/rollback.py).
+
+If the check after the reply fails, the node renews the lease or repeats the call, and checks again. If the node still
+cannot confirm a new grant, it releases the lock and rejects the request. The response is `outcome_unknown` if that
+release may have failed. An unconfirmed renewal, upgrade or downgrade is not undone, so its response is always
+`outcome_unknown`.
 """
 
 from collections.abc import Awaitable, Callable, Sequence

@@ -1,4 +1,8 @@
-"""The ancestors of a job, and what the setting `saga_wait` of their topics says about a wait."""
+"""The ancestors of a job, and what the setting `saga_wait` of their topics says about a wait.
+
+A node reads the setting at each check, because the children may be in another partition than the parent's settings. A
+copy in each child could not free a saga that already hangs.
+"""
 
 import logging
 from typing import NamedTuple
