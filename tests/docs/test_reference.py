@@ -58,6 +58,14 @@ OTHER_WORDS = {
     *("REVERSE_KEY_FUNCTION", "serialization_alias", "synchronous_commit"),
     # names in Temporal, in the lock of redis-py, and in the logging of Python
     *("wait_condition", "register_scripts", "disable_existing_loggers"),
+    # names in kombu
+    "auto_delete",
+    "get_nowait",
+    "do_acquire",  # a method of redis-py's lock
+    "worker_threads",  # a module of Node
+    "extra_float_digits",  # a setting of PostgreSQL
+    "sample_limit",  # a setting of Prometheus
+    "simpul_server",  # the server's package
     # names in Alembic and in the example application
     *("target_metadata", "DATABASE_URL"),
     # the environment of a command under `simpul lock`
