@@ -18,16 +18,22 @@ class ExitFlush:
     """Uses `Finalize`, as kombu does. Unlike `atexit`, that also runs in a process of `multiprocessing`. And it
     compares process ids, so a child leaves its parent's messages alone, even after a fork from C.
 
-    The channel stays open, because a later exit handler may still acknowledge a message and close it.
+    The channel stays open, because a later exit handler may still use it. Its consumers resume at the next read.
     """
 
-    def __init__(self, cancel_consumers: Callable[[], None], is_flushed: Callable[[], bool]) -> None:
-        """Neither function may block. The background threads of the channel send the requests."""
-        self._cancel_consumers = cancel_consumers
+    def __init__(
+        self, pause: Callable[[], None], is_flushed: Callable[[], bool], resume_on_read: Callable[[], None]
+    ) -> None:
+        """No function may block. The background threads of the channel send the requests."""
+        self._pause = pause
         self._is_flushed = is_flushed
         self._deadline = 0.0
         # All channels begin before the first one waits. Negative priorities run after child processes have ended.
-        self._finalizers = [Finalize(None, self._begin, exitpriority=-1), Finalize(None, self._wait, exitpriority=-2)]
+        self._finalizers = [
+            Finalize(None, self._begin, exitpriority=-1),
+            Finalize(None, self._wait, exitpriority=-2),
+            Finalize(None, resume_on_read, exitpriority=-3),
+        ]
 
     def unregister(self) -> None:
         for finalizer in self._finalizers:
@@ -38,7 +44,7 @@ class ExitFlush:
         # A process of `multiprocessing` gets here before its other threads have ended, and they may still consume.
         others = set(threading.enumerate()) - {threading.current_thread(), threading.main_thread()}
         if all(thread.daemon for thread in others):
-            self._cancel_consumers()
+            self._pause()
 
     def _wait(self) -> None:
         while not self._is_flushed():

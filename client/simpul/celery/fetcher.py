@@ -62,14 +62,30 @@ class Fetcher:
         self._has_backlog = False
         self._is_failing = False
         self._thread: threading.Thread | None = None
+        self._pause_end: threading.Event | None = None
+        self._is_paused = False
 
     def start(self) -> None:
         self._thread = start_thread(f"simpul-{self.queue}", self._run)
 
+    def pause(self) -> None:
+        """Like a cancellation, but keeps the thread for `resume`: Python 3.12 starts none for an exit handler."""
+        self._pause_end = threading.Event()
+        self.prefetch.withdraw(self)
+
+    def resume(self) -> None:
+        if pause_end := self._pause_end:
+            pause_end.set()
+
+    @property
+    def is_stopped(self) -> bool:
+        return self.is_cancelled or self._pause_end is not None
+
     @property
     def must_be_awaited(self) -> bool:
         """Whether it may still receive a message that another consumer would miss."""
-        return self._thread is not None and self._thread.is_alive() and not self._consumed.is_temporary
+        is_running = self._thread is not None and self._thread.is_alive() and not self._is_paused
+        return is_running and not self._consumed.is_temporary
 
     def join(self) -> None:
         """Call this after cancelling. It does not wait for the end of an outage."""
@@ -78,6 +94,11 @@ class Fetcher:
 
     def _run(self) -> None:
         while not self.is_cancelled:
+            if self._pause_end:
+                self._is_paused = True
+                self._pause_end.wait()
+                self._pause_end, self._is_paused = None, False
+                continue
             try:
                 if time.monotonic() >= self._declare_at:
                     self._set_backlog(False)  # other queues must not wait for these requests
@@ -109,7 +130,7 @@ class Fetcher:
         else:
             messages = []
             self.prefetch.release(slots)
-        if not messages and not self.is_cancelled:
+        if not messages and not self.is_stopped:
             messages = self._poll(source, slots)
         if messages:
             self._listener.on_deliveries(self, [Delivery(source, message) for message in messages])

@@ -19,7 +19,9 @@ class Contender(Protocol):
     """The fetcher of a queue."""
 
     queue: str
-    is_cancelled: bool
+
+    @property
+    def is_stopped(self) -> bool: ...
 
 
 class Prefetch:
@@ -89,19 +91,19 @@ class Prefetch:
         with self._lock:
             if not self._lock.wait_for(lambda: not self._expects_queues, _MORE_QUEUES_WITHIN_S):
                 self._expects_queues = False
-            if not fetcher.is_cancelled:
+            if not fetcher.is_stopped:
                 self._contenders[fetcher] = None
-            if not self._lock.wait_for(lambda: fetcher.is_cancelled or self._is_next(fetcher), timeout_s):
+            if not self._lock.wait_for(lambda: fetcher.is_stopped or self._is_next(fetcher), timeout_s):
                 return 0
-            self._lock.wait_for(lambda: fetcher.is_cancelled or 2 * self._free() >= self._capacity(), gather_s)
-            if fetcher.is_cancelled:
+            self._lock.wait_for(lambda: fetcher.is_stopped or 2 * self._free() >= self._capacity(), gather_s)
+            if fetcher.is_stopped:
                 return 0
             return self._grant(fetcher, min(self._free(), self._share(), BATCH_MAX))
 
     def take(self, fetcher: Contender, wanted: int) -> int:
         """Take up to `wanted` slots without waiting. Returns how many. A queue that gets fewer contends for more."""
         with self._lock:
-            if fetcher.is_cancelled or not wanted:
+            if fetcher.is_stopped or not wanted:
                 return 0
             self._contenders[fetcher] = None
             return self._grant(fetcher, min(wanted, self._free())) if self._is_first(fetcher) else 0
@@ -130,7 +132,7 @@ class Prefetch:
             self._suspects.append(tag)
             self._lock.notify_all()
             self._lock.wait_for(
-                lambda: fetcher.is_cancelled or (self._taken == len(self._suspects) and self._suspects[0] == tag)
+                lambda: fetcher.is_stopped or (self._taken == len(self._suspects) and self._suspects[0] == tag)
             )
 
     def _update_cycle(self) -> None:

@@ -61,7 +61,7 @@ class Receiver:
         self._unread: dict[str, Fetcher] = {}
         """The messages in the inbox, by their tags. Both sides use it: the one that pops a tag has the message."""
         self._was_flushed = False
-        self._exit_flush = ExitFlush(self._cancel_all, self._is_flushed)
+        self._exit_flush = ExitFlush(partial(self._bridge.submit, self._pause), self._is_flushed, self._resume_on_read)
 
     def set_prefetch_limit(self, limit: int) -> None:
         self._bridge.submit(partial(self._prefetch.set_limit, limit))
@@ -93,9 +93,8 @@ class Receiver:
         self._exit_flush.unregister()
         self._bridge.close()
 
-    def _cancel_all(self) -> None:
-        for fetcher in self._active.copy():
-            self.cancel(fetcher)
+    def _resume_on_read(self) -> None:
+        self._inbox.put(partial(self._bridge.submit, self._resume))
 
     def _is_flushed(self) -> bool:
         """Does not wait for a reply over the bridge, because the thread that opened it may have ended."""
@@ -125,15 +124,25 @@ class Receiver:
                 fetcher.prefetch.wait_until_alone(fetcher, received.tag)
             self._unread[received.tag] = fetcher
             self._bridge.reply(partial(self._inbox.put, partial(self._hand_over, fetcher, received, is_read_ahead)))
-        if fetcher.is_cancelled:
+        if fetcher.is_stopped:
             self._requeue_unread()
 
     def on_error(self, fetcher: Fetcher, error: Exception) -> None:
         if not fetcher.is_cancelled:
             self._bridge.reply(partial(self._inbox.put, partial(_raise, error)))
 
+    def _pause(self) -> None:
+        for fetcher in self._active.copy():
+            fetcher.pause()
+        self._requeue_unread()
+
+    def _resume(self) -> None:
+        for fetcher in self._active.copy():
+            fetcher.resume()
+
     def _check_flushed(self) -> None:
-        is_fetching = any(fetcher.must_be_awaited for fetcher in self._cancelled)
+        fetchers = [*self._cancelled, *self._active]
+        is_fetching = any(fetcher.is_stopped and fetcher.must_be_awaited for fetcher in fetchers)
         self._was_flushed = not is_fetching and self._deliveries.is_flushed()
 
     def _add(self, fetcher: Fetcher, *, more_follow: bool) -> None:
@@ -142,17 +151,16 @@ class Receiver:
         fetcher.start()
 
     def _remove(self, fetcher: Fetcher) -> None:
-        if fetcher not in self._active:
-            return  # the exit has cancelled it
         self._active.discard(fetcher)
         fetcher.prefetch.remove(fetcher)
+        fetcher.resume()  # so that its thread ends
         self._cancelled = [*(earlier for earlier in self._cancelled if earlier.must_be_awaited), fetcher]
         self._requeue_unread()
 
     def _requeue_unread(self) -> None:
-        """Requeues what cancelled consumers have left in the inbox. The program may never drain it again."""
+        """Requeues what stopped consumers have left in the inbox. The program may never drain it again."""
         for tag, fetcher in self._unread.copy().items():
-            if fetcher.is_cancelled and self._unread.pop(tag, None) is not None:
+            if fetcher.is_stopped and self._unread.pop(tag, None) is not None:
                 self._settle(tag, "release")
 
     def _get(self, open_source: Callable[[], Topic[Raw]]) -> Received | None:

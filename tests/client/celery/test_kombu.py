@@ -66,7 +66,7 @@ def read(block=True, prefetch_count=0):
     queue = Connection(sys.argv[1], transport_options={"visibility_timeout": 3600}).SimpleQueue(sys.argv[2])
     queue.consumer.qos(prefetch_count=prefetch_count)
     for _ in range(5):
-        yield queue.get(block)
+        yield queue.get(block, timeout=30)
 
 def ack(messages):
     for message in messages:
@@ -91,10 +91,19 @@ SCRIPTS = {
     "multiprocessing": f"{READER}in_child(ack)",
     "atexit": f"{READER}held = []; atexit.register(ack, held); held += read()",
 }
+READS_AT_EXIT = f"""
+import atexit
+atexit.register(lambda: [ack([first, *messages]), first.channel.close()])
+{READER}
+messages = read()
+first = next(messages)
+"""
 SCRIPTS_THAT_ACK_AFTER_THE_FLUSH = {
     "thread of a child": f"{READER}in_child(ack_after_the_main_thread)",
     "early atexit": f"import atexit; atexit.register(lambda: [ack(held), held[0].channel.close()]){READER}"
     "held = [*read()]",
+    "early atexit that reads": READS_AT_EXIT,
+    "early atexit that reads under gevent": f"import gevent.monkey; gevent.monkey.patch_all(){READS_AT_EXIT}",
 }
 
 
