@@ -23,11 +23,14 @@ proxy.listen(0, "127.0.0.1", async () => {
   require("global-agent").bootstrap({ forceGlobalAgent: route !== "own agent" });
   GLOBAL_AGENT.HTTP_PROXY = `http://127.0.0.1:${proxy.address().port}`;
   if (route === "no proxy") GLOBAL_AGENT.NO_PROXY = "127.0.0.1";
+  const agentCa = process.env.AGENT_CA && fs.readFileSync(process.env.AGENT_CA, "utf8");
+  if (agentCa) https.globalAgent.addCACertificates(agentCa);
   const { Simpul } = require("./dist");
   const sp = new Simpul({ urls: url, ca, timeoutMs: 60_000 });
   const outcome = await new Promise((resolve) => {
-    const { request } = https; // the first error is enough, although the client would retry
-    https.request = (...args) => request(...args).on("error", (error) => resolve(error.message));
+    const { request } = https; // a few errors are enough, although the client would retry
+    let errors = 0;
+    https.request = (...args) => request(...args).on("error", (error) => ++errors > 3 && resolve(error.message));
     sp.cache.increment("visits").then(() => resolve("trusted"));
   });
   console.log(hasTunnelled, outcome);
@@ -44,6 +47,8 @@ proxy.listen(0, "127.0.0.1", async () => {
         ("no proxy", {"ca": "right"}, True),
         ("proxy", {"ca": "other"}, False),
         ("proxy", {"SSL_CERT_FILE": "other", "NODE_EXTRA_CA_CERTS": "right"}, True),
+        ("proxy", {"SSL_CERT_FILE": "other", "AGENT_CA": "right"}, True),
+        ("proxy", {"ca": "other", "SSL_CERT_FILE": "right", "NODE_OPTIONS": "--use-openssl-ca"}, True),
         ("own agent", {"ca": "other", "NODE_EXTRA_CA_CERTS": "right"}, False),
     ],
 )
@@ -53,7 +58,7 @@ def test_client_keeps_its_certificate_authority_under_global_agent(
     node = request.getfixturevalue("tls_env")
     make_certificates(tmp_path / "other", "127.0.0.1")
     files = {"right": node["SSL_CERT_FILE"], "other": str(tmp_path / "other/ca.pem")}
-    env = {"PATH": os.environ["PATH"]} | {setting: files[authority] for setting, authority in authorities.items()}
+    env = {"PATH": os.environ["PATH"]} | {setting: files.get(value, value) for setting, value in authorities.items()}
     ca = env.pop("ca", "")
     output = run("node", "-e", PROGRAM, node["SIMPUL_URL"], route, ca, cwd=built(), env=env)
     has_tunnelled, _, outcome = output.strip().partition(" ")

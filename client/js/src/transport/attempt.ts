@@ -1,6 +1,7 @@
 /** One attempt to send a request to one node, and the rules by which it times out. */
 
 import { after, clearTimeout, now, setImmediate } from "../common/clock";
+import { isUntrusted } from "./certificate-authority";
 import type { Connection, Response, ResponseListener } from "./connection";
 import type { RequestHeaders } from "./headers";
 import { FAILED_STATUSES } from "./host-addresses";
@@ -152,7 +153,7 @@ function describeError({ code = "", message }: NodeJS.ErrnoException, isSecure: 
     return "it does not use TLS, so its address may have to start with http://";
   }
   if (code.startsWith("HPE_")) return "its response is not valid HTTP";
-  if (/^UNABLE_TO_|SELF_SIGNED/.test(code)) {
+  if (isUntrusted(code)) {
     return `its certificate is not accepted: ${message} (set your own certificate authority in \`ca\` or SSL_CERT_FILE)`;
   }
   return message || code;

@@ -1,6 +1,5 @@
 /** The parsed certificate authorities of this process. Parsing a system's bundle blocks the event loop noticeably. */
 
-import { readFileSync } from "node:fs";
 import tls from "node:tls";
 
 const CONTEXTS_MAX = 16;
@@ -16,19 +15,7 @@ export function trusting(ca: string | undefined): Pick<tls.ConnectionOptions, "c
   return { ca, secureContext: contexts.get(ca) };
 }
 
-/**
- * The TLS options for an agent that replaces ours, as global-agent does. `ca` would turn NODE_EXTRA_CA_CERTS off, which
- * a proxy that inspects TLS depends on, so those certificates are added.
- */
-export function trustingThroughProxy(ca: string | undefined): ReturnType<typeof trusting> {
-  return trusting(ca && ca + extraCertificates());
-}
-
-function extraCertificates(): string {
-  const path = process.env.NODE_EXTRA_CA_CERTS;
-  try {
-    return path ? `\n${readFileSync(path, "utf8")}` : "";
-  } catch {
-    return ""; // Node has warned of that file at its start, and ignores it too
-  }
+/** Whether a TLS handshake has failed because no trusted authority has signed the certificate. */
+export function isUntrusted(code = ""): boolean {
+  return /^UNABLE_TO_|SELF_SIGNED|^CERT_SIGNATURE_FAILURE/.test(code);
 }

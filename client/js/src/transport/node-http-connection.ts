@@ -6,7 +6,7 @@
 import http from "node:http";
 import https from "node:https";
 
-import { trusting, trustingThroughProxy } from "./certificate-authority";
+import { isUntrusted, trusting } from "./certificate-authority";
 import { type Connection, type Endpoint, type ResponseListener, trackAddress } from "./connection";
 import type { RequestHeaders } from "./headers";
 
@@ -22,8 +22,11 @@ export class NodeHttpConnection implements Connection {
   readonly #endpoint: Endpoint;
   readonly #module: typeof http | typeof https;
   readonly #agent: http.Agent;
-  /** Passed with each request, for an interceptor that replaces the agent. Otherwise the options of the agent win. */
-  readonly #requestTrust: https.RequestOptions;
+  /**
+   * Passed with each request, once an agent that replaces ours has refused the node's certificate. Not before that:
+   * `ca` turns off that agent's own authorities, which a proxy that inspects TLS depends on.
+   */
+  #requestTrust: https.RequestOptions | undefined;
   #request: http.ClientRequest | undefined;
 
   constructor(endpoint: Endpoint) {
@@ -31,16 +34,20 @@ export class NodeHttpConnection implements Connection {
     this.#module = endpoint.url.protocol === "https:" ? https : http;
     const trust = this.#module === https ? trusting(endpoint.ca) : {};
     this.#agent = new this.#module.Agent({ keepAlive: true, maxSockets: 1, ...trust });
-    this.#requestTrust = this.#module === https ? trustingThroughProxy(endpoint.ca) : {};
   }
 
   send(path: string, extraHeaders: RequestHeaders, body: string, listener: ResponseListener): void {
-    const { url, basePath, authorization, lookup } = this.#endpoint;
+    const { url, basePath, authorization, ca, lookup } = this.#endpoint;
     const headers = { "content-type": "application/json", ...(authorization && { authorization }), ...extraHeaders };
     const method = body ? "POST" : "GET";
     const options = { method, headers, agent: this.#agent, ...this.#requestTrust, ...(lookup && { lookup }) };
     const request = (this.#request = this.#module.request(url.origin + basePath + path, options));
-    const onError = (error: Error) => this.isOpen && listener.onError(error);
+    const onError = (error: NodeJS.ErrnoException) => {
+      if (!this.isOpen || request !== this.#request) return;
+      if (!ca || this.#requestTrust || !isUntrusted(error.code)) return listener.onError(error);
+      this.#requestTrust = trusting(ca);
+      this.send(path, extraHeaders, body, listener); // the handshake has failed, so nothing was sent
+    };
     request.on("error", onError).on("socket", (socket) => {
       const event = url.protocol === "https:" ? "secureConnect" : "connect";
       if (socket.connecting) trackAddress(socket, this);
