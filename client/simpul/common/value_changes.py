@@ -36,10 +36,15 @@ def misreading(value: Any, raw: bytes | msgspec.Raw, kind: Any) -> str | None:
         return "the result would arrive as str instead of bytes"
     with suppress(Exception):  # a result that does not fit its type is computed again where it is read
         differences = list(_differences(value, decode(raw, kind), "the result")) if kind else []
-        members = union_members(kind) if differences else set()
-        for text, lost_type in differences:
-            if lost_type is None or not members.isdisjoint(lost_type.__mro__):
-                return text
+        if not differences:
+            return None
+        members = union_members(kind)
+        # Even two copies differ where `==` does not compare contents, as for an array of NumPy or a NaN.
+        inconclusive = set(_differences(decode(raw, kind), decode(raw, kind), "the result"))
+        for difference in differences:
+            is_conversion = difference.lost_type is not None and members.isdisjoint(difference.lost_type.__mro__)
+            if not is_conversion and difference not in inconclusive:
+                return difference.text
     return None
 
 
@@ -148,6 +153,8 @@ def _zoned_times(value: Any, path: str) -> Iterator[tuple[str, datetime | time]]
 
 
 def _is_equal(given: Any, arrived: Any) -> bool:
+    if type(given) is type(arrived) is datetime and given.isoformat() == arrived.isoformat():
+        return True  # `==` denies it in the hour in which the clocks change
     try:
         return bool(given == arrived)
     except Exception:

@@ -84,6 +84,17 @@ class Login(pydantic.BaseModel):
     password: pydantic.SecretStr
 
 
+class Vector:
+    """Like an array of NumPy, it is not equal to its copy."""
+
+    def __init__(self, items):
+        self.items = items
+
+
+class Embedding(pydantic.BaseModel, arbitrary_types_allowed=True):
+    vector: Annotated[Vector, pydantic.BeforeValidator(Vector), pydantic.PlainSerializer(lambda vector: vector.items)]
+
+
 TRANSFER = Transfer(5, DAY)
 KEPT = [
     (None, {"a": [1]}),
@@ -266,6 +277,9 @@ CONVERTED = [
     (list[dict] | None, [{"day": DAY}]),
     (Sequence[int], (1, 2)),
     (Card, {"amount": 5}),
+    (Embedding, Embedding(vector=[1, 2])),
+    (Decimal, Decimal("NaN")),
+    (datetime, datetime(2031, 10, 26, 2, 30, tzinfo=ZoneInfo("Europe/Berlin"))),  # unequal to any time of another zone
     (datetime, datetime(2031, 5, 1, tzinfo=ZoneInfo("Europe/Berlin"))),
 ]
 
@@ -280,7 +294,7 @@ async def test_cached_function_never_returns_a_misread_result(client, name, capl
 
 
 @pytest.mark.parametrize(("kind", "value"), CONVERTED)
-def test_result_that_only_lacks_its_annotation_is_still_cached(sp, name, kind, value):
+def test_result_whose_copy_is_unequal_but_not_misread_is_still_cached(sp, name, kind, value):
     key = name()
     sp.cached(key, ttl=600)(returning(sp, name, kind, value))()
     assert sp.entry(key)
