@@ -1,11 +1,13 @@
 # pyright: strict, reportUnnecessaryTypeIgnoreComment=true
 """What type checkers know of a program that uses the client: mypy by `make types`, pyright by test_typed_program.py."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any, TypeVar, assert_type
 
 import simpul
+from asgiref.sync import sync_to_async
 from simpul import (
     AsyncJob,
     AsyncMessage,
@@ -187,6 +189,27 @@ async def cache_reads(sp: Simpul, asp: AsyncSimpul) -> None:
         print(entry, optional, sp.get("a", type=Order).id, sp.get("a", type=Order | None).id)
     with sp.locks(["a", "b"]):
         sp.invalidate({"a", "b"})
+
+
+async def wrapped_cache_reads(sp: Simpul) -> None:
+    await sync_to_async(sp.get)("a")
+    await sync_to_async(sp.get)("a", type=Order)
+    await sync_to_async(sp.get)("a", type=Order | None)
+    await sync_to_async(sp.get_many)(["a"])
+    await sync_to_async(sp.entry)("a")
+    await sync_to_async(sp.changes)({"a": 0})
+    await sync_to_async(sp.get_or_put)("a", lambda: 1)
+
+
+class OverridesWithoutLists(Simpul):
+    def invalidate(self, *keys: str, **options: Any) -> int:
+        return super().invalidate(*keys, **options)
+
+    def locks(self, *names: str, **options: Any) -> Any:
+        return super().locks(*names, **options)
+
+    def put_many(self, values: Mapping[str, Any], **options: Any) -> None:
+        super().put_many(values, **options)
 
 
 async def cached_methods(sp: Simpul, asp: AsyncSimpul) -> None:

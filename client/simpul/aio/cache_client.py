@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio  # async only
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from types import UnionType
 from typing import Any, overload
 
 from simpul.aio.base_client import AsyncBaseClient
@@ -16,17 +17,22 @@ from simpul.cache.rate_limit import RateVerdict, rate_limit
 from simpul.cache.writer import require_ttl
 from simpul.common.argument_names import explains_arguments
 from simpul.common.cancellation import shielded
-from simpul.common.payload import decode
-from simpul.common.require_list import by_key, flattened, require_list
+from simpul.common.payload import Data, decode
+from simpul.common.require_list import MappingOrPairs, NameOrNames, by_key, flattened, require_list
 from simpul.common.seconds import Seconds, to_seconds
 from simpul.errors import KeyAbsent
+
+_Type = type[Data] | UnionType | None
+"""Optional even in the first overloads, because mypy keeps only those for a wrapper such as `sync_to_async`."""
 
 
 @explains_arguments
 class AsyncCacheClient(AsyncBaseClient):
     # With Any in the results, callers need not check for a default or narrow a value that they know.
     @overload
-    async def get(self, key: str, default: Any = None, *, type: type[Result], strong: bool = False) -> Result | Any: ...
+    async def get(
+        self, key: str, default: Any = None, *, type: _Type[Data] = None, strong: bool = False
+    ) -> Data | Any: ...
     @overload
     async def get(self, key: str, default: Any = None, *, type: Any = None, strong: bool = False) -> Any: ...
     async def get(self, key: str, default: Any = None, *, type: Any = None, strong: bool = False) -> Any:
@@ -38,8 +44,8 @@ class AsyncCacheClient(AsyncBaseClient):
 
     @overload
     async def get_many(
-        self, keys: Iterable[str], *, type: type[Result], strong: bool = False
-    ) -> dict[str, Result | Any]: ...
+        self, keys: Iterable[str], *, type: _Type[Data] = None, strong: bool = False
+    ) -> dict[str, Data | Any]: ...
     @overload
     async def get_many(self, keys: Iterable[str], *, type: Any = None, strong: bool = False) -> dict[str, Any]: ...
     async def get_many(self, keys: Iterable[str], *, type: Any = None, strong: bool = False) -> dict[str, Any]:
@@ -49,7 +55,7 @@ class AsyncCacheClient(AsyncBaseClient):
         return await self._run(self._cache_reader.read_many(keys, type, strong=strong))
 
     @overload
-    async def entry(self, key: str, *, type: type[Result], strong: bool = True) -> Entry[Result | Any] | None: ...
+    async def entry(self, key: str, *, type: _Type[Data] = None, strong: bool = True) -> Entry[Data | Any] | None: ...
     @overload
     async def entry(self, key: str, *, type: Any = None, strong: bool = True) -> Entry | None: ...
     async def entry(self, key: str, *, type: Any = None, strong: bool = True) -> Entry | None:
@@ -58,8 +64,8 @@ class AsyncCacheClient(AsyncBaseClient):
 
     @overload
     async def changes(
-        self, versions: Mapping[str, int], *, wait: Seconds | None = 0, type: type[Result]
-    ) -> dict[str, Entry[Result | Any] | None]: ...
+        self, versions: Mapping[str, int], *, wait: Seconds | None = 0, type: _Type[Data] = None
+    ) -> dict[str, Entry[Data | Any] | None]: ...
     @overload
     async def changes(
         self, versions: Mapping[str, int], *, wait: Seconds | None = 0, type: Any = None
@@ -102,7 +108,7 @@ class AsyncCacheClient(AsyncBaseClient):
 
     async def put_many(
         self,
-        values: Mapping[str, Any] | Iterable[tuple[str, Any]],
+        values: MappingOrPairs,
         *,
         ttl: Seconds | None = None,
         evictable: bool = False,
@@ -123,10 +129,10 @@ class AsyncCacheClient(AsyncBaseClient):
         *,
         ttl: Seconds | None = None,
         compute: Seconds = 10.0,
-        type: type[Result],
+        type: _Type[Data] = None,
         strong: bool = False,
         evictable: bool = False,
-    ) -> Result | Any: ...
+    ) -> Data | Any: ...
     @overload
     async def get_or_put(
         self,
@@ -231,7 +237,7 @@ class AsyncCacheClient(AsyncBaseClient):
         """
         return await self._run(listing.list_keys(prefix))
 
-    async def invalidate(self, *keys: str | Iterable[str], tag: str | None = None, prefix: str | None = None) -> int:
+    async def invalidate(self, *keys: NameOrNames, tag: str | None = None, prefix: str | None = None) -> int:
         """Remove values, and return how many there were. Name their `keys`, a tag, or a prefix of their keys.
 
         Give the keys one by one or as a list. Without any key, tag or prefix, nothing is removed.

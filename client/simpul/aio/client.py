@@ -20,7 +20,7 @@ from simpul.common.argument_names import explains_arguments
 
 # blocking only: from simpul.lock.hold import LockOptions, OnLost
 from simpul.common.payload import Data
-from simpul.common.require_list import flattened
+from simpul.common.require_list import NameOrNames, flattened
 from simpul.common.seconds import Seconds, to_seconds
 from simpul.lock.hold import LockOptions  # async only
 from simpul.queue import schedules, topic_admin
@@ -95,7 +95,7 @@ class AsyncSimpul(AsyncCacheClient):
 
     def locks(
         self,
-        *names: str | Iterable[str],
+        *names: NameOrNames,
         ttl: Seconds = 30.0,
         wait: Seconds | None = 5.0,
         shared: bool = False,

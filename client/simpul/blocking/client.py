@@ -19,7 +19,7 @@ from simpul.blocking.topic import Topic
 from simpul.common.argument_names import explains_arguments
 
 from simpul.common.payload import Data
-from simpul.common.require_list import flattened
+from simpul.common.require_list import NameOrNames, flattened
 from simpul.common.seconds import Seconds, to_seconds
 from simpul.lock.hold import LockOptions, OnLost
 from simpul.queue import schedules, topic_admin
@@ -90,7 +90,7 @@ class Simpul(CacheClient):
 
     def locks(
         self,
-        *names: str | Iterable[str],
+        *names: NameOrNames,
         ttl: Seconds = 30.0,
         wait: Seconds | None = 5.0,
         shared: bool = False,

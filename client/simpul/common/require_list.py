@@ -8,6 +8,9 @@ from typing import Any, TypeVar
 from simpul.common.payload import plain
 
 Value = TypeVar("Value")
+# Any stands for an iterable. With that type, checkers would refuse an override that takes only the first form.
+NameOrNames = str | Any
+MappingOrPairs = Mapping[str, Any] | Any
 
 
 def require_list(field: str, values: Iterable[str]) -> list[str]:
