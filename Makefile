@@ -23,7 +23,7 @@ export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help run redis servers test test-core test-full test-slow test-newest-python test-all check check-rest lint types imports lua node bun axe js js-lint generate simulate-raft simulate mutants model job-programs fuzz chaos install-test upgrade-test hosts-test compose-test kubernetes-test pods-test version dist image celery-test django-test clients bench load clean
+.PHONY: help run redis servers test test-core test-full test-slow test-newest-python test-all check check-rest lint types imports lua node bun axe pyright js js-lint generate simulate-raft simulate mutants model job-programs fuzz chaos install-test upgrade-test hosts-test compose-test kubernetes-test pods-test version dist image celery-test django-test clients bench load clean
 
 ##@ Start here
 
@@ -89,7 +89,7 @@ help:  ## Show this list
 test-full: $(VENV)/.test redis js  ## All tests that are not slow; installs the frameworks and the TypeScript tools; takes ARGS
 	@$(PYTEST) -n 3 -m "not slow" $(ARGS)
 
-test-slow: $(VENV)/.test $(VENV)/.test-slow $(VENV)/.load redis js axe  ## The tests that test-full leaves out: long ones, and repeats on other versions of Redis; takes ARGS
+test-slow: $(VENV)/.test $(VENV)/.test-slow $(VENV)/.load redis js axe pyright  ## The tests that test-full leaves out: long ones, and repeats on other versions of Redis; takes ARGS
 	@$(PYTEST) -n 4 -m slow $(ARGS)
 
 NEWEST := 3.14
@@ -203,6 +203,10 @@ bun:  ## Install Bun for a test of the TypeScript client; needs micromamba
 AXE := axe-core@4.14.1
 axe:  ## Install axe-core for the accessibility tests of the console; needs Node.js
 	@$(call with_node,npm install --prefix build/axe --prefer-offline --loglevel error --no-audit --no-fund --ignore-scripts $(AXE) > /dev/null)
+
+PYRIGHT := pyright@1.1.414
+pyright:  ## Install pyright for the tests of the client's types; needs Node.js
+	@$(call with_node,npm install --prefix build/pyright --prefer-offline --loglevel error --no-audit --no-fund --ignore-scripts --omit=optional $(PYRIGHT) > /dev/null)
 
 ##@ Releases
 

@@ -1,6 +1,5 @@
 """The examples that use the client pass mypy and pyright as their users run them."""
 
-import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -8,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from tests.docs.pages import all_pages
+from tests.harness.pyright import assert_passes_pyright
 from tests.harness.support import ROOT
 
 pytestmark = pytest.mark.slow
@@ -34,16 +34,11 @@ def programs(tmp_path: Path) -> Path:
     return tmp_path
 
 
-def check(folder: Path, *command: str) -> None:
-    done = subprocess.run([*command, "."], cwd=folder, capture_output=True, text=True, check=False)
+def test_the_examples_that_use_the_client_pass_mypy_strict(programs: Path) -> None:
+    command = [sys.executable, "-m", "mypy", "--strict", "--config-file=", f"--cache-dir={ROOT / '.mypy_cache/docs'}"]
+    done = subprocess.run([*command, "."], cwd=programs, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout + done.stderr
 
 
-def test_the_examples_that_use_the_client_pass_mypy_strict(programs: Path) -> None:
-    cache = ROOT / ".mypy_cache/docs"
-    check(programs, sys.executable, "-m", "mypy", "--strict", "--config-file=", f"--cache-dir={cache}")
-
-
-@pytest.mark.skipif(not shutil.which("pyright"), reason="pyright is not installed (npm install -g pyright)")
 def test_the_examples_that_use_the_client_pass_pyright(programs: Path) -> None:
-    check(programs, "pyright", "--pythonpath", sys.executable)
+    assert_passes_pyright(programs, ".")
