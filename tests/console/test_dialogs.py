@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from tests.console.helpers import open_page, ready_count
+from tests.console.helpers import open_page, ready_count, start
 from tests.harness.support import NodeProcess
 
 pytestmark = pytest.mark.slow
@@ -37,6 +37,14 @@ def test_held_enter_neither_confirms_nor_closes_a_dialog(
 def test_destructive_dialog_opens_on_its_first_field(page: Page) -> None:
     open_page(page, "caches")
     expect(open_with_held_enter(page, "Invalidate by tag").get_by_label("Tag")).to_be_focused()
+
+
+def test_restart_dialog_opens_on_back_because_it_deletes_stored_steps(page: Page, node: NodeProcess) -> None:
+    delivery = start(node, "restarted", "order")
+    node.ok("/queue/step", **delivery, name="charge", result=1)
+    node.ok("/queue/bury", **delivery)
+    open_page(page, "topics", "restarted", "job", "order")
+    expect(open_with_held_enter(page, "Restart").get_by_role("button", name="Back")).to_be_focused()
 
 
 def test_purge_can_be_confirmed_with_the_keyboard(page: Page, node: NodeProcess) -> None:

@@ -95,7 +95,7 @@ function Actions({ about, job, onDone }) {
   };
   return html`<div class="actions">
     ${signals.length > 0 && html`<${SendSignal} about=${about} id=${id} names=${signals} onDone=${onDone} />`}
-    ${isDead && journal && html`<${Action} label="Restart" question=${`Run ${id} from its beginning? ${RESTART_EFFECT}`} run=${() => redrive({ ...about, ids: [id], restart: true })} onDone=${onDone} />`}
+    ${isDead && journal && html`<${Action} danger label="Restart" question=${`Run ${id} from its beginning? ${RESTART_EFFECT}`} run=${() => redrive({ ...about, ids: [id], restart: true })} onDone=${onDone} />`}
     ${UNFINISHED.includes(state) && html`<${Cancel} about=${about} id=${id} onDone=${onDone} />`}
     <${ForSome} about=${about} state=${listOf(job)} ids=${[id]} onDone=${onDone} />
     <${Action} label="Publish a copy" question="Publish a new message with this content? The old one stays where it is." fields=${[{ name: "data", title: "JSON", value: stringify(message.data, 2), isLong: true }]} run=${copy} />
