@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from urllib.parse import urljoin
 
 import pytest
-from playwright.sync_api import Browser, Locator, Page, expect
+from playwright.sync_api import Browser, Dialog, Locator, Page, expect
 
 from simpul_server.access.credential import Credential
 from simpul_server.api.read import EventStream
@@ -134,6 +134,25 @@ def test_response_changes_neither_edited_bodies_nor_unrelated_examples(page: Pag
     send(find, "200")
     expect(cancel.locator("textarea")).to_have_value('{"id":"mine"}')
     expect(purge.locator("textarea")).to_have_value(re.compile('"topic": "t"'))
+
+
+def test_confirmation_opens_only_after_enter_is_released(page: Page) -> None:
+    questions: list[str] = []
+
+    def dismiss(dialog: Dialog) -> None:
+        questions.append(dialog.message)
+        dialog.dismiss()
+
+    page.goto(API_PAGE)
+    page.on("dialog", dismiss)
+    open_panel(page, "POST /queue/purge").get_by_text("Send", exact=True).focus()
+    page.keyboard.down("Enter")
+    page.keyboard.down("Enter")
+    assert questions == []
+    page.keyboard.up("Enter")
+    assert len(questions) == 1
+    page.keyboard.up("Enter")  # of a key press that closed the browser's dialog
+    assert len(questions) == 1
 
 
 def test_waiting_request_can_be_stopped(page: Page) -> None:

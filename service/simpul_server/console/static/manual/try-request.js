@@ -92,6 +92,21 @@ function isConfirmed({ method, path, body }) {
   return confirm(`Send ${method} ${path} to ${location.host}? It can change this cluster's data.\n\n${body}`);
 }
 
+/** Makes Enter click on release, as Space does. The browser's dialog opens on OK, where a held key would repeat. */
+function clickOnEnterRelease(button) {
+  let isPressed = false;
+  button.addEventListener("keydown", (event) => {
+    if (event.key !== "Enter") return;
+    event.preventDefault();
+    if (!event.repeat) isPressed = true;
+  });
+  button.addEventListener("keyup", (event) => {
+    if (event.key !== "Enter" || !isPressed) return;
+    isPressed = false;
+    button.click();
+  });
+}
+
 /** Indents JSON, and leaves any other text as it is. */
 function formatted(text) {
   try {
@@ -113,6 +128,7 @@ function sendControls(editor) {
     stopButton.hidden = !pending;
   };
   stopButton.addEventListener("click", () => pending.abort());
+  clickOnEnterRelease(sendButton);
   sendButton.addEventListener("click", async () => {
     const request = editor.request();
     if (pending || !(isRead(request) || isConfirmed(request))) return;
