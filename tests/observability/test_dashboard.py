@@ -76,6 +76,14 @@ def test_health_tile_has_the_colour_of_the_cluster_state(
     assert_result(tmp_path, title, series, {} if value is None else {"{}": value})
 
 
+@pytest.mark.parametrize(
+    ("title", "metric"), [("Nodes with Redis", "simpul_store_up"), ("Nodes with a leader", "simpul_raft_has_leader")]
+)
+def test_node_tile_works_with_another_scrape_job_name(tmp_path: Path, title: str, metric: str) -> None:
+    series = {f'{metric}{{job="pods",instance="n{value}"}}': f"{value}x10" for value in (0, 1)}
+    assert_result(tmp_path, title, series, {"{}": 0.5})
+
+
 @pytest.mark.parametrize("title", TILES)
 def test_health_tile_uses_an_instant_query(title: str) -> None:
     """With a range query, a tile keeps its last value for hours after the metrics have stopped."""
