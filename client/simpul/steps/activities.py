@@ -8,13 +8,15 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from functools import partial
-from itertools import islice
+from itertools import count, islice
 from typing import Any
 
 from simpul.api_types import STEPS_MAX
 from simpul.common.clock import steady_s
 from simpul.steps.effects import Wait, Waiters
 from simpul.transport.call import Flow
+
+_call_numbers = count()
 
 
 class Activity:
@@ -26,6 +28,7 @@ class Activity:
     """Of a wait for one of several signals."""
 
     def __init__(self, name: str, kind: str, task: asyncio.Task[Any] | None) -> None:
+        self.number = next(_call_numbers)
         self.name = name
         self.kind = kind
         self.task = task

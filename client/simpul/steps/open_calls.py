@@ -61,7 +61,7 @@ class OpenCalls:
         queue = self._step_pauses if pause.kind in ("retry", "children") else self._pauses
         self._backlog.on_call(pause.name)
         with self._lock:
-            insort(queue, pause, key=lambda other: self._stored_order.get(other.name, math.inf))
+            insort(queue, pause, key=lambda other: (self._stored_order.get(other.name, math.inf), other.number))
         with self._run.steps.blocking(pause):
             try:
                 while True:
