@@ -4,7 +4,7 @@ import { test } from "node:test";
 
 import { currentJob } from "simpul";
 
-import { client, durable, KEEP, mockWorker, NEVER, output, shorten, until } from "./helpers.mjs";
+import { client, durable, HANG_MS, KEEP, mockWorker, NEVER, output, shorten, until } from "./helpers.mjs";
 
 test("a repeated sleep stays pending beside a wait, and throws with nothing else to await", async (t) => {
   const { job, log } = await durable(t, async ({ sleep, waitFor, attempt }) => {
@@ -80,3 +80,17 @@ test("the loser of a race under a lock does not suspend the job while the lock i
   });
   assert.equal(await job.result(), "done");
 });
+
+for (const isFree of [true, false]) {
+  test(`inside a lock around its race, a branch ${isFree ? "gets a free" : "warns of a held"} lock`, async (t) => {
+    shorten(t, "steps/run", "BRIEF_WAIT_MS", isFree ? HANG_MS : 1);
+    const name = `account ${process.pid} ${isFree}`;
+    if (!isFree) await client(t).sp.acquire(name, { ttlMs: HANG_MS });
+    const { sp, job, log } = await durable(t, ({ step, waitFor }) => {
+      const charge = () => sp.withLock(name, { waitMs: HANG_MS }, () => step("charge", () => "charged"));
+      return sp.withLock(`order of ${name}`, () => Promise.race([waitFor("cancel"), charge()]));
+    });
+    if (isFree) assert.equal(await job.result(), "charged");
+    else await until(() => log.warnings.join().includes(`still acquires the lock "${name}"`));
+  });
+}

@@ -37,6 +37,7 @@ export class Delivery {
     const hasStartedAll = isEager && !this.journal.hasDroppedOptionalFields;
     if (unstarted && !hasStartedAll) this.warnOfDeferredTimeout(first, unstarted);
     if (!hasStartedAll && this.awaitsOnlySignals(first, pauses)) this.warnOfAbandonedStep();
+    this.warnOfUnacquiredLock();
     this.run.suspend({});
     return undefined;
   }
@@ -70,6 +71,16 @@ export class Delivery {
   private awaitsOnlySignals(first: Pause, pauses: Pause[]): boolean {
     if (first.duration_ms !== undefined) return false;
     return pauses.every(({ kind, name }) => kind === "wait" && !this.journal.hasStartedTimer(name));
+  }
+
+  private warnOfUnacquiredLock(): void {
+    const { unacquiredLock } = this.run;
+    if (unacquiredLock === undefined) return;
+    this.warn(
+      "unacquired lock",
+      `is suspended while a branch still acquires the lock "${unacquiredLock}". That branch continues only when ` +
+        "another call wakes the job. Take the lock inside a step.",
+    );
   }
 
   private warnOfAbandonedStep(): void {

@@ -7,9 +7,6 @@ import { type Delivery, isSleepOrWait } from "./delivery";
 import type { Journal, Pause, Step } from "./journal";
 import type { Run } from "./run";
 
-/** For how long late steps wait for the steps that follow earlier events, but at most a tenth of the time limit. */
-export const HEAD_START_MS = 1_000;
-
 export class OpenCalls {
   /**
    * The pauses that are not over, in the order of the calls. One sends the request for all: the first sleep or wait,
@@ -111,7 +108,7 @@ export class OpenCalls {
 
   /** Late steps share one brief wait, so that the work after many children stays concurrent. */
   private headStartEnd(): number {
-    return (this.headStartEndsAt ??= now() + Math.min(HEAD_START_MS, this.run.settings.timeLimitMs / 10));
+    return (this.headStartEndsAt ??= now() + this.run.briefWaitMs);
   }
 
   private isSender(pause: Pause): boolean {

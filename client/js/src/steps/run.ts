@@ -17,6 +17,7 @@ import { StepOrder } from "./step-order";
 
 /** A run waits for a step for the visibility timeout, but at least this long. */
 export const STEP_WAIT_MS_MIN = 30_000;
+export const BRIEF_WAIT_MS = 1_000;
 /** How long a step has to react to its aborted signal. */
 export const UNWIND_MS = 2_000;
 /** Waits for steps end this long before the time limit, but at most a tenth of it, so the job keeps its outcome. */
@@ -108,6 +109,18 @@ export class Run {
     return Math.max(this.settings.visibilityMs, STEP_WAIT_MS_MIN);
   }
 
+  /** The bound on a wait for another branch that is usually quick, but may itself wait for long. */
+  get briefWaitMs(): number {
+    return Math.min(BRIEF_WAIT_MS, this.settings.timeLimitMs / 10);
+  }
+
+  /** The name of a lock that a branch still acquires, and that no other branch holds. */
+  get unacquiredLock(): string | undefined {
+    const locks = [...this.root.open].filter(isLock);
+    const held = new Set(locks.filter(({ release }) => release).map(({ name }) => name));
+    return locks.find((lock) => isRunning(lock) && !held.has(lock.name))?.name;
+  }
+
   /** The scope of the caller. A callback may come from the async context of another job, or of none. */
   get callerScope(): Scope {
     const scope = currentScope();
@@ -197,8 +210,16 @@ export class Run {
   async waitUntilIdle(caller: Scope, isReady: () => boolean, isOver: () => boolean, dueAt: number): Promise<boolean> {
     const isNeedless = () => Boolean(caller.phaseOutcome ?? this.owner.interruption) || now() >= dueAt || isOver();
     while (!isReady() && !isNeedless()) await this.untilChanged(dueAt);
-    await this.waitForScopes(() => (isNeedless() ? [] : [...this.runningSteps(), ...this.runningLocks()]), dueAt);
-    return !isNeedless();
+    let returnedCount = -1;
+    let endsAt = 0;
+    for (;;) {
+      await this.waitForScopes(() => (isNeedless() ? [] : [...this.runningSteps(), ...this.runningLocks()]), dueAt);
+      // An acquisition beside a blocked lock gets a brief wait after each outcome.
+      if (returnedCount !== this.order.returnedCount) endsAt = now() + this.briefWaitMs;
+      returnedCount = this.order.returnedCount;
+      if (isNeedless() || this.unacquiredLock === undefined || now() >= endsAt) return !isNeedless();
+      await this.untilChanged(Math.min(endsAt, dueAt));
+    }
   }
 
   /** Waits for stored outcomes to return, and until `endsAt` for running steps and locks. It abandons none. */

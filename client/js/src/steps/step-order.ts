@@ -7,6 +7,7 @@ import { setImmediate } from "../common/clock";
 import { Condition } from "../common/condition";
 
 export class StepOrder {
+  returnedCount = 0;
   /** Sorted by position. */
   private readonly waiting: { position: number; resume: () => void }[] = [];
   private readonly emptied = new Condition();
@@ -34,6 +35,7 @@ export class StepOrder {
 
   /** The code after this step may add an earlier one than those that wait. */
   private resumeFirst(): void {
+    this.returnedCount++;
     this.waiting.shift()!.resume();
     if (this.waiting.length > 0) setImmediate(() => this.resumeFirst());
     else this.emptied.notify();
