@@ -186,7 +186,7 @@ def _typescript(block: Block, stage: Stage, _shell: Shell, _known: dict[str, str
     """With the package from `npm pack`, after `tsc --strict`. The compiler is slow, so it gets all pages at once."""
 
     def file_of(one: Block) -> Path:
-        return stage.folder / (one.file or f"{one.page.path.stem}-{one.line}.ts")
+        return stage.folder / (one.file or f"{one.page.path.parent.name}-{one.page.path.stem}-{one.line}.ts")
 
     if not file_of(block).exists():
         package.install(stage.folder)
