@@ -12,8 +12,8 @@ from simpul_server.store.connection.dial import dial
 from simpul_server.store.durability import barrier
 from simpul_server.store.durability.barrier import Barrier, Copies
 from simpul_server.store.durability.replication import Replication
-from tests.harness.redis_servers import ask
-from tests.harness.support import RedisServer, eventually, redis_server
+from tests.harness.redis_servers import ask, redis_cluster
+from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, eventually, redis_server
 
 
 async def barrier_of(primary: RedisServer) -> Barrier:
@@ -23,6 +23,16 @@ async def barrier_of(primary: RedisServer) -> Barrier:
     known = incarnation.parse(await line.execute("INFO"))
     line.close()
     return Barrier(lambda: server, known, lambda: [b"key"], client_name="barrier", timeout_s=60)
+
+
+def first_replica(primary: RedisServer) -> dict:
+    return ask(primary, "INFO", "replication")["slave0"]
+
+
+async def until_idle(primary: RedisServer) -> None:
+    await eventually(
+        lambda: first_replica(primary)["offset"] == ask(primary, "INFO")["master_repl_offset"], "an idle primary"
+    )
 
 
 @pytest.mark.parametrize(
@@ -95,14 +105,11 @@ async def test_idle_primary_that_refuses_writes_passes_reads_unless_it_is_cut_of
         waiting.copies = Copies((f"127.0.0.1:{replica.port}",))
         await waiting.passed()
 
-        def member() -> dict:
-            return ask(primary, "INFO", "replication")["slave0"]
-
         ask(primary, *refusal)
-        await eventually(lambda: member()["offset"] == ask(primary, "INFO")["master_repl_offset"], "an idle primary")
+        await until_idle(primary)
         if is_replica_silent:
             replica.pause()
-            await eventually(lambda: member()["lag"] > 1, "a missed confirmation")
+            await eventually(lambda: first_replica(primary)["lag"] > 1, "a missed confirmation")
         if not passes:
             monkeypatch.setattr(barrier, "PATIENCE_S", 0.5)
             with pytest.raises(OutcomeUnknown):
@@ -111,4 +118,31 @@ async def test_idle_primary_that_refuses_writes_passes_reads_unless_it_is_cut_of
             replica.resume()
         await waiting.passed()
         assert waiting.refusal is None
+        waiting.close("the test is over")
+
+
+@pytest.mark.slow
+async def test_cut_off_primary_passes_no_read_when_its_cluster_allows_reads_while_down(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """With this setting the script starts, and the error for its write lacks the code CLUSTERDOWN."""
+    monkeypatch.setattr(barrier, "PATIENCE_S", 60.0)
+    with redis_cluster(tmp_path, DEFAULT_FLAVOUR, replicas=1) as cluster:
+        primary = cluster.primaries[-1]  # it has the slot of the barrier's key
+        replica = cluster.replica_of(primary)
+        ask(primary, "CONFIG", "SET", "cluster-allow-reads-when-down", "yes")
+        ask(primary, "CONFIG", "SET", "repl-ping-replica-period", 3600)
+        waiting = await barrier_of(primary)
+        waiting.copies = Copies((f"127.0.0.1:{replica.port}",))
+        await waiting.passed()
+        await until_idle(primary)
+
+        for server in cluster.servers:
+            if server is not primary:
+                server.pause()
+        await eventually(lambda: b"cluster_state:fail" in ask(primary, "CLUSTER", "INFO"), "the cluster to be down")
+        await eventually(lambda: first_replica(primary)["lag"] > 1, "a missed confirmation")
+        monkeypatch.setattr(barrier, "PATIENCE_S", 0.5)
+        with pytest.raises(OutcomeUnknown):
+            await waiting.passed()
         waiting.close("the test is over")

@@ -45,7 +45,8 @@ _INFO = _pack(("INFO", "replication"))
 _WAIT_FOR_FSYNC = _pack(("WAITAOF", 1, 0, FSYNC_WAIT_MS))
 _WRITE = "redis.call('DEL', KEYS[1]) redis.call('SET', KEYS[1], '') return redis.call('DEL', KEYS[1])"
 """It leaves no key. A full Redis lets a script continue if it began with DEL."""
-_LOST_CONTACT = ("NOREPLICAS", "CLUSTERDOWN")
+_LOST_CONTACT = ("NOREPLICAS", "CLUSTERDOWN", "cluster is down")
+"""With `cluster-allow-reads-when-down`, the error has the text of CLUSTERDOWN, but not that code."""
 
 
 class Copies(NamedTuple):
