@@ -12,6 +12,16 @@ from simpul_server.store.connection.dial import LOOKUP_S, DialError, prepare
 Response = TypeVar("Response")
 Ask = Callable[[Server], Coroutine[Any, Any, Response]]
 
+RETRY_TIMEOUT_FACTOR = 4
+
+
+def survey_timeouts(first_s: float, store_timeout_s: float) -> list[float]:
+    """The timeout of a survey, and that of a second one if no server has responded. Neither exceeds the store's.
+
+    The first is short, so that lost hosts cost little time. On a busy machine, every TLS handshake can miss it.
+    """
+    return sorted({min(timeout_s, store_timeout_s) for timeout_s in (first_s, RETRY_TIMEOUT_FACTOR * first_s)})
+
 
 async def survey(servers: Sequence[Server], ask: Ask[Response], timeout_s: float) -> tuple[list[Response], list[str]]:
     """Returns the responses, and the errors of the other servers. It ends when a majority has responded, when all

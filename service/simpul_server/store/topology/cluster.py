@@ -7,6 +7,7 @@ both sides, or a key that does not exist yet, can run only after the move.
 
 import asyncio
 import logging
+from functools import partial
 from typing import NamedTuple
 
 from simpul_server.error_registry import StoreUnsettled
@@ -16,7 +17,7 @@ from simpul_server.settings.redis_url import RedisUrl, Server, join, split
 from simpul_server.store.connection.dial import DialError, dial
 from simpul_server.store.connection.link import Link
 from simpul_server.store.connection.redis_error_texts import explain_error
-from simpul_server.store.topology.ask_majority import survey
+from simpul_server.store.topology.ask_majority import survey, survey_timeouts
 from simpul_server.store.topology.cluster_map import View, owners, slot_of, view
 from simpul_server.store.topology.routes import GUEST_KEEP_S, Routes
 
@@ -29,7 +30,7 @@ NODES_QUERIED_MAX = 16
 """How many nodes are queried for the map at once. A majority of them must respond."""
 
 QUERY_TIMEOUT_S = 0.5
-"""The timeout for connecting, and again for a query. It is capped at the store's own timeout."""
+"""The timeout for connecting, and again for a query. See `survey_timeouts`."""
 
 REFRESH_EVERY_S = 0.2
 """The pause in seconds between two refreshes of the map while a primary is missing: a replica will soon take over."""
@@ -128,7 +129,7 @@ class Cluster(background.Daemon, work="redis cluster map"):
         self._redis_url = redis_url
         self._client_name = f"{client_name}-map"
         self.timeout_s = timeout_s
-        self._query_timeout_s = min(timeout_s, QUERY_TIMEOUT_S)
+        self._query_timeouts_s = survey_timeouts(QUERY_TIMEOUT_S, timeout_s)
         self._slots = {partition.number: slot_of(partition) for partition in routes.partitions}
         self._addresses = redis_url.seeds
         self._outdated = asyncio.Event()
@@ -161,9 +162,12 @@ class Cluster(background.Daemon, work="redis cluster map"):
     async def _read_map(self) -> None:
         links = [link.address for link in self.routes.links]
         queried = tuple(dict.fromkeys((*links, *self._addresses, *self._redis_url.seeds)))[:NODES_QUERIED_MAX]
-        views, failures = await survey(
-            [self._redis_url.server(at) for at in queried], self._query, self._query_timeout_s
-        )
+        servers = [self._redis_url.server(address) for address in queried]
+        for timeout_s in self._query_timeouts_s:
+            ask = partial(ask_for_map, client_name=self._client_name, timeout_s=timeout_s)
+            views, failures = await survey(servers, ask, timeout_s)
+            if views:
+                break
         if not views:
             self._report(f"no node of the cluster returned its slot map: {'; '.join(failures)}")
             return
@@ -178,9 +182,6 @@ class Cluster(background.Daemon, work="redis cluster map"):
             log.warning("Redis Cluster: %s", problem)
         self._logged = problem
         self.routes.explain(problem or "the slot map is being read")
-
-    async def _query(self, server: Server) -> View:
-        return await ask_for_map(server, client_name=self._client_name, timeout_s=self._query_timeout_s)
 
 
 async def ask_for_map(server: Server, *, client_name: str, timeout_s: float) -> View:

@@ -15,13 +15,13 @@ from typing import NamedTuple
 from simpul_server.runtime.clock import steady_s
 from simpul_server.settings.redis_url import RedisUrl, Server, join
 from simpul_server.store.connection.dial import DialError
-from simpul_server.store.topology.ask_majority import survey
+from simpul_server.store.topology.ask_majority import survey, survey_timeouts
 from simpul_server.store.topology.sentinel_health import SentinelHealth, health_of
 from simpul_server.store.topology.sentinel_roster import SentinelRoster
 from simpul_server.store.topology.sentinel_view import SentinelView, query_sentinel
 
 SENTINEL_TIMEOUT_S = 0.5
-"""The timeout for connecting, and again for a query. It is capped at the store's own timeout."""
+"""The timeout for connecting, and again for a query. See `survey_timeouts`."""
 ANNOUNCEMENT_S = 5.0
 """For how long a `+switch-master` message stands in for its sentinel's response."""
 
@@ -40,10 +40,8 @@ class _Announcement(NamedTuple):
 class Sentinels:
     def __init__(self, redis_url: RedisUrl, *, client_name: str, timeout_s: float) -> None:
         self._redis_url = redis_url
-        self._timeout_s = min(timeout_s, SENTINEL_TIMEOUT_S)
-        self._query = partial(
-            query_sentinel, service=redis_url.service, client_name=client_name, timeout_s=self._timeout_s
-        )
+        self._timeouts_s = survey_timeouts(SENTINEL_TIMEOUT_S, timeout_s)
+        self._query = partial(query_sentinel, service=redis_url.service, client_name=client_name)
         self._announcement: _Announcement | None = None
         self.roster = SentinelRoster(redis_url, self._switched, client_name=client_name, timeout_s=timeout_s)
         self.on_switch: Callable[[str], None] = lambda _: None
@@ -57,17 +55,18 @@ class Sentinels:
     async def primary(self) -> Server:
         """The current address of the primary, according to a majority of the sentinels. Raises DialError."""
         sentinels = [self._redis_url.sentinel(address) for address in self.roster.distinct_addresses()]
-        views, failures = await survey(sentinels, self._query, self._timeout_s)
-        newest = max(views, key=lambda view: (view.epoch, not view.is_failing_over, view.primary), default=None)
-        if self._announcement and self._announcement.completes(newest):
-            return self._redis_url.server(self._announcement.new_primary)
-        if newest is None:
-            raise DialError(f"no sentinel names the primary of {self._redis_url.service!r}: {'; '.join(failures)}")
-        return self._redis_url.server(newest.primary)
+        for timeout_s in self._timeouts_s:
+            views, failures = await survey(sentinels, partial(self._query, timeout_s=timeout_s), timeout_s)
+            newest = max(views, key=lambda view: (view.epoch, not view.is_failing_over, view.primary), default=None)
+            if self._announcement and self._announcement.completes(newest):
+                return self._redis_url.server(self._announcement.new_primary)
+            if newest is not None:
+                return self._redis_url.server(newest.primary)
+        raise DialError(f"no sentinel names the primary of {self._redis_url.service!r}: {'; '.join(failures)}")
 
     async def health(self, timeout_s: float | None = None) -> SentinelHealth:
         """Query every sentinel."""
-        views = await self.roster.refresh(timeout_s or self._timeout_s)
+        views = await self.roster.refresh(timeout_s or self._timeouts_s[0])
         return health_of(views, self.roster.contacts())
 
     def start(self) -> None:

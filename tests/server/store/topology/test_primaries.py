@@ -430,6 +430,19 @@ async def test_a_sentinel_that_hangs_costs_no_time_while_a_majority_answers() ->
         assert found.address == "10.0.0.2:6379"
 
 
+@pytest.mark.parametrize("url", ["redis+sentinel://{}/orders", "redis+cluster://{}"])
+async def test_primary_is_found_when_every_server_misses_the_short_query_timeout(
+    url: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("simpul_server.store.topology.sentinel.SENTINEL_TIMEOUT_S", 1e-9)
+    monkeypatch.setattr("simpul_server.store.topology.cluster.QUERY_TIMEOUT_S", 1e-9)
+    monkeypatch.setattr("simpul_server.store.topology.ask_majority.RETRY_TIMEOUT_FACTOR", TIMEOUT_S / 1e-9)
+    async with served(1) as (node,):
+        node.answer = named(node.address, 1) if "sentinel" in url else scripted(owned_by(node), OK)
+        async with linked(url.format(node.address)) as primaries:
+            await eventually(lambda: primaries.is_up, "the primary")
+
+
 async def test_the_gate_may_speak_to_a_server_that_carries_no_traffic_yet() -> None:
     async with served(1) as (node,):
         gate = ClosedGate()
