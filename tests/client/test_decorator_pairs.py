@@ -139,3 +139,16 @@ async def test_locked_variant_of_a_handler_under_another_name_causes_no_warning(
     await done(client.locked(name())(module["function"])())
     await start_and_stop_workers(client)
     assert (module["calls"], caplog.messages) == ([1], [])
+
+
+@pytest.mark.parametrize("handler", HANDLERS)
+@pytest.mark.parametrize("wrapper", ["locked", "cached"])
+def test_variant_of_a_local_handler_causes_no_warning(sp, name, caplog, handler, wrapper):
+    available = decorators(sp, name)
+
+    @available[handler]
+    def handle(*args): ...
+
+    available[wrapper](handle)
+    available[wrapper](available["wraps"](handle))
+    assert not caplog.messages

@@ -6,6 +6,7 @@ import inspect
 from collections.abc import Callable
 from contextlib import suppress
 from itertools import takewhile
+from traceback import walk_stack
 from typing import Any, TypeVar
 from weakref import WeakKeyDictionary
 
@@ -27,11 +28,9 @@ def registered_by(decorator: str, function: Function) -> Function:
 
 def warn_if_registered(decorator: str, function: Callable[..., Any]) -> None:
     """For a decorator of Simpul that is about to wrap `function`."""
-    if inspect.ismethod(function) or _global_of_same_name(function) is function:
-        return  # its definition is complete, so this makes a variant for other callers
     for layer in layers(function):
         with suppress(TypeError):
-            if layer in _registered:
+            if layer in _registered and _is_being_defined(layer):
                 _warn(layer, f"@{decorator}")
 
 
@@ -41,6 +40,17 @@ def warn_of_bypassed_decorators() -> None:
         function = reference()
         if function is not None and _is_wrapped_in_its_module(function):
             _warn(function, "the outer decorator")
+
+
+def _is_being_defined(function: Callable[..., Any]) -> bool:
+    """Whether a caller is at the function's own `@` lines. A wrapper made elsewhere is a variant for other callers."""
+    defined = innermost(function)
+    if not inspect.isfunction(defined):
+        return False
+    code = defined.__code__
+    last_line = max((line for _, _, line in code.co_lines() if line), default=0)
+    lines = range(code.co_firstlineno, last_line + 1)
+    return any(line in lines and code in frame.f_code.co_consts for frame, line in walk_stack(inspect.currentframe()))
 
 
 def _is_wrapped_in_its_module(function: Callable[..., Any]) -> bool:
