@@ -245,3 +245,9 @@ async def cached_methods(sp: Simpul, asp: AsyncSimpul) -> None:
     assert_type(Shop.method(Shop(), 2), str)
     Shop().method("2")  # type: ignore[arg-type]
     Shop.static("2")  # type: ignore[arg-type]
+
+
+def variable_takes_entries_of_different_types() -> None:
+    entry = Entry(1, 2)
+    entry = Entry("a", entry.version)
+    print(entry)

@@ -36,7 +36,7 @@ _decode_put = msgspec.json.Decoder(PutDone).decode
 class Entry(NamedTuple, Generic[Data]):
     """A value that was found in the cache."""
 
-    value: Data
+    value: Data | Any  # Any keeps mypy from fixing the type of a variable at its first Entry(...)
     version: int
     """For the `if_version` of a later put."""
 
