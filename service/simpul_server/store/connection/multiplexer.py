@@ -244,8 +244,11 @@ class Multiplexer(asyncio.Protocol):
     def _is_readable(self) -> bool:
         """Whether the socket has data from Redis."""
         assert self._transport is not None  # noqa: S101 - see `_poll_redis`
+        sock = self._transport.get_extra_info("socket")
+        if sock is None:
+            return False  # a TLS connection has ended, and `connection_lost` follows
         poll = system_calls.poll()
-        poll.register(self._transport.get_extra_info("socket").fileno(), select.POLLIN)
+        poll.register(sock.fileno(), select.POLLIN)
         return bool(poll.poll(0))
 
     def _refuse_overdue(self, now_s: float) -> None:

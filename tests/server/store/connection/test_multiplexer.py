@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
 from typing import Any
+from unittest.mock import Mock
 
 import hiredis
 import pytest
@@ -231,3 +232,16 @@ async def test_bytes_out_of_order_end_the_connection(bytes_sent: bytes) -> None:
         # The call ends with the reply it got, or with the connection: in both cases the rest was read with it.
         await asyncio.gather(shared.send(call(1)), return_exceptions=True)
         assert "unexpected reply" in lost[0]
+
+
+async def test_poll_tolerates_a_transport_that_has_lost_its_socket() -> None:
+    """A TLS transport drops its socket one event-loop iteration before it calls `connection_lost`."""
+    shared = Multiplexer(address="here", in_flight_max=1, timeout_s=DEADLINE_S, on_lost=lambda _: None)
+    transport = Mock(asyncio.Transport)
+    transport.get_extra_info.return_value = None
+    shared.attach(transport)
+    pending = shared.send(call(1))
+    shared._poll_redis()
+    shared.connection_lost(ConnectionResetError())
+    with pytest.raises(OutcomeUnknown):
+        await pending
