@@ -5,5 +5,6 @@
     ledger.py       runs a program on one node and a rotation of such workers, and records its effects
     judge.py        does that for each mix of the two releases, and compares the ledgers
 
-The node's clock moves only between runs, so no ledger depends on the machine's speed.
+No verdict depends on the machine's speed: the node's clock moves only between runs, and the workers' waits of 1 s,
+for a lock call or for the steps after an earlier event, are raised to an hour.
 """

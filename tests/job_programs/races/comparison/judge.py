@@ -1,6 +1,7 @@
 """Compares the ledgers of a release, of this checkout, and of each mix of their nodes and workers."""
 
 import math
+import re
 import sys
 from collections.abc import Iterator
 from contextlib import ExitStack, closing, contextmanager
@@ -17,7 +18,8 @@ from tests.upgrade.releases import Release, node_command
 
 RELEASE = "687f234a"
 """0.9.0. The corrections are relative to it."""
-RELEASED, CHECKOUT, OLD_WORKER = "release", "checkout", "old worker on new node"
+RELEASED, CHECKOUT = "release", "checkout"
+OLD_WORKER, NEW_WORKER = "old worker on new node", "new worker on old node"
 
 
 @dataclass
@@ -35,7 +37,7 @@ class Judge:
         old, new = self.old_worker, self.new_worker
         on_old_node, on_new_node = {RELEASED: [old]}, {CHECKOUT: [new]}
         if self.has_mixes:
-            on_old_node["new worker on old node"] = [new]
+            on_old_node[NEW_WORKER] = [new]
             on_new_node[OLD_WORKER] = [old]
             on_new_node["alternating workers, old first"] = [old, new]
             on_new_node["alternating workers, new first"] = [new, old]
@@ -72,7 +74,9 @@ class Judge:
         for setup, ledger in ledgers.items():
             _require_single_effects(setup, ledger)
             _require_same(setup, ledger, released, limits[reason])
-            assert ledger.end in ("done", "waiting"), f"{setup}: {ledger}"
+            # An old worker's replay does not wait for locks, so two branches may win at once, which fails the job.
+            if expected.concurrent_lock_from == math.inf or setup in (CHECKOUT, NEW_WORKER):
+                assert ledger.end in ("done", "waiting"), f"{setup}: {ledger}"
             if expected.concurrent_lock_from == math.inf:
                 _require_same_replays(setup, ledger)
         in_memory_until = min(expected.ambiguous_from, expected.late_choice_from)
@@ -112,6 +116,9 @@ def worker_of(kind: str, tree: Path, folder: Path) -> Worker:
     bundle = folder / f"{tree.name}.cjs"
     esbuild = SOURCES / "node_modules" / ".bin" / "esbuild"
     run(esbuild, "src/index.ts", "--bundle", "--platform=node", f"--outfile={bundle}", cwd=package)
+    source, replaced = re.subn(r"\bBRIEF_WAIT_MS = \w+", "BRIEF_WAIT_MS = 3_600_000", bundle.read_text())
+    assert replaced or tree != ROOT, "the client no longer has BRIEF_WAIT_MS"
+    bundle.write_text(source)
     return Worker(["node", str(Path(__file__).with_name("single_run.mjs")), str(bundle)], {}, log)
 
 

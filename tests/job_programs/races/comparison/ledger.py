@@ -17,9 +17,6 @@ from tests.job_programs.races.program import Program
 from tests.job_programs.races.trial import HOUR_MS
 
 _RUNS_MAX = 200
-_RECORDINGS_MAX = 10
-_LOCK_DELAY_S_MAX = 0.8
-"""A Python job waits 1 s of real time for a lock request. A recording that came close to that is made again."""
 
 
 @dataclass
@@ -74,7 +71,6 @@ class _Recording:
         self._child_ends: dict[str, int] = {}
         self._hour = 0
         self.ledger = Ledger()
-        self.was_too_slow = False
 
     def record(self) -> Iterator[int]:
         """Yields the hour at which it continues, after the node's background work."""
@@ -113,7 +109,6 @@ class _Recording:
             return
         self.ledger.effects += [(self._hour, name) for name in run["effects"][len(earlier) :]]
         self.ledger.runs.append(run["outcomes"])
-        self.was_too_slow |= run.get("lock_delay_s", 0) > _LOCK_DELAY_S_MAX
 
     def _play_children(self) -> Iterator[int]:
         """A child ends after the hours in its argument, also while its parent has no worker."""
@@ -160,11 +155,6 @@ def _record_together(recordings: Sequence[_Recording], node: HttpNode) -> None:
 
 def ledgers_of(program: Program, node: HttpNode, setups: Mapping[str, Sequence[Worker]]) -> dict[str, Ledger]:
     """Runs one job for each setup. The next of its workers takes over at each suspension."""
-    ledgers: dict[str, Ledger] = {}
-    for _ in range(_RECORDINGS_MAX):
-        recordings = {name: _Recording(program, node, setups[name]) for name in setups if name not in ledgers}
-        _record_together(list(recordings.values()), node)
-        ledgers |= {name: recording.ledger for name, recording in recordings.items() if not recording.was_too_slow}
-        if len(ledgers) == len(setups):
-            return ledgers
-    raise AssertionError(f"each recording had a lock request that took over {_LOCK_DELAY_S_MAX} s")
+    recordings = {name: _Recording(program, node, workers) for name, workers in setups.items()}
+    _record_together(list(recordings.values()), node)
+    return {name: recording.ledger for name, recording in recordings.items()}

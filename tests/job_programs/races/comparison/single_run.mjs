@@ -1,5 +1,6 @@
 /** The twin of single_run.py. Its argument is the bundle of a client. */
 
+import { randomUUID } from "node:crypto";
 import { createInterface } from "node:readline";
 
 import { interpret } from "../interpreter.mjs";
@@ -10,7 +11,8 @@ async function runOnce({ url, topic, effects }) {
   const sp = new Simpul({ urls: url });
   const outcomes = [];
   const callChild = (hours) => sp.tasks(`${topic}-children`).call("child", [hours]);
-  const withLock = (name, work) => sp.withLock(`${topic} ${name}`, work);
+  const runId = randomUUID();
+  const withLock = (name, work) => sp.withLock(`${runId} ${name}`, { waitMs: 60_000 }, work);
   const report = (name) => outcomes.push(name);
   let worker;
   await new Promise((onStart) => {

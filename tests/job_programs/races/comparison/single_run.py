@@ -3,34 +3,28 @@
 import asyncio
 import json
 import sys
-import time
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+import uuid
 from typing import Any
 
 from simpul import AsyncSimpul, current_job
+from simpul.steps import run
 
-from tests.job_programs.races.interpreter import Interpreter
+from tests.job_programs.races.interpreter import HOUR_S, Interpreter
 
 
 async def run_once(url: str, topic: str, effects: list[str]) -> dict[str, Any]:
     sp, started = AsyncSimpul(url), asyncio.Event()
     outcomes: list[str] = []
-    lock_delays_s = [0.0]
+    run_id = uuid.uuid4().hex
 
-    @asynccontextmanager
-    async def timed_lock(name: str) -> AsyncIterator[None]:
-        began_at = time.monotonic()
-        async with sp.lock(f"{topic} {name}"):
-            lock_delays_s.append(time.monotonic() - began_at)
-            yield
-            began_at = time.monotonic()
-        lock_delays_s.append(time.monotonic() - began_at)
+    def new_lock(name: str) -> Any:
+        """Each run has its own locks, because this client may close before it has released one."""
+        return sp.lock(f"{run_id} {name}", wait=60)
 
     @sp.task(topic, name="program")
     async def program(body: list[dict[str, Any]]) -> None:
         started.set()
-        await Interpreter(current_job(), child.call, timed_lock, effects, outcomes.append).sequence(body)
+        await Interpreter(current_job(), child.call, new_lock, effects, outcomes.append).sequence(body)
 
     async with sp, AsyncSimpul(url) as without_workers:
 
@@ -40,9 +34,10 @@ async def run_once(url: str, topic: str, effects: list[str]) -> dict[str, Any]:
 
         async with sp.running_workers():
             await started.wait()
-    return {"effects": effects, "outcomes": outcomes, "lock_delay_s": max(lock_delays_s)}
+    return {"effects": effects, "outcomes": outcomes}
 
 
 if __name__ == "__main__":
+    run.BRIEF_WAIT_S = HOUR_S
     for line in sys.stdin:
         print(json.dumps(asyncio.run(run_once(**json.loads(line)))), flush=True)
