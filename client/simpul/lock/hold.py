@@ -121,7 +121,7 @@ class LockOptions(msgspec.Struct, frozen=True):
             request_id = new_request_id()
             request = self._acquire_request(owner, wait_s, request_id)
             try:
-                with lock_calls.acquiring(self.names):
+                with lock_calls.acquiring(self.names, partial(self._must_wait_for, owner) if wait_s else None):
                     reply = yield request
                 if was_late or not self._is_late(reply):
                     return reply
@@ -172,6 +172,16 @@ class LockOptions(msgspec.Struct, frozen=True):
         may_join = self.reentrant and held.mode == self.mode
         is_own = (held.owner, held._caller) == (owner, caller) and not set(held.names).isdisjoint(self.names)
         return is_own and not may_join and held._is_endless and held.left > 0
+
+    def _must_wait_for(self, owner: str, holds: list[lock_calls.Granted]) -> bool:
+        """Whether the lock cannot be granted while these holds last."""
+        names = set(self.names)
+        rivals = [held for held in holds if not names.isdisjoint(held.names)]
+        if self.reentrant:
+            rivals = [held for held in rivals if held.owner != owner]
+        if self.limit:
+            return sum(held._permits for held in rivals) + (self.permits or 1) > self.limit
+        return any(not (self.shared and held.mode == "shared") for held in rivals)
 
     def _release_if_granted(self, owner: str, request_id: str) -> Flow[None]:
         """Releases what was granted to a caller that was interrupted before the response arrived. Repeating the request
@@ -256,6 +266,7 @@ class Hold:
         self._is_renewed = options.max_hold is None or options.max_hold > options.ttl
         self._options = options
         self._once = options.once
+        self._permits = options.permits or 1
         self._ends_at: float
         self._renewal_failed: SimpulError | None = None
         self._lost: LockLost | None = None

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from contextvars import ContextVar
 from dataclasses import dataclass
@@ -17,9 +17,15 @@ _OUTSIDE_OF_JOBS = nullcontext()
 class Granted(Protocol):
     names: tuple[str, ...]
     mode: str
+    owner: str
+    _permits: int
 
     @property
     def left(self) -> float: ...
+
+
+MustWaitFor = Callable[[list[Granted]], bool]
+"""Whether a request waits for as long as these holds last."""
 
 
 @dataclass(eq=False)
@@ -27,6 +33,7 @@ class LockCall:
     names: tuple[str, ...]
     is_release: bool
     began_at: float
+    must_wait_for: MustWaitFor | None
 
 
 class LockCalls:
@@ -38,14 +45,20 @@ class LockCalls:
         self.last_ended: LockCall | None = None
         self.holds: set[ref[Granted]] = set()
 
-    def held_names(self) -> set[str]:
-        """The locks for which other branches of the run may have to wait."""
-        holds = filter(None, (weak() for weak in self.holds.copy()))
-        return {name for held in holds if held.left and held.mode != "shared" for name in held.names}
+    def unblocked(self) -> Iterator[LockCall]:
+        """The calls in flight, except for those that wait for a lock of another branch of the run."""
+        if not (calls := self.in_flight.copy()):
+            return
+        holds = [held for weak in self.holds.copy() if (held := weak()) and held.left]
+        for call in calls:
+            if call.must_wait_for is None or not call.must_wait_for(holds):
+                yield call
 
     @contextmanager
-    def track(self, names: tuple[str, ...], *, is_release: bool) -> Iterator[None]:
-        call = LockCall(names, is_release, steady_s())
+    def track(
+        self, names: tuple[str, ...], *, is_release: bool, must_wait_for: MustWaitFor | None = None
+    ) -> Iterator[None]:
+        call = LockCall(names, is_release, steady_s(), must_wait_for)
         self.is_used = True
         self.in_flight.add(call)
         try:
@@ -67,9 +80,9 @@ class LockCalls:
 of_current_job: ContextVar[LockCalls | None] = ContextVar("simpul_lock_calls", default=None)
 
 
-def acquiring(names: tuple[str, ...]) -> AbstractContextManager[None]:
+def acquiring(names: tuple[str, ...], must_wait_for: MustWaitFor | None = None) -> AbstractContextManager[None]:
     calls = of_current_job.get()
-    return _OUTSIDE_OF_JOBS if calls is None else calls.track(names, is_release=False)
+    return _OUTSIDE_OF_JOBS if calls is None else calls.track(names, is_release=False, must_wait_for=must_wait_for)
 
 
 def releasing(names: tuple[str, ...]) -> AbstractContextManager[None]:

@@ -28,15 +28,14 @@ class BusyLocks:
     def delay_suspension(self) -> bool:
         """A call that has ended since the last check counts once more, so that the code after it can run."""
         ended, self._calls.last_ended = self._calls.last_ended, None
-        return any(map(self._is_awaited, filter(None, [ended, *self._calls.in_flight.copy()])))
+        if ended is not None and self._is_awaited(ended):
+            return True
+        return any(map(self._is_awaited, self._calls.unblocked()))
 
     def delay_replay(self, *, only_releases: bool) -> bool:
-        """A lock that another branch holds becomes free only if the replay continues."""
-        calls = self._calls.in_flight.copy()
-        held = self._calls.held_names() if calls else set()
-        releases = [call for call in calls if call.is_release]
-        acquisitions = [] if only_releases else [call for call in calls if held.isdisjoint(call.names)]
-        return any(map(self._is_awaited, releases + acquisitions))
+        if only_releases:
+            return any(call.is_release and self._is_awaited(call) for call in self._calls.in_flight.copy())
+        return any(map(self._is_awaited, self._calls.unblocked()))
 
     def _is_awaited(self, call: LockCall) -> bool:
         now = steady_s()

@@ -150,3 +150,50 @@ def test_held_lock_does_not_delay_a_suspension_and_is_released(
     job.signal(signal, signal)
     sp.drain()
     assert (job.result(0), caplog.messages) == (signal, [])
+
+
+@pytest.mark.parametrize("kind", ["lock", "semaphore"])
+def test_branch_that_waits_for_the_lock_of_a_sleeping_branch_does_not_time_out(
+    sp: SimpulFixture, asp: AsyncSimpul, kind: str
+) -> None:
+    async def branch(name: str) -> None:
+        if kind == "lock":
+            lock = asp.lock("printer", wait=DEADLINE_S)
+        else:
+            lock = asp.semaphore("printers", limit=3, permits=2, wait=DEADLINE_S)
+        async with lock:
+            await current_job().asleep(name, HOUR_S)
+
+    async def function() -> int:
+        await asyncio.gather(branch("a"), branch("b"))
+        return current_job().attempt
+
+    job = start(sp, asp, function)
+    pass_hour(sp)
+    pass_hour(sp)
+    assert job.result(0) == 1
+
+
+def test_replay_keeps_the_winner_that_shares_a_semaphore_with_the_loser(sp: SimpulFixture, asp: AsyncSimpul) -> None:
+    async def function() -> Any:
+        job, has_permit = current_job(), asyncio.Event()
+
+        async def work() -> str:
+            await has_permit.wait()
+            async with asp.semaphore("lines", limit=2):
+                await job.astep("call", int)
+            return "called"
+
+        async def hold() -> None:
+            async with asp.semaphore("lines", limit=2):
+                has_permit.set()
+                await job.await_signal("never")
+
+        winner = await race(work(), hold(), job.await_signal("cancel"), cancels=False)
+        await job.asleep("later", HOUR_S)
+        return winner
+
+    job = start(sp, asp, function)
+    job.signal("cancel", "cancelled")
+    pass_hour(sp)
+    assert job.result(0) == "called"
