@@ -25,6 +25,7 @@ _CHARGES = [
 _SUBSCRIPTION = race("race", [wait("cancel")], _CHARGES)
 _ESCALATION = race("race", [wait("resolved")], [wait("first", 1), wait("second", 1)])
 _TWO_SIGNALS = race("race", [wait("paid"), wait("packed")], [sleep("deadline", 5)])
+_RESERVATION = [wait("paid"), lock("stock", step("reserve")), lock("order", wait("returned"))]
 _REMINDER = [sleep("reminder", 1)]
 
 EXAMPLES = {
@@ -40,6 +41,12 @@ EXAMPLES = {
         {"race won by 1": 2},
         LOCKS,
         wrong_in="typescript",
+    ),
+    "free lock after a child, beside a held lock": Example(
+        Program([gather(_RESERVATION, [child("pack", 4), lock("van", step("ship"))])], {"paid": 1}),
+        {"ship": 4},
+        LOCKS,
+        end="waiting",
     ),
     "repeated sleep beside a wait": Example(
         Program([poll("paid", 1)], {"paid": 5}), {"paid got paid": 5}, REPEATED_SLEEP
