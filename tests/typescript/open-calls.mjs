@@ -94,3 +94,12 @@ for (const isFree of [true, false]) {
     else await until(() => log.warnings.join().includes(`still acquires the lock "${name}"`));
   });
 }
+
+test("branches that sleep under overlapping lists of locks do not wait for each other", async (t) => {
+  const { sp, job, log } = await durable(t, async ({ sleep, attempt }) => {
+    const transfer = (to) => sp.withLock(["savings", to], { waitMs: HANG_MS }, () => sleep(to, 1));
+    await Promise.all([transfer("rent"), transfer("tax")]);
+    return attempt;
+  });
+  assert.deepEqual([await job.result(), log.warnings], [1, []]);
+});

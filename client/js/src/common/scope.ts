@@ -34,6 +34,8 @@ export class Scope {
   isAbandoned = false;
   /** A step that is being stored, or a lock that is being released, does not wait for the loser of a race in it. */
   isFinishing = false;
+  /** For a lock: the names that it acquires together. */
+  lockNames: readonly string[] = [];
   /** For a lock that is held: releases it without waiting for its function. */
   release: (() => Promise<void>) | undefined;
   /** For a phase whose function has ended. */

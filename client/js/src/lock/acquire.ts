@@ -45,6 +45,7 @@ export async function withLock<Result>(
   if (typeof work !== "function") throw new TypeError("withLock needs the function to run as its last argument");
   const names = listOf(given);
   const run = async (scope?: Scope): Promise<Awaited<Result>> => {
+    if (scope) scope.lockNames = names;
     const hold = await acquire(transport, names, options);
     // In a job, `work` never ends if the job is suspended in it, and does not begin if it was suspended meanwhile.
     if (scope?.isClosed) await hold.end().then(() => new Promise(() => {}));

@@ -117,8 +117,8 @@ export class Run {
   /** The name of a lock that a branch still acquires, and that no other branch holds. */
   get unacquiredLock(): string | undefined {
     const locks = [...this.root.open].filter(isLock);
-    const held = new Set(locks.filter(({ release }) => release).map(({ name }) => name));
-    return locks.find((lock) => isRunning(lock) && !held.has(lock.name))?.name;
+    const held = new Set(locks.filter(({ release }) => release).flatMap(({ lockNames }) => lockNames));
+    return locks.find((lock) => isRunning(lock) && !lock.lockNames.some((name) => held.has(name)))?.name;
   }
 
   /** The scope of the caller. A callback may come from the async context of another job, or of none. */
