@@ -9,5 +9,5 @@ from tests.server.http.loop_node import LoopNode
 def test_a_node_does_all_its_work_in_the_background(loop_node: LoopNode) -> None:
     found: set[str] = set()
     loop_node.in_loop(lambda: found.update(task.get_name() for task in asyncio.all_tasks(loop_node.loop)))
-    of_redis_cluster = {"redis cluster map"}
-    assert {one._work for one in Daemon.__subclasses__()} - of_redis_cluster <= found
+    of_other_topologies = {"redis cluster map", "learning sentinels"}
+    assert {one._work for one in Daemon.__subclasses__()} - of_other_topologies <= found
