@@ -1,6 +1,6 @@
 """The same Celery scenarios on Redis and on Simpul, each as broker and result backend, with real workers.
 
-A test that expects different outcomes names its row in the guide's table of differences.
+A test that expects different outcomes names its row in the reference's table of differences.
 """
 
 import gc
@@ -35,8 +35,9 @@ class Broker:
         return self.projects[-1]
 
     def differs(self, row, *, redis, simpul):
-        """The outcome to expect here. The guide must have a row that begins with `row`."""
-        assert f"\n| {row}" in (ROOT / "docs/guide/celery.md").read_text().partition("## What differs from Redis")[2]
+        """The outcome to expect here. The reference must have a row that begins with `row`."""
+        differences = (ROOT / "docs/reference/celery.md").read_text().partition("## What differs from Redis")[2]
+        assert f"\n| {row}" in differences
         return redis if self.name == "redis" else simpul
 
 

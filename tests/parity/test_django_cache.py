@@ -1,7 +1,7 @@
 """The same scenarios on Django's RedisCache, on django-redis and on Simpul.
 
 A scenario returns what a program can observe. Either that is equal on all backends, or the scenario is listed in
-DIFFERENCES under its row in the guide.
+DIFFERENCES under its row in the reference.
 """
 
 import asyncio
@@ -395,11 +395,11 @@ DIFFERENCES: dict[str, tuple[Scenario, list[Any]]] = {
     "sets, hashes and sorted sets": (lambda cache: cache.sadd("k", 1), [MISSING, 1, MISSING]),
     "`cache.client`, `get_redis_connection`": (lambda cache: bool(cache.client), [MISSING, True, MISSING]),
 }
-"""By row of the guide: the scenario, and its result on each of the BACKENDS."""
+"""By row of the reference: the scenario, and its result on each of the BACKENDS."""
 
 
 @pytest.mark.parametrize("row", DIFFERENCES, ids=lambda row: DIFFERENCES[row][0].__name__)
-def test_each_difference_is_a_row_of_the_guide(observe: Callable[[Scenario, str], Any], row: str) -> None:
+def test_each_difference_is_a_row_of_the_reference(observe: Callable[[Scenario, str], Any], row: str) -> None:
     scenario, expected = DIFFERENCES[row]
     assert [outcome(observe, scenario, backend) for backend in BACKENDS] == expected
-    assert f"\n| {row} |" in page("docs/guide/django.md").text
+    assert f"\n| {row} |" in page("docs/reference/django.md").text
