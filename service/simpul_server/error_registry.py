@@ -1365,7 +1365,7 @@ class StoreTooFewReplicas(SimpulError):
         'Writes are refused because too few replicas are in sync with the Redis primary. Nothing was changed.'
     )
     action = (
-        'Start the missing replica: writes resume once it has caught up. If min-replicas-to-write or SIMPUL_IN_SYNC_MIN is 1, run two replicas, so that one remains after a failover.'
+        'Start the missing replica: writes resume once it has caught up. If min-replicas-to-write or SIMPUL_IN_SYNC_MIN is 1, run two replicas, so that one remains after a failover. A silent replica also stops writes while it may be taking over: let the failover end, or reconnect that replica or most sentinels.'
     )
     retry = "later"
 

@@ -2,6 +2,7 @@
 
 import re
 
+from simpul_server.cluster.guidance import RUNBOOK, page_about
 from simpul_server.store.lua_build.bundle import sources_dir
 from tools.generate.error_entries import read
 from tools.generate.page_parts import with_parts
@@ -75,10 +76,16 @@ def _client_classes() -> str:
     return "".join(parts) + f"\n\nBY_CODE: dict[str, type[SimpulError]] = {{\n{listed}}}\n"
 
 
+def _runbook_link(code: str) -> str:
+    """A sentence with the section of the runbook that `simpul status` names for this error; empty if there is none."""
+    page, _, heading = page_about(code).partition("#")
+    return f" See also [the runbook](../operate/runbook.md#{heading})." if page == RUNBOOK else ""
+
+
 def _errors_page() -> str:
     sections = [
         f"## {entry.code}\n\n**{entry.status} {entry.title}.** {entry.detail.replace('{', '*').replace('}', '*')}\n\n"
-        f"What to do: {entry.action}\n\nRetry: {_RETRY_WORDS[entry.retry]}.\n"
+        f"What to do: {entry.action}{_runbook_link(entry.code)}\n\nRetry: {_RETRY_WORDS[entry.retry]}.\n"
         for entry in ENTRIES
     ]
     return with_parts("docs/reference/errors.md", {"errors": "\n".join(sections)})
