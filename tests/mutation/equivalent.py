@@ -77,7 +77,7 @@ _REASONS = {
     "raft/core.py:Raft.release_held:part:3": "only a vote is addressed to oneself; the type checker asks",
     "raft/follower.py:Follower.is_old_snapshot:boundary:1": "a held entry is acknowledged a line later",
     "raft/leader.py:Leader.advance_commit:part:3": "without a new commit there is nothing to give back",
-    "raft/leader.py:Leader.last_for:part:3": "a new learner gets the change that adds it a moment later",
+    "raft/leader.py:Leader.last_sendable_index:always:1": "a new learner gets the change that adds it a moment later",
     "raft/leader.py:Leader.on_append_reply:always:1": "an acknowledgement that was counted moves nothing",
     "raft/leader.py:Leader.on_heartbeat_reply:boundary:2": "a round confirmed again confirms nothing new",
     "raft/leader.py:Leader.tick_snapshot:always:1": "report_snapshot looks at the mode again",

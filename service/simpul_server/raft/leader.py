@@ -103,22 +103,23 @@ class Leader(Reads):
             if prev_term is None:
                 self.send_snapshot(to, peer)
                 return
-            entries = self.log.slice(peer.next, self.config.max_message_bytes, self.last_for(to))
-            if not entries and not peer.owed and peer.commit_sent >= self.log.commit:
+            entries = self.log.slice(peer.next, self.config.max_message_bytes, self.last_sendable_index(to))
+            if not entries and not peer.is_append_due and peer.commit_sent >= self.log.commit:
                 return
             self.send(AppendRequest(self.id, to, self.term, prev, prev_term, entries, self.log.commit))
             peer.commit_sent = self.log.commit
             peer.sent(prev + len(entries), len(entries))
 
-    def last_for(self, to: NodeId) -> int:
+    def last_sendable_index(self, to: NodeId) -> int:
         """The last entry that `to` may get now. A voter that becomes a learner gets this change once it is committed.
 
         With the change in its log, it would not stand for election, and its longer log would keep others from winning.
         """
-        since, members = self.log.changes[-1]
-        if since <= self.log.commit or to not in members.learners or to not in self.log.changes[-2][1].voters:
+        change_index, members = self.log.changes[-1]
+        if change_index <= self.log.commit or to not in members.learners:
             return self.log.last
-        return since - 1
+        _, previous_members = self.log.changes[-2]
+        return change_index - 1 if to in previous_members.voters else self.log.last
 
     def send_snapshot(self, to: NodeId, peer: Progress) -> None:
         """Sends a snapshot, because the follower needs entries that are no longer in the log (§7)."""
@@ -223,7 +224,7 @@ class Leader(Reads):
             return
         peer.on_heartbeat_reply()
         if peer.match < self.log.last or peer.mode is Mode.PROBE:
-            peer.owed = True
+            peer.is_append_due = True
         if message.read_round > peer.read_round:
             peer.read_round = message.read_round
             self.complete_reads()

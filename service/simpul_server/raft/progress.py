@@ -42,7 +42,7 @@ class Progress:
     """The last commit index that was sent to it."""
     read_round: int = 0
     """The highest heartbeat round that it has confirmed (thesis §6.4)."""
-    owed: bool = True
+    is_append_due: bool = True
     """Whether an append must be sent even if it is empty: as a probe, or to check that requests have arrived."""
 
     def may_send(self, window: int) -> bool:
@@ -53,7 +53,7 @@ class Progress:
 
     def sent(self, last_index: int, entries: int) -> None:
         """An append with this many entries, up to `last_index`, was sent."""
-        self.owed = False
+        self.is_append_due = False
         if self.mode is Mode.PROBE:
             self.probing = True
         elif entries:
@@ -98,7 +98,7 @@ class Progress:
         self.mode = Mode.PROBE
         self.next = next_index
         self.probing = False
-        self.owed = True
+        self.is_append_due = True
         self.inflight.clear()
 
     def replicate(self) -> None:
@@ -112,7 +112,7 @@ class Progress:
         self.mode = Mode.SNAPSHOT
         self.snapshot_index = index
         self.snapshot_ticks = 0
-        self.owed = False
+        self.is_append_due = False
         self.inflight.clear()
 
     def on_heartbeat_reply(self) -> None:

@@ -102,7 +102,7 @@ class Runner:
         self._write_ticks = 0
         self._changed = asyncio.Event()
         self._timer: asyncio.TimerHandle | None = None
-        self._timer_is_due = False
+        self._must_reset_timer = False
         self._ticked_at = 0.0
         self._logged_at = -LOG_EVERY_S
         self._planned_ticks = 1
@@ -133,10 +133,10 @@ class Runner:
         is_alone = self.core.voters == (self.core.id,)
         election_ticks = self.config.election_ticks
         absent_ticks = 2 * election_ticks if is_alone else election_ticks - self.config.heartbeat_ticks
-        self._input(self.core.count_absence, absent_ticks)
-        self._input(self.core.tick)
+        self._enqueue(self.core.count_absence, absent_ticks)
+        self._enqueue(self.core.tick)
         self._set_timer()
-        self._announce()
+        self._notify_changed()
 
     def stop(self) -> None:
         """Stop taking part. Callers that wait for a result learn that it is unknown."""
@@ -150,7 +150,7 @@ class Runner:
         self._inputs.clear()
         self.proposals.abandon("this node is stopping")
         self._reads.lost_all()
-        self._announce()
+        self._notify_changed()
 
     def die(self, why: str) -> None:
         """Stop leading and sending at once, and end the process."""
@@ -165,21 +165,21 @@ class Runner:
         wake an idle process for that. After a stall they are not counted yet, because other messages that arrived
         during it must be read first."""
         due = self._ticks_due()
-        if 0 < due < self._planned_ticks + self.config.heartbeat_ticks:
-            self._pass(due)
-        self._input(self._on_message, message)
+        if due > 0 and not self._is_stall(due):
+            self._enqueue_ticks(due)
+        self._enqueue(self._on_message, message)
 
     def unreachable(self, peer: NodeId) -> None:
         """A request to `peer` failed."""
-        self._input(self.core.report_unreachable, peer)
+        self._enqueue(self.core.report_unreachable, peer)
 
     def snapshot_ended(self, peer: NodeId, delivered: bool) -> None:
         """The transfer of a snapshot to `peer` is over."""
-        self._input(self._report_snapshot, peer, delivered)
+        self._enqueue(self._report_snapshot, peer, delivered)
 
     def disk_replaced(self, peer: NodeId) -> None:
         """The disk of `peer` was lost, together with everything that `peer` acknowledged."""
-        self._input(self.core.report_disk_replaced, peer)
+        self._enqueue(self.core.report_disk_replaced, peer)
 
     def propose(self, data: bytes) -> asyncio.Future[Any]:
         """Propose a command. The result is its outcome after it was applied here. Fails with Refused or `Superseded`
@@ -188,7 +188,7 @@ class Runner:
         if self.is_dead:
             future.set_exception(NotLeader(None))
         else:
-            self._input(self._await_place, lambda: self.core.propose(data), future)
+            self._enqueue(self._append_proposal, lambda: self.core.propose(data), future)
         return future
 
     def change_members(self, change: Callable[[Raft], Proposed]) -> asyncio.Future[Any]:
@@ -198,7 +198,7 @@ class Runner:
         if self.is_dead:
             future.set_exception(NotLeader(None))
         else:
-            self._input(self._await_place, lambda: change(self.core), future)
+            self._enqueue(self._append_proposal, lambda: change(self.core), future)
         return future
 
     def confirm_read(self, *, is_urgent: bool = True) -> asyncio.Future[None]:
@@ -209,7 +209,7 @@ class Runner:
         if self.is_dead:
             future.set_exception(NotLeader(None))
         else:
-            self._input(self._read, future, is_urgent)
+            self._enqueue(self._read, future, is_urgent)
         return future
 
     @property
@@ -236,7 +236,7 @@ class Runner:
         True if this node does not lead afterwards."""
         if not self.leads():
             return True
-        self._input(self._transfer, to)
+        self._enqueue(self._transfer, to)
         try:
             async with asyncio.timeout(within_s):
                 while self.leads():
@@ -245,7 +245,7 @@ class Runner:
             return False
         return True
 
-    def _input(self, handler: Callable[..., None], *arguments: Any) -> None:
+    def _enqueue(self, handler: Callable[..., None], *arguments: Any) -> None:
         if self.is_dead:
             return
         self._inputs.append((handler, arguments))
@@ -259,7 +259,7 @@ class Runner:
     # Time
 
     def _set_timer(self) -> None:
-        self._timer_is_due = False
+        self._must_reset_timer = False
         if self._timer is not None:
             self._timer.cancel()
         most = QUIET_HEARTBEATS * self.config.heartbeat_ticks
@@ -269,25 +269,29 @@ class Runner:
     def _ticks_due(self) -> int:
         return int((self._loop.time() - self._ticked_at) / self._timing.tick_s + 0.01)
 
+    def _is_stall(self, due_ticks: int) -> bool:
+        """Whether the timer is late by a heartbeat or more."""
+        return due_ticks >= self._planned_ticks + self.config.heartbeat_ticks
+
     def _on_timer(self) -> None:
         due = self._ticks_due()
-        if 0 < due < self._planned_ticks + self.config.heartbeat_ticks:
-            self._pass(due)
+        if due > 0 and not self._is_stall(due):
+            self._enqueue_ticks(due)
             return
         if due:
             # There was a stall: the process was stopped, or the event loop was busy. So this node was silent, not the
             # leader. Messages that arrived in the meantime must be read before ticks are counted.
             self.stalls += 1
             self._ticked_at = self._loop.time()
-            self._loop.call_later(STALL_GRACE_S, self._input, self._ticks, self.config.heartbeat_ticks)
+            self._loop.call_later(STALL_GRACE_S, self._enqueue, self._run_ticks, self.config.heartbeat_ticks)
         self._set_timer()
 
-    def _pass(self, due: int) -> None:
+    def _enqueue_ticks(self, due: int) -> None:
         self._ticked_at += due * self._timing.tick_s
-        self._timer_is_due = True
-        self._input(self._ticks, due)
+        self._must_reset_timer = True
+        self._enqueue(self._run_ticks, due)
 
-    def _ticks(self, count: int) -> None:
+    def _run_ticks(self, count: int) -> None:
         for _ in range(count):
             self.core.tick()
         if not self._disk.pending:
@@ -307,20 +311,20 @@ class Runner:
             while self._inputs:
                 handler, arguments = self._inputs.popleft()
                 handler(*arguments)
-            self._carry_out()
-            if self._timer_is_due and not self.is_dead:
+            self._drain_core()
+            if self._must_reset_timer and not self.is_dead:
                 self._set_timer()
         except Exception as error:
             # After any error here, this member can no longer be trusted (see simpul_server.raft.core).
             log.critical("Raft cannot continue", exc_info=error)
             self.die(f"{type(error).__name__}: {error}")
 
-    def _carry_out(self) -> None:
+    def _drain_core(self) -> None:
         messages: list[Message] = []
         while not self.is_dead and self.core.has_ready():
             ready = self.core.ready()
             messages += ready.messages
-            self._do(ready)
+            self._handle_ready(ready)
         if self.core.log.members != self.members:
             self.members = self.core.log.members
             self.on_members()
@@ -329,10 +333,10 @@ class Runner:
             self._send(messages)
         self._snapshot_if_due()
 
-    def _do(self, ready: Ready) -> None:
+    def _handle_ready(self, ready: Ready) -> None:
         if ready.write_ack is not None:
             save = Save(ready.hard_state, ready.snapshot, ready.entries)
-            self._disk.submit(save, lambda: self._input(self._written, ready))
+            self._disk.submit(save, lambda: self._enqueue(self._on_written, ready))
         for event in ready.events:
             self._chronicle.record(event)
         for entry in ready.committed:
@@ -346,15 +350,15 @@ class Runner:
         self._reads.applied(self.applied)
         if ready.soft_state is not None:
             self.soft_state = ready.soft_state
-            self._timer_is_due = True  # the timer was set for another role
-            self._announce()
+            self._must_reset_timer = True  # the timer was set for another role
+            self._notify_changed()
 
     def _apply(self, entry: Entry) -> None:
         outcome = self._machine.apply(entry.index, entry.data) if entry.kind is EntryKind.NORMAL else None
         self.applied = entry.index
         self.proposals.applied(entry.index, entry.term, outcome)
 
-    def _written(self, ready: Ready) -> None:
+    def _on_written(self, ready: Ready) -> None:
         self._write_ticks = 0
         if ready.snapshot is not None:
             self._machine.restore(ready.snapshot.data)
@@ -363,7 +367,7 @@ class Runner:
         if ready.write_ack is not None:
             self.core.advance(ready.write_ack)
 
-    def _announce(self) -> None:
+    def _notify_changed(self) -> None:
         changed, self._changed = self._changed, asyncio.Event()
         changed.set()
 
@@ -385,9 +389,9 @@ class Runner:
             return  # this node is joining, and does not have the entry with the members yet
         snapshot = Snapshot(self.applied, term, members, self._machine.save())
         self._is_snapshotting = True
-        self._disk.submit(Compact(snapshot), lambda: self._input(self._compacted, snapshot))
+        self._disk.submit(Compact(snapshot), lambda: self._enqueue(self._on_compacted, snapshot))
 
-    def _compacted(self, snapshot: Snapshot) -> None:
+    def _on_compacted(self, snapshot: Snapshot) -> None:
         self._write_ticks = 0
         self._is_snapshotting = False
         if self.core.log.snapshot is None or snapshot.index > self.core.log.snapshot.index:
@@ -408,7 +412,7 @@ class Runner:
             self._logged_at = self._loop.time()
             log.error("rejected a message from %s (%s): %s", message.sender, type(message).__name__, why)
 
-    def _await_place(self, append: Callable[[], Proposed], future: asyncio.Future[Any]) -> None:
+    def _append_proposal(self, append: Callable[[], Proposed], future: asyncio.Future[Any]) -> None:
         if future.done():
             return  # its caller has given up, and certainly nothing was appended
         try:

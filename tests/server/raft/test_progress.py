@@ -7,9 +7,9 @@ import pytest
 
 from simpul_server.raft.progress import Mode, Progress
 
-REPLICATING = Progress(next=8, match=4, mode=Mode.REPLICATE, inflight=deque([5, 6, 7]), owed=False)
-PROBING = Progress(next=8, match=4, mode=Mode.PROBE, probing=True, owed=False)
-INSTALLING = Progress(next=8, match=4, mode=Mode.SNAPSHOT, snapshot_index=20, snapshot_ticks=3, owed=False)
+REPLICATING = Progress(next=8, match=4, mode=Mode.REPLICATE, inflight=deque([5, 6, 7]), is_append_due=False)
+PROBING = Progress(next=8, match=4, mode=Mode.PROBE, probing=True, is_append_due=False)
+INSTALLING = Progress(next=8, match=4, mode=Mode.SNAPSHOT, snapshot_index=20, snapshot_ticks=3, is_append_due=False)
 
 
 def copy_of(progress: Progress) -> Progress:
@@ -31,7 +31,7 @@ def test_flow_control_by_mode(progress: Progress, window: int, may: bool) -> Non
 
 
 def test_an_optimistic_append_advances_next_and_an_empty_append_only_clears_owed() -> None:
-    progress = replace(copy_of(REPLICATING), owed=True)
+    progress = replace(copy_of(REPLICATING), is_append_due=True)
     progress.sent(7, 0)
     assert progress == REPLICATING
     progress.sent(9, 2)
@@ -39,7 +39,7 @@ def test_an_optimistic_append_advances_next_and_an_empty_append_only_clears_owed
 
 
 def test_a_probe_is_waited_for_and_does_not_move_next() -> None:
-    progress = replace(PROBING, probing=False, owed=True)
+    progress = replace(PROBING, probing=False, is_append_due=True)
     progress.sent(8, 1)
     assert progress == PROBING
 
@@ -69,13 +69,13 @@ def test_an_acknowledgement_updates_progress_unless_it_is_stale(
 @pytest.mark.parametrize(
     ("before", "rejected", "retry", "is_news", "after"),
     [
-        (REPLICATING, 7, 3, True, replace(PROBING, next=5, probing=False, owed=True)),
-        (REPLICATING, 6, 3, True, replace(PROBING, next=5, probing=False, owed=True)),
+        (REPLICATING, 7, 3, True, replace(PROBING, next=5, probing=False, is_append_due=True)),
+        (REPLICATING, 6, 3, True, replace(PROBING, next=5, probing=False, is_append_due=True)),
         (REPLICATING, 4, 3, False, REPLICATING),
         (PROBING, 6, 5, False, PROBING),
-        (PROBING, 7, 6, True, replace(PROBING, next=6, probing=False, owed=True)),
-        (PROBING, 7, 2, True, replace(PROBING, next=5, probing=False, owed=True)),
-        (PROBING, 7, 99, True, replace(PROBING, next=7, probing=False, owed=True)),
+        (PROBING, 7, 6, True, replace(PROBING, next=6, probing=False, is_append_due=True)),
+        (PROBING, 7, 2, True, replace(PROBING, next=5, probing=False, is_append_due=True)),
+        (PROBING, 7, 99, True, replace(PROBING, next=7, probing=False, is_append_due=True)),
         (INSTALLING, 7, 6, False, INSTALLING),
     ],
 )
@@ -88,7 +88,7 @@ def test_a_rejection_updates_progress_unless_it_is_stale(
 
 
 def test_a_pending_snapshot_pauses_all_appends() -> None:
-    progress = replace(copy_of(REPLICATING), snapshot_ticks=9, owed=True)
+    progress = replace(copy_of(REPLICATING), snapshot_ticks=9, is_append_due=True)
     progress.await_snapshot(20)
     assert progress == replace(INSTALLING, snapshot_ticks=0)
 

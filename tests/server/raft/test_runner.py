@@ -269,7 +269,7 @@ async def test_elapsed_ticks_are_counted_before_a_message_unless_the_loop_stalle
 ) -> None:
     one = One("a", ("a", "b", "c"), lambda _: None)
     one.runner.start()
-    await eventually(lambda: one.runner.core.ticks and not one.runner._timer_is_due, "a pause between two ticks")
+    await eventually(lambda: one.runner.core.ticks and not one.runner._must_reset_timer, "a pause between two ticks")
     assert one.runner._timer
     one.runner._timer.cancel()
     before = one.runner.core.ticks
