@@ -74,12 +74,14 @@ else
   after_acks(queue)
   -- A consumer that was woken because of the freed capacity now has a message kept for it, too.
   due_at = process_if_due(queue, tonumber(redis.call("ZSCORE", queue.due, queue.ready) or nil))
-  if FIRST.id + 3 * #codes > #ARGV then
+  local has_all_codes = FIRST.id + 3 * #codes > #ARGV
+  if has_all_codes then
     take(queue, request, "", due_at, reply, outcome)
   end
 end
+local has_delivered = #outcome > 2
 -- A caller that waits for messages next needs the outcome even if nothing has changed. Its retry must take no other messages.
-if acked > 0 or #outcome > 2 or ARGV.keeps_only_changes ~= "1" then
+if acked > 0 or has_delivered or ARGV.keeps_only_changes ~= "1" then
   keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, outcome)
 end
 return reply

@@ -6,7 +6,7 @@
 -- Removes the messages in the list `receipts` whose delivery is current. The list has id, delivery and generation of each,
 -- starting at `first`. Adds a code for each message to `codes`, and returns the number of acknowledged messages.
 --
--- A queue that is more than a list needs `end_acked` from ack_ender. Then only the first messages may get a code: the call stops at
+-- A queue with settings needs `end_acked` from ack_ender. Then only the first messages may get a code: the call stops at
 -- the read budget, and in a queue with jobs after jobs_at_once_max. Records of jobs are left to `end_acked`, which may keep them.
 local function acknowledge(queue, receipts, first, current_generation, codes, end_acked)
   local deletes_records = not (end_acked and queue.config.has_jobs)
@@ -34,13 +34,14 @@ local function acknowledge(queue, receipts, first, current_generation, codes, en
     ignore_maxmemory(queue.messages)
   end
   -- One command for many messages is cheaper than one for each. A command may have a thousand arguments.
+  local chunk_length = 3 * 250 -- a message has three items in `receipts`, and three fields to delete
   local is_acked = {}
   local count = 0
   local has_budget = true
   local last = deletes_records and #receipts or math.min(#receipts, first + 3 * jobs_at_once_max - 1)
-  for from = first, last, 750 do
+  for from = first, last, chunk_length do
     local ids, delivery_fields, acked, fields = {}, {}, {}, {}
-    for at = from, math.min(from + 749, last), 3 do
+    for at = from, math.min(from + chunk_length - 1, last), 3 do
       ids[#ids + 1] = receipts[at]
       delivery_fields[#ids] = delivery_field .. receipts[at]
     end
@@ -91,7 +92,7 @@ local function ack_ender(queue, packed_results)
   end
 end
 
--- Call this after acknowledgements in a queue that is more than a list. Wakes the consumers that these deliveries blocked.
+-- Call this after acknowledgements in a queue with settings. Wakes the consumers that these deliveries blocked.
 local function after_acks(queue)
   record_use(queue)
   wake_consumers(queue)

@@ -134,17 +134,18 @@ async def ack(queues: QueueContext, request: AckRequest, caller: Caller = PRESEN
     If a single delivery is refused, `then` takes no messages.
     """
     receipts = _receipts_of(request)
-    then = _next_request(request)
+    then = _consume_request_of(request)
     if then is not None:
         return await _ack_and_consume(queues, request, receipts, ConsumeCall(queues, then), caller)
     topic = queues.topics.get(request.topic, request.subscription)
     if not receipts:
         return BatchAcked(ack=True, acked=0, refused=[])
     code = None
-    if len(receipts) == 1 and request.result is UNSET and not isinstance(request.results, list):
+    can_share_call = len(receipts) == 1 and request.result is UNSET and not isinstance(request.results, list)
+    if can_share_call:
         code = await queues.acks.serve(topic, _identity(queues, topic, request), receipts[0])
     if code is None:
-        reply, _ = await _acknowledge(queues, request, topic, receipts, {})
+        reply, _ = await _acknowledge(queues, request, topic, receipts, consume_arguments={})
         codes = reply.codes
     else:  # the request has shared a script call with others
         codes = [code]
@@ -162,24 +163,25 @@ async def _ack_and_consume(
 ) -> Acked | BatchAcked:
     """Acknowledge and take in one step. If a wait is needed, it follows as a request of its own, so a retry finds both
     outcomes."""
-    arguments = consume_call.arguments(if_acked=b"" if request.receipts is not None else 1)
+    is_single_delivery = request.receipts is None
+    arguments = consume_call.arguments(if_acked=1 if is_single_delivery else b"")
     # An outcome without a change is needed only before a wait. It is left out even then if Redis is nearly full,
     # because acknowledgements are never refused for lack of memory.
     if request.request_id and (not request.wait_ms or queues.scripts.is_nearly_full(consume_call.topic.partition)):
         arguments["keeps_only_changes"] = 1 if queues.scripts.supports(capabilities.ACK_KEEPS_ONLY_CHANGES) else b""
     reply, identity = await _acknowledge(queues, request, consume_call.topic, receipts, arguments)
     done = _count_acks(queues, consume_call.topic, _response_for(request, receipts, reply.codes))
-    found = requeue_if_response_lost(queues, caller, consume_call.topic, identity, deliveries_of(reply.messages))
+    deliveries = requeue_if_response_lost(queues, caller, consume_call.topic, identity, deliveries_of(reply.messages))
     if queues.scripts.is_nearly_full(consume_call.topic.partition):
         await drop_journals(queues, consume_call.topic, (receipt.id for receipt in receipts))
-    if not found and request.wait_ms:
+    if not deliveries and request.wait_ms:
         try:
-            found = await consume_call.wait(caller)
+            deliveries = await consume_call.wait(caller)
         except SimpulError as error:
             # The acknowledgement is done. If the wait failed without a change, "no next message" is a correct response.
             if not promises_no_change(error):
                 raise
-    done.next = Deliveries(found)
+    done.next = Deliveries(deliveries)
     return done
 
 
@@ -188,9 +190,9 @@ async def _acknowledge(
     request: AckRequest,
     topic: Topic,
     receipts: list[ReceiptParts],
-    arguments: dict[str, Any],
+    consume_arguments: dict[str, Any],
 ) -> tuple[Any, RequestIdentity]:
-    """Acknowledge, and take with these `arguments`. Returns the reply with a code for each delivery, and the
+    """Acknowledge, and consume if `then` asks for it. Returns the reply with a code for each delivery, and the
     identity of the last call.
 
     With jobs or large messages, one call handles only some deliveries. The others follow in parts, and only the
@@ -203,7 +205,7 @@ async def _acknowledge(
     call = partial(_call_with_results, queues, results) if results else queues.topics.call
     if queues.scripts.takes_calls(topic.partition):
         queues.waiting_consumers.job_notices.wake_early(topic, (receipt.id for receipt in receipts))
-    reply: Any = await call(script, topic, identity, items=list(chain.from_iterable(receipts)), **arguments)
+    reply: Any = await call(script, topic, identity, items=list(chain.from_iterable(receipts)), **consume_arguments)
     if not reply.is_ok:
         raise refusal(reply, request.topic, "", request.request_id)
     if len(reply.codes) == len(receipts):
@@ -220,7 +222,7 @@ async def _acknowledge(
             if part.stop < len(receipts):
                 reply = await call_part(ACK, topic, identity)
             else:
-                reply = await call_part(script, topic, identity, **arguments)
+                reply = await call_part(script, topic, identity, **consume_arguments)
             if not reply.is_ok:
                 raise refusal(reply, request.topic, "", request.request_id)
             codes += reply.codes
@@ -300,7 +302,7 @@ def _receipts_of(request: AckRequest) -> list[ReceiptParts]:
     return receipt_format.parse_all("receipts", request.receipts or [])
 
 
-def _next_request(request: AckRequest) -> ConsumeRequest | None:
+def _consume_request_of(request: AckRequest) -> ConsumeRequest | None:
     """The request to consume that `then` asks for. Its request id is derived from that of the ack, so that a retry gets
     the same messages again."""
     if request.then is None:
