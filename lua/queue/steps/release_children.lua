@@ -1,6 +1,7 @@
 --- queue.release_children: stop keeping a page of a step's children for their parent.
 -- Promises: each child is then kept as long as any other job. A dead one stays kept at least as long as dead letters are, so that
---   its parent finds the result if both are redriven. So does one in a saga with a dead letter below it, which may yet be marked.
+--   its parent finds the result if both are redriven. So does one in a saga with a dead letter below it, which may yet be
+--   marked as undone or superseded.
 -- KEYS: fence queue
 -- ARGV:
 --   stem: of the children's ids

@@ -176,7 +176,7 @@ export class Journal {
 
   /** `members` are the encoded fields of the request. */
   storeChildren(name: string, members: string, beside: () => string[]): Promise<Schemas["ChildrenProgress"]> {
-    const post = (nested?: true) => this.failures.writeChildren(this.withReceipt(marked(members, nested)), beside);
+    const post = (nested?: true) => this.failures.writeChildren(this.withReceipt(withNested(members, nested)), beside);
     const send = () => this.withMark(name, post).catch(explainOldNodes("job.children()", "0.7.0"));
     return this.conclude(send, `children ${name}`);
   }
@@ -272,7 +272,7 @@ export class Journal {
   private async storeBatch([first, ...others]: PendingResult[]): Promise<Step[]> {
     let { members } = first!;
     if (others.length > 0) members += `,"following":[${others.map((other) => `{${other.members}}`).join()}]`;
-    const post = (nested?: true) => this.post("/queue/step", marked(members, nested));
+    const post = (nested?: true) => this.post("/queue/step", withNested(members, nested));
     const { following = [], ...step } = await this.writeInOrder(() => this.withMark(first!.name, post));
     return [step, ...following];
   }
@@ -356,7 +356,7 @@ function isOpenPause(step: Step): boolean {
   return !isConcluded(step) && !step.children && !step.failure;
 }
 
-function marked(members: string, nested?: true): string {
+function withNested(members: string, nested?: true): string {
   return nested ? `"nested":true,${members}` : members;
 }
 
