@@ -171,10 +171,10 @@ class _Redis:
         from redis.exceptions import RedisError  # noqa: PLC0415
 
         from simpul_server.store.connection.dial import DialError  # noqa: PLC0415
-        from simpul_server.store.topology.by_hand import holder_of  # noqa: PLC0415
+        from simpul_server.store.topology.by_hand import find_primary  # noqa: PLC0415
 
         try:
-            self.server = asyncio.run(holder_of(partition, parse(self._settings.redis_url), _TIMEOUT_S))
+            self.server = asyncio.run(find_primary(partition, parse(self._settings.redis_url), _TIMEOUT_S))
             with Redis.from_url(
                 self.server.url, socket_timeout=_TIMEOUT_S, socket_connect_timeout=_TIMEOUT_S
             ) as client:

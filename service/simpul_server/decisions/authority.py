@@ -87,7 +87,7 @@ class Authority:
         self._keys = keys
 
     def _on_removal(self, refusal: SimpulError | None) -> None:
-        self.fence.close(refusal)
+        self.fence.refuse_all(refusal)
         self.delegation.close(refusal)
 
     def connect(self, primaries: Primaries, scripts: Scripts) -> None:

@@ -30,7 +30,7 @@ from simpul_server.store.connection.redis_permissions import Rights, Send
 from simpul_server.store.durability.barrier import Barrier, Copies
 from simpul_server.store.durability.replica_probe import CONNECT_S, Probe, ReplicaProber
 from simpul_server.store.durability.replication import Replication, replication_of
-from simpul_server.store.topology.by_hand import holders_of
+from simpul_server.store.topology.by_hand import find_primaries
 from simpul_server.store.topology.sentinel import Sentinels
 from simpul_server.store.topology.sentinel_health import OMISSION_ACTION
 
@@ -92,7 +92,7 @@ class Check:
     async def run(self) -> list[Finding]:
         """A finding for each primary, or one that says why they were not found."""
         try:
-            holders = await holders_of(self._keys.partitions, self._url, self._timeout_s)
+            holders = await find_primaries(self._keys.partitions, self._url, self._timeout_s)
         except DialError as error:
             return [Finding(", ".join(self._url.seeds), self._describe(error))]
         one_partition_at = {server: partition for partition, server in holders.items()}

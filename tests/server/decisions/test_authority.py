@@ -82,7 +82,7 @@ async def test_the_metrics_of_the_leader_show_how_many_entries_each_follower_lac
 async def test_a_removed_node_uses_no_redis_and_grants_no_locks(nodes: Nodes) -> None:
     leader, removed, _ = await nodes.found()
     await leader.leader.change_member("remove", removed.member.url)
-    await until(lambda: removed.fence._closed is not None, 10)
+    await until(lambda: removed.fence._refusal_of_all is not None, 10)
     removed.delegation.ends_at = 0.0
     with pytest.raises(NodeRemoved):
         removed.delegation.check()

@@ -39,7 +39,7 @@ from simpul_server.decisions.recovery.earlier_leases import EarlierLeases
 from simpul_server.decisions.recovery.highest_tokens import HighestTokens
 from simpul_server.decisions.replicated.commands import BeginGeneration, RaiseGeneration
 from simpul_server.decisions.replicated.machine import DecisionMachine
-from simpul_server.decisions.replicated.state import LEASE_COVER_MS_DEFAULT
+from simpul_server.decisions.replicated.state import LEASE_COVER_MS_DEFAULT, State
 from simpul_server.error_registry import GenerationDelayed, GenerationMoved, OutcomeUnknown
 from simpul_server.errors import SimpulError
 from simpul_server.keys import COUNTER_BITS, Keys, Partition
@@ -93,9 +93,14 @@ class Disputed(Exception):
     """The leader reaches a different Redis than most other nodes, so it makes no decisions about Redis."""
 
 
-Outvotes = Callable[[str, Collection[str]], tuple[str, ...]]
+Objectors = Callable[[str, Collection[str]], tuple[str, ...]]
 """Returns the names of the nodes that object to accepting a Redis process, given all processes that the leader
 reaches."""
+
+
+def _awaits_first_generation(state: State) -> bool:
+    """Whether no generation has begun. The first one needs every primary, and a later one does not."""
+    return state.generation == 0
 
 
 class GenerationControl:
@@ -150,7 +155,7 @@ class GenerationControl:
         """Forget earlier results, so that the next pass checks everything again."""
         self._needs_check = True
 
-    def reaches(self) -> bool:
+    def reaches_redis(self) -> bool:
         """Whether at least one primary is connected to this node."""
         return any(link.incarnation is not None for link in self._primaries.links)
 
@@ -178,7 +183,7 @@ class GenerationControl:
         self._other_clusters.clear()
         self._last_serving_run_ids.clear()
 
-    async def settle(self, hold_ms: Callable[[], int], outvotes: Outvotes) -> None:
+    async def settle(self, hold_ms: Callable[[], int], objectors: Objectors) -> None:
         """Bring Redis into agreement with the log. `hold_ms` returns how long leases of older generations can still
         run.
 
@@ -188,42 +193,47 @@ class GenerationControl:
         self.failures.begin_pass()
         # The connections are read only once. Changes during this pass are left to the next one.
         connected = {link: link.incarnation for link in self._primaries.links if link.incarnation is not None}
-        is_any_unreachable = len(connected) < len(self._primaries.links)
+        are_all_connected = len(connected) == len(self._primaries.links)
         state = self._machine.state
-        if not connected or not state.script_set or (is_any_unreachable and state.generation == 0):
-            return
-        is_unchanged = all(self._checked.get(link) == self._check_stamp(link, connected[link]) for link in connected)
-        if is_unchanged and not self._needs_check and not self.failures.previous:
+        if (_awaits_first_generation(state) and not are_all_connected) or not self._is_check_due(connected):
             return
         self._needs_check, self._checked = False, {}
-        self._refuse_if_outvoted(connected, outvotes)
+        self._refuse_if_outvoted(connected, objectors)
+
         in_sync_index = state.in_sync_index
         loss = await self._find_loss(connected)
         inspected = self._working(connected)
-        has_inspected_all = not is_any_unreachable and len(inspected) == len(connected)
-        if state.generation == 0 and not has_inspected_all:
+        has_inspected_all = are_all_connected and len(inspected) == len(connected)
+        if _awaits_first_generation(state) and not has_inspected_all:
             return
+
         # Partitions without the new fence may have lost their data since, so their locks are held back, too.
         held_back = {*self._unfenced}
-        if loss is not None and await self._may_raise(loss):
-            if not (await self._record_findings(inspected, loss) and has_inspected_all):
-                if state.generation == 0 or all(link in self.failures for link in loss.links):
+        if loss is not None and await self._prepare_raise(loss):
+            has_recorded_all = await self._record_findings(inspected, loss) and has_inspected_all
+            if not has_recorded_all:
+                if _awaits_first_generation(state) or not self._working_links_of(loss):
                     return
                 loss = loss._replace(why=loss.why + UNREACHED)
             await self._raise_generation(inspected, loss, in_sync_index, has_inspected_all=has_inspected_all)
             held_back |= loss.partitions
-        elif state.generation == 0:
+        elif _awaits_first_generation(state):
             return
-        for link, incarnation in self._working(connected).items():
-            with self.failures.isolate(link):
-                await self._install(link, held_back, hold_ms)
-                if link in self.failures.previous:
-                    await self._try_write(link)
-                self._checked[link] = self._check_stamp(link, incarnation)
+
+        await self._fence_primaries(connected, held_back, hold_ms)
         if not self.failures.errors:
             self._other_clusters.clear()
             if has_inspected_all:
                 self._last_serving_run_ids = self._serving_run_ids(connected)
+
+    def _is_check_due(self, connected: _Connected) -> bool:
+        if not connected or not self._machine.state.script_set:
+            return False
+        has_changed = any(self._checked.get(link) != self._check_stamp(link, connected[link]) for link in connected)
+        return has_changed or self._needs_check or bool(self.failures.previous)
+
+    def _working_links_of(self, loss: _Loss) -> list[Link]:
+        return [link for link in loss.links if link not in self.failures]
 
     def _working(self, connected: _Connected) -> _Connected:
         return {link: incarnation for link, incarnation in connected.items() if link not in self.failures}
@@ -239,13 +249,13 @@ class GenerationControl:
 
     # Checking
 
-    def _refuse_if_outvoted(self, connected: _Connected, outvotes: Outvotes) -> None:
+    def _refuse_if_outvoted(self, connected: _Connected, objectors: Objectors) -> None:
         state = self._machine.state
         seen = [incarnation.run_id for incarnation in connected.values()]
         for link, incarnation in connected.items():
             if is_accepted_primary(incarnation, state.primaries):
                 continue
-            if against := outvotes(incarnation.run_id, seen):
+            if against := objectors(incarnation.run_id, seen):
                 raise Disputed(
                     f"the leader reaches a different Redis at {link.address} than {', '.join(against)}, which reach "
                     "the accepted one: check REDIS_URL on every node"
@@ -358,17 +368,19 @@ class GenerationControl:
 
     # Changing Redis
 
-    async def _may_raise(self, loss: _Loss) -> bool:
-        """Whether a new generation may begin now. If not, all primaries that need it count as failed.
+    async def _prepare_raise(self, loss: _Loss) -> bool:
+        """Returns whether a new generation may begin now. If not, all primaries that need it count as failed.
 
-        It would be useless unless one of them accepts writes.
+        It would be useless unless one of them accepts writes. While the hourly limit delays it, they lose their fences.
         """
         for link in loss.links:
             with self.failures.isolate(link):
                 await self._try_write(link)
-        writable = [link for link in loss.links if link not in self.failures]
-        if not writable or self._limit.left_s(self._machine.state.generations) <= 0:
-            return bool(writable)
+        writable = self._working_links_of(loss)
+        if not writable:
+            return False
+        if self._limit.left_s(self._machine.state.generations) <= 0:
+            return True
         for link in writable:
             with self.failures.isolate(link):
                 await self._remove_fences(link, loss)
@@ -418,7 +430,7 @@ class GenerationControl:
             primaries |= {*state.primaries}
         in_order = tuple(sorted(primaries, key=lambda primary: (primary.run_id, primary.replication_id)))
         command = RaiseGeneration(state.generation, loss.highest + 1, in_order, loss.why, loss.hold_ms, loss.is_certain)
-        kept, can_begin = [primary.run_id for primary in primaries], self._in_sync.is_possible
+        kept, can_begin = [primary.run_id for primary in primaries], self._in_sync.is_supported_by_all
         sets = await self._in_sync.for_new_generation(inspected, kept) if can_begin else ()
         # A cluster that does not need BeginGeneration keeps a log that release 0.1.0 can read.
         is_readable = can_begin or state.layout >= _LAYOUT_WITH_BEGIN_GENERATION
@@ -431,6 +443,16 @@ class GenerationControl:
         self._outdated = {p for link in inspected for p in self._primaries.partitions_of(link)}
         level = logging.INFO if loss.is_planned or command.expected == 0 else logging.WARNING
         log.log(level, "generation %d (was %d): %s", command.number, command.expected, command.why)
+
+    async def _fence_primaries(
+        self, connected: _Connected, held_back: Collection[Partition], hold_ms: Callable[[], int]
+    ) -> None:
+        for link, incarnation in self._working(connected).items():
+            with self.failures.isolate(link):
+                await self._install(link, held_back, hold_ms)
+                if link in self.failures.previous:
+                    await self._try_write(link)
+                self._checked[link] = self._check_stamp(link, incarnation)
 
     async def _install(self, link: Link, held_back: Collection[Partition], hold_ms: Callable[[], int]) -> None:
         """Installs the current fence in each of a primary's partitions that has another one. This is safe to repeat."""

@@ -43,7 +43,7 @@ LAG_S = 1.5
 CONFIRMS_EVERY_S = 1.0
 SUSPECT_S = 0.5
 """With this much lag, a replica may be due to leave at the next pass."""
-_MINIMUM_SHOWS = "min_slaves_good_slaves"
+_GOOD_REPLICAS_FIELD = "min_slaves_good_slaves"
 """INFO has this field only if `min-replicas-to-write` is set."""
 
 
@@ -84,11 +84,11 @@ class _Watched:
             self.offsets.popleft()
         return self.offsets[0][1] if self.offsets[0][0] <= now - LAG_S else 0
 
-    def silent_since(self, now: float, found: Replication, members: Iterable[Replica]) -> dict[Replica, float]:
+    def silent_since(self, now: float, replication: Replication, members: Iterable[Replica]) -> dict[Replica, float]:
         """Record and return the members that are disconnected or behind. Call `due_offset` first."""
         before, self.silences = self.silences, {}
         for member in members:
-            copied = found.copied.get(member.address)
+            copied = replication.copied.get(member.address)
             if member in before and copied in (None, before[member].copied):
                 self.silences[member] = before[member]
             elif copied is None:
@@ -125,7 +125,7 @@ class InSyncControl:
         self._watched: dict[Incarnation, _Watched] = {}
 
     @property
-    def is_possible(self) -> bool:
+    def is_supported_by_all(self) -> bool:
         """Whether every node can read these decisions. A node of an earlier release would exit. A founder that has
         never run does not count."""
         state, latest = self._machine.state, self._node_statuses.latest
@@ -143,12 +143,12 @@ class InSyncControl:
         )
 
     async def for_new_generation(
-        self, connected: Mapping[Link, Incarnation], kept: Collection[str]
+        self, connected: Mapping[Link, Incarnation], run_ids: Collection[str]
     ) -> tuple[InSync, ...]:
-        """The first sets of a generation. `kept`: the run ids of all its primaries. Raises the store's errors."""
-        sets = await self._sets(connected, kept, connected)
+        """The first sets of a generation. `run_ids`: those of all its primaries. Raises the store's errors."""
+        sets = await self._next_sets(connected, run_ids, queried=connected)
         reached = {incarnation.run_id for incarnation in connected.values()}
-        return tuple(_completed(new, new.replicas) if new.primary in reached else new for new in sets)
+        return tuple(_with_complete(new, new.replicas) if new.primary in reached else new for new in sets)
 
     async def settle(self) -> None:
         """Propose new sets if they have changed. Raises the errors of the store and of decisions."""
@@ -156,7 +156,7 @@ class InSyncControl:
         generation, index, before = state.generation, state.in_sync_index, state.in_sync
         links = {link: link.incarnation for link in self._primaries.links if link.incarnation is not None}
         connected = {link: primary for link, primary in links.items() if is_accepted_primary(primary, state.primaries)}
-        if not self.is_possible:
+        if not self.is_supported_by_all:
             return
         # Most servers have no replicas, as each link sees once a second. They are not queried.
         queried = [
@@ -164,23 +164,23 @@ class InSyncControl:
             for link, primary in connected.items()
             if self._policy.minimum or state.in_sync_of(primary.run_id) or _has_replicas(link)
         ]
-        sets = await self._sets(connected, [primary.run_id for primary in state.primaries], queried)
+        sets = await self._next_sets(connected, [primary.run_id for primary in state.primaries], queried)
         if sets != before:
             await self._decisions.propose(KeepInSync(generation, index, sets))
             _log_changes(before, sets)
 
-    async def _sets(
-        self, connected: Mapping[Link, Incarnation], kept: Collection[str], queried: Iterable[Link]
+    async def _next_sets(
+        self, connected: Mapping[Link, Incarnation], run_ids: Collection[str], queried: Iterable[Link]
     ) -> tuple[InSync, ...]:
         self._watched = {
             primary: self._watched.get(primary) or self._watch(link, primary) for link, primary in connected.items()
         }
         sets: dict[str, InSync | None] = {
-            old.primary: old for old in self._machine.state.in_sync if old.primary in kept
+            old.primary: old for old in self._machine.state.in_sync if old.primary in run_ids
         }
         for link in queried:
             primary = connected[link]
-            sets[primary.run_id] = await self._set_of(link, primary, sets.get(primary.run_id))
+            sets[primary.run_id] = await self._next_set(link, primary, sets.get(primary.run_id))
         return tuple(new for _, new in sorted(sets.items()) if new is not None and (new.replicas or new.minimum))
 
     def _watch(self, link: Link, primary: Incarnation) -> _Watched:
@@ -188,78 +188,84 @@ class InSyncControl:
         queries = partial(self._electors.queries, link, primary.run_id)
         return _Watched(prober, RemovalCheck(prober, queries, self._electors.sentinel_contacts, link.replica_contacts))
 
-    async def _set_of(self, link: Link, primary: Incarnation, before: InSync | None) -> InSync | None:
+    async def _next_set(self, link: Link, primary: Incarnation, before: InSync | None) -> InSync | None:
         offers, watched = link.offers, self._watched[primary]
         if not (self._policy.waits and primary.is_complete and offers and offers.allows("WAIT")):
             return None
         info, configured = await link.execute_all([("INFO", "replication"), ("CONFIG", "GET", "min-replicas-to-write")])
-        found = replication_of(info)
-        if found is None:
+        replication = replication_of(info)
+        if replication is None:
             return before
         fields = fields_of(info)
         minimum = _minimum(configured, fields) if self._policy.minimum is None else self._policy.minimum
         replication_id = fields.get("master_replid", "")
         members = before.replicas if before else ()
         if before is not None and before.replication_id != replication_id:
-            members = tuple(Replica(replica.address, "") for replica in members)
-        replicas, blocked_reason = await self._replicas(watched, found, members, replication_id, minimum)
+            members = tuple(Replica(replica.address, run_id="") for replica in members)
+        replicas, blocked_reason = await self._next_members(watched, replication, members, replication_id, minimum)
         if len(replicas) < minimum:
             # Those that lag still have every acknowledged write, because nothing is acknowledged without them.
             staying = {replica.address for replica in replicas}
             replicas += [replica for replica in members if replica.address not in staying]
         replicas.sort(key=lambda replica: replica.address)
         in_sync = InSync(primary.run_id, replication_id, tuple(replicas), minimum, blocked_reason)
-        return _completed(in_sync, self._caught_up(watched, found, members))
+        return _with_complete(in_sync, self._caught_up(watched, replication, members))
 
-    async def _replicas(
-        self, watched: _Watched, found: Replication, members: Collection[Replica], replication_id: str, minimum: int
+    async def _next_members(
+        self,
+        watched: _Watched,
+        replication: Replication,
+        members: Collection[Replica],
+        replication_id: str,
+        minimum: int,
     ) -> tuple[list[Replica], str]:
         """The replicas that keep up and the members that must not leave, with the reason for the latter. Backups count
         only up to `minimum`."""
         now = steady_s()
-        due, known = watched.due_offset(now, found.offset), {member.address: member for member in members}
+        due = watched.due_offset(now, replication.offset)
+        by_address = {member.address: member for member in members}
         keeping_up = [
             address
-            for address, copied in found.copied.items()
-            if copied >= due and (address in known or not found.is_silent(address))
+            for address, copied in replication.copied.items()
+            if copied >= due and (address in by_address or not replication.is_silent(address))
         ]
         leaving = [member for member in members if member.address not in keeping_up]
-        disconnected = [member for member in leaving if member.address not in found.copied]
-        silent_since = watched.silent_since(now, found, members)
+        disconnected = [member for member in leaving if member.address not in replication.copied]
+        silent_since = watched.silent_since(now, replication, members)
         probes, obstacles = await asyncio.gather(
-            watched.prober.probe(keeping_up, found, replication_id),
+            watched.prober.probe(keeping_up, replication, replication_id),
             watched.removal.obstacles(silent_since, leaving, replication_id, minimum, disconnected=disconnected),
         )
         replicas, backups = list(obstacles), list[Replica]()
         for address, probe in probes.items():
-            member = known.get(address)
+            member = by_address.get(address)
             is_same = member is not None and (member.run_id == probe.run_id or probe.problem is Problem.UNREACHABLE)
-            replica = known[address] if is_same else Replica(address, probe.run_id)
+            replica = by_address[address] if is_same else Replica(address, probe.run_id)
             (backups if probe.is_backup else replicas).append(replica)
-        backups.sort(key=lambda backup: (backup.address not in known, backup.address))
+        backups.sort(key=lambda backup: (backup.address not in by_address, backup.address))
         reasons = (
             f"The replica {member.address} confirms no writes, but stays in the in-sync set: {obstacle.reason}."
             for member, obstacle in obstacles.items()
         )
         return replicas + backups[: max(0, minimum - len(replicas))], " ".join(reasons)
 
-    def _caught_up(self, watched: _Watched, found: Replication, members: Iterable[Replica]) -> list[Replica]:
+    def _caught_up(self, watched: _Watched, replication: Replication, members: Iterable[Replica]) -> list[Replica]:
         """The members that have everything that the primary had when the last node began to wait for them."""
         state = self._machine.state
         if watched.applied_index != state.in_sync_index:
-            watched.applied_index = state.in_sync_index if self._node_statuses.know_in_sync(state) else None
-            # `found` may be older than the last report, so the next pass records the offset.
+            watched.applied_index = state.in_sync_index if self._node_statuses.all_wait_for_in_sync(state) else None
+            # `replication` may be older than the last report, so the next pass records the offset.
             watched.catch_up_offset = None
             return []
         if watched.catch_up_offset is None:
-            watched.catch_up_offset = found.offset
-        caught_up = {address for address, copied in found.copied.items() if copied >= watched.catch_up_offset}
+            watched.catch_up_offset = replication.offset
+        caught_up = {address for address, copied in replication.copied.items() if copied >= watched.catch_up_offset}
         return [replica for replica in members if replica.address in caught_up]
 
 
-def _completed(in_sync: InSync, complete: Collection[Replica]) -> InSync:
+def _with_complete(in_sync: InSync, complete: Collection[Replica]) -> InSync:
     replicas = (
-        Replica(replica.address, replica.run_id, bool(replica.run_id)) if replica in complete else replica
+        Replica(replica.address, replica.run_id, is_complete=bool(replica.run_id)) if replica in complete else replica
         for replica in in_sync.replicas
     )
     return msgspec.structs.replace(in_sync, replicas=tuple(replicas))
@@ -267,12 +273,12 @@ def _completed(in_sync: InSync, complete: Collection[Replica]) -> InSync:
 
 def _has_replicas(link: Link) -> bool:
     """Whether the primary has replicas, or requires some."""
-    return link.offers is not None and bool(link.offers.replicas or _MINIMUM_SHOWS in link.offers.info)
+    return link.offers is not None and bool(link.offers.replicas or _GOOD_REPLICAS_FIELD in link.offers.info)
 
 
 def _minimum(configured: object, fields: Mapping[str, str]) -> int:
     """The `min-replicas-to-write` of Redis. Without CONFIG, a set one counts as 1."""
-    if _MINIMUM_SHOWS not in fields:
+    if _GOOD_REPLICAS_FIELD not in fields:
         return 0
     return int(configured[1]) if isinstance(configured, list) and len(configured) == 2 else 1
 

@@ -84,7 +84,7 @@ class NodeStatuses:
                 return node
         return None
 
-    def outvotes(self, run_id: str, seen: Collection[str], state: State) -> tuple[NodeId, ...]:
+    def objectors(self, run_id: str, seen: Collection[str], state: State) -> tuple[NodeId, ...]:
         """The live nodes that object to accepting the Redis process `run_id`. They still reach an accepted process that
         is not among those that the leader has `seen`. They are outvoted if more live nodes reach the new process.
 
@@ -102,7 +102,7 @@ class NodeStatuses:
         waited_s = self._clock() - self.taken_at
         return all(node in self.latest for node in state.nodes) or waited_s > state.setting("owner_silent_ms") / 1000
 
-    def know_in_sync(self, state: State) -> bool:
+    def all_wait_for_in_sync(self, state: State) -> bool:
         """Whether every node that may grant locks has reported that it waits for the decided in-sync replicas."""
         since = self._clock() - state.delegation_most_ms() / 1000 * DRIFT_FACTOR
         return all(

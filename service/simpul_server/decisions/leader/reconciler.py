@@ -35,14 +35,14 @@ from simpul_server.runtime.clock import steady_s
 log = logging.getLogger("simpul.decisions")
 
 PASS_EVERY_S = 1.0
-PASS_S = 2.0
+PASS_WAIT_S = 2.0
 """How many seconds a node with a problem waits for the leader to check Redis."""
 WITHOUT_REDIS_S = 2.0
 """How many seconds a leader stays without Redis, while another node reaches it, before it gives up leadership."""
 HAND_OVER_S = 0.5
 CONFIRM_S = 1.0
 """Seconds that a response waits for a majority to confirm this node's leadership."""
-PATIENCE_S = CONFIRM_S / 2
+HEARTBEAT_WAIT_S_MAX = CONFIRM_S / 2
 """If heartbeats are further apart than this, a response does not wait for the next regular one."""
 _AWAITING_REPORTS = "the leader waits for the other nodes to report which Redis they reach"
 _RETRY_S = 0.05
@@ -90,8 +90,8 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         self._disagreement = Disagreement(runner.core.id, node_statuses, steady_s)
         self._warned_of: set[NodeId] = set()
         self._due = asyncio.Event()
-        self._is_passing = False
-        self._passed = asyncio.Event()
+        self._is_in_pass = False
+        self._pass_ended = asyncio.Event()
         self._passes = 0
 
     async def receive(self, sender: NodeId, body: bytes) -> bytes:
@@ -111,12 +111,12 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         self._generation_control.tokens.learn(report.tokens)
         if report.is_troubled:
             self._generation_control.check_all_again()
-            await self._pass_from_now()
+            await self._wait_for_fresh_pass()
         elif has_changed:
             self._due.set()
         # This proves that the node still led after the report came, because a deposed leader must not extend a
         # delegation. An unchanged report can wait for the next regular heartbeats.
-        is_urgent = report.is_troubled or has_changed or self._runner.heartbeat_s > PATIENCE_S
+        is_urgent = report.is_troubled or has_changed or self._runner.heartbeat_s > HEARTBEAT_WAIT_S_MAX
         await self._decisions.confirm_read(CONFIRM_S, is_urgent=is_urgent)
         await self._suspensions.resume(report.node)
         self._must_lead()
@@ -148,17 +148,17 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         if not self._runner.leads():
             raise NotCommitted(reason="this node is not the leader")
 
-    async def _pass_from_now(self) -> None:
+    async def _wait_for_fresh_pass(self) -> None:
         """Waits until a pass that began after this call has ended. While Redis refuses the generation, it does not
         wait, and the result of the last pass counts."""
         if self.refusal is not None:
             return
-        wanted = self._passes + 2 if self._is_passing else self._passes + 1
+        wanted = self._passes + 2 if self._is_in_pass else self._passes + 1
         self._due.set()
         try:
-            async with asyncio.timeout(PASS_S):
+            async with asyncio.timeout(PASS_WAIT_S):
                 while self._passes < wanted and self._runner.leads():
-                    await self._passed.wait()
+                    await self._pass_ended.wait()
         except TimeoutError:
             raise NotCommitted(reason=self.trouble or "Redis does not respond to the leader") from None
 
@@ -189,41 +189,41 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         pause_s = _RETRY_S
         while self._is_in_term():
             self._due.clear()
-            self._is_passing = True
-            has_failed = await self._pass()
-            self._is_passing = False
+            self._is_in_pass = True
+            has_failed = await self._run_pass()
+            self._is_in_pass = False
             self._passes += 1
-            self._passed.set()
-            self._passed = asyncio.Event()
+            self._pass_ended.set()
+            self._pass_ended = asyncio.Event()
             if self.refusal is not None or self._partial_refusals:
                 # A changed report starts a pass early only if at least one primary is usable.
-                await (self._wait(pause_s) if self.refusal is None else asyncio.sleep(pause_s))
+                await (self._wait_until_due(pause_s) if self.refusal is None else asyncio.sleep(pause_s))
                 pause_s = min(_RETRY_GROWTH * pause_s, PASS_EVERY_S)
             else:
                 pause_s = _RETRY_S
-                await self._wait(_RETRY_S if has_failed else background.until_beat_s(PASS_EVERY_S))
+                await self._wait_until_due(_RETRY_S if has_failed else background.until_beat_s(PASS_EVERY_S))
 
-    async def _wait(self, most_s: float) -> None:
+    async def _wait_until_due(self, most_s: float) -> None:
         try:
             async with asyncio.timeout(most_s):
                 await self._due.wait()
         except TimeoutError:
             return
 
-    async def _pass(self) -> bool:
+    async def _run_pass(self) -> bool:
         """Runs one pass. Returns True if it must be repeated soon."""
         if not self._machine.state.cluster_id:
             return True
         foreign, trouble, refusal, partial_refusals = "", "", None, self._partial_refusals
-        await self._follow_other_nodes()
+        await self._step_down_after_missed_failover()
         if not self._is_in_term():
             return True
         try:
             await self.rollout.settle()
-            refusal = await self._fence()
+            refusal = await self._fence_and_restore()
             trouble, partial_refusals = self._partial_failure()
             await self._in_sync.settle()
-            await self._assign()
+            await self._assign_partitions()
             await self.membership.tidy()
             await self._suspensions.settle(self._is_in_term)
             await self._forget_longer_delegations()
@@ -238,20 +238,20 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         if refusal is not None:
             trouble = refusal.detail
         was_refused = self.refusal is not None or bool(self._partial_refusals)
-        self._log(trouble, has_ended=was_refused and refusal is None and not partial_refusals)
+        self._log(trouble, has_refusal_ended=was_refused and refusal is None and not partial_refusals)
         self.foreign, self.trouble, self.refusal, self._partial_refusals = foreign, trouble, refusal, partial_refusals
         return bool(trouble)
 
-    async def _fence(self) -> SimpulError | None:
+    async def _fence_and_restore(self) -> SimpulError | None:
         """Brings Redis into agreement with the log. Returns the error if no primary works and one refuses the fence.
 
         Raises the other errors of `GenerationControl.settle` and `Restoration.settle`, and those of the primaries if
         none works."""
         control = self._generation_control
-        if not control.reaches():
+        if not control.reaches_redis():
             return self.refusal  # no new information
         try:
-            await control.settle(self._restoration.hold_ms, self._outvotes)
+            await control.settle(self._restoration.hold_ms, self._objectors)
             self._disagreement.end_dispute()
             await self._restoration.settle()
             if not control.has_working_primary():
@@ -274,23 +274,23 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         )
         return control.failures.describe(), tuple(refusals)
 
-    def _log(self, trouble: str, *, has_ended: bool) -> None:
+    def _log(self, trouble: str, *, has_refusal_ended: bool) -> None:
         """Logs each problem once, because the same one comes and goes with every attempt to connect."""
-        if has_ended:
+        if has_refusal_ended:
             log.info("Redis accepts the generation again")
             self._logged_trouble = ""
         if trouble not in ("", _AWAITING_REPORTS, self._logged_trouble):
             log.warning("Redis does not match the cluster state: %s", trouble)
             self._logged_trouble = trouble
 
-    def _outvotes(self, run_id: str, seen: Collection[str]) -> tuple[str, ...]:
+    def _objectors(self, run_id: str, seen: Collection[str]) -> tuple[str, ...]:
         state = self._machine.state
-        objectors = self.node_statuses.outvotes(run_id, seen, state)
+        objectors = self.node_statuses.objectors(run_id, seen, state)
         if objectors:
             self._disagreement.note_objections(objectors)
         return tuple(state.nodes[node].name for node in objectors)
 
-    async def _follow_other_nodes(self) -> None:
+    async def _step_down_after_missed_failover(self) -> None:
         """Transfers leadership if most nodes have followed a failover and this one has not, because only a leader can
         accept the new primary. Any other Redis may be a mistake in their settings, and causes only a warning."""
         state = self._machine.state
@@ -313,7 +313,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
     async def _step_down_without_redis(self, *, is_outvoted: bool) -> None:
         """Transfers leadership to a node that reaches Redis if this leader cannot, or reaches a different Redis than
         the others. Otherwise it would block all nodes."""
-        if self._generation_control.reaches() and not is_outvoted:
+        if self._generation_control.reaches_redis() and not is_outvoted:
             self._without_redis_since = None
             return
         now = steady_s()
@@ -332,7 +332,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         if command is not None:
             await self._decisions.propose(command)
 
-    async def _assign(self) -> None:
+    async def _assign_partitions(self) -> None:
         state = self._machine.state
         able = self.node_statuses.able_owners(state)
         if not able or not self.node_statuses.is_settled(state):

@@ -57,7 +57,7 @@ class RemovalCheck:
         self._replica_contacts = replica_contacts
         self._running: dict[Replica | str, _Running] = {}
         """The latest query to each replica, and to each elector's address."""
-        self._reports: dict[str, ElectorReport | None] = {}
+        self._elector_reports: dict[str, ElectorReport | None] = {}
         self._refusing: set[Replica] = set()
         self._promoted_at: dict[Replica, float] = {}
 
@@ -78,7 +78,7 @@ class RemovalCheck:
         if not silent_since:
             return {}
         electors = await self._elector_queries()
-        self._reports = {address: self._reports.get(address) for address in electors}
+        self._elector_reports = {address: self._elector_reports.get(address) for address in electors}
         self._start_queries(silent_since, electors, replication_id)
         if not leaving:
             return {}
@@ -92,7 +92,8 @@ class RemovalCheck:
             results = {member: self._obstacle(member, silent_since[member], minimum, now_s) for member in leaving}
             obstacles = {member: obstacle for member, obstacle in results.items() if obstacle}
             unconfirmed = (member for member, obstacle in obstacles.items() if not obstacle.is_objection)
-            if all(now_s > silent_since[member] + NEXT_PING_S for member in unconfirmed):
+            may_be_confirmed_soon = any(now_s <= silent_since[member] + NEXT_PING_S for member in unconfirmed)
+            if not may_be_confirmed_soon:
                 return obstacles
             self._start_queries(leaving, electors, replication_id)
             await asyncio.sleep(POLL_S)
@@ -102,7 +103,8 @@ class RemovalCheck:
         and the nearest sentinels may confirm the primary before the promoting one can object."""
         while steady_s() < until_s:
             pending = {server for server, running in self._running.items() if not running.task.done()}
-            if member not in pending or pending.isdisjoint(self._reports):
+            is_any_elector_pending = any(address in pending for address in self._elector_reports)
+            if member not in pending or not is_any_elector_pending:
                 return
             await asyncio.sleep(POLL_S)
 
@@ -116,7 +118,7 @@ class RemovalCheck:
             is_backup=probe is not None and probe.is_backup,
             last_contact_s=self._replica_contacts.last_contact_s(member.address),
         )
-        return removal_obstacle(replica, self._reports, self._sentinel_contacts(), minimum, now_s)
+        return removal_obstacle(replica, self._elector_reports, self._sentinel_contacts(), minimum, now_s)
 
     def _start_queries(self, members: Collection[Replica], electors: Mapping[str, Query], replication_id: str) -> None:
         """Queries each server that has no query in flight."""
@@ -144,4 +146,4 @@ class RemovalCheck:
             self._refusing.add(member)
 
     async def _ask_elector(self, address: str, query: Query) -> None:
-        self._reports[address] = await query()
+        self._elector_reports[address] = await query()

@@ -8,7 +8,6 @@ again once.
 import asyncio
 import logging
 from collections.abc import Callable, Iterable, Iterator
-from functools import partial
 from typing import Protocol
 
 import hiredis
@@ -54,12 +53,13 @@ _LOADED = ""
 class Reporting(Protocol):
     """The functions of the reporter that the fence uses."""
 
-    async def trouble(self) -> Answer | None:
+    async def report_trouble(self) -> Answer | None:
         """Report a problem to the leader. Returns its response once this node has applied the leader's decisions; None
         if there is no leader."""
 
 
 def blessing(incarnation: Incarnation) -> Blessed:
+    """The form in which the log names an accepted primary."""
     return Blessed(incarnation.run_id, incarnation.replication_id)
 
 
@@ -75,16 +75,16 @@ class Fence:
         self._sets: dict[str, ScriptSet] = {}
         self._unusable: dict[str, str] = {}
         """By script set that this release cannot call: why not."""
-        self._loaded: dict[tuple[str, str], str] = {}
+        self._load_errors: dict[tuple[str, str], str] = {}
         """By script set and address of a primary: empty if the scripts are loaded there, else why not."""
         self._on_generation: list[Callable[[], None]] = []
         self._on_scripts_loaded: list[Callable[[], None]] = []
-        self._settling: asyncio.Task[Answer | None] | None = None
-        self._moved = asyncio.Event()
+        self._pending_report: asyncio.Task[Answer | None] | None = None
+        self._fence_changed = asyncio.Event()
         self._response: Answer | None = None
         """The leader's last response to a report of a refused call."""
         self._responded_at = 0.0
-        self._closed: SimpulError | None = None
+        self._refusal_of_all: SimpulError | None = None
         self.generation = 0
         self.script_set = ""
         self.tokens = HighestTokens()
@@ -94,8 +94,8 @@ class Fence:
         decisions take effect at once.
         """
         self._primaries, self._scripts, self._reporting = primaries, scripts, reporting
-        self._machine.on_change(self._follow)
-        self._follow()
+        self._machine.on_change(self._follow_log)
+        self._follow_log()
 
     def on_scripts_loaded(self, callback: Callable[[], None]) -> None:
         """Register a function that is called when the leader should learn at once which scripts this node has
@@ -117,17 +117,17 @@ class Fence:
 
     def loaded(self) -> dict[str, str]:
         """By script set: empty if every primary has its scripts, else why not."""
-        return self._unusable | {
-            version: next(filter(None, map(partial(self._why_not_loaded, version), self._primaries.links)), _LOADED)
-            for version in self._sets
-        }
+        return self._unusable | {version: self._why_not_loaded(version) for version in self._sets}
 
-    def _why_not_loaded(self, version: str, link: Link) -> str:
-        return self._loaded.get((version, link.address), f"not loaded at {link.address} yet")
+    def _why_not_loaded(self, version: str) -> str:
+        for link in self._primaries.links:
+            if why := self._load_errors.get((version, link.address), f"not loaded at {link.address} yet"):
+                return why
+        return _LOADED
 
-    def close(self, refusal: SimpulError | None) -> None:
+    def refuse_all(self, refusal: SimpulError | None) -> None:
         """Refuse all use of Redis with this error. None allows it again."""
-        self._closed = refusal
+        self._refusal_of_all = refusal
         for link in self._primaries.links:
             link.reconnect(refusal.detail if refusal else "this node is a member again")
 
@@ -138,21 +138,21 @@ class Fence:
         StoreUnblessed, ClusterForeign, or the error with which Redis refuses the scripts of the active set."""
         incarnation = link.incarnation
         assert incarnation is not None  # noqa: S101 - a link asks for admission once it knows the server's identity
-        if self._closed is not None:
-            raise self._closed.with_traceback(None)
+        if self._refusal_of_all is not None:
+            raise self._refusal_of_all.with_traceback(None)
         response, explained = None, None
         try:
             async with asyncio.timeout(BLESSING_S):
                 while not await self._accepts(link, incarnation):
-                    moved = self._moved
-                    response = await self._reporting.trouble()
+                    fence_changed = self._fence_changed
+                    response = await self._reporting.report_trouble()
                     if not await self._accepts(link, incarnation):
                         if (refusal := self._refusal_at(link, response)) and refusal.detail != explained:
                             link.explain(refusal)
                             explained = refusal.detail
-                        await background.first_of((moved.wait(),), REPORT_RETRY_S)
+                        await background.first_of((fence_changed.wait(),), REPORT_RETRY_S)
         except TimeoutError:
-            raise self._unblessed(link, response) from None
+            raise self._admission_error(link, response) from None
         if refused := await self._load_for_admission(link, incarnation):
             raise refused
         self._follow_in_sync(link)
@@ -160,10 +160,11 @@ class Fence:
     async def _load_for_admission(self, link: Link, incarnation: Incarnation) -> SimpulError | None:
         """Returns the error of the active set. A set has megabytes, and calls wait for the admission during a failover
         or a slot migration. So then only the scripts that they need are loaded before it."""
-        if incarnation.earlier_replication_id and self._scripts.in_use:
+        continues_earlier_data = bool(incarnation.earlier_replication_id)
+        if continues_earlier_data and self._scripts.in_use:
             needed = self._scripts.in_use
         elif self._primaries.is_cluster and self.script_set in self._sets:
-            needed = list(self._as_called(self._sets[self.script_set]).scripts.values())
+            needed = list(self._for_topology(self._sets[self.script_set]).scripts.values())
         else:
             return (await self._load_every_set(link, is_urgent=True)).get(self.script_set)
         error, _ = await _load_all(needed, link, is_urgent=True)
@@ -183,10 +184,10 @@ class Fence:
         if steady_s() < self._responded_at + REFUSED_S and self.refusal_of(partition) is not None:
             return False
         before = self.text
-        if self._settling is None:
-            self._settling = asyncio.create_task(self._reporting.trouble(), name="fence trouble")
-            self._settling.add_done_callback(self._settled)
-        self._response = await shielded(self._settling)
+        if self._pending_report is None:
+            self._pending_report = asyncio.create_task(self._reporting.report_trouble(), name="fence trouble")
+            self._pending_report.add_done_callback(self._on_report_done)
+        self._response = await shielded(self._pending_report)
         self._responded_at = steady_s()
         if self.refusal_of(partition) is None:
             return self._response is not None
@@ -200,8 +201,8 @@ class Fence:
         partitions = [partition.number for partition in self._primaries.partitions_of(link)]
         return response.refused(partitions) if response is not None else None
 
-    def _settled(self, _: asyncio.Task[Answer | None]) -> None:
-        self._settling = None
+    def _on_report_done(self, _: asyncio.Task[Answer | None]) -> None:
+        self._pending_report = None
 
     async def _accepts(self, link: Link, incarnation: Incarnation) -> bool:
         if not self._is_accepted_primary(incarnation):
@@ -212,7 +213,7 @@ class Fence:
     def _is_accepted_primary(self, incarnation: Incarnation) -> bool:
         return self.script_set in self._sets and is_accepted_primary(incarnation, self._machine.state.primaries)
 
-    def _unblessed(self, link: Link, response: Answer | None) -> SimpulError:
+    def _admission_error(self, link: Link, response: Answer | None) -> SimpulError:
         if newer := layout_refusal(self._machine.state.layout, link.address):
             return newer
         if response is not None and response.foreign:
@@ -229,29 +230,29 @@ class Fence:
 
     # Following the log
 
-    def _follow(self) -> None:
+    def _follow_log(self) -> None:
         state = self._machine.state
         self._sync_script_sets()
         for link in self._primaries.links:
             self._follow_in_sync(link)
-        has_moved = state.generation != self.generation
-        if has_moved or state.script_set != self.script_set:
+        is_new_generation = state.generation != self.generation
+        if is_new_generation or state.script_set != self.script_set:
             self.generation, self.script_set = state.generation, state.script_set
             if self.script_set in self._unusable:
-                self._leave_unblessed()
+                self._disconnect_unaccepted()
             elif self.script_set:
                 self._scripts.activate(
-                    self._as_called(self._sets[self.script_set]), self.generation, self.text.encode()
+                    self._for_topology(self._sets[self.script_set]), self.generation, self.text.encode()
                 )
             log.info("generation %d, script set %s", self.generation, self.script_set or "none yet")
-            self._moved.set()
-            self._moved = asyncio.Event()
-        if has_moved:
-            self._leave_unblessed()
+            self._fence_changed.set()
+            self._fence_changed = asyncio.Event()
+        if is_new_generation:
+            self._disconnect_unaccepted()
             for callback in self._on_generation:
                 callback()
 
-    def _as_called(self, script_set: ScriptSet) -> ScriptSet:
+    def _for_topology(self, script_set: ScriptSet) -> ScriptSet:
         return for_redis_cluster(script_set) if self._primaries.is_cluster else script_set
 
     def _follow_in_sync(self, link: Link) -> None:
@@ -263,7 +264,7 @@ class Fence:
                 tuple(replica.address for replica in found.replicas) if found else (), found.minimum if found else 0
             )
 
-    def _leave_unblessed(self) -> None:
+    def _disconnect_unaccepted(self) -> None:
         for link in self._primaries.links:
             if link.is_up and link.incarnation is not None and not self._is_accepted_primary(link.incarnation):
                 link.reconnect("the cluster now uses a different Redis")
@@ -272,7 +273,7 @@ class Fence:
         stored = self._machine.state.script_sets
         for gone in [version for version in self._sets if version not in stored]:
             del self._sets[gone]
-            self._loaded = {key: why for key, why in self._loaded.items() if key[0] != gone}
+            self._load_errors = {key: why for key, why in self._load_errors.items() if key[0] != gone}
         self._unusable = {version: why for version, why in self._unusable.items() if version in stored}
         for version in [version for version in stored if version not in self._sets and version not in self._unusable]:
             found = usable_set(version, stored[version])
@@ -292,9 +293,9 @@ class Fence:
         if script_set is None:
             return None  # it was removed in the meantime
         # Operators and programs may call the original scripts by their published hashes.
-        both = (*script_set.scripts.values(), *self._as_called(script_set).scripts.values())
+        both = (*script_set.scripts.values(), *self._for_topology(script_set).scripts.values())
         error, why = await _load_all(list({script.sha: script for script in both}.values()), link, is_urgent=is_urgent)
-        self._loaded[version, link.address] = why
+        self._load_errors[version, link.address] = why
         for callback in self._on_scripts_loaded:
             callback()
         return error

@@ -72,7 +72,7 @@ class Reporter(background.Daemon, work="reports to the leader"):
         machine.on_change(self._decided)
         self._failures = FailureLog("reporting to the leader")
 
-    async def trouble(self) -> Answer | None:
+    async def report_trouble(self) -> Answer | None:
         """Report to the leader that Redis does not match the log. Returns the response to a report sent after this
         call, once this node has applied the leader's decisions. None without a leader."""
         self._is_troubled = True

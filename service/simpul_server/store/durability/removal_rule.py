@@ -70,7 +70,7 @@ def removal_obstacle(
     replica: MissingReplica,
     electors: Mapping[str, ElectorReport | None],
     sentinels: Mapping[str, SentinelContact],
-    minimum: int,
+    in_sync_min: int,
     now_s: float,
 ) -> Obstacle | None:
     """None if the replica may leave. `electors` has the latest report of each elector by address, or None."""
@@ -80,12 +80,13 @@ def removal_obstacle(
     if replica.promoted_at_s > now_s - PROMOTED_S:
         return Obstacle("it has become a primary")
     has_exited = replica.was_reachable and replica.refuses_connections
-    if has_exited or replica.is_backup or not minimum:
+    if has_exited or replica.is_backup or not in_sync_min:
         return None
 
     contacts = {address: sentinels.get(address, SentinelContact(address)) for address in electors}
-    if others := ", ".join(_lacking_confirmations(replica, contacts, reports, now_s)):
-        return Obstacle(f"{others} could promote it, and did not confirm contact with the primary", is_objection=False)
+    if unconfirmed := ", ".join(_lacking_confirmations(replica, contacts, reports, now_s)):
+        reason = f"{unconfirmed} could promote it, and did not confirm contact with the primary"
+        return Obstacle(reason, is_objection=False)
     return None
 
 
@@ -96,7 +97,7 @@ def _lacking_confirmations(
     ids = {address: contact.id for address, contact in contacts.items()}
     ids |= {address: report.id for address, report in reports.items() if report.id}
 
-    def count(addresses: set[str]) -> int:
+    def distinct_electors(addresses: set[str]) -> int:
         return len({ids[address] for address in addresses})
 
     since_s = max(replica.silent_since_s, now_s - CONTACT_AGE_S_MAX)
@@ -111,27 +112,31 @@ def _lacking_confirmations(
     counted = listed | live
     known = max((report.known_electors for report in reports.values()), default=0)
 
-    if count(confirming) >= _needed(count(counted), known):
+    if distinct_electors(confirming) >= _confirmations_needed(distinct_electors(counted), known):
         return []
     # Learned sentinels overrule the listed ones only if most live sentinels have not confirmed.
-    if len(confirming & listed) >= _needed(len(listed), known) and 2 * count(confirming) >= count(live):
+    enough_listed_confirm = len(confirming & listed) >= _confirmations_needed(len(listed), known)
+    half_of_live_confirm = 2 * distinct_electors(confirming) >= distinct_electors(live)
+    if enough_listed_confirm and half_of_live_confirm:
         return []
     return [address for address in contacts if address in counted - confirming]
 
 
-def _needed(asked: int, known: int) -> int:
+def _confirmations_needed(asked: int, known: int) -> int:
     """A majority of the electors that were asked. Half of all is enough, too: the other half cannot elect anybody."""
-    return min(asked // 2 + 1, (max(asked, known) + 1) // 2)
+    majority_of_asked = asked // 2 + 1
+    half_of_all = (max(asked, known) + 1) // 2
+    return min(majority_of_asked, half_of_all)
 
 
 def _objection(reports: Mapping[str, ElectorReport]) -> str:
-    epoch = max((report.epoch for report in reports.values() if not report.names_other_primary), default=0)
+    primary_epoch = max((report.epoch for report in reports.values() if not report.names_other_primary), default=0)
     for address, report in reports.items():
         # A sentinel names an earlier primary if it has missed the last failover, or is still completing it.
         if report.is_failing_over:
-            is_completing = report.names_other_primary and report.epoch == epoch
+            is_completing = report.names_other_primary and report.epoch == primary_epoch
             if not is_completing:
                 return f"{address} reports a failover"
-        elif report.names_other_primary and report.epoch >= epoch:
+        elif report.names_other_primary and report.epoch >= primary_epoch:
             return f"{address} reports another primary"
     return ""

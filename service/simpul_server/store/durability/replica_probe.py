@@ -99,8 +99,9 @@ class ReplicaProber:
         if started:
             self._running |= started
             await asyncio.wait(started.values(), timeout=wait_s)
-        pending = now, Probe(problem=Problem.UNREACHABLE, error="no response yet")
-        return {address: self._results.get(address, pending)[1] for address in addresses}
+        pending = Probe(problem=Problem.UNREACHABLE, error="no response yet")
+        finished = {address: result for address, (_, result) in self._results.items()}
+        return {address: finished.get(address, pending) for address in addresses}
 
     def last_identified(self, address: str) -> Probe | None:
         """The latest probe that found a replica of this primary at the address, however long ago."""

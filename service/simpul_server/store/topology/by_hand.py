@@ -15,12 +15,12 @@ from simpul_server.store.topology.sentinel import Sentinels
 _CLIENT_NAME = "simpul-command"
 
 
-async def holder_of(partition: Partition, url: RedisUrl, timeout_s: float) -> Server:
+async def find_primary(partition: Partition, url: RedisUrl, timeout_s: float) -> Server:
     """The current primary of a partition. Raises DialError."""
-    return (await holders_of((partition,), url, timeout_s))[partition]
+    return (await find_primaries((partition,), url, timeout_s))[partition]
 
 
-async def holders_of(partitions: Sequence[Partition], url: RedisUrl, timeout_s: float) -> dict[Partition, Server]:
+async def find_primaries(partitions: Sequence[Partition], url: RedisUrl, timeout_s: float) -> dict[Partition, Server]:
     """The same for several partitions."""
     if url.topology is Topology.STANDALONE:
         return dict.fromkeys(partitions, url.server(url.seeds[0]))
@@ -30,13 +30,13 @@ async def holders_of(partitions: Sequence[Partition], url: RedisUrl, timeout_s: 
     views, failures = await survey([url.server(seed) for seed in url.seeds], ask, timeout_s)
     if not views:
         raise DialError("; ".join(dict.fromkeys(failures)))
-    addresses, holders = owners(partitions, views), {}
+    addresses, primaries = owners(partitions, views), {}
     for partition in partitions:
         address = addresses[partition.number]
         if address is None:
             raise DialError(f"no primary of the cluster serves partition {partition.number}")
-        holders[partition] = url.server(address)
-    return holders
+        primaries[partition] = url.server(address)
+    return primaries
 
 
 def redis_cli(url: RedisUrl, address: str | None) -> list[str]:

@@ -18,8 +18,8 @@ from simpul_server.store.connection.dial import DialError, dial
 from simpul_server.store.connection.link import Link
 from simpul_server.store.connection.redis_error_texts import explain_error
 from simpul_server.store.topology.ask_majority import survey, survey_timeouts
-from simpul_server.store.topology.cluster_map import View, owners, slot_of, view
-from simpul_server.store.topology.routes import GUEST_KEEP_S, Routes
+from simpul_server.store.topology.cluster_map import View, owners, parse_view, slot_of
+from simpul_server.store.topology.routes import IMPORT_LINK_KEEP_S, Routes
 
 log = logging.getLogger("simpul.store")
 
@@ -68,7 +68,8 @@ class Redirection:
                 raise StoreUnsettled(reason=f"{explain_error(error)}, after {REDIRECTIONS_MAX} redirections")
             address = _target(rest, refused_by)
             if kind == "ASK":
-                return Hop(await self._wait_until_up(self._routes.guest(address), error), True)
+                importer = self._routes.link_to_importer(address)
+                return Hop(await self._wait_until_up(importer, error), needs_asking=True)
             await self._follow_moved(refused_by, address, error)
         elif kind in ("TRYAGAIN", "CLUSTERDOWN"):
             self._redirections = 0
@@ -77,14 +78,14 @@ class Redirection:
             await self._pause(error)
         else:
             return None
-        return Hop(await self._wait_for_owner(error), False)
+        return Hop(await self._wait_for_owner(error), needs_asking=False)
 
     async def _follow_moved(self, refused_by: Link, address: str, error: str) -> None:
         """Follows a MOVED. If the primary is connected already, this happens at once. Otherwise the map is read first,
         so that the new connection is admitted for all partitions of that primary."""
         self._cluster.request_refresh()
-        if self._routes.knows(address):
-            self._routes.point(dict.fromkeys(self._cluster.sharing_slot(self._partition), address))
+        if self._routes.has_link_to(address):
+            self._routes.assign(dict.fromkeys(self._cluster.sharing_slot(self._partition), address))
             return
         while self._routes.owner_of(self._partition) is refused_by:
             await self._pause(error)
@@ -151,12 +152,12 @@ class Cluster(background.Daemon, work="redis cluster map"):
             await self._read_map()
             all_up = all(self.routes.owner_of(partition).is_up for partition in self.routes.partitions)
             try:
-                async with asyncio.timeout(GUEST_KEEP_S if all_up else REFRESH_EVERY_S):
+                async with asyncio.timeout(IMPORT_LINK_KEEP_S if all_up else REFRESH_EVERY_S):
                     await self._outdated.wait()
             except TimeoutError:
                 if all_up:
                     # Nothing has moved recently. A call or a link reports when the map is outdated.
-                    self.routes.settle()
+                    self.routes.update_table()
                     await self._outdated.wait()
 
     async def _read_map(self) -> None:
@@ -175,13 +176,13 @@ class Cluster(background.Daemon, work="redis cluster map"):
         missing = sum(address is None for address in found.values())
         self._report(f"{missing} partitions are in slots that no primary serves" if missing else "")
         self._addresses = tuple(dict.fromkeys(address for report in views for address in report.addresses))
-        self.routes.point(found)
+        self.routes.assign(found)
 
     def _report(self, problem: str) -> None:
         if problem and problem != self._logged:
             log.warning("Redis Cluster: %s", problem)
         self._logged = problem
-        self.routes.explain(problem or "the slot map is being read")
+        self.routes.set_unassigned_reason(problem or "the slot map is being read")
 
 
 async def ask_for_map(server: Server, *, client_name: str, timeout_s: float) -> View:
@@ -190,7 +191,7 @@ async def ask_for_map(server: Server, *, client_name: str, timeout_s: float) -> 
     try:
         async with asyncio.timeout(timeout_s):
             slots, nodes = await line.execute("CLUSTER", "SLOTS"), await line.execute("CLUSTER", "NODES")
-            return view(server.address, slots, nodes)
+            return parse_view(server.address, slots, nodes)
     except (ValueError, IndexError, TypeError, AttributeError) as error:
         raise DialError(f"{server.address} returned no valid slot map") from error
     finally:

@@ -35,7 +35,7 @@ def slot_of(partition: Partition) -> int:
     return int(key_slot(partition.fence))
 
 
-def view(seen_from: str, slots: list[Any], nodes: bytes) -> View:
+def parse_view(seen_from: str, slots: list[Any], nodes: bytes) -> View:
     """Parses the replies of CLUSTER SLOTS (addresses for clients) and CLUSTER NODES (config epochs).
 
     An address without a host means the node that was queried. Raises ValueError for other replies.

@@ -12,7 +12,7 @@ from simpul_server.store.connection.dial import dial
 from simpul_server.store.connection.link import Link
 from simpul_server.store.durability.removal_rule import ElectorReport, SentinelContact
 from simpul_server.store.durability.replica_probe import CONNECT_S
-from simpul_server.store.topology.cluster_map import view
+from simpul_server.store.topology.cluster_map import parse_view
 from simpul_server.store.topology.primaries import Finder
 from simpul_server.store.topology.sentinel import Sentinels
 from simpul_server.store.topology.sentinel_roster import SentinelRoster
@@ -45,22 +45,23 @@ class Electors:
             return {}
         slots, nodes = await link.execute_all([("CLUSTER", "SLOTS"), ("CLUSTER", "NODES")])
         try:
-            addresses = sorted({claim.address for claim in view(link.address, slots, nodes).claims})
+            addresses = sorted({claim.address for claim in parse_view(link.address, slots, nodes).claims})
         except (ValueError, IndexError, TypeError, AttributeError) as error:
             raise StoreRefused(reason=f"{link.address} gave no valid reply to CLUSTER SLOTS and NODES") from error
         node_id = next((words[0] for words in _lines(nodes) if b"myself" in words[_FLAGS_AT]), b"")
-        return {address: partial(self._ask_primary, address, link, node_id) for address in addresses}
+        return {address: partial(self._ask_cluster_elector, address, link, node_id) for address in addresses}
 
-    async def _ask_primary(self, address: str, link: Link, node_id: bytes) -> ElectorReport:
+    async def _ask_cluster_elector(self, address: str, link: Link, node_id: bytes) -> ElectorReport:
         """The primaries of a cluster suspect each other only after `cluster-node-timeout`, and ping each other rarely.
         So the contact is tested with a publication, which travels over the cluster bus."""
         with closing(await self._dial(self._redis_url.server(address))) as line:
             asked_s = steady_s()
             nodes = await line.execute("CLUSTER", "NODES")
             entry = next((words for words in _lines(nodes) if words[0] == node_id), None)
-            if entry is not None and not entry[_SLOTS_AT:]:
+            has_lost_its_slots = entry is not None and not entry[_SLOTS_AT:]
+            if has_lost_its_slots:
                 return ElectorReport(asked_s, names_other_primary=True)
-            if entry is None or {b"fail", b"fail?"} & {*entry[_FLAGS_AT].split(b",")}:
+            if entry is None or _is_suspected_down(entry):
                 return ElectorReport(asked_s)
             channel = b"%b:%b" % (self._trial_channel, node_id)
             async with asyncio.timeout(CONNECT_S):
@@ -81,6 +82,11 @@ async def _ask_sentinel(roster: SentinelRoster, primary: str, run_id: str, addre
         known_electors=view.sentinels,
         id=view.id,
     )
+
+
+def _is_suspected_down(entry: list[bytes]) -> bool:
+    flags = entry[_FLAGS_AT].split(b",")
+    return b"fail" in flags or b"fail?" in flags
 
 
 def _lines(nodes: bytes) -> list[list[bytes]]:

@@ -31,8 +31,8 @@ class Finder(Protocol):
 class Primaries(Routes):
     """The current primaries. `links` and `table` change while the node runs: see `on_change`."""
 
-    def __init__(self, redis_url: RedisUrl, keys: Keys, placeholder: Link, make: Callable[[str], Link]) -> None:
-        super().__init__(keys.partitions, placeholder, make)
+    def __init__(self, redis_url: RedisUrl, keys: Keys, placeholder: Link, create_link: Callable[[str], Link]) -> None:
+        super().__init__(keys.partitions, placeholder, create_link)
         self.finder: Finder | None = None
         self._redis_url = redis_url
         self._all_were_up = False
@@ -80,8 +80,8 @@ class Primaries(Routes):
         self._subscribers.append(subscriber)
         return subscriber
 
-    def settle(self) -> None:
-        super().settle()
+    def update_table(self) -> None:
+        super().update_table()
         for subscriber in self._subscribers:
             subscriber.follow()
 
@@ -98,8 +98,10 @@ class Primaries(Routes):
         def is_current() -> bool:
             if link not in self.links or link.address != server.address:
                 return False
-            now = link.incarnation
-            return now is None or link.connects == connects or (now.is_complete and now.run_id == known.run_id)
+            current = link.incarnation
+            if current is None or link.connects == connects:
+                return True  # the link has not connected again since
+            return current.is_complete and current.run_id == known.run_id
 
         return is_current
 
@@ -147,17 +149,17 @@ def primaries_of(redis_url: str, keys: Keys, settings: LinkSettings) -> Primarie
         locate, name = sentinels.primary, sentinels.name
     else:
 
-        async def always() -> Server:
+        async def only_server() -> Server:
             return url.server(url.seeds[0])
 
-        sentinels, locate, name = None, always, url.seeds[0]
+        sentinels, locate, name = None, only_server, url.seeds[0]
 
     def changed() -> None:
-        primaries.settle()
+        primaries.update_table()
 
     link = Link(locate, name, settings, rights, changed, server_at=url.server)
     primaries = Primaries(url, keys, link, lambda _: link)
-    primaries.point(dict.fromkeys(range(len(keys.partitions)), name))
+    primaries.assign(dict.fromkeys(range(len(keys.partitions)), name))
     if sentinels is not None:
         primaries.finder = sentinels
         sentinels.on_switch = link.follow
@@ -170,7 +172,7 @@ def _clustered(url: RedisUrl, keys: Keys, settings: LinkSettings, rights: Rights
             return url.server(address)
 
         def changed() -> None:
-            primaries.settle()
+            primaries.update_table()
             if not link.is_up:
                 cluster.request_refresh()
 

@@ -18,14 +18,16 @@ from simpul_server.store.connection.link import Link
 
 log = logging.getLogger("simpul.store")
 
-GUEST_KEEP_S = 5.0
-"""How many seconds after its last call the link to a primary is kept that is importing its first partition."""
+IMPORT_LINK_KEEP_S = 5.0
+"""How long an unused link stays open if its primary owns no partition, but is importing one."""
 
 
 class Routes:
-    def __init__(self, partitions: tuple[Partition, ...], placeholder: Link, make: Callable[[str], Link]) -> None:
-        """`placeholder` is the link of a partition without a known primary; it is never started. `make` creates the
-        others.
+    def __init__(
+        self, partitions: tuple[Partition, ...], placeholder: Link, create_link: Callable[[str], Link]
+    ) -> None:
+        """`placeholder` is the link of a partition without a known primary; it is never started. `create_link`
+        creates the others.
         """
         self.partitions = partitions
         self.table: list[Link] = [placeholder] * len(partitions)
@@ -33,13 +35,14 @@ class Routes:
         it."""
         self.links: tuple[Link, ...] = ()
         self._placeholder = placeholder
-        self._create_link = make
+        self._create_link = create_link
         self._owners: list[Link] = list(self.table)
         self._by_address: dict[str, Link] = {}
-        self._guests: dict[Link, float] = {}
+        self._importers: dict[Link, float] = {}
+        """The links that ASK redirections have led to, with the time of their last use."""
         self._retiring: set[asyncio.Task[None]] = set()
         self._callbacks: list[Callable[[], None]] = []
-        self._seen: object = None
+        self._notified_topology: object = None
         self._changed = asyncio.Event()
         self._is_started = False
         self.connects_of_gone_links = 0
@@ -58,23 +61,23 @@ class Routes:
     def partitions_of(self, link: Link) -> tuple[Partition, ...]:
         return tuple(partition for partition in self.partitions if self._owners[partition.number] is link)
 
-    def knows(self, address: str) -> bool:
+    def has_link_to(self, address: str) -> bool:
         return address in self._by_address
 
-    def guest(self, address: str) -> Link:
-        """The link to a primary that may not own any partition yet."""
+    def link_to_importer(self, address: str) -> Link:
+        """The link to a primary that is importing a slot, and may not own any partition yet."""
         link = self._link_at(address)
-        self._guests[link] = asyncio.get_running_loop().time()
-        self.settle()
+        self._importers[link] = asyncio.get_running_loop().time()
+        self.update_table()
         return link
 
-    def point(self, addresses: Mapping[int, str | None]) -> None:
+    def assign(self, addresses: Mapping[int, str | None]) -> None:
         """Assign partitions, given by number, to the primaries at these addresses, or to none."""
         for number, address in addresses.items():
             self._owners[number] = self._placeholder if address is None else self._link_at(address)
-        self.settle()
+        self.update_table()
 
-    def settle(self) -> None:
+    def update_table(self) -> None:
         """Update the table and the links. Call this whenever a link was connected or disconnected."""
         for number, owner in enumerate(self._owners):
             if owner.is_up or not self.table[number].is_up:
@@ -83,13 +86,13 @@ class Routes:
         self.links = tuple(self._by_address.values())
         self._changed.set()
         self._changed = asyncio.Event()
-        now = (*((link, link.address) for link in self.links), *self._owners)
-        if now != self._seen:
-            self._seen = now
+        topology = (*((link, link.address) for link in self.links), *self._owners)
+        if topology != self._notified_topology:
+            self._notified_topology = topology
             for callback in self._callbacks:
                 callback()
 
-    def explain(self, reason: str) -> None:
+    def set_unassigned_reason(self, reason: str) -> None:
         """Set the reason why partitions have no primary. Refused calls get it."""
         self._placeholder.set_unavailable(reason)
 
@@ -122,10 +125,10 @@ class Routes:
 
     def _close_unused(self) -> None:
         needed = {*self._owners, *self.table}
-        if self._guests:
-            oldest = asyncio.get_running_loop().time() - GUEST_KEEP_S
-            self._guests = {link: used_at for link, used_at in self._guests.items() if used_at > oldest}
-            needed.update(self._guests)
+        if self._importers:
+            oldest = asyncio.get_running_loop().time() - IMPORT_LINK_KEEP_S
+            self._importers = {link: used_at for link, used_at in self._importers.items() if used_at > oldest}
+            needed.update(self._importers)
         for address, link in list(self._by_address.items()):
             if link not in needed:
                 del self._by_address[address]

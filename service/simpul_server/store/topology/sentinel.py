@@ -31,8 +31,8 @@ class _Announcement(NamedTuple):
     new_primary: str
     at_s: float
 
-    def completes(self, newest: SentinelView | None) -> bool:
-        """It has no epoch, so it never overrules a sentinel that has finished the newest failover."""
+    def overrules(self, newest: SentinelView | None) -> bool:
+        """An announcement has no epoch, so it never overrules a sentinel that has finished the newest failover."""
         is_recent = steady_s() - self.at_s < ANNOUNCEMENT_S
         return is_recent and (newest is None or (newest.is_failing_over and newest.primary == self.old_primary))
 
@@ -58,7 +58,7 @@ class Sentinels:
         for timeout_s in self._timeouts_s:
             views, failures = await survey(sentinels, partial(self._query, timeout_s=timeout_s), timeout_s)
             newest = max(views, key=lambda view: (view.epoch, not view.is_failing_over, view.primary), default=None)
-            if self._announcement and self._announcement.completes(newest):
+            if self._announcement and self._announcement.overrules(newest):
                 return self._redis_url.server(self._announcement.new_primary)
             if newest is not None:
                 return self._redis_url.server(newest.primary)

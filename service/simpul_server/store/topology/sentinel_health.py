@@ -27,20 +27,21 @@ class SentinelHealth(NamedTuple):
 def health_of(views: Views, contacts: Mapping[str, SentinelContact]) -> SentinelHealth:
     responses = [view for view in views.values() if view]
     responding = {view.id or address for address, view in views.items() if view}
-    remembered = {peer.id for view in responses for peer in view.peers or ()}
+    named_by_peers = {peer.id for view in responses for peer in view.peers or ()}
     unreachable = {
         contact.id: address
         for address, contact in contacts.items()
-        if contact.id not in responding and (contact.is_listed or contact.id in remembered)
+        if contact.id not in responding and (contact.is_listed or contact.id in named_by_peers)
     }
     known = max((view.sentinels for view in responses), default=len(unreachable))
     # A failover needs both the configured quorum and a majority.
     needed = max(known // 2 + 1, min((view.quorum for view in responses), default=0))
     available = max(len(responding), known - len(unreachable))
-    return SentinelHealth(available, needed, list(unreachable.values()), _omission(responses, contacts, known))
+    omission = _omission_warning(responses, contacts, known)
+    return SentinelHealth(available, needed, list(unreachable.values()), omission)
 
 
-def _omission(responses: Collection[SentinelView], contacts: Mapping[str, SentinelContact], known: int) -> str:
+def _omission_warning(responses: Collection[SentinelView], contacts: Mapping[str, SentinelContact], known: int) -> str:
     ids = {contact.id for contact in contacts.values()}
     if all(view.peers is None for view in responses):
         if known <= len(ids):
@@ -54,7 +55,8 @@ def _omission(responses: Collection[SentinelView], contacts: Mapping[str, Sentin
         if peer.last_contact_s > -inf and peer.id not in ids and peer.address not in contacts
     }
     # A listed sentinel that has never given its id may be one of these under another name.
-    unidentified = (contacts.keys() & ids) - {peer.address for peer in peers}
+    addresses_used_as_ids = contacts.keys() & ids
+    unidentified = addresses_used_as_ids - {peer.address for peer in peers}
     if len(omitted) <= len(unidentified):
         return ""
     addresses = ", ".join(sorted(omitted.values()))

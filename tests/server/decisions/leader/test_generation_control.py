@@ -42,7 +42,7 @@ class Leader:
         """Begin a term as another node would, with a fresh GenerationControl."""
         parts: Any = (self.log.machine, self.log, self.redis, self.redis.keys, self.redis.scripts)
         earlier: Any = self
-        no_replicas: Any = SimpleNamespace(is_possible=False, has_all_writes=lambda _: False)
+        no_replicas: Any = SimpleNamespace(is_supported_by_all=False, has_all_writes=lambda _: False)
         self.control = GenerationControl(*parts, tokens=self.tokens, earlier_leases=earlier, in_sync=no_replicas)
 
     async def adopt_leases(self, lease_ms: int) -> None:
@@ -472,13 +472,13 @@ class TestPrimariesAway:
         leader, away = Leader(two), two.links[1]
         there, away.incarnation = away.incarnation, None
         assert await leader.settle() == "done"
-        assert (leader.generation, leader.control.reaches()) == (0, True)
+        assert (leader.generation, leader.control.reaches_redis()) == (0, True)
         away.incarnation = there
         assert await leader.settle() == "done"
         assert leader.fenced() == ALL
         for link in two.links:
             link.incarnation = None
-        assert not leader.control.reaches()
+        assert not leader.control.reaches_redis()
         assert await leader.settle() == "done"
 
     async def test_primary_that_returns_unchanged_is_fenced_without_a_new_generation(self, two: FencedRedis) -> None:

@@ -247,13 +247,13 @@ def test_new_redis_is_accepted_once_more_nodes_reach_it_than_the_old_one() -> No
     state.nodes["http://three"] = Node("three", "d3")
     node_statuses = NodeStatuses(Clock())
     node_statuses.record(connected(ONE, "new"), state)
-    assert node_statuses.outvotes("new", ["new"], state) == (), "nobody speaks for the old one"
+    assert node_statuses.objectors("new", ["new"], state) == (), "nobody speaks for the old one"
     node_statuses.record(connected(TWO, "r"), state)
-    assert node_statuses.outvotes("new", ["new"], state) == (TWO,), "one against one"
+    assert node_statuses.objectors("new", ["new"], state) == (TWO,), "one against one"
     node_statuses.record(connected("http://three", "r"), state)
-    assert node_statuses.outvotes("new", ["new"], state) == (TWO, "http://three")
+    assert node_statuses.objectors("new", ["new"], state) == (TWO, "http://three")
     node_statuses.record(connected("http://three", "new"), state)
-    assert node_statuses.outvotes("new", ["new"], state) == ()
+    assert node_statuses.objectors("new", ["new"], state) == ()
 
 
 def test_other_primary_that_the_leader_also_reaches_is_no_vote_against_a_new_redis() -> None:
@@ -261,7 +261,7 @@ def test_other_primary_that_the_leader_also_reaches_is_no_vote_against_a_new_red
     node_statuses = NodeStatuses(Clock())
     node_statuses.record(connected(ONE, "r", "new"), state)
     node_statuses.record(connected(TWO, "r"), state)
-    assert node_statuses.outvotes("new", ["r", "new"], state) == ()
+    assert node_statuses.objectors("new", ["r", "new"], state) == ()
 
 
 def test_nothing_is_concluded_before_every_node_had_the_time_to_report() -> None:

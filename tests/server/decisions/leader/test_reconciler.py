@@ -62,7 +62,7 @@ class Redis:
     def check_all_again(self) -> None:
         self.is_to_be_checked = True
 
-    def reaches(self) -> bool:
+    def reaches_redis(self) -> bool:
         return self.is_reached
 
     def has_working_primary(self) -> bool:
@@ -72,7 +72,7 @@ class Redis:
         return []
 
     async def settle(
-        self, hold_ms: Callable[[], int], outvotes: Callable[[str, Collection[str]], tuple[str, ...]]
+        self, hold_ms: Callable[[], int], objectors: Callable[[str, Collection[str]], tuple[str, ...]]
     ) -> None:
         self.on_check()
         began_s = asyncio.get_running_loop().time()
@@ -82,7 +82,7 @@ class Redis:
         if is_whole:
             self.whole_checks.append(began_s)
         self.held_back_ms = hold_ms()
-        self.objections = outvotes("new", ["new"])
+        self.objections = objectors("new", ["new"])
         if self.trouble is not None:
             raise self.trouble
 
@@ -227,7 +227,7 @@ class TestReports:
 
     async def test_a_troubled_node_is_refused_if_redis_does_not_answer_the_leader(self, lead: Leader) -> None:
         await lead.report()
-        lead.redis.takes_s = reconciler.PASS_S + 1
+        lead.redis.takes_s = reconciler.PASS_WAIT_S + 1
         with pytest.raises(NotCommitted, match="Redis does not respond to the leader"):
             await lead.report(is_troubled=True)
 

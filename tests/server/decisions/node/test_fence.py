@@ -73,7 +73,7 @@ class Node:
     def activate(self, script_set: ScriptSet, generation: int, fence: bytes) -> None:
         self.active.append((script_set.version, generation, fence))
 
-    async def trouble(self) -> Answer | None:
+    async def report_trouble(self) -> Answer | None:
         self.asked += 1
         await asyncio.sleep(self.takes_s)
         while self.decides:
@@ -180,9 +180,9 @@ class TestAdmission:
         node.log.decide(raised(1, ACCEPTED))
         node.connect()
         removed = NodeRemoved(url="http://n1")
-        node.fence.close(removed)
+        node.fence.refuse_all(removed)
         assert await node.admit() == removed.detail
-        node.fence.close(None)
+        node.fence.refuse_all(None)
         assert await node.admit() == "ok"
         assert node.link.ended == [removed.detail, "this node is a member again"]
 

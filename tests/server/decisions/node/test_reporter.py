@@ -191,7 +191,7 @@ class TestTrouble:
     async def test_trouble_returns_the_response_to_a_report_sent_after_the_call(self, node: Node) -> None:
         await node.report()
         asked_s = steady_s()
-        answers = await asyncio.gather(*(node.reporter.trouble() for _ in range(3)))
+        answers = await asyncio.gather(*(node.reporter.report_trouble() for _ in range(3)))
         assert answers == [node.answer] * 3
         assert steady_s() - asked_s < 0.1, "at once"
         assert [(at >= asked_s, one.is_troubled) for at, one in node.reports[-2:]] == [(False, False), (True, True)]
@@ -203,13 +203,13 @@ class TestTrouble:
         for applied, catches_up in ((5, 1), (4, 0)):
             node.applied, node.caught_up = 4, 0
             node.answer = Answer(0, applied, "", "")
-            await node.reporter.trouble()
+            await node.reporter.report_trouble()
             assert node.caught_up == catches_up
 
     async def test_trouble_returns_none_without_a_leader(self, node: Node) -> None:
         node.is_away, node.soft_state.leader = True, None
         asked_s = steady_s()
-        assert await node.reporter.trouble() is None
+        assert await node.reporter.report_trouble() is None
         assert steady_s() - asked_s == pytest.approx(LEADERLESS_S, abs=0.1)
 
 

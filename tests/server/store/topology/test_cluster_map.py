@@ -3,7 +3,7 @@
 import pytest
 
 from simpul_server.keys import PARTITIONS, Keys
-from simpul_server.store.topology.cluster_map import owners, slot_of, view
+from simpul_server.store.topology.cluster_map import owners, parse_view, slot_of
 
 PARTITIONS_OF_ONE = Keys("simpul").partitions
 FIRST = PARTITIONS_OF_ONE[0]
@@ -36,8 +36,8 @@ def slot_of_key(key: bytes) -> int:
 
 
 def test_of_two_that_claim_a_slot_the_higher_config_epoch_owns_it() -> None:
-    old = view("old:1", [[*ALL, [b"old", 1, b"a"]]], nodes(a=3))
-    new = view("new:1", [[*ALL, [b"new", 1, b"b"], [b"old", 1, b"a"]]], nodes(a=3, b=4))
+    old = parse_view("old:1", [[*ALL, [b"old", 1, b"a"]]], nodes(a=3))
+    new = parse_view("new:1", [[*ALL, [b"new", 1, b"b"], [b"old", 1, b"a"]]], nodes(a=3, b=4))
     for views in ([old, new], [new, old], [old, new, old]):
         assert owners([FIRST], views) == {0: "new:1"}
 
@@ -45,11 +45,11 @@ def test_of_two_that_claim_a_slot_the_higher_config_epoch_owns_it() -> None:
 def test_a_slot_that_nobody_claims_has_no_owner() -> None:
     slot = slot_of(FIRST)
     around = [[0, slot - 1, [b"h", 1, b"a"]], [slot + 1, 16383, [b"h", 1, b"a"]]]
-    assert owners([FIRST], [view("h:1", around, nodes(a=1))]) == {0: None}
+    assert owners([FIRST], [parse_view("h:1", around, nodes(a=1))]) == {0: None}
 
 
 @pytest.mark.parametrize("hidden", [b"", None, b"?"])
 def test_an_address_without_a_host_is_that_of_the_node_that_was_asked(hidden: bytes | None) -> None:
-    seen = view("10.0.0.5:7000", [[*ALL, [hidden, 7001, b"a"], [b"::1", 7002, b"r"]]], nodes(a=1))
+    seen = parse_view("10.0.0.5:7000", [[*ALL, [hidden, 7001, b"a"], [b"::1", 7002, b"r"]]], nodes(a=1))
     assert owners([FIRST], [seen]) == {0: "10.0.0.5:7001"}
     assert seen.addresses == ("10.0.0.5:7001", "[::1]:7002")

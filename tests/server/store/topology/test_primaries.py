@@ -238,7 +238,7 @@ async def test_redirect_loop_between_two_nodes_fails_the_call() -> None:
         two.answer = scripted(owned_by(one), error(f"MOVED 1 {one.address}"))
         async with linked(cluster_url(one)) as primaries:
             scripts = await up(primaries)
-            primaries.guest(two.address)
+            primaries.link_to_importer(two.address)
             with pytest.raises(StoreUnsettled):
                 await get(scripts)
         sent = len(one.calls()) + len(two.calls())
@@ -498,7 +498,7 @@ async def test_a_failover_announced_during_an_attempt_ends_the_back_off(monkeypa
 
 
 class Leader:
-    async def trouble(self) -> None:
+    async def report_trouble(self) -> None:
         return None
 
 

@@ -32,8 +32,11 @@ def raise_generation(state: State, command: RaiseGeneration, place: Place) -> Ou
         return refused(FieldInvalid(field="number", reason=f"skips generations beyond {SKIPPED_TO_MAX}"))
     if not 0 <= command.hold_ms <= LEASE_MS_MAX:
         return refused(FieldInvalid(field="hold_ms", reason=f"must be 0 to {LEASE_MS_MAX}"))
-    begun = command.number, command.why, place.at_ms, command.primaries, command.hold_ms, command.is_loss_certain
-    state.generations.append(Generation(*begun))
+    state.generations.append(
+        Generation(
+            command.number, command.why, place.at_ms, command.primaries, command.hold_ms, command.is_loss_certain
+        )
+    )
     del state.generations[:-GENERATIONS_KEPT]
     return Outcome("ok", {"generation": command.number})
 
