@@ -479,7 +479,7 @@ test("the loser of a race inside a step delays neither that step nor a later tim
 });
 
 test("the work after each gathered sleep has its own time limit", async (t) => {
-  shorten(t, "steps/delivery", "TIME_LIMIT_SHARE", 1e-12);
+  shorten(t, "steps/suspender", "TIME_LIMIT_SHARE", 1e-12);
   const tasks = client(t).sp.tasks(`gathered sleeps ${process.pid}`, KEEP);
   const job = await tasks.enqueue("run", []);
   const handle = ({ sleep, step, receipt }) =>

@@ -4,10 +4,10 @@
     journal      what is stored, and how is it written?
     open_calls   what does the job await?
     idleness     can anything else still run?
-    delivery     which request suspends or postpones the job?
+    suspender    which request suspends or postpones the job?
     step_order   which stored outcome returns next? For a late worker, `backlog` says which is stored next.
     run          when has the run ended, so that the worker acks or nacks?
 
 For example, `RunningJob.await_signal` calls `Steps.pause`, which reserves the name. Unless the journal has the outcome,
-`OpenCalls.await_outcome` waits until the run is idle, and then `Delivery.suspend` sends /queue/suspend.
+`OpenCalls.await_outcome` waits until the run is idle, and then `Suspender.suspend` sends /queue/suspend.
 """

@@ -13,21 +13,21 @@ from simpul.api_types import Step
 from simpul.common.clock import steady_s
 from simpul.steps.activities import Activity
 from simpul.steps.backlog import Backlog
-from simpul.steps.delivery import Delivery
 from simpul.steps.effects import Wait
 from simpul.steps.entries import is_open_pause
 from simpul.steps.idleness import Idleness
 from simpul.steps.run import Run, retrieve_unwinding
 from simpul.steps.run_states import Suspended
+from simpul.steps.suspender import Suspender
 from simpul.transport.call import Flow
 from simpul.transport.flow_driver import Sleep
 
 
 class OpenCalls:
-    def __init__(self, run: Run, idleness: Idleness, delivery: Delivery, backlog: Backlog) -> None:
+    def __init__(self, run: Run, idleness: Idleness, suspender: Suspender, backlog: Backlog) -> None:
         self._run = run
         self._idleness = idleness
-        self._delivery = delivery
+        self._suspender = suspender
         self._backlog = backlog
         self._lock = threading.RLock()  # the garbage collector may close an abandoned pause
         self._pauses: list[Activity] = []
@@ -168,7 +168,7 @@ class OpenCalls:
         return list(by_name.values())
 
     def _suspend(self, sender: Activity) -> Flow[None]:
-        step = yield from self._delivery.suspend(sender, self._sleeps_and_waits(), prefer=self._first_wait())
+        step = yield from self._suspender.suspend(sender, self._sleeps_and_waits(), prefer=self._first_wait())
         self._backlog.on_outcome(step)
         self._head_start_ends_at = math.inf
         with self._lock:

@@ -14,7 +14,6 @@ from simpul.queue.failure import stored_failure_in
 from simpul.steps.activities import Activity, enclosing_steps
 from simpul.steps.backlog import Backlog
 from simpul.steps.busy_locks import BusyLocks
-from simpul.steps.delivery import Delivery
 from simpul.steps.entries import is_open_pause, result_of
 from simpul.steps.idleness import Idleness
 from simpul.steps.journal import Journal, Signal
@@ -24,6 +23,7 @@ from simpul.steps.open_calls import OpenCalls
 from simpul.steps.replay_check import ReplayCheck
 from simpul.steps.run import Run
 from simpul.steps.step_order import StepOrder
+from simpul.steps.suspender import Suspender
 from simpul.transport.call import Flow, Result, in_step
 
 
@@ -38,10 +38,10 @@ class Steps:
         self._names = Names(self.journal, self.misfits)
         self._locks = BusyLocks(run)
         self._order = StepOrder(run, self._locks)
-        self._delivery = Delivery(run, self.journal)
+        self._suspender = Suspender(run, self.journal)
         self.idleness = Idleness(run, self._order, self._locks)
         self.backlog = Backlog()
-        self.open_calls = OpenCalls(run, self.idleness, self._delivery, self.backlog)
+        self.open_calls = OpenCalls(run, self.idleness, self._suspender, self.backlog)
         self._is_loaded = False
 
     # -- sleeps and waits
@@ -56,7 +56,7 @@ class Steps:
             yield from self.open_calls.until_none_is_open(pause)  # then its name is refused
         outcome = self._names.reserve(pause)
         if outcome is None:
-            may_have_peers = self._delivery.has_concurrent_waits or self.replay_check.has_other_threads
+            may_have_peers = self._suspender.has_concurrent_waits or self.replay_check.has_other_threads
             outcome = yield from self.open_calls.await_outcome(pause, may_have_peers=may_have_peers)
         yield from self._in_order(pause)
         self._names.on_return(pause)
@@ -171,7 +171,7 @@ class Steps:
 
     def on_job_returned(self) -> None:
         earlier = list(self.journal.earlier_steps.values())
-        if self._delivery.has_concurrent_waits:
+        if self._suspender.has_concurrent_waits:
             earlier = [step for step in earlier if not is_open_pause(step)]
         self.replay_check.warn_of_unasked(self.run.attempt, earlier)
 
@@ -197,10 +197,10 @@ class Steps:
         stored = yield from self.journal.load()
         if stored.postpone_ms is not None:
             # Redis is nearly full. Refusing the first step's result instead would repeat that step.
-            yield from self._delivery.postpone(stored.postpone_ms / 1000)
+            yield from self._suspender.postpone(stored.postpone_ms / 1000)
         self.run.attempt.is_in_saga = bool(stored.in_saga or stored.cleanups)
         self.misfits.on_loaded(stored)
-        self._delivery.on_loaded(stored)
+        self._suspender.on_loaded(stored)
         self.backlog.on_loaded(stored)
         self.open_calls.on_loaded(stored)
         self._is_loaded = True

@@ -479,7 +479,7 @@ async def test_race_of_steps_has_the_same_winner_in_every_run(
 async def test_work_after_each_gathered_sleep_has_its_own_time_limit(
     asp: AsyncSimpul, enqueue: Enqueue, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("simpul.steps.delivery._TIME_LIMIT_SHARE", 0)
+    monkeypatch.setattr("simpul.steps.suspender._TIME_LIMIT_SHARE", 0)
 
     async def branch(name: str) -> str:
         await current_job().asleep(name, 0.001)

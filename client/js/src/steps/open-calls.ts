@@ -3,9 +3,9 @@
 import { now } from "../common/clock";
 import type { Scope } from "../common/scope";
 import type { Admission } from "./admission";
-import { type Delivery, isSleepOrWait } from "./delivery";
 import type { Journal, Pause, Step } from "./journal";
 import type { Run } from "./run";
+import { type Suspender, isSleepOrWait } from "./suspender";
 
 export class OpenCalls {
   /**
@@ -27,7 +27,7 @@ export class OpenCalls {
     private readonly run: Run,
     private readonly journal: Journal,
     private readonly admission: Admission,
-    private readonly delivery: Delivery,
+    private readonly suspender: Suspender,
   ) {}
 
   /** Suspends the run once it is idle. Returns the step if the pause is over, or nothing if `dueAt` comes first. */
@@ -136,7 +136,7 @@ export class OpenCalls {
   /** Gets the outcome of one of the pauses, or suspends the run. */
   private async suspend(first: Pause): Promise<void> {
     const pauses = [...this.awaitedPauses(), ...this.lateSteps];
-    const request = this.delivery.suspend(first, pauses, this.firstWait()).then((step) => {
+    const request = this.suspender.suspend(first, pauses, this.firstWait()).then((step) => {
       if (!step) return;
       this.journal.backlog.onOutcome(step);
       this.headStartEndsAt = undefined;

@@ -15,7 +15,6 @@ import type { TaskCall } from "../tasks/task-call";
 import { Admission, type CallKind, SCOPE_KINDS } from "./admission";
 import { Children, MissingCalls } from "./children";
 import { encodeCleanup } from "./cleanup";
-import { Delivery } from "./delivery";
 import {
   isConcluded,
   Journal,
@@ -33,6 +32,7 @@ import { Pitfalls } from "./pitfalls";
 import { ReplayCheck } from "./replay-check";
 import { countsAsAttempt, describeFailure, RetryPolicy } from "./retrying";
 import type { Run } from "./run";
+import { Suspender } from "./suspender";
 import { reportIfUnawaited } from "./unawaited";
 
 const NAME_BYTES_MAX = 512;
@@ -66,7 +66,7 @@ export class Steps {
     this.misfits = new Misfits(run, this.journal, this.log);
     this.pitfalls = run.pitfalls = new Pitfalls(run.owner, this.log);
     this.admission = new Admission(run, this.journal, this.pitfalls, this.log);
-    this.openCalls = new OpenCalls(run, this.journal, this.admission, new Delivery(run, this.journal, this.log));
+    this.openCalls = new OpenCalls(run, this.journal, this.admission, new Suspender(run, this.journal, this.log));
     this.context = { hooks: run.settings.hooks, log: this.log };
   }
 

@@ -11,7 +11,7 @@ const TIMEOUT_ADVICE =
   "The loser of an earlier race may never end: write that race as one waitForAny().";
 const UPGRADE_ADVICE = "eagerTimeouts needs release 0.10.0 on all nodes. Upgrade them, and activate their scripts.";
 
-export class Delivery {
+export class Suspender {
   private hasEndedCall = false;
 
   constructor(

@@ -28,7 +28,7 @@ _UPGRADE_ADVICE = "eager_timeouts needs release 0.10.0 on all nodes. Upgrade the
 _decode_suspension = msgspec.json.Decoder(api_types.Suspension).decode
 
 
-class Delivery:
+class Suspender:
     """Callers send these requests through `Suspension.exclusively`, so that no step begins meanwhile."""
 
     def __init__(self, run: Run, journal: Journal) -> None:
