@@ -1,13 +1,17 @@
 """Durable steps. `running_job` has the methods that a job calls, and `steps` takes each call through these modules:
 
     names        is the call new, replayed or repeated?
-    journal      what is stored, and how is it written?
+    journal      what is stored, and how is it written? Its parts are `entries` and `writer`.
     open_calls   what does the job await?
-    idleness     can anything else still run?
-    suspender    which request suspends or postpones the job?
+    idleness     can anything else still run? `busy_locks` bounds the wait for locks.
     step_order   which stored outcome returns next? For a late worker, `backlog` says which is stored next.
-    run          when has the run ended, so that the worker acks or nacks?
+    delivery     is the job suspended, acked or nacked?
 
-For example, `RunningJob.await_signal` calls `Steps.pause`, which reserves the name. Unless the journal has the outcome,
-`OpenCalls.await_outcome` waits until the run is idle, and then `Suspender.suspend` sends /queue/suspend.
+For example, `RunningJob.await_signal` goes through these calls:
+
+    Run.start                   refuses the call if the run is ending
+    Steps.pause                 loads the journal and reserves the name. It returns a stored outcome, in order
+    OpenCalls.await_outcome     waits until the run is idle
+    DeliveryState.exclusively   keeps new steps from starting
+    Suspender.suspend           sends /queue/suspend, and returns an outcome or raises Suspended
 """

@@ -1,18 +1,15 @@
-"""Stores the call that the cluster enqueues if the job fails, and decides what that means for an interrupted run."""
+"""Stores the call that the cluster enqueues if the job fails, and finds out whether such a call awaits a job."""
 
 from __future__ import annotations
-
-from contextlib import suppress
 
 import msgspec
 
 from simpul.api_types import OnFailureRequest, RunJournal, StepsRequest
-from simpul.error import JobCancelled, SimpulError
+from simpul.error import SimpulError
 from simpul.queue.failure import Reject
 from simpul.queue.message import Attempt
 from simpul.queue.settling import delivery_of
 from simpul.steps.activities import Activity
-from simpul.steps.run import Run
 from simpul.steps.steps import Steps
 from simpul.tasks.functions import TaskCall
 from simpul.tasks.origin import message_of, origin_of
@@ -36,7 +33,7 @@ def store_cleanup(steps: Steps, cleanup: Activity, task_call: TaskCall) -> Flow[
             yield from steps.journal.writer.submit(cleanup, writing)
         elif stored.released:
             raise Reject(f"cleanup {name} was released when the job failed. Redrive the job with restart")
-        run.pitfalls.has_cleanup = run.attempt.is_in_saga = True
+        run.delivery.has_cleanup = run.attempt.is_in_saga = True
     finally:
         run.steps.end(cleanup)
 
@@ -53,21 +50,3 @@ def may_precede_cleanup(attempt: Attempt) -> Flow[bool]:
         return error.retry != "no"  # otherwise the delivery is lost
     journal = msgspec.json.decode(reply.body, type=RunJournal)
     return bool(journal.in_saga or journal.postpone_ms)  # a postponement does not say it
-
-
-def raise_caught_cancel(run: Run, *, is_async: bool) -> Flow[None]:
-    """Call this when a function has returned. One that has noticed its cancel may have skipped work, and an ack would
-    discard its cleanups. A coroutine always notices it.
-    """
-    cancel, has_cleanup = run.attempt.interruption, run.pitfalls.has_cleanup
-    if not isinstance(cancel, JobCancelled) or run.attempt.message.is_settled:
-        return
-    was_raised = is_async or cancel.__traceback__ is not None
-    if not was_raised and not run.pitfalls.has_polled_cancel:
-        return
-    if not has_cleanup:  # an earlier run may have stored one
-        with suppress(SimpulError):  # the ack reports a lost delivery or an outage
-            reply = yield call(StepsRequest(**delivery_of(run.attempt.message)))
-            has_cleanup = bool(msgspec.json.decode(reply.body, type=RunJournal).cleanups)
-    if has_cleanup:
-        raise cancel

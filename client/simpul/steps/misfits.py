@@ -54,7 +54,7 @@ class Misfits:
         if not self._would_be_undone:
             return
         reason = error.reason if isinstance(error, Reject) else described(error)
-        self._run.misfit = self._run.misfit or reason
+        self._run.delivery.misfit = self._run.delivery.misfit or reason
         self._run.attempt.warn_once(
             "does not fit the code of this worker: %s. Its failure would undo work, so it is retried every %g s "
             "without using an attempt. Deploy code that fits, or cancel the job.",

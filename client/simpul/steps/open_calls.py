@@ -16,8 +16,8 @@ from simpul.steps.backlog import Backlog
 from simpul.steps.effects import Wait
 from simpul.steps.entries import is_open_pause
 from simpul.steps.idleness import Idleness
-from simpul.steps.run import Run, retrieve_unwinding
-from simpul.steps.run_states import Suspended
+from simpul.steps.run import Run
+from simpul.steps.run_states import Suspended, retrieve_unwinding
 from simpul.steps.suspender import Suspender
 from simpul.transport.call import Flow
 from simpul.transport.flow_driver import Sleep
@@ -69,7 +69,7 @@ class OpenCalls:
                     if pause in self._outcomes:
                         return self._outcomes[pause]
                     yield from self._idleness.until_idle(pause, may_have_peers=may_have_peers)
-                    yield from self._run.suspension.exclusively(self._suspend(pause), unless=must_wait)
+                    yield from self._run.delivery.exclusively(self._suspend(pause), unless=must_wait)
                     may_have_peers = True  # this pause has ended, or that of another thread
             except Suspended:
                 if pause.task is not None:

@@ -25,9 +25,6 @@ class Pitfalls:
 
     def __init__(self, attempt: Attempt) -> None:
         self._attempt = attempt
-        self.has_cleanup = False
-        self.has_polled_cancel = False
-        """Whether `is_cancelled` has returned true."""
         self._errors: dict[str, BaseException] = {}
         """The errors that are not stored, by the names of their steps."""
         self._handlers: dict[str, str] = {}
@@ -112,8 +109,8 @@ class Pitfalls:
             if is_async:  # the thread of a pool keeps its context for unrelated work
                 _last_failed.set(name)
 
-    def on_step_skipped(self, name: str) -> None:
-        if isinstance(self._attempt.interruption, JobCancelled) and (sys.exception() or not self.has_cleanup):
+    def on_step_skipped(self, name: str, *, has_cleanup: bool) -> None:
+        if isinstance(self._attempt.interruption, JobCancelled) and (sys.exception() or not has_cleanup):
             self._attempt.warn_once(
                 "is cancelled, so its step %r did not run. To clean up after a cancel, register a call with "
                 "job.on_failure() beforehand.",

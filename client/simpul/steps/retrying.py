@@ -18,8 +18,9 @@ from simpul.common.tracebacks import free_locals
 from simpul.error import AlreadyDone
 from simpul.queue.failure import Reject, Retry, encodable, stored_failure_in, text_of, why_to_retry
 from simpul.steps.activities import Activity
+from simpul.steps.delivery import is_lack_of_memory
 from simpul.steps.entries import failure_of_step, is_open, result_of
-from simpul.steps.run import Run, is_lack_of_memory
+from simpul.steps.run import Run
 from simpul.steps.steps import Steps
 from simpul.transport.call import Flow
 
@@ -109,9 +110,9 @@ def run_with_retries(steps: Steps, step: Activity, policy: RetryPolicy, step_cal
             if delay_s is None or not is_open(stored):
                 break
             free_locals(error)
-            steps.run.steps_in_backoff.add(step.name)
+            steps.run.delivery.steps_in_backoff.add(step.name)
             yield from steps.open_calls.await_retry(step, delay_s, is_long=delay_s >= LONG_BACKOFF_S)
-            steps.run.steps_in_backoff.discard(step.name)
+            steps.run.delivery.steps_in_backoff.discard(step.name)
     if error is None or stored is None:
         return (yield from steps.store(step, step_call.function, result))
     return (yield from steps.conclude(step, lambda: _outcome_after(error, stored, step_call)))
@@ -125,7 +126,7 @@ def _outcome_after(error: Exception, stored: Step, step_call: StepCall) -> Any:
 
 def _concerns_the_job(run: Run, error: Exception) -> bool:
     """Such an error is no failure of the step, and passes as it does from a plain step."""
-    run.suspension.require_open()
+    run.delivery.require_open()
     is_uncounted = isinstance(error, AlreadyDone) or (isinstance(error, Retry) and not error.count_attempt)
     return is_uncounted or is_lack_of_memory(error) or run.attempt.poll_interruption() is not None
 

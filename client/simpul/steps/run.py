@@ -11,17 +11,16 @@ from typing import Any
 from weakref import ref
 
 from simpul.common.clock import steady_s
-from simpul.common.tracebacks import free_locals
 from simpul.error import SimpulError
-from simpul.errors import StoreNearlyFull, StoreOutOfMemory
 from simpul.lock.lock_calls import LockCalls
-from simpul.queue.failure import Reject, Retry, described
+from simpul.queue.failure import Reject
 from simpul.queue.message import Attempt
 from simpul.steps.activities import Activity, RunningSteps, resumed_scope
+from simpul.steps.delivery import DeliveryState
 from simpul.steps.effects import Waiters
 from simpul.steps.entries import CHILDREN
 from simpul.steps.pitfalls import Pitfalls
-from simpul.steps.run_states import Phase, Status, Suspended, Suspension, after
+from simpul.steps.run_states import Misfit, Phase, RunEnded, Status, after, retrieve_unwinding
 from simpul.tasks.runtime_client import RuntimeClient
 from simpul.transport.call import Flow
 from simpul.transport.flow_driver import run_flow, run_flow_async
@@ -29,23 +28,12 @@ from simpul.transport.flow_driver import run_flow, run_flow_async
 PATIENCE_S_MIN = 30.0
 """A run waits for a leftover step as long as its worker's visibility timeout, but at least this many seconds."""
 BRIEF_WAIT_S = 1.0
-MEMORY_RETRY_S = 10.0
 _TIME_LIMIT_MARGIN_S = 1.0
 """A wait for leftover steps ends this long before the time limit, so that the job keeps its function's outcome."""
 _UNWIND_S = 2.0
 """How long tasks whose steps have ended get to leave their `with` blocks, which may release locks."""
 _STEP_KINDS = ("step", CHILDREN, "cleanup")
 _log = logging.getLogger("simpul")
-
-
-class RunEnded(BaseException):
-    """Unwinds a task or a thread that begins a step after the job's function has ended. A task group would take a
-    cancellation for a normal end, and continue as if the step had run.
-    """
-
-
-class Misfit(Suspended, RunEnded):
-    """Unwinds the function of a job that is left for a worker with other code. The running steps still finish."""
 
 
 class Run:
@@ -58,13 +46,8 @@ class Run:
     phase = Phase.RUNNING
     is_visible = False
     """Whether the function has asked for its job, and so may have created tasks for steps."""
-    misfit: str | None = None
-    """Why this worker cannot run the job. Once it is set, the job is postponed whatever its function does."""
     function_error: type[BaseException] | None = None
-    _rejection: str | None = None
     _has_extended_time_limit = False
-    _refused_step: str | None = None
-    """The step that has failed because Redis refused a write for lack of memory."""
 
     def __init__(
         self, attempt: Attempt, client: RuntimeClient, visibility_s: float, *, eager_timeouts: bool = False
@@ -75,13 +58,11 @@ class Run:
         self.patience_s = patience_s(visibility_s)
         self.pitfalls = Pitfalls(attempt)
         self.lock_calls = LockCalls()
-        self.steps_in_backoff: set[str] = set()
-        """The steps that have failed in this run and await their next attempt. A suspension then counts as failed."""
         self._began_at = steady_s()
         self._lock = threading.Lock()
         self.waiters = Waiters()
         self.steps = RunningSteps(self._lock, self.waiters)
-        self.suspension = Suspension(client, self._lock, self.waiters)
+        self.delivery = DeliveryState(attempt, client, self._lock, self.waiters)
         self._scopes: list[object] = []
         self._tasks: set[ref[asyncio.Task[Any]]] = set()
         """The tasks that have called for a step, a sleep or a wait."""
@@ -89,7 +70,7 @@ class Run:
     # -- steps
 
     def start(self, name: str, kind: str, task: asyncio.Task[Any] | None) -> Activity:
-        """A step counts as running until `steps.end`. Raises RunEnded, and what `Suspension.require_open` raises."""
+        """A step counts as running until `steps.end`. Raises RunEnded, and what `delivery.require_open` raises."""
         activity = Activity(name, kind, task)
         activity.outcomes_before = self.pitfalls.outcomes
         try:
@@ -104,7 +85,7 @@ class Run:
         except Misfit:
             raise
         except RunEnded:
-            if kind in _STEP_KINDS and self.function_error is None and self.suspension.status is not Status.SUSPENDED:
+            if kind in _STEP_KINDS and self.function_error is None and self.delivery.status is not Status.SUSPENDED:
                 text = "%s: step %r did not run, because the job's function had returned. Await every step"
                 _log.warning(text, self.attempt, name)
             raise
@@ -112,14 +93,13 @@ class Run:
 
     def resume(self, step: Activity) -> Flow[None]:
         """After a pause of its own, a step continues only if it could also start."""
-        yield from self.suspension.until_decided()
+        yield from self.delivery.until_decided()
         if (interruption := self.attempt.poll_interruption()) is not None:
             raise interruption.with_traceback(None)
         self.require_admitted(step, is_nested=self.steps.encloses(step))
 
     def fail(self, step: Activity, error: BaseException) -> None:
-        if is_lack_of_memory(error):
-            self._refused_step = step.name
+        self.delivery.on_step_error(step.name, error)
         if self.phase is not Phase.ENDED:
             self.pitfalls.on_step_error(step.name, error, is_async=step.task is not None)
         if self.phase is Phase.RUNNING and isinstance(error, asyncio.CancelledError) and not self.is_stopping:
@@ -137,43 +117,43 @@ class Run:
 
     def is_leftover(self, activity: Activity) -> bool:
         """Whether it belongs to a task or thread that the function has left behind. After a misfit, all do."""
-        if self.misfit is not None:
+        if self.delivery.misfit is not None:
             return True
         return self.phase is not Phase.RUNNING and not (self.phase is Phase.IN_HOOKS and activity.scope in self._scopes)
 
     def require_admitted(self, activity: Activity, *, is_nested: bool = False) -> None:
         """Refusing a nested step would interrupt the running one. But nothing may suspend a run that is ending."""
-        if self.misfit is not None and (not is_nested or any(step.is_unwinding for step in activity.parents)):
+        if self.delivery.misfit is not None and (not is_nested or any(step.is_unwinding for step in activity.parents)):
             raise self.unwind(activity.parents)
         if self.is_leftover(activity) and (not is_nested or self.phase is Phase.ENDED):
             raise RunEnded(f"The job's function has ended, so its {activity.kind} {activity.name!r} does not start.")
-        self.suspension.require_open()
+        self.delivery.require_open()
 
     def unwind(self, enclosing: tuple[Activity, ...]) -> Misfit:
-        """The error for a call inside these steps, once `misfit` is set."""
+        """The error for a call inside these steps, once `delivery.misfit` is set."""
         for step in enclosing:
             step.is_unwinding = True
         self.waiters.notify()
-        return Misfit(self.misfit)
+        return Misfit(self.delivery.misfit)
 
     @property
     def is_stopping(self) -> bool:
         """Whether the worker no longer waits for a request of this run."""
         return (
             self.phase is Phase.ENDED
-            or self.suspension.status is Status.SUSPENDED
+            or self.delivery.status is Status.SUSPENDED
             or bool(self.attempt.poll_interruption())
         )
 
     def on_store_error(self, error: SimpulError) -> None:
-        self.suspension.require_open()
+        self.delivery.require_open()
         if self.phase is not Phase.ENDED:
-            self.suspension.store_error = error
+            self.delivery.store_error = error
 
     def reject(self, reason: str) -> Reject:
         """The error for what cannot be stored. Nobody sees that of a leftover step, so the run's end raises it too."""
         if self.phase is not Phase.RUNNING:
-            self._rejection = reason
+            self.delivery.rejection = reason
         return Reject(reason)
 
     # -- waiting for the running steps
@@ -241,7 +221,7 @@ class Run:
             if error is not None and self.phase is Phase.RUNNING:
                 self.function_error = type(error)
             self.phase = after(self.phase, "leave")
-            is_active = bool(self.steps or self._tasks or self.suspension.status is Status.DECIDING)
+            is_active = bool(self.steps or self._tasks or self.delivery.status is Status.DECIDING)
         self.waiters.notify()
         return is_active and not isinstance(error, (KeyboardInterrupt, GeneratorExit))
 
@@ -251,7 +231,7 @@ class Run:
         yield from self.drain()
         if self._is_out_of_time:
             self.steps.interrupt()
-        yield from self.suspension.until_decided()
+        yield from self.delivery.until_decided()
 
     def _finish_ending(self, error: BaseException | None) -> None:
         self.pitfalls.on_end(error)
@@ -260,21 +240,8 @@ class Run:
         if self._scopes:
             resumed_scope.set(self._scopes[-1])
         else:
-            self.suspension.store_error = None  # it refers to the function's frames, which refer to this run
-        if self.misfit is not None and not isinstance(error, (Suspended, KeyboardInterrupt, GeneratorExit)):
-            if isinstance(error, Exception):
-                self.attempt.warn_once("was already postponed when it raised %s.", described(error))
-            raise Misfit(self.misfit)
-        if not isinstance(error, Exception) or isinstance(error, Reject):
-            return
-        if self._rejection is not None:
-            raise Reject(self._rejection) from error
-        if self._refused_step is not None and is_lack_of_memory(error):
-            _log.warning(
-                "%s runs its step %r again in %g s, without using an attempt, because Redis is nearly full",
-                *(self.attempt, self._refused_step, MEMORY_RETRY_S),
-            )
-            raise Retry(MEMORY_RETRY_S, count_attempt=False) from error
+            self.delivery.store_error = None  # it refers to the function's frames, which refer to this run
+        self.delivery.override_outcome(error)
 
     def __enter__(self) -> None:
         self._scopes.append(object())
@@ -328,15 +295,3 @@ class Run:
 def patience_s(visibility_s: float) -> float:
     """The bound on a wait for running steps."""
     return max(visibility_s, PATIENCE_S_MIN)
-
-
-def retrieve_unwinding(task: asyncio.Task[Any]) -> None:
-    """Nobody awaits a leftover task or the loser of a race, so asyncio would log its error."""
-    if not task.cancelled() and isinstance(error := task.exception(), RunEnded):
-        free_locals(error)
-
-
-def is_lack_of_memory(error: BaseException) -> bool:
-    if isinstance(error, BaseExceptionGroup):
-        return all(map(is_lack_of_memory, error.exceptions))
-    return isinstance(error, (StoreNearlyFull, StoreOutOfMemory))

@@ -24,7 +24,8 @@ from simpul.steps.entries import CHILDREN, WAIT_FOR_ANY
 from simpul.steps.journal import Signal
 from simpul.steps.names import name_of_wait, signal_names
 from simpul.steps.retrying import RetryPolicy, StepCall, run_with_retries
-from simpul.steps.run import Misfit, Run, RunEnded
+from simpul.steps.run import Run
+from simpul.steps.run_states import Misfit, RunEnded
 from simpul.steps.step_order import current
 from simpul.steps.steps import Steps
 from simpul.tasks.functions import TaskCall
@@ -90,7 +91,7 @@ class RunningJob:
         """Whether somebody has cancelled the job. The worker is notified within a second."""
         is_cancelled = isinstance(self._attempt.poll_interruption(), JobCancelled)
         if is_cancelled:
-            self._run.pitfalls.has_polled_cancel = True
+            self._run.delivery.has_polled_cancel = True
         return is_cancelled
 
     def check(self) -> None:
@@ -258,7 +259,7 @@ class RunningJob:
         """A cleanup is stored also after a cancel, because that is when it is needed."""
         if kind != "cleanup" and self._attempt.poll_interruption() is not None:
             if kind in ("step", CHILDREN):
-                self._run.pitfalls.on_step_skipped(name)
+                self._run.pitfalls.on_step_skipped(name, has_cleanup=self._run.delivery.has_cleanup)
             self.check()
 
     def _start_activity(self, name: str, kind: str, task: asyncio.Task[Any] | None) -> Activity:

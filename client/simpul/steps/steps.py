@@ -183,15 +183,15 @@ class Steps:
             order = self._order.of(activity.task)
             order.loading += 1
             try:
-                yield from self.run.suspension.until_decided()  # most steps of a gather need no more than this
+                yield from self.run.delivery.until_decided()  # most steps of a gather need no more than this
                 yield from self._load_once()
             finally:
                 order.loading -= 1
-        yield from self.run.suspension.until_decided()
-        self.run.suspension.require_open()
+        yield from self.run.delivery.until_decided()
+        self.run.delivery.require_open()
 
     def _load_once(self) -> Flow[None]:
-        yield from self.run.suspension.exclusively(self._load(), unless=lambda: self._is_loaded)
+        yield from self.run.delivery.exclusively(self._load(), unless=lambda: self._is_loaded)
 
     def _load(self) -> Flow[None]:
         stored = yield from self.journal.load()

@@ -29,7 +29,7 @@ _decode_suspension = msgspec.json.Decoder(api_types.Suspension).decode
 
 
 class Suspender:
-    """Callers send these requests through `Suspension.exclusively`, so that no step begins meanwhile."""
+    """Callers send these requests through `DeliveryState.exclusively`, so that no step begins meanwhile."""
 
     def __init__(self, run: Run, journal: Journal) -> None:
         self._run = run
@@ -48,7 +48,7 @@ class Suspender:
         message = self._run.attempt.message
         request = settling.nack(message, Failure("", delay=seconds, count_attempt=False)).with_reused_id()
         yield from settling.settle([message], self._journal.writer.write(request, "the job cannot be postponed"))
-        raise self._run.suspension.suspend()
+        raise self._run.delivery.suspend()
 
     def suspend(self, first: Activity, calls: list[Activity], *, prefer: str | None) -> Flow[Step]:
         """Returns the outcome of `first` or of one of `calls`, the open sleeps and waits. Or raises Suspended."""
@@ -75,7 +75,7 @@ class Suspender:
             self._warn_of_unacquired_lock()
             self._warn_of_abandoned_step(request)
             self._run.pitfalls.on_suspended()
-            raise self._run.suspension.suspend()
+            raise self._run.delivery.suspend()
         self._has_ended_call = True
         self._journal.record(response)
         if first.has_nested and response.step.name == first.name:

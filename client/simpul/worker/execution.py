@@ -1,6 +1,7 @@
 """Runs one attempt of a worker's function, wherever that is: in a thread, a task, a child process or a test.
 
 Each attempt gets a copy of the context, so that no job sees the context variables that another one has set.
+`steps/delivery.py` decides whether the attempt returns for an ack, or raises for a nack.
 """
 
 from __future__ import annotations
@@ -15,10 +16,10 @@ import msgspec
 from simpul.common.frozen_errors import PassingFrozenErrors
 from simpul.common.function_checks import finished
 from simpul.common.tracebacks import free_locals
-from simpul.error import AlreadyDone, JobCancelled
+from simpul.error import JobCancelled
 from simpul.queue.failure import Failure, MisfitRetry, Reject, Retry, UnknownTask, failure_of, why_to_retry
 from simpul.queue.message import Attempt, in_job_context
-from simpul.steps.cleanup import raise_caught_cancel
+from simpul.steps.delivery import EARLY_ENDS
 from simpul.steps.run import Run
 from simpul.steps.run_states import Suspended
 from simpul.steps.running_job import RunningJob, make_current
@@ -42,8 +43,7 @@ _log = logging.getLogger("simpul")
 def run(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
     """Calls a blocking function inside the hooks, and returns its result as JSON. Raises what they raise.
 
-    AlreadyDone counts as success, because every further attempt would raise it, too. For the hooks, a job that
-    is suspended has returned, so a transaction keeps the effects of its stored steps.
+    For the hooks, a job that is suspended has returned, so a transaction keeps the effects of its stored steps.
     """
     if job_log.isEnabledFor(logging.DEBUG):
         return copy_context().run(_run_logged, worker, attempt)
@@ -74,9 +74,9 @@ def _run(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
         except BaseException as error:
             if not hooks:
                 _keep_context(attempt)
-            if not isinstance(error, (AlreadyDone, Suspended)):  # a hook may sleep, too
+            if not isinstance(error, EARLY_ENDS):  # a hook may sleep, too
                 raise
-            _on_early_end(job._run, error)
+            job._run.delivery.on_early_end(error)
             result = None
         _conclude(job)
     return result
@@ -95,10 +95,10 @@ def _call(worker: RegisteredWorker, job: RunningJob) -> bytes | None:
                     job._on_call_error(error)
                 raise
             if run.attempt.interruption is not None:
-                run_flow(run.client, raise_caught_cancel(run, is_async=False))
+                run_flow(run.client, run.delivery.raise_caught_cancel(is_async=False))
             return encode_result(result)
     except* Suspended as suspension:
-        _on_early_end(run, suspension)
+        run.delivery.on_early_end(suspension)
     return None
 
 
@@ -148,9 +148,9 @@ async def _run_async(worker: RegisteredWorker, attempt: Attempt) -> bytes | None
         except BaseException as error:
             if not hooks:
                 _keep_context(attempt)
-            if not isinstance(error, (AlreadyDone, Suspended)):  # a hook may sleep, too
+            if not isinstance(error, EARLY_ENDS):  # a hook may sleep, too
                 raise
-            _on_early_end(job._run, error)
+            job._run.delivery.on_early_end(error)
             result = None
         _conclude(job)
     return result
@@ -169,10 +169,10 @@ async def _call_async(worker: RegisteredWorker, job: RunningJob) -> bytes | None
                     await run_flow_async(run.client, job._steps.on_call_error(error))
                 raise
             if run.attempt.interruption is not None:
-                await run_flow_async(run.client, raise_caught_cancel(run, is_async=True))
+                await run_flow_async(run.client, run.delivery.raise_caught_cancel(is_async=True))
             return encode_result(result)
     except* Suspended as suspension:  # a task group wraps it
-        _on_early_end(run, suspension)
+        run.delivery.on_early_end(suspension)
     return None
 
 
@@ -192,8 +192,7 @@ def _invocation(worker: RegisteredWorker, attempt: Attempt) -> Invocation:
 def _conclude(job: RunningJob) -> None:
     """Completes a run that has returned or was suspended, after the hooks have exited."""
     run = job._run
-    if run.misfit is not None and not job.message.is_settled:
-        raise MisfitRetry(run.misfit)
+    run.delivery.raise_if_misfit()
     if run.function_error is None and run.attempt.ending == "done" and run.attempt.interruption is None:
         in_job_context(job.message, job._on_returned)
 
@@ -201,15 +200,6 @@ def _conclude(job: RunningJob) -> None:
 def _keep_context(attempt: Attempt) -> None:
     """Keeps the context variables for the log before the hooks reset them."""
     attempt.message._job_context = copy_context()
-
-
-def _on_early_end(run: Run, reason: BaseException) -> None:
-    attempt = run.attempt
-    if isinstance(reason, AlreadyDone):
-        in_job_context(attempt.message, lambda: _log.info("%s needs no work: %s", attempt, reason.detail))
-    else:
-        attempt.ending = "backoff" if run.steps_in_backoff else "unfinished"
-    free_locals(reason)
 
 
 def release(attempt: Attempt, outcome: Outcome) -> None:

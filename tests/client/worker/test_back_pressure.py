@@ -11,7 +11,8 @@ from typing import Any
 import pytest
 from simpul import AsyncSimpul, Simpul, current_job
 from simpul.errors import StoreNearlyFull
-from simpul.steps import run
+from simpul.steps import delivery
+from simpul.steps.run_states import Suspended
 
 from tests.client.worker.running import result_of, until, warnings_of, workers_of
 from tests.cluster.overload import levels
@@ -74,7 +75,7 @@ async def test_job_is_postponed_before_its_first_step_while_another_one_begins(
     def fulfil() -> None:
         try:
             current_job().step("pay", pay, current_job().id)
-        except run.Suspended:
+        except Suspended:
             was_postponed.set()
             raise
 
@@ -82,7 +83,7 @@ async def test_job_is_postponed_before_its_first_step_while_another_one_begins(
         job = current_job()
         try:
             await asyncio.gather(job.astep("pay", asyncio.to_thread, pay, job.id), job.astep("log", asyncio.sleep, 0))
-        except run.Suspended:
+        except Suspended:
             was_postponed.set()
             raise
 
@@ -103,7 +104,7 @@ async def test_publish_inside_a_step_passes_or_waits_without_using_an_attempt(
     caplog: pytest.LogCaptureFixture,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(run, "MEMORY_RETRY_S", 0.01)
+    monkeypatch.setattr(delivery, "MEMORY_RETRY_S", 0.01)
     # Steps may write 1 % above maxmemory, and these messages total four times that. Each is small, because a buffer
     # that Redis releases counts as freed memory, and may let one more message pass.
     (url, filled_to), large = store, [letter * 100_000 for letter in ascii_letters[:32]]

@@ -8,8 +8,8 @@ import pytest
 from simpul import NoAnswer
 from simpul.api_types import Delivery
 from simpul.queue.message import Attempt, Delivered
-from simpul.steps.run import Run, RunEnded
-from simpul.steps.run_states import TRANSITIONS, Phase, Status, Suspended, after
+from simpul.steps.run import Run
+from simpul.steps.run_states import TRANSITIONS, Phase, RunEnded, Status, Suspended, after
 from simpul.transport.call import Flow
 from simpul.transport.flow_driver import run_flow
 
@@ -65,10 +65,10 @@ def test_after_the_function_only_the_innermost_open_scope_starts_steps(run: Run)
 def test_response_decides_whether_further_steps_start(run: Run, error: type[BaseException], status: Status) -> None:
     def request() -> Flow[None]:
         yield from ()
-        assert run.suspension.status is Status.DECIDING
-        raise run.suspension.suspend() if error is Suspended else error
+        assert run.delivery.status is Status.DECIDING
+        raise run.delivery.suspend() if error is Suspended else error
 
     with run:
         with pytest.raises(error):
-            run.client._run(run.suspension.exclusively(request(), unless=lambda: False))
-        assert (run.suspension.status, admits_step(run)) == (status, status is Status.OPEN)
+            run.client._run(run.delivery.exclusively(request(), unless=lambda: False))
+        assert (run.delivery.status, admits_step(run)) == (status, status is Status.OPEN)

@@ -1,0 +1,171 @@
+"""Decides how a run's delivery ends: with a suspension, an ack or a nack. The first row that applies counts.
+
+    a node has accepted a request of the `suspender`              already settled
+    the job does not fit this worker's code                       nack, without using an attempt
+    the function raised, and a leftover step cannot be stored     nack, as a dead letter
+    the function raised, because Redis had no memory for a step   nack, without using an attempt
+    the function raised AlreadyDone                               ack
+    the function raised another error                             nack
+    the function noticed a cancel, and the job holds cleanups     nack, which releases them
+    the function returned                                         ack
+
+The worker nacks an attempt that raises, and acks one that returns. So the methods here raise to get a nack.
+"""
+
+from __future__ import annotations
+
+import logging
+import threading
+from collections.abc import Callable
+from contextlib import suppress
+from typing import cast
+
+import msgspec
+
+from simpul.api_types import RunJournal, StepsRequest
+from simpul.common.tracebacks import free_locals
+from simpul.error import AlreadyDone, JobCancelled, SimpulError
+from simpul.errors import StoreNearlyFull, StoreOutOfMemory
+from simpul.queue.failure import MisfitRetry, Reject, Retry, described
+from simpul.queue.message import Attempt, in_job_context
+from simpul.queue.settling import delivery_of
+from simpul.steps.effects import Pending, Start, Wait, Waiters
+from simpul.steps.run_states import Misfit, Status, Suspended, after
+from simpul.tasks.runtime_client import RuntimeClient
+from simpul.transport.call import Flow, Result, call
+
+MEMORY_RETRY_S = 10.0
+EARLY_ENDS = (AlreadyDone, Suspended)
+"""These end a function or a hook, and are no failure. Every further attempt would raise AlreadyDone, too."""
+_log = logging.getLogger("simpul")
+
+
+class DeliveryState:
+    """The state machine of `Status`. It lets one request at a time decide whether the delivery continues."""
+
+    status = Status.OPEN
+    store_error: SimpulError | None = None
+    """The error with which a step could not be stored."""
+    misfit: str | None = None
+    """Why this worker cannot run the job. Once it is set, the job is postponed whatever its function does."""
+    rejection: str | None = None
+    """Why a step that has outlasted the function cannot be stored."""
+    has_cleanup = False
+    has_polled_cancel = False
+    """Whether `is_cancelled` has returned true."""
+    _refused_step: str | None = None
+    """The step that has failed because Redis refused a write for lack of memory."""
+
+    def __init__(self, attempt: Attempt, client: RuntimeClient, lock: threading.Lock, waiters: Waiters) -> None:
+        self.steps_in_backoff: set[str] = set()
+        """The steps that have failed in this run and await their next attempt. A suspension then counts as failed."""
+        self._attempt = attempt
+        self._client = client
+        self._lock = lock
+        self._waiters = waiters
+
+    # -- suspension
+
+    def require_open(self) -> None:
+        """Raises Suspended, or the error with which a step could not be stored. Otherwise a handler would take that for
+        a failure of the step, and undo its work while another worker continues the job.
+        """
+        if self.status is Status.SUSPENDED:
+            raise Suspended
+        if self.store_error is not None:
+            raise self.store_error.with_traceback(None)
+
+    def until_decided(self) -> Flow[None]:
+        """Waits for the response that says whether the delivery continues."""
+        if self.status is Status.DECIDING:
+            yield Wait(self._waiters, lambda: self.status is not Status.DECIDING)
+
+    def exclusively(self, requests: Flow[Result], unless: Callable[[], object]) -> Flow[Result | None]:
+        """Sends requests that may end the delivery. They continue if the caller is cancelled."""
+        while True:
+            yield from self.until_decided()
+            with self._lock:
+                self.require_open()
+                if unless():
+                    return None
+                if self.status is Status.OPEN:
+                    self.status = after(self.status, "request")
+                    break
+        response: Pending[Result] = Pending()
+        yield Start(self._client, self._decide(requests, response))
+        return cast(Result, (yield response))
+
+    def _decide(self, requests: Flow[Result], response: Pending[Result]) -> Flow[None]:
+        outcome: list[Result | BaseException] = []  # an error must not stay in the frame that it refers to
+        try:
+            outcome.append((yield from requests))
+        except BaseException as error:
+            outcome.append(error)
+        self.status = after(self.status, "response")
+        response.set(outcome.pop())
+        self._waiters.notify()
+
+    def suspend(self) -> Suspended:
+        """Notes that the delivery has ended."""
+        self.status = after(self.status, "suspend")
+        return Suspended()
+
+    # -- ack or nack, in the order of the calls
+
+    def on_step_error(self, name: str, error: BaseException) -> None:
+        if is_lack_of_memory(error):
+            self._refused_step = name
+
+    def raise_caught_cancel(self, *, is_async: bool) -> Flow[None]:
+        """Call this when a function has returned. One that has noticed its cancel may have skipped work, and an ack
+        would discard its cleanups. A coroutine always notices it.
+        """
+        cancel, has_cleanup = self._attempt.interruption, self.has_cleanup
+        if not isinstance(cancel, JobCancelled) or self._attempt.message.is_settled:
+            return
+        was_raised = is_async or cancel.__traceback__ is not None
+        if not was_raised and not self.has_polled_cancel:
+            return
+        if not has_cleanup:  # an earlier run may have stored one
+            with suppress(SimpulError):  # the ack reports a lost delivery or an outage
+                reply = yield call(StepsRequest(**delivery_of(self._attempt.message)))
+                has_cleanup = bool(msgspec.json.decode(reply.body, type=RunJournal).cleanups)
+        if has_cleanup:
+            raise cancel
+
+    def override_outcome(self, error: BaseException | None) -> None:
+        """Call this when the function or the hooks have ended, and their steps too. Raises what counts instead."""
+        if self.misfit is not None and not isinstance(error, (Suspended, KeyboardInterrupt, GeneratorExit)):
+            if isinstance(error, Exception):
+                self._attempt.warn_once("was already postponed when it raised %s.", described(error))
+            raise Misfit(self.misfit)
+        if not isinstance(error, Exception) or isinstance(error, Reject):
+            return
+        if self.rejection is not None:
+            raise Reject(self.rejection) from error
+        if self._refused_step is not None and is_lack_of_memory(error):
+            _log.warning(
+                "%s runs its step %r again in %g s, without using an attempt, because Redis is nearly full",
+                *(self._attempt, self._refused_step, MEMORY_RETRY_S),
+            )
+            raise Retry(MEMORY_RETRY_S, count_attempt=False) from error
+
+    def on_early_end(self, reason: BaseException) -> None:
+        """Call this instead of raising one of `EARLY_ENDS`."""
+        attempt = self._attempt
+        if isinstance(reason, AlreadyDone):
+            in_job_context(attempt.message, lambda: _log.info("%s needs no work: %s", attempt, reason.detail))
+        else:
+            attempt.ending = "backoff" if self.steps_in_backoff else "unfinished"
+        free_locals(reason)
+
+    def raise_if_misfit(self) -> None:
+        """Call this after the hooks, which must see a postponement as a normal return."""
+        if self.misfit is not None and not self._attempt.message.is_settled:
+            raise MisfitRetry(self.misfit)
+
+
+def is_lack_of_memory(error: BaseException) -> bool:
+    if isinstance(error, BaseExceptionGroup):
+        return all(map(is_lack_of_memory, error.exceptions))
+    return isinstance(error, (StoreNearlyFull, StoreOutOfMemory))
