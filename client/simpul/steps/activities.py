@@ -16,6 +16,9 @@ from simpul.common.clock import steady_s
 from simpul.steps.effects import Wait, Waiters
 from simpul.transport.call import Flow
 
+# The kinds of activities appear in messages. The others are single words, such as "step" and "sleep".
+WAIT_FOR_ANY = "wait for one of several signals"
+CHILDREN = "call of children"
 _call_numbers = count()
 
 

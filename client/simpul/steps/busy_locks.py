@@ -5,8 +5,7 @@ from __future__ import annotations
 import math
 
 from simpul.common.clock import steady_s
-from simpul.lock.lock_calls import LockCall
-from simpul.steps.run import Run
+from simpul.lock.lock_calls import LockCall, LockCalls
 
 POLL_S = 0.002
 _CALLS_IN_A_ROW_MAX = 5
@@ -14,9 +13,9 @@ _CALLS_IN_A_ROW_MAX = 5
 
 
 class BusyLocks:
-    def __init__(self, run: Run) -> None:
-        self._calls = run.lock_calls
-        self._wait_s = run.brief_wait_s
+    def __init__(self, calls: LockCalls, wait_s: float) -> None:
+        self._calls = calls
+        self._wait_s = wait_s
         self._gives_up_at = math.inf
 
     def on_outcome(self) -> None:

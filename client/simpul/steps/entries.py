@@ -14,10 +14,9 @@ from simpul.common.payload import decode
 from simpul.common.value_changes import warn_of_change
 from simpul.error import StepFailed
 from simpul.queue.failure import Reject
+from simpul.steps.activities import CHILDREN, WAIT_FOR_ANY
 from simpul.tasks.functions import TaskFunction
 
-WAIT_FOR_ANY = "wait for one of several signals"
-CHILDREN = "call of children"
 _KIND_OF_STATE = {
     "done": "step",
     **dict.fromkeys(("sleeping", "slept"), "sleep"),

@@ -15,9 +15,8 @@ from simpul.former_modules import pickled_by_former_name
 from simpul.queue import settling
 from simpul.steps.activities import Activity
 from simpul.steps.entries import is_open
-from simpul.steps.failure_writer import FailureWriter
 from simpul.steps.run import Run
-from simpul.steps.writer import StepWriter
+from simpul.steps.writer import FailureWriter, StepWriter
 from simpul.transport.call import Flow, Result, call
 
 

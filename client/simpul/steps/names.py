@@ -11,8 +11,8 @@ import msgspec
 from simpul.api_types import STEPS_MAX, Step
 from simpul.common.require_list import require_list
 from simpul.queue.failure import Reject
-from simpul.steps.activities import Activity
-from simpul.steps.entries import WAIT_FOR_ANY, kind_of
+from simpul.steps.activities import WAIT_FOR_ANY, Activity
+from simpul.steps.entries import kind_of
 from simpul.steps.journal import Journal
 from simpul.steps.misfits import Misfits
 

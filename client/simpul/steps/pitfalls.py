@@ -13,8 +13,7 @@ from simpul.common.error_chain import error_chain
 from simpul.error import JobCancelled
 from simpul.queue.failure import stored_failure_in
 from simpul.queue.message import Attempt
-from simpul.steps.activities import Activity
-from simpul.steps.entries import CHILDREN
+from simpul.steps.activities import CHILDREN, Activity
 
 _last_failed: ContextVar[str | None] = ContextVar("simpul_failed_step", default=None)
 """A task that is created in an `except` block does not see the error, but inherits this."""

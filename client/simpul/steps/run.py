@@ -15,10 +15,9 @@ from simpul.error import SimpulError
 from simpul.lock.lock_calls import LockCalls
 from simpul.queue.failure import Reject
 from simpul.queue.message import Attempt
-from simpul.steps.activities import Activity, RunningSteps, resumed_scope
+from simpul.steps.activities import CHILDREN, Activity, RunningSteps, resumed_scope
 from simpul.steps.delivery import DeliveryState
 from simpul.steps.effects import Waiters
-from simpul.steps.entries import CHILDREN
 from simpul.steps.pitfalls import Pitfalls
 from simpul.steps.run_states import Misfit, Phase, RunEnded, Status, after, retrieve_unwinding
 from simpul.tasks.runtime_client import RuntimeClient

@@ -17,10 +17,9 @@ from simpul.former_modules import pickled_by_former_name
 from simpul.lock import lock_calls
 from simpul.queue.message import cancelled as cancel  # noqa: F401 - was here in 0.6.0
 from simpul.queue.message import task_name_of
-from simpul.steps.activities import Activity, enclosing_steps
+from simpul.steps.activities import CHILDREN, WAIT_FOR_ANY, Activity, enclosing_steps
 from simpul.steps.children import ChildCalls
 from simpul.steps.cleanup import store_cleanup
-from simpul.steps.entries import CHILDREN, WAIT_FOR_ANY
 from simpul.steps.journal import Signal
 from simpul.steps.names import name_of_wait, signal_names
 from simpul.steps.retrying import RetryPolicy, StepCall, run_with_retries

@@ -36,7 +36,7 @@ class Steps:
         self.misfits = Misfits(run)
         self.replay_check = ReplayCheck()
         self._names = Names(self.journal, self.misfits)
-        self._locks = BusyLocks(run)
+        self._locks = BusyLocks(run.lock_calls, run.brief_wait_s)
         self._order = StepOrder(run, self._locks)
         self._suspender = Suspender(run, self.journal)
         self.idleness = Idleness(run, self._order, self._locks)

@@ -12,8 +12,7 @@ from simpul.error import SimpulError
 from simpul.errors import FieldUnknown, ScriptAbsent
 from simpul.queue import settling
 from simpul.queue.failure import Failure
-from simpul.steps.activities import Activity
-from simpul.steps.entries import WAIT_FOR_ANY
+from simpul.steps.activities import WAIT_FOR_ANY, Activity
 from simpul.steps.journal import Journal
 from simpul.steps.run import Run
 from simpul.transport.call import Flow, call
