@@ -83,7 +83,7 @@ test("the loser of a race under a lock does not suspend the job while the lock i
 
 for (const isFree of [true, false]) {
   test(`inside a lock around its race, a branch ${isFree ? "gets a free" : "warns of a held"} lock`, async (t) => {
-    shorten(t, "steps/run", "BRIEF_WAIT_MS", isFree ? HANG_MS : 1);
+    shorten(t, "steps/run", "BRIEF_WAIT_MS", 10 * HANG_MS);
     const name = `account ${process.pid} ${isFree}`;
     if (!isFree) await client(t).sp.acquire(name, { ttlMs: HANG_MS });
     const { sp, job, log } = await durable(t, ({ step, waitFor }) => {
@@ -102,4 +102,34 @@ test("branches that sleep under overlapping lists of locks do not wait for each 
     return attempt;
   });
   assert.deepEqual([await job.result(), log.warnings], [1, []]);
+});
+
+for (const names of [["card"], ["wallet", "voucher"]]) {
+  test(`inside a lock, a branch that waits for the held ${names} does not delay a signal`, async (t) => {
+    shorten(t, "steps/run", "BRIEF_WAIT_MS", 10 * HANG_MS);
+    const held = await client(t).sp.acquire(names.at(-1), { ttlMs: HANG_MS });
+    const { sp, job, stopsAt } = await durable(t, async ({ step, waitFor }) => {
+      await waitFor("start");
+      return sp.withLock(`order by ${names}`, async () => {
+        const charge = sp.withLock(names, { waitMs: HANG_MS }, () => "charged");
+        const winner = await Promise.race([waitFor("cancel"), charge]);
+        await step("free the lock", () => held.release());
+        return [winner, await charge];
+      });
+    });
+    await stopsAt("start");
+    await job.signal("cancel", "cancelled");
+    await job.signal("start");
+    assert.deepEqual(await job.result(), ["cancelled", "charged"]);
+  });
+}
+
+test("a branch gets a free permit of a semaphore that the job holds across a wait", async (t) => {
+  shorten(t, "steps/run", "BRIEF_WAIT_MS", HANG_MS);
+  const { sp, job } = await durable(t, async ({ step, waitFor }) => {
+    const withPermit = (work) => sp.withLock(`vans ${process.pid}`, { limit: 2 }, work);
+    await step("pack", () => {});
+    return withPermit(() => Promise.race([waitFor("cancel"), withPermit(() => step("ship", () => "shipped"))]));
+  });
+  assert.equal(await job.result(), "shipped");
 });

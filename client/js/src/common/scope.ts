@@ -36,6 +36,8 @@ export class Scope {
   isFinishing = false;
   /** For a lock: the names that it acquires together. */
   lockNames: readonly string[] = [];
+  /** For a lock: it is being tried without waiting, and no node has refused it yet. */
+  mayBeFree = false;
   /** For a lock that is held: releases it without waiting for its function. */
   release: (() => Promise<void>) | undefined;
   /** For a phase whose function has ended. */

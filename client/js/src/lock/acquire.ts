@@ -46,7 +46,7 @@ export async function withLock<Result>(
   const names = listOf(given);
   const run = async (scope?: Scope): Promise<Awaited<Result>> => {
     if (scope) scope.lockNames = names;
-    const hold = await acquire(transport, names, options);
+    const hold = await acquire(transport, names, options, scope);
     // In a job, `work` never ends if the job is suspended in it, and does not begin if it was suspended meanwhile.
     if (scope?.isClosed) await hold.end().then(() => new Promise(() => {}));
     if (!scope) return await runUnder(hold, work);
@@ -77,8 +77,23 @@ async function runUnder<Result>(hold: Hold, work: (held: HeldLocks) => Result): 
   return result;
 }
 
-/** The caller starts the renewals. */
-export async function acquire(transport: Transport, given: Iterable<string>, options: LockOptions): Promise<Hold> {
+/**
+ * A job that holds one lock across a wait delays its suspension for a second lock only if that is free. Otherwise its
+ * own delay could use up `waitMs`, or let the branch overtake a signal. A request that waits does not say which it is.
+ */
+function mustKnowIfFree(lock: Scope): boolean {
+  if (lock.step) return false;
+  for (const other of lock.open) if (other.kind === "lock" && other !== lock) return true;
+  return false;
+}
+
+/** The caller starts the renewals. `scope` is that of a `withLock` in a job. */
+export async function acquire(
+  transport: Transport,
+  given: Iterable<string>,
+  options: LockOptions,
+  scope?: Scope,
+): Promise<Hold> {
   checkOptions(options, ["ttlMs", "waitMs", "shared", "limit", "owner", "metadata", "signal"]);
   const { waitMs = 5_000, signal } = options;
   const names = listOf(given);
@@ -89,12 +104,28 @@ export async function acquire(transport: Transport, given: Iterable<string>, opt
   };
   const deadline = now() + waitMs;
   const { closeCount } = transport;
+  const waitLeftMs = () => Math.max(Math.ceil(deadline - now()), 0);
+  const tryThenWait = async (requestId: string) => {
+    if (scope && waitMs > 0 && mustKnowIfFree(scope)) {
+      scope.mayBeFree = true;
+      try {
+        return await send(requestId, 0, { signal });
+      } catch (error) {
+        // The waiting request has the same id, so it gets a grant whose response was lost, or a final refusal again.
+        if (signal?.aborted || transport.closeCount !== closeCount) throw error;
+      } finally {
+        scope.mayBeFree = false;
+        scope.changed.notify();
+      }
+    }
+    return await send(requestId, Math.min(waitLeftMs(), WAIT_MS_MAX) / 1000, { signal });
+  };
   for (let wasLate = false; ;) {
     signal?.throwIfAborted();
     const requestId = newRequestId();
-    const leftMs = Math.max(Math.ceil(deadline - now()), 0);
+    const leftMs = waitLeftMs();
     try {
-      const hold = await send(requestId, Math.min(leftMs, WAIT_MS_MAX) / 1000, { signal });
+      const hold = await tryThenWait(requestId);
       if (!hold.isExpiring) return hold;
       if (wasLate) hold.check();
       // The response was delayed, or the event loop was blocked.

@@ -214,10 +214,11 @@ export class Run {
     let endsAt = 0;
     for (;;) {
       await this.waitForScopes(() => (isNeedless() ? [] : [...this.runningSteps(), ...this.runningLocks()]), dueAt);
-      // An acquisition beside a blocked lock gets a brief wait after each outcome.
+      // Beside a blocked lock, the acquisitions of free ones share a brief wait after each outcome.
       if (returnedCount !== this.order.returnedCount) endsAt = now() + this.briefWaitMs;
       returnedCount = this.order.returnedCount;
-      if (isNeedless() || this.unacquiredLock === undefined || now() >= endsAt) return !isNeedless();
+      const isTryingLock = [...this.root.open].some(({ mayBeFree }) => mayBeFree);
+      if (isNeedless() || !isTryingLock || now() >= endsAt) return !isNeedless();
       await this.untilChanged(Math.min(endsAt, dueAt));
     }
   }
