@@ -133,3 +133,10 @@ test("a branch gets a free permit of a semaphore that the job holds across a wai
   });
   assert.equal(await job.result(), "shipped");
 });
+
+test("eagerTimeouts refuses a value that is not a boolean", (t) => {
+  const tasks = client(t).sp.tasks("incidents");
+  for (const eagerTimeouts of ["false", 30_000]) {
+    assert.throws(() => tasks.worker({ page() {} }, { eagerTimeouts }), /eagerTimeouts: expected true or false/);
+  }
+});

@@ -82,6 +82,12 @@ def require_task_name(name: object) -> str:
     return name
 
 
+def require_bool(name: str, value: object) -> None:
+    """A string such as "false" would turn the option on."""
+    if not isinstance(value, bool):
+        raise TypeError(f"{name}: {value!r} is neither True nor False")
+
+
 class TaskFunction:
     """The function of a task. Its annotations say which types its arguments and its result have."""
 
@@ -95,6 +101,7 @@ class TaskFunction:
         eager_timeouts: bool = False,
     ) -> None:
         require_time_limit(time_limit)
+        require_bool("eager_timeouts", eager_timeouts)
         self.function = function
         self.name = name
         self.time_limit = time_limit

@@ -14,7 +14,7 @@ from simpul.api_types import Delivery
 from simpul.common.argument_names import ARGUMENTS_OF
 from simpul.common.seconds import require_time_limit, to_ms, warn_of_hours
 from simpul.queue.message import Attempt, Delivered
-from simpul.tasks.functions import Invocation, TaskFunction, TaskTable
+from simpul.tasks.functions import Invocation, TaskFunction, TaskTable, require_bool
 from simpul.tasks.redefinition import is_redefinition
 from simpul.tasks.runtime_client import BoundTopic, RuntimeClient
 from simpul.transport.nodes import Nodes
@@ -45,6 +45,7 @@ class WorkerOptions:
         if not to_ms(self.visibility) > 0:
             raise ValueError(f"visibility: {self.visibility:g} is not above 0 seconds")
         require_time_limit(self.time_limit)
+        require_bool("eager_timeouts", self.eager_timeouts)
         warn_of_hours("visibility", self.visibility, "If this program dies, others wait that long for its messages.")
 
 

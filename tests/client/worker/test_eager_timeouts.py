@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -56,6 +57,15 @@ def test_other_task_of_the_topic_defers_and_names_the_option(sp: SimpulFixture, 
 
     assert paged_by(sp, asp.task("incidents")) == "a"
     assert "eager_timeouts=True" in caplog.text
+
+
+@pytest.mark.parametrize("value", ["false", 30, None])
+def test_eager_timeouts_refuses_a_value_that_is_not_a_bool(asp: AsyncSimpul, value: Any) -> None:
+    async def incident(_: Any) -> None: ...
+
+    for register in (partial(asp.task, "a"), partial(asp.fallback_task, "b"), asp.topic("c").worker):
+        with pytest.raises(TypeError, match=f"eager_timeouts: {value!r} is neither True nor False"):
+            register(eager_timeouts=value)(incident)
 
 
 class TestOlderNode:

@@ -53,13 +53,17 @@ export class Worker extends EventEmitter<WorkerEvents> {
     if (visibilityMs === 0 || visibilityMs === Infinity) {
       throw new TypeError(`visibilityMs: ${visibilityMs} is not a finite time above 0`);
     }
+    const eagerTimeouts = options.eagerTimeouts ?? false;
+    if (typeof eagerTimeouts !== "boolean") {
+      throw new TypeError(`eagerTimeouts: expected true or false, but got ${typeof eagerTimeouts}`);
+    }
     this.log = log;
     this.dispatcher = new Dispatcher(new WorkerRequests(transport, source), {
       name: this.name,
       concurrency: checkPositiveInteger("concurrency", options.concurrency ?? 1),
       visibilityMs,
       timeLimitMs: options.timeLimitMs ?? Infinity,
-      eagerTimeouts: options.eagerTimeouts ?? false,
+      eagerTimeouts,
       hooks,
       handler,
       emit: this.emitSafely,
