@@ -54,6 +54,7 @@ _OPTIONS = {
     "prefix": "django",
     "keep": 24 * 60 * 60,
     "time_limit": None,
+    "eager_timeouts": False,
     "outbox": False,
     "outbox_database": "default",
     "outbox_schema": None,
@@ -130,9 +131,10 @@ class SimpulBackend:
         with _serving.get():
             around_every_job(JobConnections)  # also without the app in INSTALLED_APPS
             if (self.client, topic) not in _served:
-                self.client.fallback_task(topic, time_limit=self.options["time_limit"])(
-                    partial(_run, self.alias, queue)
+                register = self.client.fallback_task(
+                    topic, time_limit=self.options["time_limit"], eager_timeouts=bool(self.options["eager_timeouts"])
                 )
+                register(partial(_run, self.alias, queue))
                 _served.add((self.client, topic))
 
     def enqueue(self, task: Any, args: Sequence[Any], kwargs: Mapping[str, Any]) -> Any:

@@ -20,8 +20,8 @@ from simpul.transport.request_id import new_request_id
 
 _TIME_LIMIT_SHARE = 0.1
 _TIMEOUT_ADVICE = (
-    "To start it at once, give the task or worker eager_timeouts=True. For a common deadline, race the gather of the "
-    "waits against one job.asleep(). Cancel the losers of a race."
+    "To start it at once, give the task, the worker or Django's task backend eager_timeouts=True. For a common "
+    "deadline, race the gather of the waits against one job.asleep(). Cancel the losers of a race."
 )
 _UPGRADE_ADVICE = "eager_timeouts needs release 0.10.0 on all nodes. Upgrade them, and activate their scripts."
 _decode_suspension = msgspec.json.Decoder(api_types.Suspension).decode
