@@ -38,6 +38,8 @@ NAMES = (
     "cost",
     "middleware",
 )
+COMPARING = ("cost", "replicas", "sleeps", "start")
+"""The measurements that take --against."""
 PAGE = ROOT / "docs" / "performance.md"
 
 
@@ -76,7 +78,7 @@ def rewritten(page: str, name: str, text: str) -> str:
 def parsed() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m loadtest", description=__doc__)
     parser.add_argument("names", nargs="*", metavar="NAME", help=f"{', '.join(NAMES)}; by default all")
-    parser.add_argument("--against", metavar="COMMIT|TREE", help="compare `cost`, `sleeps` or `start` with that")
+    parser.add_argument("--against", metavar="COMMIT|TREE", help=f"compare with its nodes; for {', '.join(COMPARING)}")
     parser.add_argument("--rounds", type=int, help="rounds of each comparison, in place of its own number")
     parser.add_argument("--quick", action="store_true", help="only see that it runs; the figures mean nothing")
     parser.add_argument("--write", action="store_true", help="also put the tables into docs/performance.md")
@@ -84,8 +86,8 @@ def parsed() -> argparse.Namespace:
     options.names = options.names or (["cost"] if options.against else NAMES)
     if unknown := [name for name in options.names if name not in NAMES]:
         parser.error(f"there is no measurement {unknown[0]!r}: choose from {', '.join(NAMES)}")
-    if options.against and not {"cost", "sleeps", "start"} & set(options.names):
-        parser.error("only `cost`, `sleeps` and `start` compare with another tree: name one, or leave --against out")
+    if options.against and set(options.names).isdisjoint(COMPARING):
+        parser.error(f"only {', '.join(COMPARING)} compare with another tree: name one, or leave --against out")
     if options.write and (options.quick or options.against):
         parser.error("the page shows full runs of this checkout: --write goes without --quick and --against")
     if options.rounds is not None and options.rounds < 1:

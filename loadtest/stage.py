@@ -65,6 +65,12 @@ def pid(server: NodeProcess | RedisServer) -> int:
     return server.process.pid
 
 
+def run_from(tree: Path, node: NodeProcess) -> None:
+    """Makes the node run the server, client and scripts of that checkout."""
+    node.env["PYTHONPATH"] = os.pathsep.join((str(tree / "service"), str(tree / "client")))
+    node.command = node_command(tree)
+
+
 class Stage(ExitStack):
     def __init__(self, options: argparse.Namespace) -> None:
         super().__init__()
@@ -103,12 +109,11 @@ class Stage(ExitStack):
         return server.start()
 
     def nodes(self, redis: RedisServer, count: int, tree: Path | None = None, **settings: str) -> list[NodeProcess]:
-        """A cluster that is ready. With `tree`, its nodes run the server, client and scripts of that checkout."""
+        """A cluster that is ready. With `tree`, its nodes run that checkout."""
         nodes = founders(self.folder(), redis.url, count, SIMPUL_LOG_LEVEL="warning", **settings)
         if tree:
             for node in nodes:
-                node.env["PYTHONPATH"] = os.pathsep.join((str(tree / "service"), str(tree / "client")))
-                node.command = node_command(tree)
+                run_from(tree, node)
         return self.enter_context(running(nodes))
 
     def node(self, redis: RedisServer, tree: Path | None = None, **settings: str) -> NodeProcess:

@@ -6,6 +6,7 @@ from time import perf_counter
 
 from loadtest import load
 from loadtest.caller import DATA, Caller
+from loadtest.measurements import replicated_program
 from loadtest.rounds import figure, ratio, table
 from loadtest.stage import Stage, new_name
 from tests.harness.support import NodeProcess, wait_until
@@ -20,6 +21,13 @@ def one_caller(node: NodeProcess, messages: int) -> float:
 
 
 def measure(stage: Stage) -> Iterator[str]:
+    with Stage(stage.options) as first:  # its servers stop before the second table
+        yield from replicated_program.measure(first)
+    stage.notes += first.notes
+    yield from durability_settings(stage)
+
+
+def durability_settings(stage: Stage) -> Iterator[str]:
     primary = stage.redis("--repl-diskless-sync-delay", "0")
     for _ in range(2):
         stage.redis("--replicaof", f"127.0.0.1 {primary.port}")
