@@ -16,7 +16,7 @@ import asyncio
 import math
 import select
 from collections import deque
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from itertools import islice
 from typing import Any, NamedTuple
 
@@ -168,6 +168,14 @@ class Multiplexer(asyncio.Protocol):
                 self._bulk.append(self._replies + len(waiting))
         waiting.append(future)
         return future
+
+    def send_together(self, commands: Sequence[bytes]) -> "list[asyncio.Future[Any]]":
+        """Send calls of the node itself in one write, so that Redis executes them in one iteration of its loop."""
+        first = self.send(b"".join(commands))
+        others = [self._loop.create_future() for _ in commands[1:]]
+        self._own.update(others)
+        self._waiting.extend(others)
+        return [first, *others]
 
     def _end_round(self, now_s: float) -> None:
         """Ends a round. Either all calls that were in flight at its start have their replies, and perhaps some later

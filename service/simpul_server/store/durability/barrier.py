@@ -13,6 +13,8 @@ import asyncio
 import logging
 from collections import deque
 from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from functools import lru_cache
 from math import inf
 from typing import Any, NamedTuple
 
@@ -26,7 +28,7 @@ from simpul_server.store.connection import incarnation as identity
 from simpul_server.store.connection.dial import DialError, dial
 from simpul_server.store.connection.incarnation import Incarnation
 from simpul_server.store.connection.multiplexer import Multiplexer
-from simpul_server.store.durability.replication import Replication, has_handed_over, replication_of
+from simpul_server.store.durability.replication import Replication, has_handed_over, offset_of, replication_of
 
 log = logging.getLogger("simpul.store")
 
@@ -40,7 +42,8 @@ LAST_ROUNDS_S = 0.1
 FSYNC_WAIT_MS = 2_500
 """With `appendfsync everysec`, Redis may take two seconds."""
 
-_pack: Callable[[tuple[Any, ...]], bytes] = hiredis.pack_command
+_NOT_READ = -1
+_pack: Callable[[tuple[Any, ...]], bytes] = lru_cache(hiredis.pack_command)
 _INFO = _pack(("INFO", "replication"))
 _WAIT_FOR_FSYNC = _pack(("WAITAOF", 1, 0, FSYNC_WAIT_MS))
 _WRITE = "redis.call('DEL', KEYS[1]) redis.call('SET', KEYS[1], '') return redis.call('DEL', KEYS[1])"
@@ -59,12 +62,14 @@ class Copies(NamedTuple):
     is_on_disk: bool = False
 
 
-class _Batch(NamedTuple):
+@dataclass(slots=True)
+class _Batch:
     """The callers that came before one round."""
 
     callers: list["asyncio.Future[None]"]
-    offset: int
     since_s: float
+    offset: int = _NOT_READ
+    """The offset that the replicas must reach."""
 
 
 class Barrier:
@@ -116,7 +121,7 @@ class Barrier:
         """
         if self._close_reason or not self._keys():
             return
-        self._batches.append(_Batch([], -1, self._loop.time()))
+        self._batches.append(_Batch([], self._loop.time()))
         if is_disabled:
             self._fsync_is_late = True
             self._stall()
@@ -176,28 +181,24 @@ class Barrier:
     async def _round(self, behind: Replication | None) -> Replication | None:
         """Returns the state of the replicas if some callers must wait for another round."""
         if self._callers:
-            self._batches.append(_Batch(self._callers, -1, self._loop.time()))
+            self._batches.append(_Batch(self._callers, self._loop.time()))
             self._callers = []
         multiplexer, copies = self._multiplexer or await self._connect(), self.copies
         # After a round that left callers waiting, WAIT must not return at once again.
         count = len(copies.replicas) if behind is None else self._count_after(behind)
-        calls = [self._write(), _INFO, _pack(("WAIT", count, WAIT_MS))]
-        sent = [multiplexer.send(call) for call in (*calls, *[_WAIT_FOR_FSYNC] * copies.is_on_disk, _INFO)]
-        _, _, wait, *_ = sent
-        wait.add_done_callback(self._note_demotion)
-        written, first, waited, *synced, last = await asyncio.gather(*sent)
-        before, after = replication_of(first), replication_of(last)
-        if before is None or after is None:
+        written, first, waited, *synced, last = await self._exchange(multiplexer, count)
+        offset, after = offset_of(first), replication_of(last)
+        if offset is None or after is None:
             self._is_demoted = isinstance(last, bytes) and after is None
             if copies.is_on_disk or not has_handed_over(last, self._incarnation.replication_id):
                 raise DialError("the server is no longer a primary")
             self._release_up_to(inf)
             return None
         self._refused_writes = self._refused_writes + 1 if isinstance(written, hiredis.ReplyError) else 0
-        for at in range(len(self._batches) - 1, -1, -1):
-            if self._batches[at].offset >= 0:
+        for batch in reversed(self._batches):
+            if batch.offset != _NOT_READ:
                 break
-            self._batches[at] = self._batches[at]._replace(offset=before.offset)
+            batch.offset = offset
         self._fsync_is_late = bool(synced) and (not _is_synced(synced[0]) or "MISCONF" in str(written))
         lacks_fsync = bool(synced) and (self._refused_writes or self._fsync_is_late)
         if not lacks_fsync and not self._is_cut_off(written, after):
@@ -206,16 +207,31 @@ class Barrier:
             await asyncio.sleep(WAIT_MS / 10_000)
         return after if self._batches else None
 
+    async def _exchange(self, multiplexer: Multiplexer, count: int) -> list[Any]:
+        """Returns the replies to the commands of a round.
+
+        They share one write. So the primary sends each replica one message, with both the barrier's write and the
+        request to confirm it.
+        """
+        fsync = [_WAIT_FOR_FSYNC] if self.copies.is_on_disk else []
+        sent = multiplexer.send_together([self._write(), _INFO, _pack(("WAIT", count, WAIT_MS)), *fsync, _INFO])
+        _, _, wait, *_ = sent
+        try:
+            # A primary that becomes a replica ends WAIT with this error, and closes the connection.
+            if str(await wait).startswith("UNBLOCKED"):
+                self._is_demoted = True
+            await sent[-1]
+        except BaseException:
+            for reply in sent:
+                reply.cancel()  # or the event loop would log their errors
+            raise
+        return [reply.result() for reply in sent]
+
     def _is_cut_off(self, write_reply: Any, now: Replication) -> bool:
         """Whether the primary refuses writes for lack of contact, while an in-sync replica may have taken over."""
         if not self._refused_writes or not any(error in str(write_reply) for error in _LOST_CONTACT):
             return False
         return any(now.is_silent(address) for address in self.copies.replicas)
-
-    def _note_demotion(self, wait: "asyncio.Future[Any]") -> None:
-        """A primary that becomes a replica ends WAIT with this error, and closes the connection."""
-        if not wait.cancelled() and wait.exception() is None and str(wait.result()).startswith("UNBLOCKED"):
-            self._is_demoted = True
 
     def _count_after(self, behind: Replication) -> int:
         """The count for WAIT after a round that left callers waiting. WAIT counts any replicas, so those outside the

@@ -1,9 +1,10 @@
 """Parses what INFO reports about the replicas of a primary."""
 
 import re
+from functools import lru_cache
 from heapq import nlargest
 from operator import itemgetter
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from simpul_server.store.connection.incarnation import fields_of
 
@@ -45,19 +46,36 @@ class ReplicaContacts:
         return self._last_contact_s.get(address)
 
 
-def replication_of(info: object) -> Replication | None:
-    """Read a reply to INFO. None if it is an error, or not that of a primary which shows its offset."""
+def offset_of(info: object) -> int | None:
+    """The offset in a reply to INFO. None if it is an error, or not that of a primary which shows its offset."""
     if not isinstance(info, bytes) or b"\nrole:master" not in info or not (offset := _OFFSET.search(info)):
         return None
-    copied, silent_s, ambiguous = dict[str, int](), dict[str, int](), set[str]()
+    return int(offset[1])
+
+
+def replication_of(info: Any) -> Replication | None:
+    """Read a reply to INFO. None if it has no offset of a primary."""
+    offset = offset_of(info)
+    if offset is None:
+        return None
+    copied: dict[str, int] = {}
+    silent_s: dict[str, int] = {}
+    ambiguous: set[str] = set()
     for host, port, confirmed, lag in _REPLICA.findall(info):
-        address = (b"[%b]:%b" if b":" in host else b"%b:%b") % (host, port)
-        name = address.decode("utf-8", "replace")
-        if name in copied:
-            ambiguous.add(name)
-        copied[name] = min(int(confirmed), copied.get(name, int(confirmed)))
-        silent_s[name] = max(int(lag), silent_s.get(name, 0))
-    return Replication(int(offset[1]), copied, silent_s, frozenset(ambiguous))
+        address = _address_of(host, port)
+        if address in copied:
+            ambiguous.add(address)
+            copied[address] = min(int(confirmed), copied[address])
+            silent_s[address] = max(int(lag), silent_s[address])
+        else:
+            copied[address], silent_s[address] = int(confirmed), int(lag)
+    return Replication(offset, copied, silent_s, frozenset(ambiguous))
+
+
+@lru_cache
+def _address_of(host: bytes, port: bytes) -> str:
+    address = (b"[%b]:%b" if b":" in host else b"%b:%b") % (host, port)
+    return address.decode("utf-8", "replace")
 
 
 def has_handed_over(info: object, replication_id: str) -> bool:
