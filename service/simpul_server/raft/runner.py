@@ -434,5 +434,5 @@ class Runner:
 
     def _transfer(self, to: NodeId | None) -> None:
         to = (to or self.core.best_transferee()) if self.leads() else None
-        if to is not None:
+        if to is not None and to in self.core.voters:  # an earlier input may have taken its vote
             self.core.transfer_leadership(to)

@@ -238,6 +238,12 @@ async def test_leadership_is_handed_over_without_an_election_timeout(three: Thre
     assert await three.leader() != old
 
 
+async def test_hand_over_to_a_node_without_a_vote_does_not_stop_the_leader(three: Three) -> None:
+    runner = three.ones[await three.leader()].runner
+    await runner.hand_over(within_s=0.01, to="not a voter")
+    assert not runner.is_dead
+
+
 async def test_a_read_shows_what_was_committed_before_it(three: Three) -> None:
     leader = await three.leader()
     follower = next(one for name, one in three.ones.items() if name != leader)

@@ -73,14 +73,15 @@ class NodeStatuses:
         since = now - state.setting("owner_silent_ms") / 1000
         return tuple(node for node in live if self._cut_off_since.get(node, now) >= since) or live
 
-    def reaches_redis(self, state: State, *, blessed: bool) -> NodeId | None:
-        """A live node that is connected to Redis, according to its last report. With `blessed`, this must be a Redis
+    def voter_with_redis(self, state: State, voters: Collection[NodeId], *, blessed: bool) -> NodeId | None:
+        """A live voter that is connected to Redis, according to its last report. With `blessed`, this must be a Redis
         that the cluster has accepted.
         """
         wanted = {primary.run_id for primary in state.primaries}
         for node in self.live(state):
             run_ids = self.latest[node].report.run_ids
-            if wanted.intersection(run_ids) if blessed else run_ids:
+            reached = wanted.intersection(run_ids) if blessed else run_ids
+            if reached and node in voters:
                 return node
         return None
 

@@ -311,7 +311,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         self._warned_of = elsewhere
 
     async def _step_down_without_redis(self, *, is_outvoted: bool) -> None:
-        """Transfers leadership to a node that reaches Redis if this leader cannot, or reaches a different Redis than
+        """Transfers leadership to a voter that reaches Redis if this leader cannot, or reaches a different Redis than
         the others. Otherwise it would block all nodes."""
         if self._generation_control.reaches_redis() and not is_outvoted:
             self._without_redis_since = None
@@ -320,7 +320,8 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         self._without_redis_since = self._without_redis_since or now
         if is_outvoted and not self._disagreement.is_dispute_confirmed:
             return
-        better = self.node_statuses.reaches_redis(self._machine.state, blessed=is_outvoted)
+        voters = self._runner.members.voters
+        better = self.node_statuses.voter_with_redis(self._machine.state, voters, blessed=is_outvoted)
         if better is not None and now - self._without_redis_since > WITHOUT_REDIS_S:
             self._without_redis_since = None
             handed = await self._runner.hand_over(HAND_OVER_S, better)

@@ -228,14 +228,14 @@ def test_a_live_node_that_is_connected_to_redis_is_found() -> None:
     clock, state = Clock(), state_of()
     node_statuses = NodeStatuses(clock)
     node_statuses.record(report(ONE), state)
-    assert node_statuses.reaches_redis(state, blessed=False) is None
+    assert node_statuses.voter_with_redis(state, (ONE, TWO), blessed=False) is None
     node_statuses.record(connected(TWO, "other"), state)
-    assert node_statuses.reaches_redis(state, blessed=False) == TWO
-    assert node_statuses.reaches_redis(state, blessed=True) is None
+    assert node_statuses.voter_with_redis(state, (ONE, TWO), blessed=False) == TWO
+    assert node_statuses.voter_with_redis(state, (ONE, TWO), blessed=True) is None
     node_statuses.record(connected(TWO, "r"), state)
-    assert node_statuses.reaches_redis(state, blessed=True) == TWO
+    assert node_statuses.voter_with_redis(state, (ONE, TWO), blessed=True) == TWO
     clock.now += 60
-    assert node_statuses.reaches_redis(state, blessed=True) is None
+    assert node_statuses.voter_with_redis(state, (ONE, TWO), blessed=True) is None
 
 
 def connected(node: str, *run_ids: str) -> Report:
