@@ -231,6 +231,8 @@ class Link(background.Daemon, work="redis link"):
             replicas, minimum, self._settings.waits_for_fsync and self.offers.can_fsync
         )
         self.barrier = None if copies == Copies() else self._barrier
+        if self._attached is not None:
+            self._attached.is_batching = bool(replicas)
         if copies.is_on_disk and not before.is_on_disk:
             self._barrier.probe_fsync(is_disabled=self.offers.appendfsync == "no")
 

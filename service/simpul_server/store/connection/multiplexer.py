@@ -1,5 +1,5 @@
-"""One Redis connection that all requests of the node share. A call is sent at once if no other is in flight. Otherwise
-the calls of one event-loop iteration are sent in one write, unless a caller flushes them earlier.
+"""One Redis connection that all requests of the node share. By default, a call is sent at once if no other is in
+flight. Otherwise the calls of one event-loop iteration are sent in one write, unless a caller flushes them earlier.
 
 A usual client needs 40-50 us of CPU for each call, this one 2-3 (docs/internals.md#the-hot-path). These rules make it
 safe to share:
@@ -32,6 +32,7 @@ WRITE_BUFFER_BYTES_MAX = 64 * 1024 * 1024
 FLUSH_CALLS = 8
 """This many unsent calls are sent at once, without waiting for the end of the event-loop iteration. So Redis works
 while the node still decodes further requests."""
+FLUSH_CALLS_BATCHING = 32
 
 HELD_SHARE = 0.2
 """If calls have been held back continuously for `held_s_max`, a new one may be held back for only this share of that
@@ -94,6 +95,9 @@ class Multiplexer(asyncio.Protocol):
         self._silent_from_s = self._silent_until_s = 0.0
         """When Redis was first and last seen to be late with a reply in this round."""
         self._unsent: list[bytes] = []
+        self.is_batching = False
+        """Whether calls are sent in fewer and larger writes, and the first one waits for the others of its iteration.
+        This pays off if each write makes Redis wake its replicas."""
         self._is_paused = False
         self._progress_at = 0.0
         self._watchdog: asyncio.TimerHandle | None = None
@@ -151,12 +155,13 @@ class Multiplexer(asyncio.Protocol):
             self._round_replies, self._round_calls = 0, self._first_round_calls
             if self._watchdog is None:
                 self._watch_in(self._watch_every_s)
+        if not waiting and not self.is_batching:
             self._transport.write(packed)  # Redis has nothing to do for this node, so the call waits for no others
         else:
             if not self._unsent:
                 self._loop.call_soon(self.flush)
             self._unsent.append(packed)
-            if len(self._unsent) >= FLUSH_CALLS:
+            if len(self._unsent) >= (FLUSH_CALLS_BATCHING if self.is_batching else FLUSH_CALLS):
                 self.flush()
         if future is None:
             future = self._loop.create_future()

@@ -74,18 +74,21 @@ async def test_replies_reach_their_callers_in_order_whatever_was_cancelled() -> 
         assert shared.in_flight == 0
 
 
-async def test_calls_of_one_loop_iteration_share_a_write() -> None:
-    first_read: asyncio.Future[bytes] = asyncio.get_running_loop().create_future()
+@pytest.mark.parametrize(("is_batching", "calls_per_write"), [(False, [1, 8, 3]), (True, [12])])
+async def test_calls_of_one_loop_iteration_share_writes(is_batching: bool, calls_per_write: list[int]) -> None:
+    async with connected(echo) as (shared, _):
+        shared.is_batching = is_batching
+        transport = shared._transport = Mock(wraps=shared._transport)
+        await asyncio.gather(*(shared.send(call(number)) for number in range(12)))
+        assert [write.args[0].count(b"ECHO") for write in transport.write.call_args_list] == calls_per_write
 
-    async def record(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        first_read.set_result(await reader.read(1 << 20))
-        await silence(reader, writer)
 
-    async with connected(record) as (shared, _):
-        futures = [shared.send(call(number)) for number in range(5)]
-        assert await first_read == b"".join(call(number) for number in range(5))
-        shared.close("enough")
-        await asyncio.gather(*futures, return_exceptions=True)
+async def test_calls_sent_together_take_one_write_and_keep_their_own_replies() -> None:
+    async with connected(echo) as (shared, _):
+        transport = shared._transport = Mock(wraps=shared._transport)
+        futures = [*shared.send_together([call(0), call(1), call(2)]), shared.send(call(3))]
+        transport.write.assert_called_once_with(call(0) + call(1) + call(2))
+        assert await asyncio.gather(*futures) == [b"reply %d" % number for number in range(4)]
 
 
 async def test_lost_connection_fails_calls_in_flight_as_outcome_unknown_without_a_resend() -> None:
