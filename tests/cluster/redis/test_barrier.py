@@ -1,6 +1,7 @@
 """The wait for replicas: how many WAIT asks for, and what happens when the primary hands over to one of them."""
 
 import asyncio
+import gc
 from pathlib import Path
 
 import pytest
@@ -81,6 +82,28 @@ async def test_callers_pass_though_a_demotion_ends_the_connection_if_the_success
         (outcome,) = await asyncio.gather(passed, return_exceptions=True)
         assert outcome is None if continues else isinstance(outcome, OutcomeUnknown)
         await eventually(lambda: len(asyncio.all_tasks()) <= 2, "the barrier to end")
+
+
+@pytest.mark.slow
+async def test_connection_lost_during_wait_passes_no_caller_and_leaves_no_unretrieved_error(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
+    monkeypatch.setattr(barrier, "WAIT_MS", 60_000)
+    monkeypatch.setattr(barrier, "PATIENCE_S", 60.0)
+    with redis_server(tmp_path) as primary:
+        waiting = await barrier_of(primary)
+        waiting.copies = Copies(("never:1",))
+        passed = waiting.passed()
+        await eventually(lambda: ask(primary, "INFO", "clients")["blocked_clients"], "WAIT")
+        ask(primary, "CLIENT", "KILL", "TYPE", "normal")
+        await eventually(lambda: ask(primary, "INFO", "clients")["blocked_clients"], "WAIT on a new connection")
+        assert not passed.done()
+
+        waiting.close("the link was closed")
+        with pytest.raises(OutcomeUnknown):
+            await passed
+    gc.collect()
+    assert "never retrieved" not in caplog.text
 
 
 @pytest.mark.slow
