@@ -1,5 +1,5 @@
-"""One Redis connection that all requests of the node share. By default, a call is sent at once if no other is in
-flight. Otherwise the calls of one event-loop iteration are sent in one write, unless a caller flushes them earlier.
+"""One Redis connection that all requests of the node share. The calls of one event-loop iteration are sent in one
+write, unless a caller flushes them earlier. Without `is_batching`, a call is sent at once if no other is in flight.
 
 A usual client needs 40-50 us of CPU for each call, this one 2-3 (docs/internals.md#the-hot-path). These rules make it
 safe to share:
@@ -33,6 +33,7 @@ FLUSH_CALLS = 8
 """This many unsent calls are sent at once, without waiting for the end of the event-loop iteration. So Redis works
 while the node still decodes further requests."""
 FLUSH_CALLS_BATCHING = 32
+"""The same limit while `Multiplexer.is_batching` is set."""
 
 HELD_SHARE = 0.2
 """If calls have been held back continuously for `held_s_max`, a new one may be held back for only this share of that
@@ -176,7 +177,7 @@ class Multiplexer(asyncio.Protocol):
 
     def send_together(self, commands: Sequence[bytes]) -> "list[asyncio.Future[Any]]":
         """Send calls of the node itself in one write, so that Redis executes them in one iteration of its loop."""
-        first = self.send(b"".join(commands))
+        first = self.send(b"".join(commands))  # never held back, so the other replies follow this one
         others = [self._loop.create_future() for _ in commands[1:]]
         self._own.update(others)
         self._waiting.extend(others)

@@ -222,8 +222,9 @@ class Barrier:
                 self._is_demoted = True
             await sent[-1]
         except BaseException:
+            # Cancelling a future that has already failed keeps the event loop from logging its error.
             for reply in sent:
-                reply.cancel()  # or the event loop would log their errors
+                reply.cancel()
             raise
         return [reply.result() for reply in sent]
 
