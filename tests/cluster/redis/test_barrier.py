@@ -3,6 +3,7 @@
 import asyncio
 import gc
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
@@ -10,6 +11,7 @@ from simpul_server.error_registry import OutcomeUnknown
 from simpul_server.settings import redis_url
 from simpul_server.store.connection import incarnation
 from simpul_server.store.connection.dial import dial
+from simpul_server.store.connection.multiplexer import Multiplexer
 from simpul_server.store.durability import barrier
 from simpul_server.store.durability.barrier import Barrier, Copies
 from simpul_server.store.durability.replication import Replication
@@ -52,6 +54,26 @@ async def test_a_repeated_wait_counts_replicas_outside_the_set_only_if_they_are_
     waiting = Barrier(lambda: url.server(url.seeds[0]), incarnation.parse(b""), list, client_name="", timeout_s=1)
     waiting.copies = Copies(("member:1",))
     assert waiting._count_after(Replication(9, offsets, {}, frozenset())) == count
+
+
+async def test_barrier_wakes_redis_while_waitaof_blocks_and_does_not_wait_for_the_pong() -> None:
+    """The replies are those of an idle Redis 7.2 with `appendfsync always`. Later versions wake themselves."""
+    text = b"# Replication\r\nrole:master\r\nmaster_repl_offset:1\r\n"
+    info = b"$%d\r\n%b\r\n" % (len(text), text)
+    transport = Mock(**{"get_extra_info.return_value": None})
+    connection = Multiplexer(address="here", in_flight_max=100, timeout_s=600, on_lost=Mock())
+    connection.attach(transport)
+    waiting = Barrier(Mock(), incarnation.parse(b""), lambda: [b"key"], client_name="", timeout_s=600)
+    waiting._multiplexer, waiting.copies = connection, Copies(is_on_disk=True)
+
+    passed = waiting.passed()
+    await eventually(lambda: transport.write.called, "the round")
+    connection.data_received(b":1\r\n" + info + b":0\r\n")
+    await eventually(lambda: b"PING" in transport.write.call_args.args[0], "a PING")
+    assert not passed.done()
+    connection.data_received(b"*2\r\n:1\r\n:0\r\n" + info)
+    await passed
+    waiting.close("the test is over")
 
 
 @pytest.mark.slow

@@ -45,6 +45,7 @@ FSYNC_WAIT_MS = 2_500
 _NOT_READ = -1
 _pack: Callable[[tuple[Any, ...]], bytes] = lru_cache(hiredis.pack_command)
 _INFO = _pack(("INFO", "replication"))
+_PING = _pack(("PING",))
 _WAIT_FOR_FSYNC = _pack(("WAITAOF", 1, 0, FSYNC_WAIT_MS))
 _WRITE = "redis.call('DEL', KEYS[1]) redis.call('SET', KEYS[1], '') return redis.call('DEL', KEYS[1])"
 """It leaves no key. A full Redis lets a script continue if it began with DEL."""
@@ -220,6 +221,9 @@ class Barrier:
             # A primary that becomes a replica ends WAIT with this error, and closes the connection.
             if str(await wait).startswith("UNBLOCKED"):
                 self._is_demoted = True
+            if fsync and not sent[-1].done():
+                # Redis 7.2 notices its fsync only at the next event, which takes up to 100 ms on an idle server.
+                multiplexer.send(_PING).cancel()
             await sent[-1]
         except BaseException:
             # Cancelling a future that has already failed keeps the event loop from logging its error.
