@@ -37,7 +37,12 @@ class AsyncLock:
         self._options = options
         self._entered: dict[Hold, AsyncHeld] = {}
         """The holds whose blocks have begun and not ended, the latest last."""
-        self._acquired: Acquired[AsyncHeld] = Acquired()
+
+    @property
+    def _acquired(self) -> Acquired[AsyncHeld]:
+        """Created at its first use, because a block does not need it. Concurrent callers get the same one."""
+        attributes: dict[str, Acquired[AsyncHeld]] = vars(self)
+        return attributes.get("_acquired") or attributes.setdefault("_acquired", Acquired())
 
     # `asyncio.wait_for` runs the coroutine in a task of its own, so the caller is noted now.  # async only
     @function_checks.counts_as_async  # async only

@@ -38,7 +38,12 @@ class Lock:
         self._options = options
         self._entered: dict[Hold, Held] = {}
         """The holds whose blocks have begun and not ended, the latest last."""
-        self._acquired: Acquired[Held] = Acquired()
+
+    @property
+    def _acquired(self) -> Acquired[Held]:
+        """Created at its first use, because a block does not need it. Concurrent callers get the same one."""
+        attributes: dict[str, Acquired[Held]] = vars(self)
+        return attributes.get("_acquired") or attributes.setdefault("_acquired", Acquired())
 
     def acquire(self) -> Held:
         """Take the lock, and hold it until you call `release()`. Call `check()` on the result to see whether the lock

@@ -7,6 +7,7 @@ re-entrant request joins its hold, because the body of a loop over the generator
 
 from __future__ import annotations
 
+import asyncio
 import inspect
 import itertools
 import sys
@@ -59,12 +60,13 @@ def _is_context_manager(frame: FrameType) -> bool:
 
 def here(caller: str, generator: Block | None) -> Place:
     """The place at which the caller takes a lock."""
-    if caller != thread_owner():  # the caller is a task; the job of a thread pool matters only for threads
+    has_loop = asyncio._get_running_loop() is not None
+    if has_loop and caller != thread_owner():  # the caller is a task; a thread pool's job matters only for threads
         return Place(caller, owner_of_task(caller), caller, None, generator)
     job: FrameType | None = sys._getframe(1)
     while job is not None and job.f_code.co_qualname != _JOB:
         job = job.f_back
-    return Place(caller, owner_of_thread(caller), task_owner(), job, generator)
+    return Place(caller, owner_of_thread(caller), task_owner() if has_loop else caller, job, generator)
 
 
 def owner_at(place: Place, names: Sequence[str], *, reentrant: bool) -> str:
