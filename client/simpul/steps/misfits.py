@@ -14,7 +14,7 @@ from simpul.steps.activities import Activity
 from simpul.steps.run import Run
 from simpul.transport.call import Flow
 
-_MARKED_NAME_BYTES_MAX = 480
+_NAME_BYTES_BEFORE_SUFFIX = 480
 
 
 class Misfits:
@@ -69,5 +69,5 @@ def invalid_result_marker(step: Activity) -> str:
 
     No deploy has caused that, and no rollback repairs it. So later runs get the same error as the first.
     """
-    name = step.name.encode()[:_MARKED_NAME_BYTES_MAX].decode(errors="ignore")
+    name = step.name.encode()[:_NAME_BYTES_BEFORE_SUFFIX].decode(errors="ignore")
     return f"{name} (invalid result)"
