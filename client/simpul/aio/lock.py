@@ -20,6 +20,7 @@ from simpul.errors import LockLost
 from simpul.lock import blocks, reentry
 from simpul.lock.acquired import Acquired, Caller, current_caller
 from simpul.lock.hold import Hold, LockOptions
+from simpul.lock.lazy_attribute import LazyAttribute
 from simpul.lock.lock_admin import is_held
 from simpul.lock.once import begin, has_succeeded, mark_done
 from simpul.lock.owner import Claim
@@ -32,17 +33,13 @@ Function = TypeVar("Function", bound=Callable[..., Awaitable[Any]])
 class AsyncLock:
     """A lock that several tasks can take, any number of times. Made by `AsyncSimpul.lock`."""
 
+    _acquired: LazyAttribute[Acquired[AsyncHeld]] = LazyAttribute(Acquired)
+
     def __init__(self, client: AsyncBaseClient, options: LockOptions) -> None:
         self._client = client
         self._options = options
         self._entered: dict[Hold, AsyncHeld] = {}
         """The holds whose blocks have begun and not ended, the latest last."""
-
-    @property
-    def _acquired(self) -> Acquired[AsyncHeld]:
-        """Created at its first use, because a block does not need it. Concurrent callers get the same one."""
-        attributes: dict[str, Acquired[AsyncHeld]] = vars(self)
-        return attributes.get("_acquired") or attributes.setdefault("_acquired", Acquired())
 
     # `asyncio.wait_for` runs the coroutine in a task of its own, so the caller is noted now.  # async only
     @function_checks.counts_as_async  # async only

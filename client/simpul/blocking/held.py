@@ -13,29 +13,37 @@ from simpul.common.seconds import Seconds, to_seconds
 from simpul.error import SimpulError
 from simpul.lock import lock_calls
 from simpul.lock.hold import Hold, LockOptions
+from simpul.lock.lazy_attribute import LazyAttribute
 from simpul.lock.owner import Claim
 from simpul.transport.call import RELEASE_TIMEOUT_S, Reply
 
 ON_LOST_THREAD = "simpul-on-lost"
 
 
+def _new_event() -> threading.Event:
+    """Looks up the class only now, because gevent may replace it after the import."""
+    return threading.Event()
+
+
 @explains_arguments
 class Held(Hold):
     """A lock that this thread holds. It is renewed in the background until it is released."""
 
+    lost = LazyAttribute(_new_event)
+    """Set as soon as the lock is lost, before others can get it. A release sets it only if it comes
+    through the lock object, from another thread whose own hold has ended."""
+
     def __init__(self, client: BaseClient, options: LockOptions, owner: str, reply: Reply, claim: Claim) -> None:
         super().__init__(options, owner, reply, claim)
-        self.lost = threading.Event()
-        """Set as soon as the lock is lost, before others can get it. A release sets it only if it comes
-        through the lock object, from another thread whose own hold has ended."""
         self._client = client
+        self._timers = client._timers
         self._on_lost = options.on_lost
         self._end_timer: Timer | None = None
         self._renewal_timer: Timer | None = None
         if self._is_renewed:
-            self._renewal_timer = client._timers.at(self._renew_at(), self._start_renewal)
+            self._renewal_timer = self._timers.at(self._renew_at(), self._start_renewal)
         else:
-            self._end_timer = client._timers.at(self._stop_at, self._stop_if_due)
+            self._end_timer = self._timers.at(self._stop_at, self._stop_if_due)
 
     def upgrade(self, wait: Seconds | None = 5.0) -> int:
         """Convert a shared hold into an exclusive one; returns its new token. Waits up to `wait` seconds for the other
@@ -58,7 +66,7 @@ class Held(Hold):
         if self._is_of_parent:
             self._warn_of_release_in_child()
             return
-        self._client._timers.cancel(self._renewal_timer, self._end_timer)
+        self._timers.cancel(self._renewal_timer, self._end_timer)
         request, timeout_s = self._begin_release(self._client._timeout_s)
         try:
             with lock_calls.releasing(self.names):
@@ -81,7 +89,7 @@ class Held(Hold):
     def _start_renewal(self) -> None:
         if not self._is_released:
             if self._end_timer is None:
-                self._end_timer = self._client._timers.at(self._stop_at, self._stop_if_due)
+                self._end_timer = self._timers.at(self._stop_at, self._stop_if_due)
             self._client._renewals.do(self._renew)
 
     def _retry_renewal(self) -> None:
@@ -96,10 +104,10 @@ class Held(Hold):
         except SimpulError as error:
             self._apply_failed_renewal(error)
             self._notify_if_lost()
-            self._renewal_timer = self._client._timers.at(steady_s() + self._renewal_pause_s, self._retry_renewal)
+            self._renewal_timer = self._timers.at(steady_s() + self._renewal_pause_s, self._retry_renewal)
         else:
             self._apply_renewal(reply)
-            self._renewal_timer = self._client._timers.at(self._renew_at(), self._start_renewal)
+            self._renewal_timer = self._timers.at(self._renew_at(), self._start_renewal)
 
     def _stop_if_due(self) -> None:
         if self._is_released or self._is_of_parent or self.lost.is_set():
@@ -108,7 +116,7 @@ class Held(Hold):
             self._lose_by_time()
             self._notify_if_lost()
         else:
-            self._end_timer = self._client._timers.at(self._stop_at, self._stop_if_due)
+            self._end_timer = self._timers.at(self._stop_at, self._stop_if_due)
 
     def _on_foreign_release(self) -> None:
         self.lost.set()  # without `on_lost`, which may end a program that has only handed its hold over

@@ -21,6 +21,7 @@ from simpul.errors import LockLost
 from simpul.lock import blocks, reentry
 from simpul.lock.acquired import Acquired, Caller, current_caller
 from simpul.lock.hold import Hold, LockOptions
+from simpul.lock.lazy_attribute import LazyAttribute
 from simpul.lock.lock_admin import is_held
 from simpul.lock.once import begin, has_succeeded, mark_done
 from simpul.lock.owner import Claim
@@ -33,17 +34,13 @@ Function = TypeVar("Function", bound=Callable[..., Any])
 class Lock:
     """A lock that several threads can take, any number of times. Made by `Simpul.lock`."""
 
+    _acquired: LazyAttribute[Acquired[Held]] = LazyAttribute(Acquired)
+
     def __init__(self, client: BaseClient, options: LockOptions) -> None:
         self._client = client
         self._options = options
         self._entered: dict[Hold, Held] = {}
         """The holds whose blocks have begun and not ended, the latest last."""
-
-    @property
-    def _acquired(self) -> Acquired[Held]:
-        """Created at its first use, because a block does not need it. Concurrent callers get the same one."""
-        attributes: dict[str, Acquired[Held]] = vars(self)
-        return attributes.get("_acquired") or attributes.setdefault("_acquired", Acquired())
 
     def acquire(self) -> Held:
         """Take the lock, and hold it until you call `release()`. Call `check()` on the result to see whether the lock

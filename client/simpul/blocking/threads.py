@@ -43,13 +43,15 @@ class Timers:
         self._due: list[tuple[float, int, Timer]] = []
         self._cancelled = 0
         self._numbers = itertools.count()
-        self._changed = threading.Condition()
+        self._mutex = threading.RLock()
+        """Entering it directly is faster than through the condition."""
+        self._changed = threading.Condition(self._mutex)
         self._has_thread = False
 
     def at(self, time_s: float, action: Callable[[], None]) -> Timer:
         """Call a function at the time `time_s`, by `steady_s`."""
         timer = Timer(action)
-        with self._changed:
+        with self._mutex:
             if not self._has_thread:
                 self._start_thread()
             heapq.heappush(self._due, (time_s, next(self._numbers), timer))
@@ -59,7 +61,7 @@ class Timers:
 
     def cancel(self, *timers: Timer | None) -> None:
         """Forget functions that are no longer to be called. They would keep released locks in memory."""
-        with self._changed:
+        with self._mutex:
             for timer in timers:
                 if timer is not None and timer.action is not None:
                     timer.action = None

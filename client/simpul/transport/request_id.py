@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from base64 import urlsafe_b64encode
+from binascii import b2a_base64
 from os import urandom
+
+_URL_SAFE = bytes.maketrans(b"+/", b"-_")
 
 
 def new_request_id() -> str:
     """Each id comes from the kernel. A counter or a generator in memory would repeat in a copy of the process."""
-    return urlsafe_b64encode(urandom(12)).decode()
+    return b2a_base64(urandom(12), newline=False).translate(_URL_SAFE).decode()
