@@ -11,6 +11,12 @@ _WAIT = re.compile(rb"\*3\r\n\$4\r\nWAIT\r\n\$\d+\r\n(\d+)\r\n\$\d+\r\n(\d+)\r\n
 _NO_WAIT = b"*3\r\n$4\r\nWAIT\r\n$1\r\n0\r\n$1\r\n1\r\n"
 
 
+def split_at_wait(data: bytes) -> tuple[bytes, bytes]:
+    """The commands that run before WAIT blocks, and the others."""
+    at = _WAIT.search(data).start()
+    return data[:at], data[at:]
+
+
 @dataclass
 class Replica:
     host: str

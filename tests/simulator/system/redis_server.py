@@ -7,7 +7,7 @@ from functools import cache
 
 from simpul_server.store.lua_build.bundle import shipped
 from tests.simulator.redis.commands import read_commands
-from tests.simulator.redis.replicas import Replica
+from tests.simulator.redis.replicas import Replica, split_at_wait
 from tests.simulator.redis.server import DeterministicValkey
 from tests.simulator.releases import newer_scripts
 from tests.simulator.system.machine import Machine
@@ -70,6 +70,9 @@ class RedisServer:
         if b"WAIT" in read_commands(data).others:
             data, blocked_ms = self.valkey.replicas.without_wait(data)
         if blocked_ms:
+            earlier, data = split_at_wait(data)
+            if earlier:
+                self._run(session, earlier)
             self.machine.world.after(
                 blocked_ms * MS, lambda: session.number in self.sessions and self._run(session, data)
             )
