@@ -1,4 +1,4 @@
-"""What it costs to keep what was acknowledged: an fsync for every write, and answers that wait for two replicas."""
+"""What it costs to keep what was acknowledged: a program beside its peers, and then each durability setting."""
 
 from collections.abc import Callable, Iterator
 from functools import partial

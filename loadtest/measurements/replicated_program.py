@@ -90,12 +90,13 @@ async def on_peers(stage: Stage, redis: Watched) -> AsyncIterator[dict[str, Call
 
 def measure(stage: Stage) -> Iterator[str]:
     against, seconds = stage.options.against, 0.01 if stage.options.quick else ROUND_S
+    other_tree = tree_of(stage, against) if against else None
     redis = stage.enter_context(watched(stage.folder(), OWN_FLAVOUR, REPLICAS, overrides=AS_SHIPPED))
     redis.set_timeout()
     stage.notes.append(f"The first table is measured on {OWN_FLAVOUR.replace('-', ' ').capitalize()}.")
     programs = {"ours": on_simpul(stage, redis, ROOT), "peer": on_peers(stage, redis)}
-    if against:
-        programs["there"] = on_simpul(stage, redis, tree_of(stage, against))
+    if other_tree:
+        programs["there"] = on_simpul(stage, redis, other_tree)
     runner, clients = stage.enter_context(asyncio.Runner()), AsyncExitStack()
 
     def rate(work: Call, callers: int) -> float:

@@ -23,6 +23,8 @@ async def publisher(stage: Stage) -> AsyncIterator[Callable[[bytes], Awaitable[o
     async with await connect(list(urls.values())) as connection:
         leader = await _add_stream(connection.jetstream(timeout=1), name)
     async with await connect(urls[leader]) as connection:
+        version = connection.connected_server_version
+        stage.notes.append(f"JetStream is that of nats-server {version.major}.{version.minor}.")
         yield partial(connection.jetstream().publish, name)
 
 
