@@ -7,6 +7,7 @@ import threading
 import time
 from collections import defaultdict
 from collections.abc import Callable, Iterable
+from contextlib import AbstractContextManager
 from functools import partial
 from typing import Literal, NamedTuple
 
@@ -61,6 +62,10 @@ class Deliveries:
                 self._ended.append((found[0], outcome))
                 if len(self._ended) == 1:
                     self._lock.notify()
+
+    def in_one_round(self) -> AbstractContextManager[object]:
+        """The messages that end in this block are settled together."""
+        return self._lock
 
     def is_flushed(self) -> bool:
         """Whether the cluster has responded to every outcome."""

@@ -119,10 +119,12 @@ class Receiver:
         is_read_ahead = not fetcher.prefetch.has_limit
         if not is_read_ahead:  # once for the batch, which saves a Celery worker a call over the bridge for each task
             fetcher.prefetch.mark_read([received.tag for received in accepted])
+        # All at once, so that a stop in another thread does not requeue half of them.
+        self._unread |= {received.tag: fetcher for received in accepted if not received.delivery.message.handle_alone}
         for received in accepted:
             if received.delivery.message.handle_alone:
                 fetcher.prefetch.wait_until_alone(fetcher, received.tag)
-            self._unread[received.tag] = fetcher
+                self._unread[received.tag] = fetcher
             self._bridge.reply(partial(self._inbox.put, partial(self._hand_over, fetcher, received, is_read_ahead)))
         if fetcher.is_stopped:
             self._requeue_unread()
@@ -159,9 +161,11 @@ class Receiver:
 
     def _requeue_unread(self) -> None:
         """Requeues what stopped consumers have left in the inbox. The program may never drain it again."""
-        for tag, fetcher in self._unread.copy().items():
-            if fetcher.is_stopped and self._unread.pop(tag, None) is not None:
-                self._settle(tag, "release")
+        # The messages of one fetch keep their order only if one request requeues them.
+        with self._deliveries.in_one_round():
+            for tag, fetcher in self._unread.copy().items():
+                if fetcher.is_stopped and self._unread.pop(tag, None) is not None:
+                    self._settle(tag, "release")
 
     def _get(self, open_source: Callable[[], Topic[Raw]]) -> Received | None:
         source = open_source()

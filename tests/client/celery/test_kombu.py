@@ -83,10 +83,18 @@ def ack_after_the_main_thread(messages):
 def in_child(function):
     multiprocessing.get_context("fork").Process(target=function, args=[read()]).start()
 """
+SLOW_REQUEUE = """
+import time
+def end_slowly(*arguments, end=deliveries.Deliveries.end):
+    end(*arguments)
+    time.sleep(0.01)
+deliveries.Deliveries.end, deliveries._GATHER_S = end_slowly, 0
+"""
 SCRIPTS = {
     "get": f"{READER}ack(read())",
     "get_nowait": f"{READER}ack(read(block=False))",
     "prefetch count": f"{READER}ack(read(prefetch_count=20))",
+    "slow requeue": f"{READER}{SLOW_REQUEUE}ack(read(prefetch_count=20))",
     "gevent": f"import gevent.monkey; gevent.monkey.patch_all(){READER}ack(read())",
     "multiprocessing": f"{READER}in_child(ack)",
     "atexit": f"{READER}held = []; atexit.register(ack, held); held += read()",
