@@ -1,11 +1,12 @@
 """The sentinels that a node knows: those *listed* in REDIS_URL, and those *learned* from SENTINEL SENTINELS.
 
-A URL may omit sentinels, or have one address for all. During a network partition it is too late to find the others,
-because a sentinel that is cut off looks like one that was replaced long ago. So every node learns them in advance, and
-subscribes to each. The pings of that subscription show when the sentinel last responded.
+Any sentinel can promote a replica, so `removal_rule` must count them all. But a URL may omit some, or have one load
+balancer for all. During a network partition it is too late to find the others, because a sentinel that is cut off looks
+like one that was replaced long ago. So every node learns them in advance, and subscribes to each. The pings of that
+subscription show when the sentinel last responded.
 
-A learned address gets the password. So it is used only while that sentinel was recently seen there, by this node or by
-another sentinel.
+Every connection sends the sentinels' password, and an address can pass to another server. So a learned address
+*expires* when neither this node nor another sentinel has seen its sentinel there recently. It then gets no connection.
 """
 
 import asyncio
@@ -31,6 +32,9 @@ log = logging.getLogger("simpul.store")
 FIRST_REFRESH_S = 1.0
 """Sentinels that start together with the node need a few seconds to find each other."""
 REFRESH_S = 10.0
+_DISCOVERY_ROUNDS = 3
+"""The first round queries the known addresses, and the second the sentinels that they name. A sentinel does not name
+itself, so only the third finds the direct address of the sentinel that a load balancer chose in the first."""
 EXPIRED_MAX = 32
 """How many sentinels are remembered after their addresses have expired. They may only be cut off."""
 
@@ -45,19 +49,22 @@ class _Entry:
     subscriber: Subscriber
     is_listed: bool
     id: str = ""
-    """Behind a load balancer, that of the sentinel that responded last."""
+    """At a learned address, the id that other sentinels announce for it. At a listed one, the id in the last response:
+    it varies behind a load balancer, and is empty without SENTINEL MYID."""
     seen_by_peer_s: float = -inf
-    last_view_s: float = -inf
-    is_subscribing: bool = False
+    """When another sentinel last had contact with it."""
+    identified_s: float = -inf
+    """When a query of this node last found the expected sentinel here."""
+    is_subscriber_started: bool = False
 
     @property
     def last_response_s(self) -> float:
-        return max(self.last_view_s, self.subscriber.last_contact_s)
+        return max(self.identified_s, self.subscriber.last_contact_s)
 
     @property
-    def is_usable(self) -> bool:
-        """Whether it is listed, or this node has ever reached it."""
-        return self.is_listed or self.last_view_s > -inf
+    def is_trusted(self) -> bool:
+        """Whether it counts as a sentinel, even after it has expired. An announcement alone is not enough."""
+        return self.is_listed or self.identified_s > -inf
 
     @property
     def is_expired(self) -> bool:
@@ -66,7 +73,8 @@ class _Entry:
 
 
 class SentinelRoster(background.Daemon, work="learning sentinels"):
-    """Queries also work without `start`."""
+    """Queries the sentinels, and records when each last responded. `start` adds the subscriptions and a regular
+    refresh; queries also work without it."""
 
     def __init__(self, redis_url: RedisUrl, on_switch: Handler, *, client_name: str, timeout_s: float) -> None:
         """`on_switch` gets the `+switch-master` messages of all sentinels."""
@@ -77,6 +85,7 @@ class SentinelRoster(background.Daemon, work="learning sentinels"):
         self._failures = FailureLog("subscribing to sentinels")
         self._entries = {seed: self._new_entry(seed) for seed in redis_url.seeds}
         self._asks_for_ids = True
+        """Whether queries include SENTINEL MYID and SENTINEL SENTINELS, which a sentinel's ACL may refuse."""
         self._is_running = False
 
     def contacts(self) -> dict[str, SentinelContact]:
@@ -84,11 +93,12 @@ class SentinelRoster(background.Daemon, work="learning sentinels"):
         return {
             address: SentinelContact(entry.id or address, entry.is_listed, entry.last_response_s)
             for address, entry in self._entries.items()
-            if entry.is_usable
+            if entry.is_trusted
         }
 
     def distinct_addresses(self) -> list[str]:
-        """The learned sentinels that are connected, and the listed ones that are not among them."""
+        """The addresses at which to ask a majority for the primary. A sentinel that is connected at a learned address
+        is left out at its listed one, so that it does not count twice."""
         learned = {
             entry.id: address
             for address, entry in self._entries.items()
@@ -100,28 +110,29 @@ class SentinelRoster(background.Daemon, work="learning sentinels"):
     async def query(self, address: str, timeout_s: float) -> SentinelView:
         """Query and identify one sentinel. Raises DialError, SimpulError or TimeoutError."""
         view = await query_sentinel(
-            await self._server(address),
+            await self._server_unless_expired(address),
             self._redis_url.service,
             client_name=self._client_name,
             timeout_s=timeout_s,
             with_ids=self._asks_for_ids,
         )
-        entry = self._verified_entry(address, view.id)
-        if not entry.is_usable:
+        entry = self._check_identity(address, view.id)
+        if not entry.is_trusted:
             log.info("learned the sentinel at %s, which REDIS_URL does not list", address)
-        entry.id, entry.last_view_s = view.id, steady_s()
+        entry.id, entry.identified_s = view.id, steady_s()
         self._subscribe(entry)
         return view
 
     async def refresh(self, timeout_s: float) -> Views:
         """Query all sentinels, and then the new ones that they name."""
         views: dict[str, SentinelView | None] = {}
-        # A sentinel does not name itself, so the third round finds the one that a load balancer chose in the first.
-        for _ in range(3):
+        for _ in range(_DISCOVERY_ROUNDS):
             pending = [address for address in self._entries if address not in views]
-            responses = await asyncio.gather(*(self._try_query(address, timeout_s) for address in pending))
-            views.update(zip(pending, responses, strict=True))
-            self._learn([view for view in views.values() if view])
+            results = await asyncio.gather(*(self._try_query(address, timeout_s) for address in pending))
+            views.update(zip(pending, results, strict=True))
+            if responses := [view for view in views.values() if view]:
+                self._asks_for_ids = self._should_ask_for_ids(responses)
+                self._learn_peers(responses)
         return views
 
     async def _try_query(self, address: str, timeout_s: float) -> SentinelView | None:
@@ -131,11 +142,17 @@ class SentinelRoster(background.Daemon, work="learning sentinels"):
             log.debug("no response from the sentinel at %s: %s", address, error)
             return None
 
-    def _learn(self, views: Collection[SentinelView]) -> None:
-        if views:
-            # Each refused command is an entry in the sentinel's ACL log, so it is repeated only if it would help.
-            is_permitted = any(entry.id for entry in self._entries.values())
-            self._asks_for_ids = is_permitted or any(view.sentinels > len(self._redis_url.seeds) for view in views)
+    def _should_ask_for_ids(self, views: Collection[SentinelView]) -> bool:
+        """Each refused command is an entry in the sentinel's ACL log, so it is repeated only if it would help."""
+        is_permitted = any(entry.id for entry in self._entries.values())
+        url_omits_sentinels = any(view.sentinels > len(self._redis_url.seeds) for view in views)
+        return is_permitted or url_omits_sentinels
+
+    def _learn_peers(self, views: Collection[SentinelView]) -> None:
+        """Record the addresses of the sentinels that the responding ones have seen recently, unless all are listed.
+
+        If one is not listed, all are recorded: a listed address may be a load balancer, which leads to any of them.
+        """
         oldest_s = steady_s() - ADDRESS_AGE_S_MAX
         peers = [peer for view in views for peer in view.peers or () if peer.last_contact_s >= oldest_s]
         listed_ids = {entry.id for entry in self._entries.values() if entry.is_listed}
@@ -148,18 +165,21 @@ class SentinelRoster(background.Daemon, work="learning sentinels"):
             if not entry.is_listed and peer.last_contact_s > entry.seen_by_peer_s:
                 entry.id, entry.seen_by_peer_s = peer.id, peer.last_contact_s
 
-    async def _server(self, address: str) -> Server:
+    async def _server_unless_expired(self, address: str) -> Server:
+        """The server with its credentials, for a query or a subscription. Raises DialError."""
         entry = self._entries.get(address)
         if entry is None or entry.is_expired:
             raise DialError(f"no sentinel was seen at {address} for {ADDRESS_AGE_S_MAX:g} s")
         return self._redis_url.sentinel(address)
 
-    def _verified_entry(self, address: str, responding_id: str) -> _Entry:
+    def _check_identity(self, address: str, responding_id: str) -> _Entry:
+        """Returns the entry of the address. Raises DialError if it is learned, and another id than the announced one
+        responds there. An empty id means that SENTINEL MYID was refused."""
         entry = self._entries.get(address)
         if entry and (entry.is_listed or entry.id == responding_id):
             return entry
         if entry and not responding_id:
-            entry.last_view_s = -inf  # the permission was revoked, so this sentinel no longer counts
+            entry.identified_s = -inf  # the permission was revoked, so this sentinel is no longer trusted
         raise DialError(f"the server at {address} did not identify itself as the announced sentinel")
 
     # Subscriptions
@@ -167,7 +187,7 @@ class SentinelRoster(background.Daemon, work="learning sentinels"):
     def _new_entry(self, address: str) -> _Entry:
         is_listed = address in self._redis_url.seeds
         subscriber = Subscriber(
-            partial(self._server, address),
+            partial(self._server_unless_expired, address),
             client_name=f"{self._client_name}-sentinel",
             timeout_s=self._timeout_s,
             on_up=lambda: None,
@@ -180,22 +200,27 @@ class SentinelRoster(background.Daemon, work="learning sentinels"):
 
     async def _validate_subscription(self, server: Server, line: Line) -> Callable[[], bool]:
         reply = await line.execute("SENTINEL", "MYID")
-        self._verified_entry(server.address, reply.decode(errors="replace") if isinstance(reply, bytes) else "")
-        return lambda: True
+        self._check_identity(server.address, reply.decode(errors="replace") if isinstance(reply, bytes) else "")
+        return lambda: True  # a connection cannot pass to another sentinel
 
     def _subscribe(self, entry: _Entry) -> None:
-        if self._is_running and not entry.is_subscribing:
-            entry.is_subscribing = True
+        if self._is_running and not entry.is_subscriber_started:
+            entry.is_subscriber_started = True
             entry.subscriber.start()
 
-    async def _retire_expired(self) -> None:
+    async def _unsubscribe_expired(self) -> None:
         for entry in list(self._entries.values()):
-            if entry.is_expired and entry.is_subscribing:
+            if entry.is_expired and entry.is_subscriber_started:
                 await entry.subscriber.stop()
-                entry.is_subscribing = False
-        retired = [address for address, entry in self._entries.items() if entry.is_expired and not entry.is_subscribing]
-        retired.sort(key=lambda address: self._entries[address].last_response_s)
-        for address in retired[:-EXPIRED_MAX]:
+                entry.is_subscriber_started = False
+
+    def _forget_oldest_expired(self) -> None:
+        """Keep only the EXPIRED_MAX expired entries that responded last."""
+        expired = [
+            address for address, entry in self._entries.items() if entry.is_expired and not entry.is_subscriber_started
+        ]
+        expired.sort(key=lambda address: self._entries[address].last_response_s)
+        for address in expired[:-EXPIRED_MAX]:
             del self._entries[address]
 
     async def _run(self) -> None:
@@ -206,7 +231,8 @@ class SentinelRoster(background.Daemon, work="learning sentinels"):
             pause_s = FIRST_REFRESH_S
             while True:
                 await self.refresh(CONNECT_S)
-                await self._retire_expired()
+                await self._unsubscribe_expired()
+                self._forget_oldest_expired()
                 await asyncio.sleep(pause_s)
                 pause_s = min(2 * pause_s, REFRESH_S)
         finally:
