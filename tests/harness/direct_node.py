@@ -119,7 +119,9 @@ class _Scripts(Scripts):
     """Runs a test's hooks before a script call, or after Redis has executed it."""
 
     def __init__(self, link: DirectLink, keys: Keys) -> None:
-        primaries = SimpleNamespace(table=[link] * PARTITIONS, links=[link], is_cluster=False, trip=lambda _: None)
+        primaries = SimpleNamespace(
+            table=[link] * PARTITIONS, links=[link], is_cluster=False, new_redirection=lambda _: None
+        )
         self.primaries = cast(Primaries, primaries)
         fences = cast(Any, SimpleNamespace(refusal=None))
         super().__init__(self.primaries, fences, keys, outcome_keep_ms=60_000)

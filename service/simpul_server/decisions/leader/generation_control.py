@@ -25,7 +25,7 @@ from simpul_server.decisions.leader.layouts import Layouts
 from simpul_server.decisions.leader.loss_reason import OLDER, UNREACHED, LossReason
 from simpul_server.decisions.leader.primary_failures import PrimaryFailures
 from simpul_server.decisions.leader.raise_limit import RAISES_AN_HOUR, RaiseLimit
-from simpul_server.decisions.node.fence import blessing, is_accepted_primary
+from simpul_server.decisions.node.fence import as_blessed, is_accepted_primary
 from simpul_server.decisions.node.fence_scripts import (
     CHECK,
     INSTALL,
@@ -423,7 +423,7 @@ class GenerationControl:
         state = self._machine.state
         if loss.hold_ms:
             await self._earlier_leases.adopt_leases(loss.hold_ms)
-        primaries = {blessing(incarnation) for incarnation in inspected.values()}
+        primaries = {as_blessed(incarnation) for incarnation in inspected.values()}
         if not has_inspected_all:
             # As far as is known, the other primaries keep their data. If another incarnation responds later, that will
             # be noticed.

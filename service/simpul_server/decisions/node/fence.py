@@ -2,7 +2,10 @@
 
 All of this comes from the log. The data in Redis is only compared with it. If they differ, either this node is behind
 and catches up, or Redis is behind and the leader is notified. The call that detected it waits, and is then sent
-again once.
+again.
+
+A Redis primary is *accepted*, or *blessed*, when the log names its process. A new connection is *admitted* when its
+primary is accepted, its data has not gone back in time, and it has the scripts.
 """
 
 import asyncio
@@ -37,12 +40,14 @@ from simpul_server.store.topology.primaries import Primaries
 log = logging.getLogger("simpul.decisions")
 
 BLESSING_S = 3.0
-"""How many seconds a new connection waits for the leader to accept that Redis, before it is closed and opened again."""
+"""The timeout of a new connection's wait for the leader to accept its Redis. After it, the connection is closed and
+opened again, and callers get the reason, usually `store_unblessed`. An acceptance itself never expires."""
 REPORT_RETRY_S = 1.25
 """After this many seconds, a connection that waits asks the leader again. The leader's own link may notice a change of
 Redis up to a second later than this one, and only then can it name the cause."""
-REFUSED_S = 0.25
-"""Seconds for which the leader's last response is reused for calls that Redis refuses."""
+REFUSAL_CACHE_S = 0.25
+"""After the leader has responded that it cannot fence a partition, calls there fail for this long without a new
+report."""
 _LOADED_AT_ONCE = 60
 """Many, because Redis may be far away, but few enough for a small SIMPUL_STORE_IN_FLIGHT."""
 _BATCH_BYTES_MAX = 128 * 1024
@@ -58,7 +63,7 @@ class Reporting(Protocol):
         if there is no leader."""
 
 
-def blessing(incarnation: Incarnation) -> Blessed:
+def as_blessed(incarnation: Incarnation) -> Blessed:
     """The form in which the log names an accepted primary."""
     return Blessed(incarnation.run_id, incarnation.replication_id)
 
@@ -82,7 +87,7 @@ class Fence:
         self._pending_report: asyncio.Task[Answer | None] | None = None
         self._fence_changed = asyncio.Event()
         self._response: Answer | None = None
-        """The leader's last response to a report of a refused call."""
+        """The leader's last response to the report of a mismatch."""
         self._responded_at = 0.0
         self._refusal_of_all: SimpulError | None = None
         self.generation = 0
@@ -140,6 +145,13 @@ class Fence:
         assert incarnation is not None  # noqa: S101 - a link asks for admission once it knows the server's identity
         if self._refusal_of_all is not None:
             raise self._refusal_of_all.with_traceback(None)
+        await self._wait_until_accepted(link, incarnation)
+        if error := await self._load_for_admission(link, incarnation):
+            raise error
+        self._follow_in_sync(link)
+
+    async def _wait_until_accepted(self, link: Link, incarnation: Incarnation) -> None:
+        """Reports this Redis to the leader until the log names it. After BLESSING_S, raises the reason why not."""
         response, explained = None, None
         try:
             async with asyncio.timeout(BLESSING_S):
@@ -153,9 +165,6 @@ class Fence:
                         await background.first_of((fence_changed.wait(),), REPORT_RETRY_S)
         except TimeoutError:
             raise self._admission_error(link, response) from None
-        if refused := await self._load_for_admission(link, incarnation):
-            raise refused
-        self._follow_in_sync(link)
 
     async def _load_for_admission(self, link: Link, incarnation: Incarnation) -> SimpulError | None:
         """Returns the error of the active set. A set has megabytes, and calls wait for the admission during a failover
@@ -175,31 +184,36 @@ class Fence:
     async def _load_every_set(self, link: Link, *, is_urgent: bool = False) -> dict[str, SimpulError | None]:
         return {version: await self._load(version, link, is_urgent=is_urgent) for version in list(self._sets)}
 
-    async def refused(self, seen: bytes | None, partition: int) -> bool:
-        """Handle a call that Redis refused because the partition has the fence `seen`, or none, instead of ours.
-        Returns True if the call should be sent again.
+    async def resolve_mismatch(self, seen: bytes | None, partition: int) -> bool:
+        """Handle a partition that has the fence `seen`, or none, instead of ours. This reports it to the leader and
+        waits until the leader has repaired Redis, or this node has caught up. Concurrent callers share one report.
+
+        Returns True if a call that met the mismatch should be sent again. False means that no leader responded, or
+        that it cannot fence the partition: see `refusal_of`.
         """
         if seen is not None and seen.decode() == self.text:
             return True  # this node has caught up since the call was sent
-        if steady_s() < self._responded_at + REFUSED_S and self.refusal_of(partition) is not None:
+        is_response_recent = steady_s() < self._responded_at + REFUSAL_CACHE_S
+        if is_response_recent and self.refusal_of(partition) is not None:
             return False
-        before = self.text
+        fence_before = self.text
         if self._pending_report is None:
             self._pending_report = asyncio.create_task(self._reporting.report_trouble(), name="fence trouble")
             self._pending_report.add_done_callback(self._on_report_done)
         self._response = await shielded(self._pending_report)
         self._responded_at = steady_s()
-        if self.refusal_of(partition) is None:
-            return self._response is not None
-        return self.text != before
+        if self._response is None:
+            return False
+        has_new_fence = self.text != fence_before
+        return self.refusal_of(partition) is None or has_new_fence
 
     def refusal_of(self, partition: int) -> SimpulError | None:
         """Why the leader cannot fence this partition, according to its last response."""
-        return self._response.refused((partition,)) if self._response is not None else None
+        return self._response.error_for((partition,)) if self._response is not None else None
 
     def _refusal_at(self, link: Link, response: Answer | None) -> SimpulError | None:
         partitions = [partition.number for partition in self._primaries.partitions_of(link)]
-        return response.refused(partitions) if response is not None else None
+        return response.error_for(partitions) if response is not None else None
 
     def _on_report_done(self, _: asyncio.Task[Answer | None]) -> None:
         self._pending_report = None

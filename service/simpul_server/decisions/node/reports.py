@@ -82,7 +82,7 @@ class Answer(msgspec.Struct, array_like=True, frozen=True):
     partial_refusals: tuple[Refusal, ...] = ()
     """In place of `refusal`, if only some primaries of a Redis Cluster refuse the fence."""
 
-    def refused(self, partitions: Collection[int]) -> SimpulError | None:
+    def error_for(self, partitions: Collection[int]) -> SimpulError | None:
         """The error for clients whose calls fail because one of these partitions cannot get the fence. None if they
         can, or if this release does not know the error.
         """

@@ -109,7 +109,7 @@ async def _ask_for_repair(authority: Authority, partitions: list[int], within_s:
     repairable = (number for number in partitions if authority.fence.refusal_of(number) is None)
     try:
         async with asyncio.timeout(within_s):
-            return await authority.fence.refused(None, next(repairable, partitions[0]))
+            return await authority.fence.resolve_mismatch(None, next(repairable, partitions[0]))
     except TimeoutError:
         return False
 

@@ -69,9 +69,9 @@ class FenceSource(Protocol):
     def refusal_of(self, partition: int) -> SimpulError | None:
         """Why the partition cannot get the current fence, if that is known."""
 
-    async def refused(self, seen: bytes | None, partition: int) -> bool:
-        """The partition refused our fence, because it has `seen` or none. Returns True if the call should be sent
-        again with the current fence.
+    async def resolve_mismatch(self, seen: bytes | None, partition: int) -> bool:
+        """Try to bring this node and a partition to the same fence. The partition has `seen`, or none. Returns True if
+        the call that it refused should be sent again.
         """
 
 
@@ -253,7 +253,8 @@ class Scripts:
             reply = await self._resend_after_errors(call, link, reply)
             if reply[0] not in FENCE_REFUSALS:
                 return call.commands.readers[reply[0]](reply)
-            if not await self._fences.refused(reply[1] if len(reply) > 1 else None, call.place.partition.number):
+            seen = reply[1] if len(reply) > 1 else None
+            if not await self._fences.resolve_mismatch(seen, call.place.partition.number):
                 raise self._fence_error(call.place.partition, reply)
             link = self._links[call.place.partition.number]
             reply = await link.send(self._packed(call))
@@ -268,8 +269,8 @@ class Scripts:
         An unknown script is loaded, once for every primary on the way. Errors of a cluster say where to send the call.
         The write of a step passes above `maxmemory`, while there is credit for that.
         """
-        asks = False
-        trip = None
+        needs_asking = False
+        redirection = None
         loaded: set[Link] = set()
         while isinstance(reply, hiredis.ReplyError):
             error = str(reply)
@@ -280,15 +281,15 @@ class Scripts:
                 call.ignores_maxmemory = True
                 loaded.clear()
             else:
-                trip = trip or self._primaries.trip(call.place.partition)
-                hop = await trip.next_hop(link, error) if trip else None
+                redirection = redirection or self._primaries.new_redirection(call.place.partition)
+                hop = await redirection.next_hop(link, error) if redirection else None
                 if hop is None:
                     if self._commands.get(call.script.name) is call.commands:  # else another set is active by now
                         reply = hiredis.ReplyError(located_error(self._script_of(call), error))
                     raise self._typed(reply, link, may_have_written=not call.script.spans_partitions)
-                link, asks = hop
+                link, needs_asking = hop
             packed = self._packed(call)
-            reply = await (link.send_asking(packed) if asks else link.send(packed))
+            reply = await (link.send_asking(packed) if needs_asking else link.send(packed))
         reply = [b"ok", reply] if type(reply) is int else reply
         must_be_copied = call.script.is_relied_on or call.commands.writes
         if link.barrier is not None and must_be_copied and reply[0] not in FENCE_REFUSALS:

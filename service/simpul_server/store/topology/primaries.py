@@ -117,8 +117,9 @@ class Primaries(Routes):
         """The server at an address that a primary names, with the credentials and options of REDIS_URL."""
         return self._redis_url.server(address)
 
-    def trip(self, partition: Partition) -> Redirection | None:
-        """The redirection of a refused call; None if Redis is not a cluster."""
+    def new_redirection(self, partition: Partition) -> Redirection | None:
+        """Begin to follow the MOVED and ASK replies to one call; its deadline runs from now. None if Redis is not a
+        cluster."""
         return Redirection(self.finder, partition) if isinstance(self.finder, Cluster) else None
 
     def handle_error_reply(self, error: str) -> None:

@@ -66,7 +66,7 @@ class _Open:
     async def admit(self, link: Link) -> None:
         await link.execute("PING")
 
-    async def refused(self, seen: bytes | None, partition: int) -> bool:
+    async def resolve_mismatch(self, seen: bytes | None, partition: int) -> bool:
         return False
 
 

@@ -243,35 +243,35 @@ class TestRefusedCalls:
 
     async def test_a_node_that_has_caught_up_since_sends_the_call_again(self, node: Node) -> None:
         fence = await self.begun(node)
-        assert await fence.refused(fence.text.encode(), 0)
+        assert await fence.resolve_mismatch(fence.text.encode(), 0)
         assert node.asked == 0
 
     async def test_concurrently_refused_calls_ask_the_leader_once(self, node: Node) -> None:
         fence = await self.begun(node)
         node.takes_s = 0.1
         for number in (1, 2):
-            assert await asyncio.gather(*(fence.refused(b"0.old", 0) for _ in range(5))) == [True] * 5
+            assert await asyncio.gather(*(fence.resolve_mismatch(b"0.old", 0) for _ in range(5))) == [True] * 5
             assert node.asked == number
 
     async def test_without_a_leader_a_call_is_not_sent_again(self, node: Node) -> None:
         fence = await self.begun(node)
         node.answer = None
-        assert not await fence.refused(None, 0)
+        assert not await fence.resolve_mismatch(None, 0)
         assert fence.refusal_of(0) is None
 
     async def test_leader_is_asked_at_intervals_while_redis_refuses_the_fence(self, node: Node) -> None:
         fence = await self.begun(node)
         node.answer = Answer(0, 0, "", "", refused(READ_ONLY))
         for _ in range(3):
-            assert not await fence.refused(None, 0)
+            assert not await fence.resolve_mismatch(None, 0)
         assert (node.asked, type(fence.refusal_of(0))) == (1, StoreReadOnly)
-        await asyncio.sleep(fences.REFUSED_S)
+        await asyncio.sleep(fences.REFUSAL_CACHE_S)
         node.decides = [raised(2, ACCEPTED)]
-        assert await fence.refused(None, 0), "there is a new fence to try"
+        assert await fence.resolve_mismatch(None, 0), "there is a new fence to try"
         assert node.asked == 2
         node.answer = Answer(0, 0, "", "")
-        await asyncio.sleep(fences.REFUSED_S + 0.01)
-        assert await fence.refused(None, 0)
+        await asyncio.sleep(fences.REFUSAL_CACHE_S + 0.01)
+        assert await fence.resolve_mismatch(None, 0)
         assert fence.refusal_of(0) is None
 
 

@@ -197,11 +197,11 @@ class LockNode:
         self._handlers: dict[bytes, Callable[[bytes], None]] = {}
         redis.valkey.open_connection(self)
         self._pubsub_reader = hiredis.Reader()
-        nothing: Any = SimpleNamespace(refusal_of=lambda _: None, refused=self.refused)
+        nothing: Any = SimpleNamespace(refusal_of=lambda _: None, resolve_mismatch=self.resolve_mismatch)
         primaries: Any = SimpleNamespace(
             table=[self.link] * PARTITIONS,
             links=(self.link,),
-            trip=lambda _: None,
+            new_redirection=lambda _: None,
             partitions_of=lambda _: redis.keys.partitions,
         )
         self.primaries = primaries
@@ -255,7 +255,7 @@ class LockNode:
 
     # As the fence
 
-    async def refused(self, _seen: bytes | None, _partition: int) -> bool:
+    async def resolve_mismatch(self, _seen: bytes | None, _partition: int) -> bool:
         is_behind = self.scripts.generation != self.redis.generation
         self.follow()
         return is_behind

@@ -121,7 +121,7 @@ def error(text: str) -> bytes:
 class Fences:
     def refusal_of(self, partition: int) -> None: ...
 
-    async def refused(self, seen: bytes | None, partition: int) -> bool:
+    async def resolve_mismatch(self, seen: bytes | None, partition: int) -> bool:
         return False
 
 
