@@ -137,7 +137,7 @@ class Check:
             return Finding(server.address, self._describe(error))
         finally:
             shared.close("the check is over")
-        can_wait = found.is_complete and offers.allows("WAIT")
+        can_wait = found.has_both_ids and offers.allows("WAIT")
         if can_wait and replication and (online := len(replication.copied)) < self._replicas_min:
             fault = f"SIMPUL_IN_SYNC_MIN={self._replicas_min} is more than its {online} replicas, so writes are refused"
             return Finding(server.address, f"{fault}. Start more replicas, or lower the setting.")

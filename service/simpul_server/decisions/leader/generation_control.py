@@ -308,7 +308,7 @@ class GenerationControl:
             partitions,
             is_new=is_new,
             was_complete=is_new and self._in_sync.has_all_writes(incarnation),
-            was_added=is_new and is_none_replaced and incarnation.is_complete and not link.connects,
+            was_added=is_new and is_none_replaced and incarnation.has_both_ids and not link.connects,
             was_restarted_cleanly=clean_restart.is_successor(incarnation.run_id, state.primaries),
         )
         checks = (self._scripts.run(link, CHECK, p, self._fence(), cluster_id=state.cluster_id) for p in partitions)

@@ -136,7 +136,7 @@ class InSyncControl:
 
     def has_all_writes(self, promoted: Incarnation) -> bool:
         """Whether this new primary was a complete replica of an accepted one, and continues its data."""
-        return promoted.is_complete and any(
+        return promoted.has_both_ids and any(
             in_sync.replication_id == promoted.earlier_replication_id
             and any(replica.is_complete and replica.run_id == promoted.run_id for replica in in_sync.replicas)
             for in_sync in self._machine.state.in_sync
@@ -190,7 +190,7 @@ class InSyncControl:
 
     async def _next_set(self, link: Link, primary: Incarnation, before: InSync | None) -> InSync | None:
         offers, watched = link.offers, self._watched[primary]
-        if not (self._policy.waits and primary.is_complete and offers and offers.allows("WAIT")):
+        if not (self._policy.waits and primary.has_both_ids and offers and offers.allows("WAIT")):
             return None
         info, configured = await link.execute_all([("INFO", "replication"), ("CONFIG", "GET", "min-replicas-to-write")])
         replication = replication_of(info)

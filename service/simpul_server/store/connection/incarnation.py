@@ -24,9 +24,9 @@ class Incarnation(NamedTuple):
         return self.role == "master" and not self.loading
 
     @property
-    def is_complete(self) -> bool:
-        """Whether every restart and every failover changes it. A server that hides an id is probably behind a proxy,
-        whose other id may outlive both."""
+    def has_both_ids(self) -> bool:
+        """Only with both ids does every restart and every failover change the identity. A server that hides one is
+        probably behind a proxy, whose other id may outlive a restart or a failover."""
         return UNKNOWN not in (self.run_id, self.replication_id)
 
     def is_same(self, run_id: str, replication_id: str) -> bool:

@@ -289,7 +289,7 @@ class Link(background.Daemon, work="redis link"):
             found = identity.parse(info)
             multiplexer.attach(line.detach())
             await self._examine(lambda *words: multiplexer.send(hiredis.pack_command(words)), server, info)
-            if not found.is_complete and found == self._last_admitted:
+            if not found.has_both_ids and found == self._last_admitted:
                 # It may have restarted or failed over, and only the token counters can show that. A grant through
                 # this node would raise a counter, and so hide the loss of another node's grant.
                 await asyncio.sleep(TOKEN_PROPAGATION_S)

@@ -295,7 +295,7 @@ class Barrier:
     def _is_ours(self, info: bytes) -> bool:
         """Whether this INFO comes from the primary. It may have become a replica since, in a planned failover."""
         known, now = self._incarnation, identity.parse(info)
-        is_demoted = now.role == "slave" and known.is_complete and now.run_id == known.run_id
+        is_demoted = now.role == "slave" and known.has_both_ids and now.run_id == known.run_id
         return is_demoted or identity.is_still(known, info)
 
     async def _connect(self) -> Multiplexer:

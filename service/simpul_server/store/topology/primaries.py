@@ -101,7 +101,7 @@ class Primaries(Routes):
             current = link.incarnation
             if current is None or link.connects == connects:
                 return True  # the link has not connected again since
-            return current.is_complete and current.run_id == known.run_id
+            return current.has_both_ids and current.run_id == known.run_id
 
         return is_current
 

@@ -42,7 +42,7 @@ def test_changed_replid_without_replid2_is_another_incarnation() -> None:
 
 def test_missing_id_is_unknown_and_the_other_id_still_distinguishes_servers() -> None:
     without_replid = parsed(replid="", replid2="")
-    assert (without_replid.replication_id, without_replid.is_complete) == (UNKNOWN, False)
+    assert (without_replid.replication_id, without_replid.has_both_ids) == (UNKNOWN, False)
     assert without_replid.is_same("run", UNKNOWN)
     assert not without_replid.is_same("other", UNKNOWN)
     assert parsed(run_id="").is_same(UNKNOWN, "a")
