@@ -41,6 +41,10 @@ class AsyncLock:
         self._entered: dict[Hold, AsyncHeld] = {}
         """The holds whose blocks have begun and not ended, the latest last."""
 
+    def __getstate__(self) -> object:
+        _ = self._acquired  # created now, so that a copy shares it
+        return super().__getstate__()
+
     # `asyncio.wait_for` runs the coroutine in a task of its own, so the caller is noted now.  # async only
     @function_checks.counts_as_async  # async only
     def acquire(self) -> Coroutine[Any, Any, AsyncHeld]:

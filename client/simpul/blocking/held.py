@@ -45,6 +45,10 @@ class Held(Hold):
         else:
             self._end_timer = self._timers.at(self._stop_at, self._stop_if_due)
 
+    def __getstate__(self) -> object:
+        _ = self.lost  # created now, so that a copy shares it
+        return super().__getstate__()
+
     def upgrade(self, wait: Seconds | None = 5.0) -> int:
         """Convert a shared hold into an exclusive one; returns its new token. Waits up to `wait` seconds for the other
         readers.

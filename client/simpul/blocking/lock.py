@@ -42,6 +42,10 @@ class Lock:
         self._entered: dict[Hold, Held] = {}
         """The holds whose blocks have begun and not ended, the latest last."""
 
+    def __getstate__(self) -> object:
+        _ = self._acquired  # created now, so that a copy shares it
+        return super().__getstate__()
+
     def acquire(self) -> Held:
         """Take the lock, and hold it until you call `release()`. Call `check()` on the result to see whether the lock
         is lost.

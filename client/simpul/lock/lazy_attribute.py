@@ -11,6 +11,8 @@ Value = TypeVar("Value")
 class LazyAttribute(Generic[Value]):
     """Creates the value at its first use. Unlike with `cached_property`, concurrent threads get the same value, and
     there is no mutex that a forked child could inherit in its locked state.
+
+    A copy of the instance shares the value only if it exists, so the class's `__getstate__` must use the attribute.
     """
 
     def __init__(self, create: Callable[[], Value]) -> None:

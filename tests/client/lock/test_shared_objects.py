@@ -1,6 +1,7 @@
-"""Warnings for lock objects whose callers may not mean what they do."""
+"""Lock objects that several callers share, and warnings for callers who may not mean what they do."""
 
 import asyncio
+import copy
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
@@ -53,3 +54,13 @@ async def test_second_permit_of_one_caller_names_the_option_owner(client, name, 
     assert ["owner=" in message for message in caplog.messages] == [True]
     for held in holds:
         await done(held.release())
+
+
+async def test_copy_of_an_unused_lock_releases_the_hold_of_the_original(client, name):
+    lock = client.lock(name())
+    copied = copy.copy(lock)
+    held = await done(lock.acquire())
+    copied_hold = copy.copy(held)
+    await done(copied.release())
+    assert not await done(lock.locked())
+    assert not isinstance(client, Simpul) or copied_hold.lost is held.lost
