@@ -303,12 +303,13 @@ class GenerationControl:
         """Checks the partitions of one primary. Raises Foreign."""
         state, partitions = self._machine.state, self._primaries.partitions_of(link)
         is_new = not is_accepted_primary(incarnation, state.primaries)
+        was_never_admitted = link.connects == 0
         reason = LossReason(
             link.address,
             partitions,
             is_new=is_new,
             was_complete=is_new and self._in_sync.has_all_writes(incarnation),
-            was_added=is_new and is_none_replaced and incarnation.has_both_ids and not link.connects,
+            was_added=is_new and is_none_replaced and incarnation.has_both_ids and was_never_admitted,
             was_restarted_cleanly=clean_restart.is_successor(incarnation.run_id, state.primaries),
         )
         checks = (self._scripts.run(link, CHECK, p, self._fence(), cluster_id=state.cluster_id) for p in partitions)
@@ -428,13 +429,14 @@ class GenerationControl:
             # As far as is known, the other primaries keep their data. If another incarnation responds later, that will
             # be noticed.
             primaries |= {*state.primaries}
-        in_order = tuple(sorted(primaries, key=lambda primary: (primary.run_id, primary.replication_id)))
-        command = RaiseGeneration(state.generation, loss.highest + 1, in_order, loss.why, loss.hold_ms, loss.is_certain)
-        kept, can_begin = [primary.run_id for primary in primaries], self._in_sync.is_supported_by_all
-        sets = await self._in_sync.for_new_generation(inspected, kept) if can_begin else ()
+        accepted = tuple(sorted(primaries, key=lambda primary: (primary.run_id, primary.replication_id)))
+        command = RaiseGeneration(state.generation, loss.highest + 1, accepted, loss.why, loss.hold_ms, loss.is_certain)
+        run_ids = [primary.run_id for primary in primaries]
+        all_support_in_sync = self._in_sync.is_supported_by_all
+        sets = await self._in_sync.for_new_generation(inspected, run_ids) if all_support_in_sync else ()
         # A cluster that does not need BeginGeneration keeps a log that release 0.1.0 can read.
-        is_readable = can_begin or state.layout >= _LAYOUT_WITH_BEGIN_GENERATION
-        needs_begin = sets or state.in_sync or (loss.is_intact and is_readable)
+        all_support_begin = all_support_in_sync or state.layout >= _LAYOUT_WITH_BEGIN_GENERATION
+        needs_begin = sets or state.in_sync or (loss.is_intact and all_support_begin)
         await self._decisions.propose(
             BeginGeneration(command, in_sync_index, sets, loss.is_intact) if needs_begin else command
         )

@@ -201,6 +201,7 @@ class InSyncControl:
         replication_id = fields.get("master_replid", "")
         members = before.replicas if before else ()
         if before is not None and before.replication_id != replication_id:
+            # Responses still wait for these addresses, but each replica must be verified and become complete again.
             members = tuple(Replica(replica.address, run_id="") for replica in members)
         replicas, blocked_reason = await self._next_members(watched, replication, members, replication_id, minimum)
         if len(replicas) < minimum:
@@ -236,7 +237,8 @@ class InSyncControl:
             watched.prober.probe(keeping_up, replication, replication_id),
             watched.removal.obstacles(silent_since, leaving, replication_id, minimum, disconnected=disconnected),
         )
-        replicas, backups = list(obstacles), list[Replica]()
+        replicas = list(obstacles.keys())  # the members that must stay
+        backups: list[Replica] = []
         for address, probe in probes.items():
             member = by_address.get(address)
             is_same = member is not None and (member.run_id == probe.run_id or probe.problem is Problem.UNREACHABLE)

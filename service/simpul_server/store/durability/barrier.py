@@ -37,6 +37,8 @@ PATIENCE_S = 4.0
 WAIT_MS = 100
 RETRY_S = 0.1
 """The pause after a round without a reply."""
+ROUND_PAUSE_S = 0.01
+"""The pause after a round that left callers waiting, if its commands may have returned without blocking."""
 LAST_ROUNDS_S = 0.1
 """After the link has ended, callers wait this long for a sign of a planned failover."""
 FSYNC_WAIT_MS = 2_500
@@ -167,11 +169,11 @@ class Barrier:
             _fail(callers, reason)
 
     async def _run(self) -> None:
-        behind: Replication | None = None
+        previous: Replication | None = None
         try:
             while self._callers or self._batches:
                 try:
-                    behind = await self._round(behind)
+                    previous = await self._round(previous)
                 except (DialError, SimpulError, TimeoutError) as error:
                     log.debug("the barrier got no reply: %s", error)
                     await asyncio.sleep(RETRY_S)
@@ -179,43 +181,46 @@ class Barrier:
         finally:
             self._rounds = None
 
-    async def _round(self, behind: Replication | None) -> Replication | None:
-        """Returns the state of the replicas if some callers must wait for another round."""
+    async def _round(self, previous: Replication | None) -> Replication | None:
+        """Returns the state of the replicas if some callers must wait for another round, which gets it as
+        `previous`."""
         if self._callers:
             self._batches.append(_Batch(self._callers, self._loop.time()))
             self._callers = []
         multiplexer, copies = self._multiplexer or await self._connect(), self.copies
         # After a round that left callers waiting, WAIT must not return at once again.
-        count = len(copies.replicas) if behind is None else self._count_after(behind)
-        written, first, waited, *synced, last = await self._exchange(multiplexer, count)
-        offset, after = offset_of(first), replication_of(last)
+        count = len(copies.replicas) if previous is None else self._count_after(previous)
+        write_reply, info_before, wait_reply, *fsync_replies, info_after = await self._exchange(multiplexer, count)
+        offset, after = offset_of(info_before), replication_of(info_after)
         if offset is None or after is None:
-            self._is_demoted = isinstance(last, bytes) and after is None
-            if copies.is_on_disk or not has_handed_over(last, self._incarnation.replication_id):
+            self._is_demoted = isinstance(info_after, bytes) and after is None
+            if copies.is_on_disk or not has_handed_over(info_after, self._incarnation.replication_id):
                 raise DialError("the server is no longer a primary")
             self._release_up_to(inf)
             return None
-        self._refused_writes = self._refused_writes + 1 if isinstance(written, hiredis.ReplyError) else 0
+        self._refused_writes = self._refused_writes + 1 if isinstance(write_reply, hiredis.ReplyError) else 0
         for batch in reversed(self._batches):
             if batch.offset != _NOT_READ:
                 break
             batch.offset = offset
-        self._fsync_is_late = bool(synced) and (not _is_synced(synced[0]) or "MISCONF" in str(written))
-        lacks_fsync = bool(synced) and (self._refused_writes or self._fsync_is_late)
-        if not lacks_fsync and not self._is_cut_off(written, after):
+        self._fsync_is_late = bool(fsync_replies) and (
+            not _is_synced(fsync_replies[0]) or "MISCONF" in str(write_reply)
+        )
+        lacks_fsync = bool(fsync_replies) and (self._refused_writes or self._fsync_is_late)
+        if not lacks_fsync and not self._is_cut_off(write_reply, after):
             self._release_confirmed(after)
-        if self._batches and (self._refused_writes or isinstance(waited, hiredis.ReplyError) or synced):
-            await asyncio.sleep(WAIT_MS / 10_000)
+        if self._batches and (self._refused_writes or isinstance(wait_reply, hiredis.ReplyError) or fsync_replies):
+            await asyncio.sleep(ROUND_PAUSE_S)
         return after if self._batches else None
 
     async def _exchange(self, multiplexer: Multiplexer, count: int) -> list[Any]:
-        """Returns the replies to the commands of a round.
+        """Returns the replies to the commands of a round: a write, INFO, WAIT, WAITAOF if it is needed, and INFO.
 
-        They share one write. So the primary sends each replica one message, with both the barrier's write and the
+        They are sent together. So the primary sends each replica one message, with both the barrier's write and the
         request to confirm it.
         """
         fsync = [_WAIT_FOR_FSYNC] if self.copies.is_on_disk else []
-        sent = multiplexer.send_together([self._write(), _INFO, _pack(("WAIT", count, WAIT_MS)), *fsync, _INFO])
+        sent = multiplexer.send_together([self._write_command(), _INFO, _pack(("WAIT", count, WAIT_MS)), *fsync, _INFO])
         _, _, wait, *_ = sent
         try:
             # A primary that becomes a replica ends WAIT with this error, and closes the connection.
@@ -238,17 +243,17 @@ class Barrier:
             return False
         return any(now.is_silent(address) for address in self.copies.replicas)
 
-    def _count_after(self, behind: Replication) -> int:
+    def _count_after(self, previous: Replication) -> int:
         """The count for WAIT after a round that left callers waiting. WAIT counts any replicas, so those outside the
         set are added if they were ahead of a member. A slower one, as in another region, is not waited for."""
         members = self.copies.replicas
-        are_connected = all(address in behind.copied for address in members)
+        are_connected = all(address in previous.copied for address in members)
         if not are_connected or self._refused_writes or len(members) < self.copies.minimum:
-            return len(behind.copied) + 1  # no caller can pass, so let WAIT time out
-        slowest = min((behind.copied[address] for address in members), default=inf)
-        return sum(address in members or offset > slowest for address, offset in behind.copied.items())
+            return len(previous.copied) + 1  # no caller can pass, so let WAIT time out
+        slowest = min((previous.copied[address] for address in members), default=inf)
+        return sum(address in members or offset > slowest for address, offset in previous.copied.items())
 
-    def _write(self) -> bytes:
+    def _write_command(self) -> bytes:
         """A slot that is moving away refuses the write, so the next round takes another one."""
         keys = self._keys()
         if not keys:

@@ -156,9 +156,8 @@ class Cluster(background.Daemon, work="redis cluster map"):
                     await self._outdated.wait()
             except TimeoutError:
                 if all_up:
-                    # Nothing has moved recently. A call or a link reports when the map is outdated.
-                    self.routes.update_table()
-                    await self._outdated.wait()
+                    self.routes.update_table()  # closes the idle links that ASK redirections have opened
+                    await self._outdated.wait()  # a call or a link reports when the map is outdated
 
     async def _read_map(self) -> None:
         links = [link.address for link in self.routes.links]

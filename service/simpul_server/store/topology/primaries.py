@@ -72,7 +72,8 @@ class Primaries(Routes):
         return self.connects_of_gone_links + sum(link.connects for link in self.links)
 
     def subscriber(self, *, client_name: str, timeout_s: float, on_up: Callable[[], None]) -> Subscriber:
-        """A subscriber that stays at the server of one of the links, wherever their addresses lead."""
+        """A subscriber that uses the same Redis process as one of the links. Its run id is checked, because an address
+        may resolve to another server on each connection."""
         validate = partial(self._validate_subscription, timeout_s)
         subscriber = Subscriber(
             self.subscription_server, client_name=client_name, timeout_s=timeout_s, on_up=on_up, validate=validate
