@@ -7,7 +7,7 @@ from unittest.mock import Mock
 
 import pytest
 
-from simpul_server.error_registry import OutcomeUnknown
+from simpul_server.error_registry import OutcomeUnknown, StoreDiskFailed
 from simpul_server.settings import redis_url
 from simpul_server.store.connection import incarnation
 from simpul_server.store.connection.dial import dial
@@ -73,6 +73,34 @@ async def test_barrier_wakes_redis_while_waitaof_blocks_and_does_not_wait_for_th
     assert not passed.done()
     connection.data_received(b"*2\r\n:1\r\n:0\r\n" + info)
     await passed
+    waiting.close("the test is over")
+
+
+async def test_round_that_began_without_waitaof_does_not_pass_the_fsync_probe() -> None:
+    """`appendonly` is switched on under `appendfsync no` while a round waits for a replica."""
+    replica = b"slave0:ip=replica,port=1,state=online,offset=1,lag=0\r\n"
+    text = b"# Replication\r\nrole:master\r\n%bmaster_repl_offset:1\r\n" % replica
+    info = b"$%d\r\n%b\r\n" % (len(text), text)
+    transport = Mock(**{"get_extra_info.return_value": None})
+    connection = Multiplexer(address="here", in_flight_max=100, timeout_s=600, on_lost=Mock())
+    connection.attach(transport)
+    waiting = Barrier(Mock(), incarnation.parse(b""), lambda: [b"key"], client_name="", timeout_s=600)
+    waiting._multiplexer, waiting.copies = connection, Copies(("replica:1",))
+
+    def has_sent_waitaof() -> bool:
+        return b"WAITAOF" in transport.write.call_args.args[0]
+
+    passed = waiting.passed()
+    await eventually(lambda: transport.write.called, "the round")
+    waiting.copies = Copies(("replica:1",), is_on_disk=True)
+    waiting.probe_fsync(is_disabled=True)
+    connection.data_received(b":1\r\n" + info + b":1\r\n" + info)
+    await eventually(lambda: passed.done() or has_sent_waitaof(), "the end of the round")
+    assert isinstance(waiting.refusal, StoreDiskFailed)
+
+    connection.data_received(b":1\r\n" + info + b":1\r\n*2\r\n:1\r\n:0\r\n" + info)
+    await passed
+    assert waiting.refusal is None
     waiting.close("the test is over")
 
 

@@ -203,10 +203,9 @@ class Barrier:
             if batch.offset != _NOT_READ:
                 break
             batch.offset = offset
-        self._fsync_is_late = bool(fsync_replies) and (
-            not _is_synced(fsync_replies[0]) or "MISCONF" in str(write_reply)
-        )
-        lacks_fsync = bool(fsync_replies) and (self._refused_writes or self._fsync_is_late)
+        needs_fsync = self.copies.is_on_disk  # it may have been switched on since the commands were sent
+        self._fsync_is_late = needs_fsync and (not _is_synced(fsync_replies) or "MISCONF" in str(write_reply))
+        lacks_fsync = needs_fsync and (self._refused_writes or self._fsync_is_late)
         if not lacks_fsync and not self._is_cut_off(write_reply, after):
             self._release_confirmed(after)
         if self._batches and (self._refused_writes or isinstance(wait_reply, hiredis.ReplyError) or fsync_replies):
@@ -325,7 +324,9 @@ class Barrier:
         return multiplexer
 
 
-def _is_synced(reply: Any) -> bool:
+def _is_synced(fsync_replies: list[Any]) -> bool:
+    """Whether the round had a WAITAOF, and Redis confirmed the fsync."""
+    reply = fsync_replies[0] if fsync_replies else None
     return isinstance(reply, list) and reply[0] == 1
 
 
