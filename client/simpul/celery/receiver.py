@@ -60,6 +60,8 @@ class Receiver:
         """For the tag of each fetched message that is not settled, the limit in which it takes a slot."""
         self._unread: dict[str, Fetcher] = {}
         """The messages in the inbox, by their tags. Both sides use it: the one that pops a tag has the message."""
+        self._is_requeue_deferred = False
+        self._is_paused = False
         self._was_flushed = False
         self._exit_flush = ExitFlush(partial(self._bridge.submit, self._pause), self._is_flushed, self._resume_on_read)
 
@@ -103,8 +105,11 @@ class Receiver:
 
     def _hand_over(self, fetcher: Fetcher, received: Received, is_read_ahead: bool) -> None:
         """Runs in the thread that drains the inbox."""
-        if fetcher.is_cancelled or not self._unread.pop(received.tag, None):
-            return  # the background side requeues it
+        if fetcher.is_cancelled:
+            self._bridge.submit(self._requeue_unread)
+            return
+        if not self._unread.pop(received.tag, None):
+            return  # the background side has requeued it
         if is_read_ahead:
             self._bridge.submit(partial(fetcher.prefetch.mark_read, [received.tag]))
         self._deliver(fetcher, received)
@@ -126,7 +131,9 @@ class Receiver:
                 fetcher.prefetch.wait_until_alone(fetcher, received.tag)
                 self._unread[received.tag] = fetcher
             self._bridge.reply(partial(self._inbox.put, partial(self._hand_over, fetcher, received, is_read_ahead)))
-        if fetcher.is_stopped:
+        if fetcher.is_cancelled and not self._is_paused:
+            self._requeue_unread_in_order()
+        elif fetcher.is_stopped:
             self._requeue_unread()
 
     def on_error(self, fetcher: Fetcher, error: Exception) -> None:
@@ -134,11 +141,13 @@ class Receiver:
             self._bridge.reply(partial(self._inbox.put, partial(_raise, error)))
 
     def _pause(self) -> None:
+        self._is_paused = True
         for fetcher in self._active.copy():
             fetcher.pause()
         self._requeue_unread()
 
     def _resume(self) -> None:
+        self._is_paused = False
         for fetcher in self._active.copy():
             fetcher.resume()
 
@@ -157,10 +166,18 @@ class Receiver:
         fetcher.prefetch.remove(fetcher)
         fetcher.resume()  # so that its thread ends
         self._cancelled = [*(earlier for earlier in self._cancelled if earlier.must_be_awaited), fetcher]
-        self._requeue_unread()
+        self._requeue_unread_in_order()
+
+    def _requeue_unread_in_order(self) -> None:
+        """Defers the requeue while the program holds messages, because `close` may have to requeue those with them."""
+        if len(self._slots) > len(self._unread):
+            self._is_requeue_deferred = True
+        else:
+            self._requeue_unread()
 
     def _requeue_unread(self) -> None:
         """Requeues what stopped consumers have left in the inbox. The program may never drain it again."""
+        self._is_requeue_deferred = False
         # The messages of one fetch keep their order only if one request requeues them.
         with self._deliveries.in_one_round():
             for tag, fetcher in self._unread.copy().items():
@@ -179,6 +196,8 @@ class Receiver:
         self._deliveries.end(tag, outcome)
         if prefetch := self._slots.pop(tag, None):
             prefetch.release(1, tag)
+        if self._is_requeue_deferred:
+            self._requeue_unread_in_order()
 
     def _close(self) -> None:
         for fetcher in self._cancelled:

@@ -55,6 +55,36 @@ def test_closed_queue_of_an_open_connection_holds_no_unread_message(backlog, pre
     wait_until(lambda: backlog.qsize() == 295, "the unread messages to return")
 
 
+@pytest.mark.parametrize("url", ["simpul"], indirect=True)  # kombu on Redis promises no order here
+@pytest.mark.parametrize("closes_queue_first", [False, True])
+def test_close_keeps_the_order_of_unacked_and_unread_messages(url, backlog, closes_queue_first):
+    with Connection(url) as connection:
+        queue = connection.SimpleQueue(backlog.queue.name)
+        queue.consumer.qos(prefetch_count=20)
+        for _ in range(5):
+            queue.get(timeout=DEADLINE_S)
+        wait_until(lambda: len(connection.transport.inbox) == 15, "the read-ahead")
+        if closes_queue_first:
+            queue.close()
+            wait_until(queue.channel._receiver._deliveries.is_flushed, "the pending requests")
+    assert [backlog.get_nowait().payload for _ in range(25)] == list(range(25))
+
+
+@pytest.mark.parametrize("url", ["simpul"], indirect=True)
+@pytest.mark.parametrize("then", ["ack", "drain"])
+def test_closed_queue_with_an_unacked_message_requeues_the_unread_ones_at_its_next_call(backlog, then):
+    backlog.consumer.qos(prefetch_count=20)
+    message = backlog.get(timeout=DEADLINE_S)
+    transport = backlog.channel.connection
+    wait_until(lambda: len(transport.inbox) == 19, "the read-ahead")
+    backlog.close()
+    if then == "ack":
+        message.ack()
+    else:
+        transport.client.drain_events(timeout=DEADLINE_S)
+    wait_until(lambda: backlog.qsize() == 299, "the unread messages to return")
+
+
 READER = """
 import atexit, multiprocessing, sys, threading
 from kombu import Connection
@@ -126,6 +156,18 @@ def assert_script_consumes_five_messages(script, url, backlog, sp):
 @pytest.mark.parametrize("script", SCRIPTS)
 def test_script_that_exits_without_close_keeps_its_acks_and_leaves_the_rest(url, backlog, sp, script):
     assert_script_consumes_five_messages(SCRIPTS[script], url, backlog, sp)
+
+
+@pytest.mark.parametrize("url", ["simpul"], indirect=True)
+def test_exit_requeues_the_unread_messages_of_a_closed_queue_with_an_unacked_message(url, backlog):
+    script = f"""{READER}
+queue = Connection(sys.argv[1]).SimpleQueue(sys.argv[2])
+queue.consumer.qos(prefetch_count=20)
+queue.get(timeout=30)
+queue.close()
+"""
+    subprocess.run([sys.executable, "-c", script, url, backlog.queue.name], check=True, timeout=START_MOST_S)
+    assert backlog.qsize() == 299
 
 
 @pytest.mark.parametrize("url", ["simpul"], indirect=True)  # on Redis, kombu has requeued these messages by then
