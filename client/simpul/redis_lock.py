@@ -11,7 +11,7 @@ import time
 import traceback
 import uuid
 from collections.abc import Callable
-from types import SimpleNamespace
+from types import FrameType, SimpleNamespace
 from typing import Any, Self
 
 from simpul.api_types import ReleaseRequest, RenewRequest
@@ -260,13 +260,22 @@ def _call_overridable(lock: Lock, name: str, *args: object, **kwargs: object) ->
 
 def _is_inside_override(lock: Lock, name: str) -> bool:
     """Reads the stack, because a flag would miss an override that the program has called directly."""
-    override = getattr(inspect.unwrap(getattr(lock, name)), "__code__", None)
+    override = inspect.unwrap(getattr(lock, name))
     for frame, _ in traceback.walk_stack(sys._getframe(2)):
         code = frame.f_code
-        is_override = code is override or (code is _call_overridable.__code__ and frame.f_locals["name"] == name)
+        is_override = _runs(frame, override) or (code is _call_overridable.__code__ and frame.f_locals["name"] == name)
         if is_override and code.co_argcount and frame.f_locals.get(code.co_varnames[0]) is lock:
             return True
     return False
+
+
+def _runs(frame: FrameType, function: Any) -> bool:
+    """Also compares the closure, because all wrappers of one decorator have the same code."""
+    if frame.f_code is not getattr(function, "__code__", None):
+        return False
+    cells = zip(frame.f_code.co_freevars, function.__closure__ or (), strict=True)
+    variables = frame.f_locals
+    return all(variables[name] is cell.cell_contents for name, cell in cells if name in variables)
 
 
 def _as_name(text: str | bytes) -> str:

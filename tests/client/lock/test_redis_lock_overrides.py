@@ -105,3 +105,26 @@ def test_alias_and_mock_may_call_back(sp, name):
         with patch.object(lock, "do_extend", side_effect=lock.extend) as do_extend:
             assert lock.extend(60)
         do_extend.assert_called_once_with(60, False)
+
+
+def test_overrides_that_share_the_wrapper_of_a_decorator_are_all_called(sp, name):
+    calls = []
+
+    def logged(method):
+        def wrapper(self, *args):
+            calls.append(method.__name__)
+            return method(self, *args)
+
+        return wrapper
+
+    class Logged(Lock):
+        release, do_release, extend = logged(Lock.release), logged(Lock.do_release), logged(Lock.extend)
+
+        @logged
+        def do_extend(self, additional_time, replace_ttl):
+            return Lock.extend(self, additional_time, replace_ttl)
+
+    with Logged(sp, name(), FIXED_S) as lock:
+        assert lock.extend(60)
+        assert lock.do_extend(60, False)
+    assert calls == ["extend", "do_extend", "do_extend", "release", "do_release"]
