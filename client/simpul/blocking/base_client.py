@@ -216,7 +216,8 @@ class BaseClient:
                 reply = exchange.on_response(*response)
                 if reply is not None:
                     if self._nodes.is_refresh_due():
-                        start_thread("simpul-nodes", self._refresh_nodes)
+                        with suppress(RuntimeError):  # no thread starts at exit, but the call has succeeded
+                            start_thread("simpul-nodes", self._refresh_nodes)
                     return reply
             time.sleep(exchange.pause_s)
 

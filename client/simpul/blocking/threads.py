@@ -9,9 +9,11 @@ from __future__ import annotations
 import heapq
 import itertools
 import logging
+import sys
 import threading
 from collections import deque
 from collections.abc import Callable
+from typing import Any
 
 from simpul.common.clock import steady_s
 from simpul.common.process import start_thread
@@ -47,6 +49,8 @@ class Timers:
         """Entering it directly is faster than through the condition."""
         self._changed = threading.Condition(self._mutex)
         self._has_thread = False
+        self._main_hub: Any = None
+        """Under gevent, the event loop of the main thread, once the timers have run on it."""
 
     def at(self, time_s: float, action: Callable[[], None]) -> Timer:
         """Call a function at the time `time_s`, by `steady_s`."""
@@ -72,6 +76,14 @@ class Timers:
                 self._cancelled = 0
 
     def _start_thread(self) -> None:
+        hub = _gevent_hub()
+        if self._main_hub is not None and hub is not self._main_hub:
+            # The event loop of a pool thread does not run between its jobs, so no lock would be renewed.
+            self._main_hub.loop.run_callback_threadsafe(sys.modules["gevent"].spawn, self._run)
+            self._has_thread = True
+            return
+        if hub is not None and hub.main_hub:
+            self._main_hub = hub
         try:
             start_thread("simpul-timers", self._run)
         except RuntimeError as error:
@@ -83,13 +95,14 @@ class Timers:
             self._has_thread = True
 
     def _run(self) -> None:
+        stays_until = 0.0
         while True:
             with self._changed:
                 while not self._due or self._due[0][0] > steady_s():
                     left_s = self._due[0][0] - steady_s() if self._due else _POLL_INTERVAL_S
                     was_notified = self._changed.wait(min(max(left_s, 0), _POLL_INTERVAL_S))
                     # Only after a timeout, so that a series of short holds shares one thread.
-                    if not was_notified and self._cancelled == len(self._due):
+                    if not was_notified and self._cancelled == len(self._due) and steady_s() >= stays_until:
                         self._due.clear()
                         self._cancelled = 0
                         self._has_thread = False
@@ -99,6 +112,14 @@ class Timers:
                 self._cancelled -= action is None
             if action is not None:
                 _do(action)
+                # As long as the thread of a renewal: an exit handler needs both, and Python 3.12 starts none for it.
+                stays_until = steady_s() + _IDLE_S
+
+
+def _gevent_hub() -> Any:
+    """The event loop of the current OS thread, if threads are greenlets."""
+    monkey = sys.modules.get("gevent.monkey")
+    return sys.modules["gevent"].get_hub() if monkey and monkey.is_module_patched("threading") else None
 
 
 class CallThreads:

@@ -65,6 +65,8 @@ def new_mutex() -> threading.Lock:
 
 def start_thread(name: str, function: Callable[..., object], *arguments: object) -> threading.Thread:
     """Starts a thread that does not keep the program from ending."""
+    if sys.is_finalizing():  # Python 3.11 would wait forever for the start
+        raise RuntimeError("can't create new thread at interpreter shutdown")
     if not getattr(sys.modules.get("uwsgi"), "has_threads", True):
         warn_once(
             current_process(),
