@@ -5513,7 +5513,8 @@ paths:
     post:
       operationId: undeliverMessages
       summary: Requeue messages that you have not started. Each is ready again at its old position, and the delivery does
-        not count as an attempt.
+        not count as an attempt. Messages that were consumed together keep their order only if one request names them, in
+        that order.
       description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
 
 

@@ -289,7 +289,7 @@ class Topic(Generic[Data]):
 
     def give_back(self, messages: Iterable[Message[Data]]) -> None:
         """Requeue messages whose handling has not started. Each returns to its old position, and this delivery does not
-        count.
+        count. Messages that were consumed together keep their order only if one call requeues them, in that order.
         """
         self._client._run(settling.give_back(self, messages))
 

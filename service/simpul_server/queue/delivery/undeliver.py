@@ -46,7 +46,8 @@ class Undelivered(msgspec.Struct):
 )
 async def undeliver(queues: QueueContext, request: UndeliverRequest) -> Undelivered:
     """Requeue messages that you have not started. Each is ready again at its old position, and the delivery does not
-    count as an attempt."""
+    count as an attempt. Messages that were consumed together keep their order only if one request names them, in that
+    order."""
     receipts = receipt_format.parse_all("receipts", request.receipts)
     if not receipts:
         return Undelivered(0)
