@@ -1,7 +1,7 @@
 """Lets a test see the renewal or the end of a lease that is too long to lapse on a busy machine.
 
 When renewals are really due is checked on moved or virtual time: see tests/client/lock/test_renewal.py and
-tests/client/worker/test_leases.py.
+tests/client/worker/runtime/test_leases.py.
 """
 
 from collections.abc import Callable

@@ -1,4 +1,4 @@
-// Events that come while no worker runs keep their order. tests/client/worker/test_late_worker.py has the same cases.
+// Events that come while no worker runs keep their order. tests/client/worker/waits/test_late_worker.py has the same cases.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 

@@ -33,6 +33,11 @@ _TIME = re.compile(r"(?<!\d)(\d{10})(?=\d{3}(\d{2,3})?(?!\d))")
 _DAY_S = 86_400
 
 
+def unpack(release: str, folder: Path) -> None:
+    with tarfile.open(FIXTURES / f"{release}.tar.xz") as files:
+        files.extractall(folder, filter="data")
+
+
 def node_in(folder: Path, redis_url: str) -> NodeProcess:
     """The one node of a fixture's cluster, with its data in folder/n1."""
     peers = f"127.0.0.1:{free_port()}"
@@ -80,8 +85,7 @@ class StoredData:
 
     def __init__(self, release: str, folder: Path) -> None:
         self.folder = folder
-        with tarfile.open(FIXTURES / f"{release}.tar.xz") as files:
-            files.extractall(folder, filter="data")
+        unpack(release, folder)
         self._redis = json.loads((folder / "redis.json").read_text())
         self._moved_s = int(time.time()) - self._redis["at_s"] - 1
         self.answers = json.loads(self._moved((folder / "answers.json").read_text()))

@@ -23,7 +23,7 @@ from simpul import (
 from simpul.transport.call import read
 from simpul.worker import execution
 
-from tests.client.worker.long_job_runs_once import working
+from tests.client.worker.runtime.long_job_runs_once import working
 from tests.harness.support import DEADLINE_S, eventually, wait_until
 
 Name = Callable[[], str]

@@ -110,7 +110,7 @@ async def test_backoffs_beside_a_wait_count_once_and_not_again_when_a_signal_wak
 def test_child_processes_report_each_outcome(sp: Simpul, nodes: list[NodeProcess], name: NewName) -> None:
     topic = name()
     sp.topic(topic).publish_many([{"task": task, "args": [task]} for task in OUTCOMES])
-    command = [sys.executable, "-m", "simpul", "worker", "tests.client.worker.test_task_reports:program"]
+    command = [sys.executable, "-m", "simpul", "worker", "tests.client.worker.runtime.test_task_reports:program"]
     env = os.environ | {"TOPIC": topic, "SIMPUL_URL": nodes[0].url}
     with subprocess.Popen([*command, "--processes", "1"], cwd=ROOT, env=env) as worker:
         try:

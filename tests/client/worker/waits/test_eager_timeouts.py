@@ -11,7 +11,7 @@ from simpul import AsyncSimpul, current_job
 from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained
-from tests.client.worker.test_concurrent_waits import HOUR_S, Log, pass_hour, race
+from tests.client.worker.waits.test_concurrent_waits import HOUR_S, Log, pass_hour, race
 from tests.harness.support import NodeProcess, RedisServer, running
 from tests.upgrade.releases import Release
 

@@ -10,7 +10,7 @@ from simpul.steps import run
 from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained
-from tests.client.worker.test_concurrent_waits import HOUR_S, Log, pass_hour, race, start
+from tests.client.worker.waits.test_concurrent_waits import HOUR_S, Log, pass_hour, race, start
 from tests.harness.support import DEADLINE_S
 
 pytestmark = pytest.mark.slow

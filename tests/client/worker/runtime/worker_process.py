@@ -1,7 +1,7 @@
 """Processes with a worker that are ended by signals while they are busy, and what became of their messages.
 
-    python -m tests.client.worker.worker_process --trials 1000
-    python -m tests.client.worker.worker_process --trials 100 --kill
+    python -m tests.client.worker.runtime.worker_process --trials 1000
+    python -m tests.client.worker.runtime.worker_process --trials 100 --kill
 
 After SIGTERM no message may be lost or handled twice. After SIGKILL those may come again that had been fetched and not
 acknowledged. Each trial has a seed, which runs it again.

@@ -16,7 +16,7 @@ from tests.harness.redis_servers import redis_cluster
 from tests.harness.support import DEFAULT_FLAVOUR, ROOT, NodeProcess, RedisServer, running, wait_until
 from tests.upgrade import contents
 from tests.upgrade.releases import LATEST
-from tests.upgrade.stored_data import RAFT_FILE, RELEASES, StoredData
+from tests.upgrade.stored_data import RAFT_FILE, RELEASES, StoredData, unpack
 
 
 @pytest.mark.parametrize(("kind", "is_redis_restarted"), [("log", False), ("snapshot", False), ("log", True)])
@@ -47,9 +47,9 @@ def test_layout_2_is_migrated_on_a_redis_cluster(tmp_path: Path) -> None:
             contents.check(node, stored.answers)
 
 
-def _replayed(stored: StoredData) -> DecisionMachine:
+def _replayed(folder: Path) -> DecisionMachine:
     machine = DecisionMachine()
-    with closing(sqlite3.connect(stored.folder / "log" / RAFT_FILE)) as file:
+    with closing(sqlite3.connect(folder / "log" / RAFT_FILE)) as file:
         for index, data in file.execute("SELECT idx, data FROM entries WHERE kind = 0 ORDER BY idx"):
             machine.apply(index, data)
     return machine
@@ -57,14 +57,16 @@ def _replayed(stored: StoredData) -> DecisionMachine:
 
 @pytest.mark.parametrize("release", RELEASES)
 def test_a_log_replays_to_the_state_that_its_release_had(tmp_path: Path, release: str) -> None:
-    stored, restored = StoredData(release, tmp_path), DecisionMachine()
+    unpack(release, tmp_path)
+    restored = DecisionMachine()
     restored.restore((tmp_path / "state.msgpack").read_bytes())
-    assert _replayed(stored).state == restored.state
+    assert _replayed(tmp_path).state == restored.state
 
 
 def test_the_latest_release_computes_the_same_version_for_a_script_set(tmp_path: Path) -> None:
     """Its nodes refuse to stage a set under another version, and their state would then differ from ours."""
-    state = _replayed(StoredData(LATEST, tmp_path)).state
+    unpack(LATEST, tmp_path)
+    state = _replayed(tmp_path).state
     assert bundle.unpack(state.script_sets[state.script_set].packed).version == state.script_set
 
 

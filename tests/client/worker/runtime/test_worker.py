@@ -13,9 +13,9 @@ import pytest
 from simpul import AsyncSimpul, Reject, Retry, Simpul
 from simpul.aio.topic import AsyncMessage, AsyncTopic
 
-from tests.client.worker import long_job_runs_once
-from tests.client.worker.long_job_runs_once import working
-from tests.client.worker.worker_process import Trial, kill, terminate
+from tests.client.worker.runtime import long_job_runs_once
+from tests.client.worker.runtime.long_job_runs_once import working
+from tests.client.worker.runtime.worker_process import Trial, kill, terminate
 from tests.harness.leases import expire_deliveries, renew_early
 from tests.harness.support import DEADLINE_S, NodeProcess, RedisServer, eventually, wait_until
 
@@ -175,7 +175,7 @@ def test_job_is_extended_and_runs_once_though_redis_fails_over(tmp_path: Path, m
 def test_a_busy_process_that_is_asked_to_end_loses_and_repeats_nothing(
     nodes: list[NodeProcess], name: Name, tmp_path: Path
 ) -> None:
-    """`python -m tests.client.worker.worker_process` runs any number of such trials."""
+    """`python -m tests.client.worker.runtime.worker_process` runs any number of such trials."""
     for seed in range(3):
         assert terminate(Trial(nodes, name(), tmp_path, seed)) == 0, "prefetched messages are requeued"
 
