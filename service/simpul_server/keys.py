@@ -128,6 +128,8 @@ class KeyForm(NamedTuple):
 _HEADER_ALIASES = {
     "entry": "cache",
     "entry_fence": "fence",
+    "entry_names": "names",
+    "entry_versions": "versions",
     "hold": "lock",
     "part": "cache",
     "report": "rates",

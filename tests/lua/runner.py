@@ -1013,6 +1013,12 @@ class Runner:
         items = [dict(zip(("value", "ttl_ms", "if_version"), item, strict=True)) for item in values.values()]
         return self.call("cache.put_many", first, more_keys=more, items=items, request_id=request_id)
 
+    def put_combined(self, *puts: tuple[str, bytes, int], request_id: str = "") -> Reply:
+        """Key, value and ttl_ms of each put."""
+        first, *more = (key for key, _, _ in puts)
+        items = [{"value": value, "ttl_ms": ttl_ms} for _, value, ttl_ms in puts]
+        return self.call("cache.put_combined", first, more_keys=more, items=items, request_id=request_id)
+
     def get_or_lease(
         self, key: str, fill_ms: int = 5_000, stale_ms: int = 0, *, early: int = 0, nonce: str = "a1"
     ) -> Reply:

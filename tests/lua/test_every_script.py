@@ -76,6 +76,7 @@ MUTATIONS: dict[str, Once] = {
         "k", b"new", 60_000, stale_ms=1_000, tags=("t",), request_id=rid
     ),
     "cache.put_many": lambda run, rid: run._put_many({"k": (b"new", 0, ""), "k2": (b"2", 9_000, "")}, rid),
+    "cache.put_combined": lambda run, rid: run.put_combined(("k", b"new", 0), ("k2", b"2", 9_000), request_id=rid),
     "cache.touch": lambda run, rid: run.call("cache.touch", "k", ttl_ms=90_000, name="k", request_id=rid),
     "cache.expire": lambda run, rid: run.call("cache.expire", "k", ttl_ms=90_000, name="k", request_id=rid),
     "cache.increment": lambda run, rid: run.call(
@@ -222,7 +223,7 @@ FENCES = {"fence.install", "fence.check", "fence.check_writable", "fence.record_
 """They are about the fence itself: each has tests of its own."""
 COUNTING = ["lock.acquire", "lock.wait", "lock.upgrade", "lock.hand_over"]
 for _name, _script in bundle.shipped().scripts.items():
-    if "versions" in {key.name for key in _script.keys} and _name not in FENCES:
+    if {"versions", "entry_versions"} & {key.name for key in _script.keys} and _name not in FENCES:
         COUNTING.append(_name)
 """They give out tokens or versions, or say what is stale by them."""
 IN_QUARANTINE = {"lock.end_quarantine", "fence.shorten_quarantine"}

@@ -9,7 +9,7 @@ from tools.generate.page_parts import table, with_parts
 
 _SECTIONS = {"fence": "partition", "hold": "lock", "due": "queue", "versions": "cache"}
 """By their first key in keys.toml."""
-_ALIASES = ("part", "topic_settings", "topic_ready", "entry_fence")
+_ALIASES = ("part", "topic_settings", "topic_ready", "entry_fence", "entry_names", "entry_versions")
 """Further names that scripts have for keys in the tables."""
 _SUFFIXES = {
     "outcome": "<request id>",

@@ -14,7 +14,7 @@ from simpul_server.api.audit_log import AuditLog
 from simpul_server.api.caller import Caller
 from simpul_server.api.memory_classes import REFUSED_FROM, STORES_NOTHING, Level
 from simpul_server.api.names import request_id_of
-from simpul_server.api.operation import Declared, Operation, Perform, Services
+from simpul_server.api.operation import CombinedForm, Declared, Operation, Perform, Services
 from simpul_server.api.quotas.refusal_pace import RefusalPace
 from simpul_server.api.quotas.tenant_use import Quotas
 from simpul_server.api.quotas.upkeep import is_upkeep
@@ -66,6 +66,9 @@ class BoundOperation:
             forms.append(declared.variant)
         self.performs = {form.request: form.bind(services) for form in forms}
         self.checks = {form.request: check_of(form.needs) for form in forms}
+        if isinstance(declared, Operation) and (combined := declared.combined_form):
+            self.performs[combined.request] = partial(self._perform_combined, combined, combined.bind(services))
+            self.checks[combined.request] = check_of(combined.needs)
         self.takes_request_id = "request_id" in declared.request.__struct_fields__
         # Monitoring does not count itself, and a stream has no end to measure.
         is_counted = isinstance(declared, Operation) or (self.is_for_clients and declared.reply is not EventStream)
@@ -84,6 +87,34 @@ class BoundOperation:
             raise
         record(request, is_certain=True)
         return reply
+
+    async def _perform_combined(self, form: CombinedForm, perform: Perform, request: Any, caller: Any) -> Any:
+        """Perform combined calls. `invoke` counts one of them for the quota and the metrics, and this the others.
+
+        A refusal counts once, because the client then sends each call by itself.
+        """
+        others = len(getattr(request, form.field)) - 1
+        if (use := caller.tenant_use) is not None and use.requests_per_s:
+            for _ in range(others):
+                if use.requests_per_s and (admission := use.admit(caller, is_upkeep=False)):
+                    await admission
+            caller.authenticate(self.path, needs_key=self.needs_key)  # the key may have been revoked meanwhile
+        started_s = perf_counter()
+        self.traffic.in_flight += others
+        try:
+            reply = await perform(request, caller)
+        except SimpulError as error:
+            if not error.changed_nothing:
+                self._count(error.status, started_s, others)
+            raise
+        finally:
+            self.traffic.in_flight -= others
+        self._count(200, started_s, others)
+        return reply
+
+    def _count(self, status: int, started_s: float, responses: int) -> None:
+        self.responses[status] += responses
+        self.latency.observe_several(perf_counter() - started_s, responses)
 
     def note_refusal(self, error: Exception, caller: RemoteCaller) -> SimpulError:
         """Count and record an error. Returns the refusal for the caller."""

@@ -91,6 +91,22 @@ class Variant(Declared):
 
 
 @dataclass(eq=False)
+class CombinedForm(Declared):
+    """Several concurrent calls of an operation in one request. Only our clients send it, and only while a node offers
+    it, so the API document leaves it out."""
+
+    path: str
+    _: KW_ONLY
+    field: str
+    """The first field of the request, which lists the calls."""
+    is_offered: Callable[[Any], bool]
+    """Whether clients should send this form now, given the first service of the function."""
+
+    def bind_offer(self, services: Services) -> Callable[[], bool]:
+        return partial(self.is_offered, services[self._parameters[0]])
+
+
+@dataclass(eq=False)
 class Operation(Declared):
     """One POST operation of the API."""
 
@@ -115,6 +131,7 @@ class Operation(Declared):
     """Whether a repeat changes nothing more, even a late one. An operation that only reads need not say so."""
     variant: Variant | None = None
     """It is tried only if the body does not fit `request`, so that the usual form costs no more."""
+    combined_form: CombinedForm | None = None
 
     def __call__(self, function: Function) -> Function:
         super().__call__(function)
@@ -133,7 +150,7 @@ class Operation(Declared):
         return (self.request, self.variant.request) if self.variant else (self.request,)
 
 
-operation, variant_of = Operation, Variant
+operation, variant_of, combined_form_of = Operation, Variant, CombinedForm
 """The decorators."""
 Kind = TypeVar("Kind", bound=Declared)
 
@@ -153,4 +170,6 @@ def operations_in(package: str) -> tuple[Operation, ...]:
         declared = by_path[variant.path]
         if declared.variant is None:
             declared.variant, declared.replies = variant, (*declared.replies, *variant.replies)
+    for form in declared_in(package, CombinedForm):
+        by_path[form.path].combined_form = form
     return tuple(declared for _, declared in sorted(by_path.items()))

@@ -34,6 +34,7 @@ class Endpoint:
         self._tasks: set[asyncio.Task[None]] = set()
         self.with_query: RequestHandler = self
         """Handles the requests that have a query."""
+        self.with_combining: RequestHandler = self
 
     async def handle(self, exchange: Exchange, caller: RemoteCaller, /) -> HttpResponse:
         """Raises CallerGone."""

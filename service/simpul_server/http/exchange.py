@@ -20,6 +20,8 @@ class RequestHandler(Protocol):
     """An endpoint, as a connection sees it."""
 
     operation: BoundOperation
+    with_combining: "RequestHandler"
+    """Handles the requests that have the header `Simpul-Combine`."""
 
     async def handle(self, exchange: "Exchange", caller: RemoteCaller, /) -> HttpResponse: ...
 
@@ -54,7 +56,7 @@ class Head(msgspec.Struct):
     ) -> "Head":
         """`names`: the headers by name."""
         return cls(
-            endpoint,
+            endpoint.with_combining if endpoint and b"simpul-combine" in names else endpoint,
             target,
             headers,
             False,

@@ -28,6 +28,7 @@ _CONSTANT_HEADERS = frozenset(
         b"content-length",
         b"content-type",
         b"host",
+        b"simpul-combine",
         b"simpul-in-step",
         b"simpul-request-id-ttl-ms",
         b"user-agent",

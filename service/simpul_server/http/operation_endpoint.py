@@ -24,10 +24,11 @@ from simpul_server.http.body import (
     idempotency_key,
     refusal_of,
 )
+from simpul_server.http.combining import CombiningHandler
 from simpul_server.http.compression import GZIP_BYTES_MIN, GZIPPED, gzipped, holds_payloads, refuse_encoded
 from simpul_server.http.conditions import condition_of
 from simpul_server.http.endpoint import Endpoint
-from simpul_server.http.exchange import Exchange
+from simpul_server.http.exchange import Exchange, Head, RequestHandler
 from simpul_server.http.field_hints import FieldHints
 from simpul_server.http.loose_bodies import LooseFields, decoders_of_whole_numbers, in_utf8
 from simpul_server.http.post_query import PostQuery, QueryRules, with_warning
@@ -106,6 +107,8 @@ class OperationEndpoint(Endpoint):
         takes_ttl = self.operation.takes_request_id and declared.package not in _PACKAGES_WITH_FIXED_TTL
         self._request_id_ttl_ms_max: int = services[Config].outcome_keep_ms if takes_ttl else 0
         self.with_query = _QueryHandler(self, self._checks, self._body_bytes_max)
+        if declared.combined_form:
+            self.with_combining = CombiningHandler(self, declared.combined_form, services, self._set_request_id_ttl)
 
     async def handle(self, exchange: Exchange, caller: RemoteCaller) -> HttpResponse:
         takes_gzip = exchange.head.takes_gzip  # a request that waits forgets its head
@@ -134,9 +137,12 @@ class OperationEndpoint(Endpoint):
             request = await self._read_loosely(head.headers, body)
         if head.has_fields:
             self._read_headers(head.headers, request)
+        self._set_request_id_ttl(head)
+        return request
+
+    def _set_request_id_ttl(self, head: Head) -> None:
         if head.request_id_ttl_ms is not None:
             REQUEST_ID_TTL_MS.set(self._request_id_ttl_ms(head.request_id_ttl_ms))
-        return request
 
     def _request_id_ttl_ms(self, header: bytes) -> int:
         """How long the outcome is kept; 0 for the usual time. Raises FieldInvalid."""
@@ -206,6 +212,7 @@ class _QueryHandler:
 
     def __init__(self, endpoint: OperationEndpoint, checks: TypeChecks, body_bytes_max: int) -> None:
         self.operation = endpoint.operation
+        self.with_combining: RequestHandler = self
         self._endpoint = endpoint
         self._checks = checks
         self._body_bytes_max = body_bytes_max

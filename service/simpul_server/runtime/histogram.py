@@ -18,3 +18,7 @@ class LatencyHistogram:
     def observe(self, seconds: float) -> None:
         self.counts[bisect_left(BOUNDS_S, seconds)] += 1
         self.sum_s += seconds
+
+    def observe_several(self, seconds: float, count: int) -> None:
+        self.counts[bisect_left(BOUNDS_S, seconds)] += count
+        self.sum_s += seconds * count

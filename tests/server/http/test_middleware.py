@@ -12,6 +12,7 @@ from starlette.routing import Route
 
 from simpul_server import limits
 from simpul_server.access.credential import Credential
+from simpul_server.cache.single_server import SingleServerCheck
 from simpul_server.catalog import OPERATIONS, READS
 from simpul_server.http.middleware import load_middleware
 from simpul_server.settings.config import ConfigError
@@ -288,3 +289,8 @@ def test_invalid_middleware_setting_is_explained(
 
 def test_ignored_query_gets_a_warning_behind_middleware(loop_node: LoopNode, topic: str) -> None:
     assert "max" in loop_node.ok("/queue/consume?max=2", topic=topic, wait_ms=1)["warning"]
+
+
+def test_combined_puts_are_not_offered_because_middleware_may_read_each_put(loop_node: LoopNode, monkeypatch) -> None:
+    monkeypatch.setattr(SingleServerCheck, "is_confirmed", lambda _: True)
+    assert list(loop_node.post("/cache/put", {"key": "k", "value": 1}, Simpul_Combine="1").json) == ["ok", "version"]

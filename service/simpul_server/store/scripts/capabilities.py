@@ -65,4 +65,5 @@ SAGA_WAIT_SETTING = Capability("0.9.0", "queue.saga_wait")
 EAGER_TIMEOUTS = Capability("0.10.0", "queue.suspend", "eager_timeouts")
 PREFERRED_WAIT = Capability("0.10.0", "queue.suspend", "prefer")
 
+COMBINED_PUTS = Capability("0.11.0", "cache.put_combined")
 TIME_BOUND = Capability("0.11.0", "lock.acquire", "latest_ms")

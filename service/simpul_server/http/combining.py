@@ -1,0 +1,61 @@
+"""Handles the requests that have the header `Simpul-Combine`, so that the others do not pay for it.
+
+With that header, a client may send the combined form of an operation. The response has `"combines":true` while the node
+offers that form. See "Combined puts" in docs/internals.md.
+"""
+
+import re
+from collections.abc import Callable
+from typing import Any
+
+import msgspec
+
+from simpul_server.api.operation import CombinedForm, Services
+from simpul_server.api.remote_caller import RemoteCaller
+from simpul_server.error_registry import BodyTooLarge
+from simpul_server.http.body import decode
+from simpul_server.http.exchange import Exchange, Head, RequestHandler
+from simpul_server.http.problem import HttpResponse
+from simpul_server.settings.config import Config
+
+BODY_BYTES_MAX = 64 * 1024
+"""Of a combined request. It is checked in one event-loop iteration, and stored by one script call."""
+_OFFER = b',"combines":true}'
+
+
+class CombiningHandler:
+    def __init__(
+        self, endpoint: RequestHandler, form: CombinedForm, services: Services, read_head: Callable[[Head], None]
+    ) -> None:
+        """`read_head` applies the headers that are no fields of the request."""
+        config: Config = services[Config]
+        self.operation = endpoint.operation
+        self.with_combining: RequestHandler = self
+        self._endpoint = endpoint
+        self._read_head = read_head
+        self._field = form.field
+        self._is_combined = re.compile(rb'\s*\{\s*"%b"' % form.field.encode()).match
+        self._decoder = msgspec.json.Decoder(form.request)
+        self._body_bytes_max = min(config.body_bytes_max, BODY_BYTES_MAX)
+        self._has_middleware = bool(config.middleware)
+        self._is_available = form.bind_offer(services)
+
+    async def handle(self, exchange: Exchange, caller: RemoteCaller) -> HttpResponse:
+        status, headers, reply = await self._endpoint.handle(exchange, caller)
+        if status == 200 and headers is None and self._is_offered_to(caller):
+            reply = reply[:-1] + _OFFER
+        return status, headers, reply
+
+    def _is_offered_to(self, caller: RemoteCaller) -> bool:
+        """Middleware may read or count single requests. Under a quota, the calls of one request would wait for
+        their admission one after the other, and could exceed the client's timeout."""
+        has_quota = caller.tenant_use is not None and caller.tenant_use.requests_per_s
+        return not self._has_middleware and not has_quota and self._is_available()
+
+    async def decode(self, exchange: Exchange) -> Any:
+        if not self._is_combined(exchange.body):
+            return await self._endpoint.decode(exchange)
+        if len(exchange.body) > self._body_bytes_max:
+            raise BodyTooLarge(limit_bytes=self._body_bytes_max)
+        self._read_head(exchange.head)
+        return decode(self._decoder, exchange.body, self._field)
