@@ -12,6 +12,7 @@ from types import TracebackType
 from typing import TYPE_CHECKING, Any
 from weakref import WeakSet, ref
 
+from simpul.aio.combined_puts import CombinedPuts
 from simpul.aio.connections import Connections
 from simpul.aio.lanes import Lanes
 from simpul.aio.publisher import Publisher
@@ -55,6 +56,7 @@ class _LoopState:
         self.tasks: set[asyncio.Task[None]] = set()
         self.start = partial(_start, self.tasks)
         self.reads = SharedReads(self.start)
+        self.puts = CombinedPuts()
         self.watching: asyncio.TimerHandle | None = None
         """Starts the next check of whether Redis was emptied. A task that slept until then would be reported as
         destroyed by a loop that is only closed."""
@@ -192,19 +194,29 @@ class AsyncBaseClient:
 
     def _call(self, call: Call, *, timeout_s: float | None = None) -> Coroutine[Any, Any, Reply]:
         timeout_s = self._timeout_s if timeout_s is None else timeout_s
-        if call.is_background or not tracing.is_on():
-            return self._send(call, {}, timeout_s)
-        return self._send_traced(call, timeout_s)
+        if not call.is_background and tracing.is_on():
+            return self._send_traced(call, timeout_s)
+        if call.may_combine:
+            return self._loop_state().puts.send(self, call, {}, timeout_s)
+        return self._send(call, {}, timeout_s)
 
     async def _send_traced(self, call: Call, timeout_s: float) -> Reply:
         with tracing.request(call.method, call.path, call.published_in) as headers:
+            if call.may_combine:
+                return await self._loop_state().puts.send(self, call, headers, timeout_s)
             return await self._send(call, headers, timeout_s)
 
-    async def _send(self, call: Call, headers: Mapping[str, str], timeout_s: float) -> Reply:
+    async def _send(
+        self, call: Call, headers: Mapping[str, str], timeout_s: float, exchange: Exchange | None = None
+    ) -> Reply:
+        """`exchange`: that of puts which have waited to be combined."""
         state = self._loop_state()
         if self._declared.is_watched and state.watching is None:
             _watch_later(ref(self), state)
-        exchange = Exchange(self._nodes, call, timeout_s, fail_fast=self._fail_fast)
+        if exchange is None:
+            if state.puts.unsent_groups:
+                await asyncio.sleep(0)  # puts that were called earlier are sent first
+            exchange = Exchange(self._nodes, call, timeout_s, fail_fast=self._fail_fast)
         headers = exchange.headers_with(headers)
         lanes = state.lanes
         lane = lanes.of(call)

@@ -27,6 +27,12 @@ def require_ttl(ttl: Seconds | None, *, evictable: bool) -> None:
         raise ValueError("evictable: needs a ttl, because a value without one is never evicted")
 
 
+def _is_plain_put(request: PutRequest | PutManyRequest) -> bool:
+    if not isinstance(request, PutRequest) or request.if_version is not None:
+        return False
+    return not (request.tags or request.stale_ms or request.fill_token or request.negative_ttl_ms)
+
+
 class CacheWriter:
     def __init__(self, local: LocalCache) -> None:
         self._local = local
@@ -71,7 +77,8 @@ class CacheWriter:
             else:
                 self._warn_if_skipped(reply)
                 return reply
-        return (yield call(request, is_optional=is_optional, lane=lane))
+        may_combine = not (is_optional or lane) and _is_plain_put(request)
+        return (yield call(request, is_optional=is_optional, lane=lane, may_combine=may_combine))
 
     def _warn_if_skipped(self, reply: Reply) -> None:
         # The response has no text of the user's, so it need not be decoded.

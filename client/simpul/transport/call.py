@@ -67,6 +67,8 @@ class Call(msgspec.Struct, frozen=True):
     """Whether it waits for a lock at an address that may be a load balancer: see `lost_waits`."""
     lane: str = ""
     """Set if it serves to end a lease although its path is not in UPKEEP: "locks", "deliveries" or "fills"."""
+    may_combine: bool = False
+    """Whether it is a put that may share a request with concurrent ones: see `aio/combined_puts`."""
 
     @property
     def is_atomic_ack(self) -> bool:
@@ -99,6 +101,7 @@ def call(
     published_in: tuple[str, ...] = (),
     with_wait: Callable[[float], Call] | None = None,
     lane: str = "",
+    may_combine: bool = False,
 ) -> Call:
     """A POST request."""
     path = request.path
@@ -113,6 +116,7 @@ def call(
         id_needed_s=0.0 if id_ends_with_call else math.inf,
         is_in_step=in_step.get(),
         lane=lane,
+        may_combine=may_combine,
     )
 
 

@@ -92,6 +92,11 @@ def _concerns_lease(call: Call) -> bool:
     return bool(call.body) and (call.path in UPKEEP or call.path == "/queue/consume" or call.is_atomic_ack)
 
 
+def is_denial(status: int) -> bool:
+    """Whether a proxy's status says that it does not pass on such a request."""
+    return 400 <= status < 500 and status not in _TRANSIENT
+
+
 def foreign_error(
     call: Call, status: int, body: bytes, address: str, *, has_reached_node: bool, previous_status: int = 0
 ) -> SimpulError:

@@ -1,0 +1,190 @@
+"""Combines the puts that the tasks of an event loop begin in the same iteration into one request with one id.
+
+A put is sent at once if no other is pending. Concurrent ones ask the node whether it combines puts, and are combined
+from then on. If a request is refused, each of its puts is sent alone, and so gets its own retries and errors.
+`combined-puts.ts` has the same rules, and "Combined puts" in docs/internals.md has the protocol.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import copy
+from collections.abc import Mapping, Sequence
+from contextlib import AbstractContextManager, nullcontext
+from functools import partial
+from typing import NamedTuple, Protocol
+
+import msgspec
+
+from simpul.common.clock import steady_s
+from simpul.error import NoAnswer
+from simpul.transport import tracing
+from simpul.transport.call import Call, Reply
+from simpul.transport.combined_exchange import CombinedExchange, NothingStored
+from simpul.transport.nodes import Nodes
+from simpul.transport.request_id import new_request_id
+from simpul.transport.retry_policy import Exchange
+
+PUTS_MAX = 16
+"""With larger groups, the client and the node wait for each other instead of working at the same time."""
+BYTES_MAX = 7_500
+"""For the puts of one request. Some firewalls refuse bodies above 8 kB, and nginx buffers them in files."""
+PAUSE_S = 10.0
+"""For how many seconds no puts are combined after a combined request has failed."""
+_HEADER = {"Simpul-Combine": "1"}
+_OFFER = b'"combines":true'
+_OWN_ID = b',"request_id":'
+"""Begins the last field of a plain put."""
+
+
+class _Client(Protocol):
+    _nodes: Nodes
+    _fail_fast: bool
+
+    async def _send(
+        self, call: Call, headers: Mapping[str, str], timeout_s: float, exchange: Exchange | None = None
+    ) -> Reply: ...
+
+
+class _Put(NamedTuple):
+    call: Call
+    headers: Mapping[str, str]
+    outcome: asyncio.Future[Reply | NothingStored]
+
+
+class _Stored(msgspec.Struct):
+    versions: list[int]
+
+
+_decode = msgspec.json.Decoder(_Stored).decode
+
+
+class _Group:
+    """The puts of one request. Its task ends when all their callers are cancelled."""
+
+    task: asyncio.Task[None]
+
+    def __init__(self, client: _Client, timeout_s: float) -> None:
+        self.client = client
+        self.nodes = client._nodes
+        self.timeout_s = timeout_s
+        self.puts: list[_Put] = []
+        self.room_bytes = BYTES_MAX
+
+    def takes(self, client: _Client, call: Call, timeout_s: float) -> bool:
+        has_room = len(self.puts) < PUTS_MAX and len(call.body) <= self.room_bytes
+        is_alike = client._fail_fast == self.client._fail_fast and client._nodes is self.nodes
+        return has_room and is_alike and timeout_s == self.timeout_s
+
+    @property
+    def waiting(self) -> list[_Put]:
+        return [put for put in self.puts if not put.outcome.done()]
+
+
+class CombinedPuts:
+    def __init__(self) -> None:
+        self.unsent_groups: list[_Group] = []
+        """They are sent in the next iteration. Only the last one takes further puts."""
+        self._loop = asyncio.get_running_loop()
+        self._pending = 0
+        self._is_offered = False
+        self._paused_until = 0.0
+
+    async def send(self, client: _Client, call: Call, headers: Mapping[str, str], timeout_s: float) -> Reply:
+        self._pending += 1
+        try:
+            if self._pending == 1 or call.is_in_step or len(call.body) > BYTES_MAX // 2:
+                return await client._send(call, headers, timeout_s)
+            if not self._is_offered:
+                return self._note_offer(await client._send(call, {**headers, **_HEADER}, timeout_s))
+            put = _Put(call, headers, self._loop.create_future())
+            group = self._join(client, put, timeout_s)
+            try:
+                outcome = await put.outcome
+            except asyncio.CancelledError:
+                if not group.waiting:
+                    group.task.cancel()
+                raise
+            if isinstance(outcome, Reply):
+                return outcome
+            return await client._send(msgspec.structs.replace(call, spent_s=outcome.spent_s), headers, timeout_s)
+        finally:
+            self._pending -= 1
+
+    def _note_offer(self, reply: Reply) -> Reply:
+        self._is_offered = _OFFER in reply.body and steady_s() >= self._paused_until
+        return reply
+
+    def _join(self, client: _Client, put: _Put, timeout_s: float) -> _Group:
+        group = self.unsent_groups[-1] if self.unsent_groups else None
+        if group is None or not group.takes(client, put.call, timeout_s) or group.task.cancelling():
+            group = _Group(client, timeout_s)
+            self.unsent_groups.append(group)
+            # Not `create_task`, because an eager task factory would send the group before others can join.
+            group.task = asyncio.Task(self._send_group(group), loop=self._loop, name="simpul puts")
+            group.task.add_done_callback(partial(self._on_task_done, group))
+        group.puts.append(put)
+        group.room_bytes -= len(put.call.body)
+        return group
+
+    async def _send_group(self, group: _Group) -> None:
+        self.unsent_groups.remove(group)
+        group.puts = group.waiting
+        outcomes: Sequence[Reply | NothingStored]
+        try:
+            if len(group.puts) > 1:
+                outcomes = await self._send_combined(group)
+            else:
+                outcomes = [await _send_single(group, put) for put in group.puts]
+        except NothingStored as refusal:
+            self._pause()
+            outcomes = [refusal] * len(group.puts)
+        except Exception as error:  # each caller raises it
+            self._pause()
+            for put in group.waiting:
+                put.outcome.set_exception(copy.copy(error).with_traceback(error.__traceback__))
+            return
+        for put, outcome in zip(group.puts, outcomes, strict=True):
+            if not put.outcome.done():
+                put.outcome.set_result(outcome)
+
+    async def _send_combined(self, group: _Group) -> list[Reply]:
+        path, client = group.puts[0].call.path, group.client
+        items = b"},".join([put.call.body.rpartition(_OWN_ID)[0] for put in group.puts])
+        fields = b'"puts":[%b}],"request_id":"%b"' % (items, new_request_id().encode())
+
+        def build() -> Call:
+            cancelled = [position for position, put in enumerate(group.puts) if put.outcome.done()]
+            more = b',"cancelled":%b' % msgspec.json.encode(cancelled) if cancelled else b""
+            return Call(path, b"{%b%b}" % (fields, more), id_needed_s=0.0)
+
+        exchange = CombinedExchange(group.nodes, build, group.timeout_s, fail_fast=client._fail_fast)
+        with _span_of(group.puts) as headers:
+            reply = await client._send(exchange.call, {**headers, **_HEADER}, group.timeout_s, exchange)
+        self._note_offer(reply)
+        versions = _decode(reply.body).versions
+        return [Reply(b'{"ok":true,"version":%d}' % version, reply.sent_at, reply.is_repeat) for version in versions]
+
+    def _pause(self) -> None:
+        self._is_offered, self._paused_until = False, steady_s() + PAUSE_S
+
+    def _on_task_done(self, group: _Group, task: asyncio.Task[None]) -> None:
+        """No caller waits forever, even if somebody else has cancelled the task before it began."""
+        if group in self.unsent_groups:
+            self.unsent_groups.remove(group)
+        for put in group.waiting:
+            error = NoAnswer(f"The task that sent POST {put.call.path} has ended.", "It may have been executed.")
+            error.__cause__ = None if task.cancelled() else task.exception()
+            put.outcome.set_exception(error)
+
+
+async def _send_single(group: _Group, put: _Put) -> Reply:
+    """Sends a put that no other has joined as an ordinary request."""
+    exchange = Exchange(group.nodes, put.call, group.timeout_s, fail_fast=group.client._fail_fast)
+    return await group.client._send(put.call, put.headers, group.timeout_s, exchange)
+
+
+def _span_of(puts: Sequence[_Put]) -> AbstractContextManager[dict[str, str]]:
+    """The span of a combined request, if its puts have spans. Yields the headers that pass it to the node."""
+    contexts = [put.headers[tracing.MESSAGE_HEADER] for put in puts if tracing.MESSAGE_HEADER in put.headers]
+    return tracing.request("POST", puts[0].call.path, contexts) if contexts else nullcontext({})

@@ -1,0 +1,55 @@
+"""The retry policy for a request that combines several puts. `combined-exchange.ts` has the same rules.
+
+Its puts may be sent separately only if no attempt has stored them or ever will. Otherwise the whole request is retried
+with its id: a put that is sent again under another id could overwrite a newer value.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from simpul.error import NoAnswer
+from simpul.transport.call import Call, Reply
+from simpul.transport.nodes import Nodes
+from simpul.transport.retry_policy import Exchange
+from simpul.transport.verdict import is_denial, is_from_node, refusal_of
+
+_CONTENT_ERRORS = frozenset({"body_not_json", "body_too_large", "field_invalid", "scope_missing"})
+"""Every node refuses such a request at every attempt."""
+_EARLIER_RELEASE_ERRORS = frozenset({"field_missing", "field_unknown"})
+"""The response of a node that does not know combined puts."""
+
+
+class NothingStored(Exception):
+    """The request was refused, and no attempt has stored its puts."""
+
+    def __init__(self, spent_s: float) -> None:
+        super().__init__()
+        self.spent_s = spent_s
+        """How many seconds of the timeout are used."""
+
+
+class CombinedExchange(Exchange):
+    def __init__(self, nodes: Nodes, build: Callable[[], Call], timeout_s: float, *, fail_fast: bool) -> None:
+        """`build` returns the request for the next attempt, which names the puts that are cancelled by then."""
+        super().__init__(nodes, build(), timeout_s, fail_fast=fail_fast)
+        self._build = build
+
+    def begin(self) -> tuple[str, float, float]:
+        self.call = self._build()
+        return super().begin()
+
+    def on_response(self, status: int, retry_after: str | None, body: bytes) -> Reply | None:
+        """Also raises NothingStored."""
+        refusal = refusal_of(status, body) if status >= 400 else None
+        if refusal is not None and is_from_node(self.call, refusal):
+            is_refused, code = refusal.retry != "same-id", refusal.code
+        else:
+            is_refused, code = is_denial(status), ""  # a gateway may check bodies against the API document
+        if is_refused and (not self._may_have_executed or code in _CONTENT_ERRORS):
+            raise NothingStored(self._timeout_s - self._left_s)
+        if code in _EARLIER_RELEASE_ERRORS:
+            detail = f"No node confirmed POST {self.call.path}, and {self._node} has an earlier release."
+            self._try_another_node(NoAnswer(detail, "It may have been executed."))
+            return None
+        return super().on_response(status, retry_after, body)
