@@ -130,15 +130,15 @@ class CombinedPuts:
     async def _send_group(self, group: _Group) -> None:
         self.unsent_groups.remove(group)
         group.puts = group.waiting
-        outcomes: Sequence[Reply | NothingStored]
+        outcomes: list[Reply | NothingStored] = []
         try:
             if len(group.puts) > 1:
-                outcomes = await self._send_combined(group)
+                outcomes += await self._send_combined(group)
             else:
-                outcomes = [await _send_single(group, put) for put in group.puts]
+                outcomes += [await _send_single(group, put) for put in group.puts]
         except NothingStored as refusal:
             self._pause()
-            outcomes = [refusal] * len(group.puts)
+            outcomes += [refusal] * len(group.puts)
         except Exception as error:  # each caller raises it
             self._pause()
             for put in group.waiting:
