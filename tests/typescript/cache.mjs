@@ -62,7 +62,7 @@ test("a read does not join a request that was sent", async (t) => {
   assert.equal(requests.length, 2);
 });
 
-test("a write is not sent before an earlier read of its key, and puts are not combined", async (t) => {
+test("a write is not sent before an earlier read of its key", async (t) => {
   const { cache, requests } = await mocked(t, undefined, { maxConnections: 1 });
   await Promise.all([cache.get("a"), cache.put("a", 1), cache.put("b", 1)]);
   assert.deepEqual(

@@ -80,6 +80,7 @@ def test_the_suite_in_javascript_passes(suite: str, folder: Path, env: dict[str,
     "suite",
     [
         "cache.mjs",
+        "combined-puts.mjs",
         "queue.mjs",
         "sagas.mjs",
         "late-worker.mjs",

@@ -81,7 +81,10 @@ export class Cache {
     const { writer } = this.context;
     checkOptions(options, ["ttlMs", "tags", "ifVersion", "evictable"]);
     checkEvictable(options);
-    return await writer.put(key, writer.encode(key, value), options, { if_version: options.ifVersion });
+    const { ttlMs, tags, ifVersion, evictable } = options;
+    const json = writer.encode(key, value);
+    if (tags === undefined && ifVersion === undefined && !evictable) return await writer.putPlain(key, json, ttlMs);
+    return await writer.put(key, json, options, { if_version: ifVersion });
   }
 
   /** Stores any number of values by key. It is not atomic: after an error, some may be stored. */

@@ -6,6 +6,7 @@ import { toJson, withMembers } from "../common/json";
 import { newRequestId } from "../common/names";
 import { wholeMs } from "../common/options";
 import type { SendOptions, Transport } from "../transport/transport";
+import { CombinedPuts } from "./combined-puts";
 import type { LocalCache } from "./local-cache";
 import { NewerField } from "./newer-field";
 import type { SharedReads } from "./shared-reads";
@@ -25,13 +26,16 @@ type Batch = Map<string, string>;
 
 export class CacheWriter {
   private readonly evictable = new NewerField("evictable");
+  private readonly combined: CombinedPuts;
   private nextSkipWarningAt = 0;
 
   constructor(
     private readonly transport: Transport,
     private readonly local: LocalCache,
     private readonly reads: SharedReads,
-  ) {}
+  ) {
+    this.combined = new CombinedPuts(transport);
+  }
 
   /** Sends a request that may change these keys, or any key. */
   change<Result>(keys: readonly string[] | "any", send: () => Promise<Result>): Promise<Result> {
@@ -42,6 +46,12 @@ export class CacheWriter {
   encode(key: string, value: unknown): string {
     if (value === undefined) throw new TypeError(`${key}: undefined has no form in JSON. Store null.`);
     return toJson(value, this.transport.log, "A value for the cache");
+  }
+
+  /** A put without a condition, tags or `evictable`. It may share its request with concurrent ones. */
+  putPlain(key: string, json: string, ttlMs: number | undefined): Promise<number> {
+    const item = this.withValue({ key, ttl_ms: wholeMs(ttlMs) }, json);
+    return this.change([key], () => this.combined.send(item));
   }
 
   async put(

@@ -11,8 +11,8 @@ import { type Connection, type Endpoint, type ResponseListener, trackAddress } f
 import type { RequestHeaders } from "./headers";
 
 /** Whether `request` was replaced. That may have happened before this module was loaded, so its source is examined. */
-export function isIntercepted({ url }: Endpoint): boolean {
-  const { request } = url.protocol === "https:" ? https : http;
+export function isIntercepted(node: string): boolean {
+  const { request } = node.startsWith("https:") ? https : http;
   return !/^function request\(.*ClientRequest/s.test(Function.prototype.toString.call(request));
 }
 

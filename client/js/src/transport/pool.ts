@@ -49,7 +49,7 @@ export class Pool {
 
   connect(node: string): Connection {
     const endpoint = this.endpoint(node);
-    return isIntercepted(endpoint) ? new NodeHttpConnection(endpoint) : new SocketConnection(endpoint);
+    return isIntercepted(node) ? new NodeHttpConnection(endpoint) : new SocketConnection(endpoint);
   }
 
   release(node: string, connection: Connection): void {

@@ -77,6 +77,11 @@ function isFromNode(status: number, fields: Record<string, unknown>, path?: stri
   return !concernsLease(path) && !("message" in fields);
 }
 
+/** Whether a proxy's status says that it does not pass on such a request. */
+export function isDenial(status: number): boolean {
+  return status >= 400 && status < 500 && !TRANSIENT.includes(status);
+}
+
 /** What is known about the request. `hasReachedNode`: a node has responded to this client before. */
 interface Sent {
   path?: string;

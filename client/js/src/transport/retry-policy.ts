@@ -43,7 +43,7 @@ export interface RetryLimits {
 export class RetryPolicy {
   private readonly beganAt = now();
   deadline: number;
-  private node = "";
+  protected node = "";
   /** The nodes that were tried since the last backoff, and whether one of them responded. */
   private tried: string[] = [];
   private wasRefused = false;
@@ -57,7 +57,7 @@ export class RetryPolicy {
 
   constructor(
     private readonly nodes: Nodes,
-    private readonly path: string,
+    protected readonly path: string,
     private readonly limits: RetryLimits,
     private readonly advice: string,
   ) {
@@ -111,9 +111,13 @@ export class RetryPolicy {
     }
     this.mayBeExecuted ||= error.retry === "same-id";
     this.reasons[this.node] = withoutNoEffectClaim(error.detail);
+    return this.afterRefusal(error, retryAfter);
+  }
+
+  protected afterRefusal(error: SimpulError, retryAfter: string | undefined): number {
     if (NODE_SPECIFIC.has(error.code) || error.retry === "same-id") return this.failOver(error, 0);
     const delayMs = Number(retryAfter ?? 0) >= 0 ? Number(retryAfter ?? 0) * 1000 : 1000; // a proxy may send a date
-    if (status === 503 && (error.retry === "later" || this.hasUntriedNodes)) return this.failOver(error, delayMs);
+    if (error.status === 503 && (error.retry === "later" || this.hasUntriedNodes)) return this.failOver(error, delayMs);
     if (error.code === "quota_exceeded" && error.retry === "later") return this.backOff(error, delayMs);
     throw error; // the caller decides what to do if a lock is held or a topic is full
   }
@@ -165,7 +169,7 @@ export class RetryPolicy {
     return this.nodes.candidates.some((url) => url !== this.node && !this.tried.includes(url));
   }
 
-  private failOver(error: SimpulError, minDelayMs: number): number {
+  protected failOver(error: SimpulError, minDelayMs: number): number {
     if (!this.hasUntriedNodes) return this.backOff(error, minDelayMs);
     this.tried.push(this.node);
     this.nodes.failed(this.node);

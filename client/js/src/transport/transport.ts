@@ -14,6 +14,7 @@ import { type RequestHeaders, requestHeaders } from "./headers";
 import { type Lane, laneByFields, UPKEEP } from "./lanes";
 import { Limiter } from "./limiter";
 import { CHECK_TIMEOUT_MS, isWaitLost } from "./lost-waits";
+import { isIntercepted } from "./node-http-connection";
 import { Nodes } from "./nodes";
 import { Pool } from "./pool";
 import { parseObject, successOf } from "./refusals";
@@ -36,6 +37,17 @@ export interface SendOptions {
   idReusedForMs?: number;
   /** Whether it is sent for a step of a job. By default, the async context says so. */
   inStep?: boolean;
+  /** In addition to the usual ones. */
+  headers?: RequestHeaders;
+  Policy?: typeof RetryPolicy;
+}
+
+/** Calls that wait for others to share their request. */
+export interface DeferredCalls {
+  /** Sends the waiting calls now. */
+  flush(): void;
+  /** Sends the waiting calls now, and resolves when all calls so far have ended. */
+  drain(): Promise<void>;
 }
 
 export interface Timed<Body> {
@@ -76,6 +88,8 @@ export class Transport {
   readonly log: Logger;
   /** How often it was closed. A caller that waits with several requests gives up when this changes. */
   closeCount = 0;
+  /** They are sent before any later request, and `close` waits for them. */
+  deferred: DeferredCalls | undefined;
   private readonly advice: string;
   private readonly discoversNodes: boolean;
   private readonly nodes: Nodes;
@@ -115,6 +129,11 @@ export class Transport {
   /** Whether a call has exhausted the client's timeout, and none has succeeded since. */
   get isInOutage(): boolean {
     return this.nodes.outageMs >= this.timeoutMs;
+  }
+
+  /** Whether the program has patched the module of Node that would send the requests. */
+  get isIntercepted(): boolean {
+    return this.nodes.candidates.some(isIntercepted);
   }
 
   /** The request may be sent more than once: it must have a request id, or be idempotent. */
@@ -157,6 +176,7 @@ export class Transport {
   /** Ends the waits of long polls, lets all requests in flight finish, and closes the connections. */
   async close(): Promise<void> {
     this.closeCount++;
+    const deferredEnded = this.deferred?.drain();
     const remaining = [...this.pending];
     for (const request of remaining.filter(({ waitMs }) => waitMs > 0)) {
       // Its retry has the same request id, so it also returns a lock or a message that was granted just now.
@@ -164,6 +184,7 @@ export class Transport {
       request.attempt?.interrupt();
     }
     for (const request of remaining) await this.requestEnded.until(() => !this.pending.has(request));
+    await deferredEnded;
     this.background.forEach((attempt) => attempt.interrupt());
     this.pool.closeIdle();
   }
@@ -179,11 +200,14 @@ export class Transport {
       failFast = false,
       idReusedForMs = 0,
       inStep = isInStep(),
+      headers: moreHeaders,
+      Policy = RetryPolicy,
     }: SendOptions = {},
   ): Promise<Timed<Body>> {
+    this.deferred?.flush();
     lane ??= waitMs > 0 ? "waits" : (UPKEEP[path] ?? "default");
-    const policy = new RetryPolicy(this.nodes, path, { waitMs, timeoutMs, failFast }, this.advice);
-    const headers = requestHeaders(path, waitMs + timeoutMs + idReusedForMs, inStep);
+    const policy = new Policy(this.nodes, path, { waitMs, timeoutMs, failFast }, this.advice);
+    const headers = Object.assign(requestHeaders(path, waitMs + timeoutMs + idReusedForMs, inStep), moreHeaders);
     const request: Pending = { path, headers, body, waitMs, lane, policy, signal };
     const isPost = waitMs > 0 || body(0) !== ""; // GET /queue/ack reads a topic of that name
     const interrupt = () => request.attempt?.interrupt();

@@ -1,0 +1,38 @@
+/**
+ * The retry policy for a request that combines several puts. `combined_exchange.py` has the same rules.
+ *
+ * Its puts may be sent separately only if no attempt has stored them or ever will. Otherwise the whole request is
+ * retried with its id: a put that is sent again under another id could overwrite a newer value.
+ */
+
+import { now } from "../common/clock";
+import type { SimpulError } from "../common/errors";
+import { isDenial } from "./refusals";
+import { noResponse, RetryPolicy } from "./retry-policy";
+
+/** Every node refuses such a request at every attempt. */
+const CONTENT_ERRORS = new Set(["body_not_json", "body_too_large", "field_invalid", "scope_missing"]);
+/** The response of a node that does not know combined puts. */
+const EARLIER_RELEASE_ERRORS = new Set(["field_missing", "field_unknown"]);
+
+/** The request was refused, and no attempt has stored its puts. */
+export class NothingStored extends Error {
+  /** `leftMs` is the rest of the timeout. */
+  constructor(readonly leftMs: number) {
+    super("The combined puts were refused.");
+  }
+}
+
+export class CombinedExchange extends RetryPolicy {
+  /** Also throws NothingStored. */
+  protected override afterRefusal(error: SimpulError, retryAfter: string | undefined): number {
+    // A gateway may check bodies against the API document, which does not have the combined form.
+    const isRefused = error.code === "not_a_node" ? isDenial(error.status) : error.retry !== "same-id";
+    if (isRefused && (!error.isRepeat || CONTENT_ERRORS.has(error.code))) {
+      throw new NothingStored(Math.max(this.deadline - now(), 0));
+    }
+    if (!EARLIER_RELEASE_ERRORS.has(error.code)) return super.afterRefusal(error, retryAfter);
+    const detail = `No node confirmed ${this.path}, and ${this.node} has an earlier release.`;
+    return this.failOver(noResponse(detail, true, ""), 0);
+  }
+}
