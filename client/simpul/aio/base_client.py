@@ -215,7 +215,7 @@ class AsyncBaseClient:
             _watch_later(ref(self), state)
         if exchange is None:
             if state.puts.unsent_groups:
-                await asyncio.sleep(0)  # puts that were called earlier are sent first
+                await state.puts.flush()
             exchange = Exchange(self._nodes, call, timeout_s, fail_fast=self._fail_fast)
         headers = exchange.headers_with(headers)
         lanes = state.lanes

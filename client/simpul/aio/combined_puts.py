@@ -111,6 +111,11 @@ class CombinedPuts:
         finally:
             self._pending -= 1
 
+    async def flush(self) -> None:
+        """Waits until `unsent_groups` are sent, so that requests leave in the order of their calls."""
+        self.unsent_groups[-1].room_bytes = 0  # a later put must not overtake the caller
+        await asyncio.sleep(0)
+
     def _note_offer(self, reply: Reply) -> Reply:
         self._is_offered = _OFFER in reply.body and steady_s() >= self._paused_until
         return reply

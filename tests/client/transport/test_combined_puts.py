@@ -1,6 +1,7 @@
 """Concurrent puts of the async client share a request, and no caller can tell."""
 
 import asyncio
+import re
 import threading
 from collections.abc import AsyncIterator, Callable, Iterator
 from typing import Any
@@ -205,14 +206,15 @@ async def test_closing_the_client_fails_no_put(sp, iterations: int) -> None:
     assert await puts == [1, 2, 3]
 
 
-async def test_later_request_is_not_sent_before_waiting_puts(sp, monkeypatch) -> None:
+async def test_requests_are_sent_in_the_order_of_their_calls(sp, monkeypatch) -> None:
     connections, bodies = sp._loop_state().connections, []
     send = connections.send
     monkeypatch.setattr(
         connections, "send", lambda url, call, *more: bodies.append(call.body) or send(url, call, *more)
     )
-    await asyncio.gather(sp.put("k", 1), sp.put("k", 2), sp.put("k", 3), sp.put("k", 4, tags=["t"]))
-    assert [b"puts" in body for body in bodies] == [False, True, False]
+    await asyncio.gather(*(sp.put("k", number, tags=["t"] if number == 4 else []) for number in range(1, 7)))
+    values = [re.findall(rb'"value":(\d)', body) for body in bodies]
+    assert values == [[b"1"], [b"2", b"3"], [b"4"], [b"5", b"6"]]
 
 
 async def test_combined_put_drops_the_local_copy(sp, server) -> None:
