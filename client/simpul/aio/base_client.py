@@ -159,8 +159,11 @@ class AsyncBaseClient:
         You can use the client again afterwards.
         """
         self._local_cache.clear()
-        state = self._loops.pop((current_process(), asyncio.get_running_loop()), None)
-        if state is not None:
+        key = current_process(), asyncio.get_running_loop()
+        if (state := self._loops.get(key)) is not None and state.puts.unsent_groups:
+            with shielded():
+                await state.puts.flush()  # afterwards, they would open new connections that nobody closes
+        if (state := self._loops.pop(key, None)) is not None:
             with shielded():
                 await state.close()
 

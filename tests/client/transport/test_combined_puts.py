@@ -206,6 +206,13 @@ async def test_closing_the_client_fails_no_put(sp, iterations: int) -> None:
     assert await puts == [1, 2, 3]
 
 
+async def test_waiting_puts_leave_no_connection_open_after_the_client_is_closed(sp, server) -> None:
+    *versions, _ = await asyncio.gather(sp.put("a", 1), sp.put("b", 2), sp.put("c", 3), sp.close())
+    assert versions == [1, 2, 3]
+    assert not sp._loops
+    await eventually(lambda: len(server.closed) == len(server.opened), "the end of all connections")
+
+
 async def test_requests_are_sent_in_the_order_of_their_calls(sp, monkeypatch) -> None:
     connections, bodies = sp._loop_state().connections, []
     send = connections.send
