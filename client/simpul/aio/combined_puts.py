@@ -80,6 +80,17 @@ class _Group:
     def waiting(self) -> list[_Put]:
         return [put for put in self.puts if not put.outcome.done()]
 
+    async def send(self, exchange: Exchange, headers: Mapping[str, str]) -> Reply:
+        """A program that cancels all tasks but its own must not fail the puts of those, so the request is retried."""
+        while True:
+            try:
+                return await self.client._send(exchange.call, headers, self.timeout_s, exchange)
+            except asyncio.CancelledError:
+                if not self.waiting:
+                    raise
+                self.task.uncancel()
+                exchange.interrupted()
+
 
 class CombinedPuts:
     def __init__(self) -> None:
@@ -165,7 +176,7 @@ class CombinedPuts:
 
         exchange = CombinedExchange(group.nodes, build, group.timeout_s, fail_fast=client._fail_fast)
         with _span_of(group.puts) as headers:
-            reply = await client._send(exchange.call, {**headers, **_HEADER}, group.timeout_s, exchange)
+            reply = await group.send(exchange, {**headers, **_HEADER})
         self._note_offer(reply)
         versions = _decode(reply.body).versions
         return [Reply(b'{"ok":true,"version":%d}' % version, reply.sent_at, reply.is_repeat) for version in versions]
@@ -174,9 +185,11 @@ class CombinedPuts:
         self._is_offered, self._paused_until = False, steady_s() + PAUSE_S
 
     def _on_task_done(self, group: _Group, task: asyncio.Task[None]) -> None:
-        """No caller waits forever, even if somebody else has cancelled the task before it began."""
-        if group in self.unsent_groups:
+        """No caller waits forever, however the task has ended."""
+        if group in self.unsent_groups:  # it was cancelled before it began
             self.unsent_groups.remove(group)
+            for put in group.waiting:
+                put.outcome.set_result(NothingStored(spent_s=0.0))
         for put in group.waiting:
             error = NoAnswer(f"The task that sent POST {put.call.path} has ended.", "It may have been executed.")
             error.__cause__ = None if task.cancelled() else task.exception()
@@ -186,7 +199,7 @@ class CombinedPuts:
 async def _send_single(group: _Group, put: _Put) -> Reply:
     """Sends a put that no other has joined as an ordinary request."""
     exchange = Exchange(group.nodes, put.call, group.timeout_s, fail_fast=group.client._fail_fast)
-    return await group.client._send(put.call, put.headers, group.timeout_s, exchange)
+    return await group.send(exchange, put.headers)
 
 
 def _span_of(puts: Sequence[_Put]) -> AbstractContextManager[dict[str, str]]:

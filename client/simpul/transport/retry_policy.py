@@ -240,6 +240,10 @@ class Exchange:
             error.retry = "later"
         self._try_another_node(error)
 
+    def interrupted(self) -> None:
+        """Notes that sending was interrupted at any point, and will begin again."""
+        self._may_have_executed |= bool(self._node)
+
     def _with_last_fault(self, reasons: str) -> str:
         """A load balancer removes nodes that are not ready, so their last error may be the only sign of the cause."""
         fault, reported_at = self._nodes.last_fault or ("", 0.0)

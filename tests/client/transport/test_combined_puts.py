@@ -224,6 +224,35 @@ async def test_requests_are_sent_in_the_order_of_their_calls(sp, monkeypatch) ->
     assert values == [[b"1"], [b"2", b"3"], [b"4"], [b"5", b"6"]]
 
 
+@pytest.mark.parametrize("keys", ["ab", "abc"])
+async def test_puts_succeed_if_the_program_cancels_all_other_tasks_before_they_are_sent(sp, keys: str) -> None:
+    before = asyncio.all_tasks()
+    puts = [asyncio.create_task(sp.put(key, 1)) for key in keys]
+    await asyncio.sleep(0)
+    (sender,) = asyncio.all_tasks().difference(before, puts)
+    sender.cancel()
+    assert await asyncio.gather(*puts) == [1] * len(keys)
+
+
+@pytest.mark.parametrize("keys", ["ab", "abc"])
+async def test_request_in_flight_is_retried_whole_if_the_program_cancels_all_other_tasks(sp, server, keys: str) -> None:
+    may_respond, before = threading.Event(), asyncio.all_tasks()
+
+    def script(request: Request) -> bytes:
+        is_first_retry = [other.body for other in server.requests].count(request.body) == 2
+        may_respond.wait(DEADLINE_S)
+        return refusal("store_unavailable") if is_first_retry else store(request)
+
+    server.script = script
+    puts = [asyncio.create_task(sp.put(key, 1)) for key in keys]
+    await eventually(lambda: len(server.requests) == 2, "both requests")
+    (sender,) = asyncio.all_tasks().difference(before, puts)
+    sender.cancel()
+    may_respond.set()
+    assert await asyncio.gather(*puts) == [1] * len(keys)
+    assert len({request.body for request in server.requests}) == 2
+
+
 async def test_combined_put_drops_the_local_copy(sp, server) -> None:
     found = response(b'{"found":true,"value":"old","version":1,"fresh_ms":3600000}')
     server.script = lambda request: found if request.path == "/cache/get" else store(request)
