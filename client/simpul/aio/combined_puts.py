@@ -169,12 +169,12 @@ class CombinedPuts:
         items = b"},".join([put.call.body.rpartition(_OWN_ID)[0] for put in group.puts])
         fields = b'"puts":[%b}],"request_id":"%b"' % (items, new_request_id().encode())
 
-        def build() -> Call:
+        def body_with_cancelled() -> bytes | None:
             cancelled = [position for position, put in enumerate(group.puts) if put.outcome.done()]
-            more = b',"cancelled":%b' % msgspec.json.encode(cancelled) if cancelled else b""
-            return Call(path, b"{%b%b}" % (fields, more), id_needed_s=0.0)
+            return b'{%b,"cancelled":%b}' % (fields, msgspec.json.encode(cancelled)) if cancelled else None
 
-        exchange = CombinedExchange(group.nodes, build, group.timeout_s, fail_fast=client._fail_fast)
+        call = Call(path, b"{%b}" % fields, id_needed_s=0.0, amended_body=body_with_cancelled)
+        exchange = CombinedExchange(group.nodes, call, group.timeout_s, fail_fast=client._fail_fast)
         with _span_of(group.puts) as headers:
             reply = await group.send(exchange, {**headers, **_HEADER})
         self._note_offer(reply)

@@ -105,6 +105,8 @@ class Connections:
                 raise ConnectionFailed(error, was_reused=False, was_sent=redirect is not None) from error
             # A blocked loop may have delayed this task. The response still gets its share of the time.
             deadline = max(deadline, monotonic() + response_timeout_s - connect_timeout_s)
+        if call.amended_body is not None and call.body and (body := call.amended_body()):
+            data = pool.endpoint.encode(msgspec.structs.replace(call, body=body), headers)
         if is_long_poll := is_watched(call):
             self._silent_nodes.watch(connection, url)
         pending = None

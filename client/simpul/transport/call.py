@@ -69,6 +69,8 @@ class Call(msgspec.Struct, frozen=True):
     """Set if it serves to end a lease although its path is not in UPKEEP: "locks", "deliveries" or "fills"."""
     may_combine: bool = False
     """Whether it is a put that may share a request with concurrent ones: see `aio/combined_puts`."""
+    amended_body: Callable[[], bytes | None] | None = None
+    """Called just before each attempt is written. It may return another body, which nodes treat as the same request."""
 
     @property
     def is_atomic_ack(self) -> bool:

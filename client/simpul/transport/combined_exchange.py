@@ -6,11 +6,8 @@ with its id: a put that is sent again under another id could overwrite a newer v
 
 from __future__ import annotations
 
-from collections.abc import Callable
-
 from simpul.error import NoAnswer
-from simpul.transport.call import Call, Reply
-from simpul.transport.nodes import Nodes
+from simpul.transport.call import Reply
 from simpul.transport.retry_policy import Exchange
 from simpul.transport.verdict import is_denial, is_from_node, refusal_of
 
@@ -30,15 +27,6 @@ class NothingStored(Exception):
 
 
 class CombinedExchange(Exchange):
-    def __init__(self, nodes: Nodes, build: Callable[[], Call], timeout_s: float, *, fail_fast: bool) -> None:
-        """`build` returns the request for the next attempt, which names the puts that are cancelled by then."""
-        super().__init__(nodes, build(), timeout_s, fail_fast=fail_fast)
-        self._build = build
-
-    def begin(self) -> tuple[str, float, float]:
-        self.call = self._build()
-        return super().begin()
-
     def on_response(self, status: int, retry_after: str | None, body: bytes) -> Reply | None:
         """Also raises NothingStored."""
         refusal = refusal_of(status, body) if status >= 400 else None

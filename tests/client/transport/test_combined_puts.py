@@ -14,6 +14,7 @@ from opentelemetry.sdk.trace.export import SimpleSpanProcessor
 from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
 from simpul import AsyncSimpul, NoAnswer
 from simpul.aio import combined_puts
+from simpul.aio.wire import Connection, Connector
 from simpul.common import clock
 from simpul.errors import BY_CODE, FieldInvalid
 
@@ -172,6 +173,22 @@ async def test_retry_names_the_puts_that_were_cancelled_meanwhile(sp, server) ->
     assert await tasks[0] == await tasks[2] == 1
     first, retry = (request.fields for request in server.requests if "puts" in request.fields)
     assert retry == {**first, "cancelled": [0]}
+
+
+async def test_put_that_is_cancelled_while_its_request_connects_is_left_out(sp, server, monkeypatch) -> None:
+    connect = Connector.connect
+
+    async def connect_after_cancel(connector: Connector, timeout_s: float) -> Connection:
+        if asyncio.current_task() not in tasks:
+            tasks[1].cancel()
+        return await connect(connector, timeout_s)
+
+    monkeypatch.setattr(Connector, "connect", connect_after_cancel)
+    monkeypatch.setattr(Connection, "is_usable", lambda *_: False)
+    tasks = [asyncio.create_task(sp.put(key, 1)) for key in "abc"]
+    assert await tasks[0] == await tasks[2] == 1
+    (fields,) = (request.fields for request in server.requests if "puts" in request.fields)
+    assert fields.get("cancelled") == [0]
 
 
 async def test_request_ends_when_all_its_callers_are_cancelled(sp, server) -> None:
