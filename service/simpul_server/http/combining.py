@@ -37,7 +37,6 @@ class CombiningHandler:
         self._is_combined = re.compile(rb'\s*\{\s*"%b"' % form.field.encode()).match
         self._decoder = msgspec.json.Decoder(form.request)
         self._body_bytes_max = min(config.body_bytes_max, BODY_BYTES_MAX)
-        self._has_middleware = bool(config.middleware)
         self._is_available = form.bind_offer(services)
 
     async def handle(self, exchange: Exchange, caller: RemoteCaller) -> HttpResponse:
@@ -47,10 +46,10 @@ class CombiningHandler:
         return status, headers, reply
 
     def _is_offered_to(self, caller: RemoteCaller) -> bool:
-        """Middleware may read or count single requests. Under a quota, the calls of one request would wait for
-        their admission one after the other, and could exceed the client's timeout."""
+        """Under a quota, the calls of one request would wait for their admission one after the other, and could
+        exceed the client's timeout."""
         has_quota = caller.tenant_use is not None and caller.tenant_use.requests_per_s
-        return not self._has_middleware and not has_quota and self._is_available()
+        return not has_quota and self._is_available()
 
     async def decode(self, exchange: Exchange) -> Any:
         if not self._is_combined(exchange.body):

@@ -107,7 +107,8 @@ class OperationEndpoint(Endpoint):
         takes_ttl = self.operation.takes_request_id and declared.package not in _PACKAGES_WITH_FIXED_TTL
         self._request_id_ttl_ms_max: int = services[Config].outcome_keep_ms if takes_ttl else 0
         self.with_query = _QueryHandler(self, self._checks, self._body_bytes_max)
-        if declared.combined_form:
+        # Middleware may check or count each call by its fields, so the combined form would bypass it.
+        if declared.combined_form and not services[Config].middleware:
             self.with_combining = CombiningHandler(self, declared.combined_form, services, self._set_request_id_ttl)
 
     async def handle(self, exchange: Exchange, caller: RemoteCaller) -> HttpResponse:

@@ -294,3 +294,8 @@ def test_ignored_query_gets_a_warning_behind_middleware(loop_node: LoopNode, top
 def test_combined_puts_are_not_offered_because_middleware_may_read_each_put(loop_node: LoopNode, monkeypatch) -> None:
     monkeypatch.setattr(SingleServerCheck, "is_confirmed", lambda _: True)
     assert list(loop_node.post("/cache/put", {"key": "k", "value": 1}, Simpul_Combine="1").json) == ["ok", "version"]
+
+
+def test_combined_puts_are_refused_because_middleware_may_check_the_key_of_each_put(loop_node: LoopNode) -> None:
+    response = loop_node.post("/cache/put", {"puts": [{"key": "k", "value": 1}]}, Simpul_Combine="1")
+    assert response.json.get("code") == "field_unknown"
