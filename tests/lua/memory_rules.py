@@ -31,6 +31,7 @@ FURTHER_SCRIPTS = {
     "/queue/steps": "queue.admit",
     "/cache/get": "cache.get_or_lease",
     "/cache/invalidate": "cache.remove_tagged cache.remove_up_to_version",
+    "/cache/put": "cache.put_combined",
 }
 """The writing scripts of an operation that its own module does not declare."""
 ESSENTIAL = {
