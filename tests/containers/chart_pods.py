@@ -10,7 +10,7 @@ import pytest
 
 from tests.containers.checkout import HANG_S, example
 from tests.containers.namespace import Namespace
-from tests.containers.pods import WORKS, image, namespace, required
+from tests.containers.pods import WORKS, image, namespace, required, restart_on_snapshot
 
 __all__ = ["image", "namespace"]
 
@@ -164,29 +164,55 @@ class TestChart:
                     shop.wait_for(command, re.escape(" ".join(renewed.split())))
             wait_until_healthy(shop)
 
+    def test_jobs_and_keys_move_to_an_own_redis(self, shop: Namespace, image: str) -> None:
+        """Comes last, because it removes the chart's Redis."""
+        make_primary(shop, SERVERS[1])
+        shop.run(shop.in_worker("sp.topic('shop/moved').publish(4711)"))
+        shop.run(f"kubectl create secret generic own --from-literal=REDIS_URL={shop.start_redis('own')}")
+        shop.follow("--replicas=0")
+        shop.follow("--rdb")
+        shop.run("kubectl exec -i own -- sh -c 'cat > /data/dump.rdb' < dump.rdb")
+        restart_on_snapshot(shop, "own")
+        shop.run("helm uninstall shop --wait")
+        install(shop, image, "--set redis.urlSecret=own")
+        shop.wait_for_status(WORKS)
+        assert shop.run(shop.in_worker("print(sp.topic('shop/moved').consume(max=10)[0].data)")) == "4711"
+
+
+@pytest.fixture(scope="class")
+def two_releases(namespace: Namespace, image: str) -> Namespace:
+    """`shop` has the chart's Redis and a learner. `own` has existing Secrets, and the Redis of the pod `first`."""
+    install(namespace, image, "--set small=true --set nodes.learners=1")
+    namespace.run(f"""
+        simpul certs --out certs own-simpul,own-simpul-0.{namespace.name}.svc
+        kubectl create secret generic own-tls --from-file=ca.crt=certs/ca.pem \
+            --from-file=tls.crt=certs/own-simpul.pem --from-file=tls.key=certs/own-simpul-key.pem
+        kubectl create secret generic own --from-literal=SIMPUL_CLUSTER_SECRET=$(openssl rand -hex 32) \
+            --from-literal=REDIS_URL={namespace.start_redis("first")}
+    """)
+    values = "small=true,existingSecret=own,tls.existingSecret=own-tls,redis.urlSecret=own"
+    install(namespace, image, f"--set {values}", "own")
+    return namespace
+
 
 class TestOtherForms:
     def test_small_release_with_a_learner_and_one_on_an_own_redis_share_a_namespace(
-        self, namespace: Namespace, image: str
+        self, two_releases: Namespace
     ) -> None:
-        install(namespace, image, "--set small=true --set nodes.learners=1")
-        namespace.run(f"""
-            simpul certs --out certs own-simpul,own-simpul-0.{namespace.name}.svc
-            kubectl create secret generic own-tls --from-file=ca.crt=certs/ca.pem \
-                --from-file=tls.crt=certs/own-simpul.pem --from-file=tls.key=certs/own-simpul-key.pem
-            kubectl create secret generic own --from-literal=SIMPUL_CLUSTER_SECRET=$(openssl rand -hex 32) \
-                --from-literal=REDIS_URL={namespace.start_redis("first")}
-        """)
-        install(
-            namespace,
-            image,
-            "--set small=true,existingSecret=own,tls.existingSecret=own-tls,redis.urlSecret=own",
-            "own",
-        )
         for release in ("shop", "own"):
-            assert "passed a message" in namespace.run(f"helm test {release} --logs")
-        assert int(namespace.run("kubectl exec first -- redis-cli dbsize")) > 0
-        refusal = namespace.run(
-            "! helm upgrade shop docker/helm/simpul --reset-then-reuse-values --set small=false 2>&1"
-        )
-        assert "another value of `small`" in refusal
+            assert "passed a message" in two_releases.run(f"helm test {release} --logs")
+        assert int(two_releases.run("kubectl exec first -- redis-cli dbsize")) > 0
+
+    @pytest.mark.parametrize(
+        ("release", "value", "reason"),
+        [
+            ("shop", "small=false", "another value of `small`"),
+            ("shop", "redis.urlSecret=own", "keeps its jobs in the chart's Redis"),
+            ("own", "redis.urlSecret=", "keeps its jobs in a Redis of your own"),
+        ],
+    )
+    def test_upgrade_that_would_replace_voters_or_redis_is_refused(
+        self, two_releases: Namespace, release: str, value: str, reason: str
+    ) -> None:
+        command = f"helm upgrade {release} docker/helm/simpul --reset-then-reuse-values --set {value}"
+        assert reason in two_releases.run(f"{command} 2>&1 || true")

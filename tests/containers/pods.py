@@ -141,10 +141,14 @@ def redis_name(namespace: Namespace) -> str:
     return re.findall(r"@(\w+):", redis_url(namespace))[0]
 
 
+def restart_on_snapshot(namespace: Namespace, pod: str) -> None:
+    namespace.run(f"kubectl exec {pod} -- redis-cli shutdown nosave || true")  # this ends the container
+    namespace.wait_for(f"kubectl exec {pod} -- redis-cli info keyspace", "db0:keys")
+
+
 def copy_snapshot(namespace: Namespace, source: str, target: str) -> None:
     namespace.run(f"kubectl exec {target} -- redis-cli -h {source} --rdb /data/dump.rdb")
-    namespace.run(f"kubectl exec {target} -- redis-cli shutdown nosave || true")  # this ends the container
-    namespace.wait_for(f"kubectl exec {target} -- redis-cli info keyspace", "db0:keys")
+    restart_on_snapshot(namespace, target)
 
 
 def increment(namespace: Namespace) -> int:

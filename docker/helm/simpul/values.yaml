@@ -45,6 +45,7 @@ nodes:
 
 redis:
   # A Redis of your own instead: a Secret with REDIS_URL. If it also has ca.crt, that is the file /redis-tls/ca.crt.
+  # An upgrade cannot switch between such a Redis and that of the chart.
   urlSecret: ""
   # Pins the image of the Redis pods, as REPOSITORY:TAG, so that a new `image` does not restart them.
   image: ""

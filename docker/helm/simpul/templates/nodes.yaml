@@ -4,6 +4,13 @@
 {{- if and $installed (ne (dig "metadata" "annotations" "simpul-small" "" $installed) (toString .Values.small)) }}
 {{- fail (printf "The StatefulSet %s exists, with another value of `small` or from the kustomize files. Its voters cannot be changed: install a release with another name" $name) }}
 {{- end }}
+{{- $redis := ternary "chart" "own" (empty .Values.redis.urlSecret) }}
+{{- $installedRedis := dig "metadata" "annotations" "simpul-redis" $redis $installed }}
+{{- if and (eq $installedRedis "chart") (eq $redis "own") }}
+{{- fail "This release keeps its jobs in the chart's Redis, which setting redis.urlSecret would remove. To move them, follow docs/operate/kubernetes.md#leave-the-charts-redis" }}
+{{- else if and (eq $installedRedis "own") (eq $redis "chart") }}
+{{- fail "This release keeps its jobs in a Redis of your own, and the chart's Redis would start without them. Set redis.urlSecret again, or keep the release's values with --reset-then-reuse-values" }}
+{{- end }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -32,6 +39,7 @@ metadata:
   labels: {{- include "simpul.labels" . | nindent 4 }}
   annotations:
     simpul-small: {{ quote .Values.small }}
+    simpul-redis: {{ $redis }}
 spec:
   replicas: {{ include "simpul.replicas" . }}
   # No such Service exists, because each pod has its own. Kubernetes before 1.33 requires the field.

@@ -1,6 +1,8 @@
 {{- define "simpul.redisContainer" -}}
 image: {{ .Values.redis.image | default (include "simpul.image" .) | quote }}
 imagePullPolicy: {{ .Values.image.pullPolicy }}
+# So that `kubectl describe pod` shows why a start failed, as with an image that has no Redis.
+terminationMessagePolicy: FallbackToLogsOnError
 env:
   - name: POD_NAME
     valueFrom:
