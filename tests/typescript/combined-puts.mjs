@@ -143,6 +143,7 @@ const FAILURES = {
   no_answer: [UNKNOWN_OUTCOME, refusal(400, "field_missing")],
   key_expired: [UNKNOWN_OUTCOME, refusal(401, "key_expired")],
   not_a_node: [[200, { ok: true }]],
+  upstream_timeout: [[504, { code: "upstream_timeout" }]], // of a gateway
 };
 for (const [code, responses] of Object.entries(FAILURES)) {
   test(`each caller gets its own error ${code} if its put may be stored, and no put is sent alone`, async (t) => {
@@ -157,7 +158,7 @@ for (const [code, responses] of Object.entries(FAILURES)) {
     });
     const [, first, second] = await putAll("abc");
     assert.ok(first instanceof SimpulError && first !== second);
-    assert.deepEqual([first.code, first.retry], [code, code === "key_expired" ? "no" : "same-id"]);
+    assert.deepEqual([first.code, first.retry], [code, ["no_answer", "not_a_node"].includes(code) ? "same-id" : "no"]);
     assert.deepEqual(first, second);
     assert.equal(requests.length - combined().length, 1);
     await sp.cache.put("lone", 1);

@@ -9,7 +9,7 @@ from __future__ import annotations
 from simpul.error import NoAnswer
 from simpul.transport.call import Reply
 from simpul.transport.retry_policy import Exchange
-from simpul.transport.verdict import is_denial, is_from_node, refusal_of
+from simpul.transport.verdict import is_denial, refusal_of
 
 _CONTENT_ERRORS = frozenset({"body_not_json", "body_too_large", "field_invalid", "scope_missing"})
 """Every node refuses such a request at every attempt."""
@@ -30,7 +30,7 @@ class CombinedExchange(Exchange):
     def on_response(self, status: int, retry_after: str | None, body: bytes) -> Reply | None:
         """Also raises NothingStored."""
         refusal = refusal_of(status, body) if status >= 400 else None
-        if refusal is not None and is_from_node(self.call, refusal):
+        if refusal is not None and "retry" in refusal.fields:  # a gateway's timeout may have a `code`, too
             is_refused, code = refusal.retry != "same-id", refusal.code
         else:
             is_refused, code = is_denial(status), ""  # a gateway may check bodies against the API document

@@ -163,6 +163,13 @@ async def test_each_caller_gets_its_own_error_if_the_outcome_stays_unknown(sp, s
     assert not {"b", "c"}.intersection(map(str, sent(server)))
 
 
+async def test_no_put_is_sent_alone_after_a_gateway_timeout_that_looks_like_a_refusal(sp, server) -> None:
+    server.script = responding(response(b'{"code":"upstream_timeout"}', status="504 Timeout"))
+    _, *errors = await put_all(sp)
+    assert sent(server) == [["b", "c"], "a"]
+    assert [error.code for error in errors] == ["upstream_timeout"] * 2
+
+
 async def test_retry_names_the_puts_that_were_cancelled_meanwhile(sp, server) -> None:
     may_respond, respond = threading.Event(), responding(refusal("outcome_unknown"))
     server.script = lambda request: may_respond.wait(DEADLINE_S) and respond(request)

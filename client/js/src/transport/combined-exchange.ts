@@ -26,8 +26,9 @@ export class NothingStored extends Error {
 export class CombinedExchange extends RetryPolicy {
   /** Also throws NothingStored. */
   protected override afterRefusal(error: SimpulError, retryAfter: string | undefined): number {
+    const isFromNode = error.code !== "not_a_node" && "retry" in error.fields; // a gateway may send a `code`, too
     // A gateway may check bodies against the API document, which does not have the combined form.
-    const isRefused = error.code === "not_a_node" ? isDenial(error.status) : error.retry !== "same-id";
+    const isRefused = isFromNode ? error.retry !== "same-id" : isDenial(error.status);
     if (isRefused && (!error.isRepeat || CONTENT_ERRORS.has(error.code))) {
       throw new NothingStored(Math.max(this.deadline - now(), 0));
     }
