@@ -100,16 +100,21 @@ def test_a_disconnect_while_the_waiter_is_withdrawn_does_not_block_the_lock(clus
     cluster.wait_until(lambda: one.get("/lock/r").json.get("waiters") == [], "the upgrade to be withdrawn", 3)
 
 
+@pytest.mark.parametrize("end", ["expiry", "release"])
 @on_virtual_time
-def test_a_waiting_upgrade_whose_hold_ends_does_not_block_the_lock(cluster: TimedCluster) -> None:
+def test_a_waiting_upgrade_whose_hold_ends_fails_and_does_not_block_the_lock(cluster: TimedCluster, end: str) -> None:
     one, two, _ = cluster.nodes
     acquire(one, "r", "a", mode="shared")
-    token = acquire(one, "r", "b", mode="shared", ttl_ms=500)["token"]
-    upgrade = Waiting(cluster, two, "r", "b", path="/lock/upgrade", token=token)
-    cluster.wait_until(lambda: one.get("/lock/r").json["holder_count"] == 1, "the lease of b to end")
+    token = acquire(one, "r", "b", mode="shared", ttl_ms=500 if end == "expiry" else 30_000)["token"]
+    upgrade = Waiting(cluster, two, "r", "b", timeout=20, path="/lock/upgrade", token=token)
+    if end == "expiry":
+        cluster.wait_until(lambda: upgrade.is_answered, "the upgrade to fail beside the other reader", 2)
+    else:
+        release(one, "r", "b")
     release(one, "r", "a")
-    assert upgrade.result()["code"] == "lock_not_held"
-    assert wait_queue(one, "r") == []
+    refused = upgrade.result()
+    assert (refused["upgraded"], refused["code"]) == (False, "lock_not_held")
+    assert (wait_queue(one, "r"), metric(two, "simpul_lock_waiters")) == ([], 0)
     assert acquire(one, "r", "c")["granted"]
 
 

@@ -73,15 +73,7 @@ def test_competing_membership_changes_are_safe_only_after_a_commit_in_the_new_te
 
 
 @pytest.mark.slow
-def test_one_seed_gives_one_trace_and_another_seed_another() -> None:
-    first, again, other = (simulate(Spec(seed, 5)) for seed in (7, 7, 8))
-    assert first.digest == again.digest
-    assert first.steps == again.steps
-    assert other.digest != first.digest
-
-
-@pytest.mark.slow
-def test_a_trace_does_not_depend_on_the_hash_seed_of_the_process() -> None:
+def test_a_trace_depends_on_its_seed_and_not_on_the_hash_seed_of_the_process() -> None:
     program = (
         "from tests.server.raft.simulator.cluster import Spec, simulate\n"
         "print([simulate(Spec(seed, 5)).digest for seed in (3, 4)])"
@@ -99,7 +91,9 @@ def test_a_trace_does_not_depend_on_the_hash_seed_of_the_process() -> None:
         )
         outputs.append(result.stdout)
     assert outputs[0] == outputs[1]
-    assert outputs[0].strip() == str([simulate(Spec(seed, 5)).digest for seed in (3, 4)])
+    digests = [simulate(Spec(seed, 5)).digest for seed in (3, 4)]
+    assert outputs[0].strip() == str(digests)
+    assert digests[0] != digests[1]
 
 
 @pytest.mark.slow

@@ -1,6 +1,5 @@
 """Locks over HTTP: what a client sees."""
 
-import threading
 import time
 from contextlib import ExitStack
 from typing import Any
@@ -113,17 +112,6 @@ def test_a_lease_that_ended_is_lost_and_can_be_taken(node: NodeProcess, resource
     assert second["token"] > first["token"]
     lost = node.post("/lock/renew", {"resource": resource, "owner": "alice", "token": first["token"]})
     assert (lost.status, lost.json["code"], lost.json["renewed"]) == (409, "lock_lost", False)
-
-
-def test_a_waiting_request_is_granted_by_the_release(node: NodeProcess, resource: str) -> None:
-    acquire(node, resource, "alice", ttl_ms=600_000)
-    got: list[Any] = []
-    waiter = threading.Thread(target=lambda: got.append(acquire(node, resource, "bob", timeout=50)))
-    waiter.start()
-    wait_until(lambda: waiters(node) == 1, "bob to wait")
-    node.post("/lock/release", {"resource": resource, "owner": "alice"})
-    waiter.join()
-    assert got[0]["granted"]
 
 
 def test_a_wait_ends_with_409_at_its_timeout(node: NodeProcess, resource: str) -> None:

@@ -191,13 +191,6 @@ def test_failed_upgrade_keeps_the_shared_hold(node: NodeProcess, resource: str) 
     assert acquire(node, resource, "c", mode="shared")["granted"], "nobody is kept out any longer"
 
 
-def test_waiting_upgrade_fails_when_its_own_lease_expires(node: NodeProcess, resource: str) -> None:
-    token = acquire(node, resource, "a", mode="shared", ttl_ms=1_000)["token"]
-    acquire(node, resource, "b", mode="shared")
-    refused = change(node, "upgrade", resource, "a", token, timeout=60)
-    assert (refused["upgraded"], refused["code"]) == (False, "lock_not_held")
-
-
 def test_a_downgrade_lets_the_readers_in_that_wait(node: NodeProcess, resource: str) -> None:
     token = acquire(node, resource, "a")["token"]
     read: list[Any] = []

@@ -14,7 +14,6 @@ from simpul_server.limits import LEASE_MS_SHORT
 from simpul_server.lock.acquire import AcquireRequest, acquire
 from simpul_server.lock.lock_keys import grouped
 from simpul_server.store.connection.memory_limit import LOCK_BYTES
-from tests.harness.virtual_time import until
 from tests.server.lock.operations.nodes import LockNode, Redis, loading, lost
 
 NAMES = ["a", "b", "c"]
@@ -227,18 +226,6 @@ class TestUpgrades:
         refused = await one.refusal("upgrade", resource="r", owner="alice", token=alice, timeout=0)
         assert refused.code == "lock_held"
         assert one.link.calls.count("lock.upgrade") == 1
-
-    async def test_hold_that_ends_while_its_upgrade_waits_leaves_no_queue_entry(
-        self, one: LockNode, two: LockNode
-    ) -> None:
-        alice, _ = await self.begin(one, "alice", "bob")
-        asked = asyncio.create_task(one.refusal("upgrade", resource="r", owner="alice", token=alice, timeout=20))
-        await asyncio.sleep(1)
-        await two.ask("release", resource="r", owner="alice")
-        await two.ask("release", resource="r", owner="bob")
-        assert (await asked).code == "lock_not_held"
-        await until(lambda: one.waiting.parked == 0)
-        assert await free(two, "r")
 
 
 class TestOneLock:

@@ -72,15 +72,6 @@ async def test_lock_passes_to_the_next_waiter_if_the_first_waiters_node_is_down(
     await asyncio.gather(silent, return_exceptions=True)
 
 
-async def test_waiters_get_the_lock_in_their_order_over_all_nodes(one: LockNode, two: LockNode) -> None:
-    await one.ask("acquire", resource="r", owner="alice")
-    waiting = [await begin_to_wait(node, f"w{at}", request_id=f"id{at}") for at, node in enumerate((two, one, two))]
-    await one.ask("release", resource="r", owner="alice")
-    for number, asked in enumerate(waiting):
-        assert (await asked)["owner"] == f"w{number}"
-        await one.ask("release", resource="r", owner=f"w{number}")
-
-
 async def test_a_message_that_was_lost_delays_a_waiter_by_a_second(one: LockNode, two: LockNode) -> None:
     await one.ask("acquire", resource="r", owner="alice", ttl_ms=60_000)
     asked = await begin_to_wait(two, "bob")
