@@ -23,7 +23,7 @@ export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help run redis servers test test-core test-full test-slow test-newest-python test-all check check-rest lint types imports lua node bun helm axe pyright js js-lint generate simulate-raft simulate mutants model job-programs fuzz chaos install-test upgrade-test hosts-test compose-test kubernetes-test pods-test version dist image celery-test django-test clients bench load clean
+.PHONY: help run redis servers test test-core test-full test-slow test-middle-pythons test-newest-python test-all check check-rest lint types imports lua node bun helm axe pyright js js-lint generate simulate-raft simulate mutants model job-programs fuzz chaos install-test upgrade-test hosts-test compose-test kubernetes-test pods-test version dist image celery-test django-test clients bench load clean
 
 ##@ Start here
 
@@ -37,7 +37,7 @@ test-core: $(VENV)/.core redis
 	@$(PYTEST) -n 3 -m "not slow" $$(grep '^tests/' tests/core.txt)
 	@echo "More tests: make test-full (all logic, TypeScript, integrations), make test-slow (clusters under faults), make check (all of CI)"
 
-check: test-full test-newest-python check-rest  ## All linters, type checkers and tests that CI runs
+check: test-full test-middle-pythons test-newest-python check-rest  ## All linters, type checkers and tests that CI runs
 
 ##@ While you change the code
 
@@ -92,15 +92,21 @@ test-full: $(VENV)/.test redis js  ## All tests that are not slow; installs the 
 test-slow: $(VENV)/.test $(VENV)/.test-slow $(VENV)/.load redis js axe pyright  ## The tests that test-full leaves out: long ones, and repeats on other versions of Redis; takes ARGS
 	@$(PYTEST) -n 4 -m slow $(ARGS)
 
+MIDDLE := 3.12 3.13
+test-middle-pythons:  ## The core tests on Python 3.12 and 3.13; needs micromamba
+	@if command -v micromamba > /dev/null; then for version in $(MIDDLE); do echo "test-core on Python $$version"; \
+	$(MAKE) -s build/python-$$version && $(MAKE) -s test-core PYTHON="$(CURDIR)/build/python-$$version/bin/python3" VENV=build/venv-$$version \
+	|| exit; done; else echo "$@: SKIPPED, there is no micromamba"; fi
+
 NEWEST := 3.14
 test-newest-python:  ## make test-full on Python 3.14, with Django 6; needs micromamba
 	@if command -v micromamba > /dev/null; then echo "test-newest-python"; $(MAKE) -s build/python-$(NEWEST) \
 	&& $(MAKE) -s test-full PYTHON="$(CURDIR)/build/python-$(NEWEST)/bin/python3" VENV=build/venv-$(NEWEST); \
 	else echo "$@: SKIPPED, there is no micromamba"; fi
 
-test-all: test-full test-slow test-newest-python install-test  ## make test-full, test-slow, test-newest-python and install-test
+test-all: test-full test-slow test-middle-pythons test-newest-python install-test  ## make test-full, test-slow and install-test, and the tests on other versions of Python
 
-check-rest: lint imports lua types js-lint test-slow install-test  ## All of make check except the two runs of test-full
+check-rest: lint imports lua types js-lint test-slow install-test  ## All of make check except test-full and the tests on other versions of Python
 
 ##@ Generated tests and fault injection
 
@@ -182,9 +188,10 @@ redis: | $(BIN)/python
 SERVERS := redis-6.2 redis-8 valkey-9
 servers: $(SERVERS:%=build/servers/%)  ## Install the oldest and the newest Redis and Valkey for the tests; needs micromamba
 
+OTHER_PYTHONS := $(addprefix build/python-,$(MIDDLE) $(NEWEST))
 build/python: PYTHON_VERSION := 3.11
-build/python-$(NEWEST): PYTHON_VERSION := $(NEWEST)
-build/python build/python-$(NEWEST):
+$(OTHER_PYTHONS): PYTHON_VERSION = $(@:build/python-%=%)
+build/python $(OTHER_PYTHONS):
 	@echo "installing python"; mkdir -p build
 	@micromamba create -y -q -p $(CURDIR)/$@ --override-channels -c conda-forge python=$(PYTHON_VERSION) > build/python.log 2>&1 \
 	|| { cat build/python.log; rm -rf $@; exit 1; }

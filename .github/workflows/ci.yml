@@ -26,6 +26,8 @@ jobs:
           - {python: "3.11", target: test}
           - {python: "3.11", target: test-full}
           - {python: "3.11", target: servers bun helm check-rest}
+          - {python: "3.12", target: test}
+          - {python: "3.13", target: test}
           - {python: "3.14", target: test-full}
     steps:
       - uses: actions/checkout@v5
