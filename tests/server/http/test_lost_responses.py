@@ -4,6 +4,7 @@ import json
 import socket
 import time
 from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import Any, NamedTuple
 
 import pytest
@@ -113,22 +114,33 @@ FORMS: dict[str, dict[str, Any]] = {
 }
 
 
-def holders(stage: Stage, form: dict[str, Any]) -> int:
+def next_token(stage: Stage, name: str) -> int:
+    token = stage.node.ok("/lock/acquire", resource=name, owner="probe", timeout=0)["token"]
+    stage.node.ok("/lock/release", resource=name, owner="probe")
+    return token
+
+
+@contextmanager
+def granted_and_revoked(stage: Stage, form: dict[str, Any]) -> Iterator[None]:
+    """A lock would also be free if Redis had only refused a paused call as late. A gap in the tokens shows a grant."""
     names = form.get("resources") or [form["resource"]]
-    return sum(stage.node.get(f"/lock/{name}").json["holder_count"] for name in names)
+    before = next_token(stage, names[0])
+    yield
+    wait_until(lambda: not any(stage.node.get(f"/lock/{name}").json["holder_count"] for name in names), "free locks")
+    assert next_token(stage, names[0]) > before + 1
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("form", FORMS.values(), ids=FORMS)
 @pytest.mark.parametrize("timeout", [0, 5])
 def test_disconnect_during_an_acquire_releases_the_lock(stage: Stage, form: dict[str, Any], timeout: int) -> None:
-    stage.redis.pause()
-    client = stage.connect("/lock/acquire", **form, owner="gone", ttl_ms=60_000, timeout=timeout)
-    wait_until(lambda: stage.has_in_flight(1), "the request to be in flight")
-    client.close()
-    stage.redis.resume()
-    wait_until(lambda: stage.has_in_flight(0), "the request to end")
-    wait_until(lambda: not holders(stage, form), "the lock to be free")
+    with granted_and_revoked(stage, form):
+        stage.redis.pause()
+        client = stage.connect("/lock/acquire", **form, owner="gone", ttl_ms=60_000, timeout=timeout)
+        wait_until(lambda: stage.has_in_flight(1), "the request to be in flight")
+        client.close()
+        stage.redis.resume()
+        wait_until(lambda: stage.has_in_flight(0), "the request to end")
 
 
 @pytest.mark.parametrize("form", [FORMS["identified"], FORMS["several-identified"]], ids=["one", "several"])
@@ -136,14 +148,14 @@ def test_a_request_that_was_repeated_holds_no_lock_once_both_clients_are_gone(
     stage: Stage, form: dict[str, Any]
 ) -> None:
     request = {**form, "owner": "gone", "ttl_ms": 60_000, "timeout": 0, "request_id": "both"}
-    stage.redis.pause()
-    clients = [stage.connect("/lock/acquire", **request) for _ in range(2)]
-    wait_until(lambda: stage.has_in_flight(2), "both requests to be in flight")
-    for client in clients:
-        client.close()
-    stage.redis.resume()
-    wait_until(lambda: stage.has_in_flight(0), "the requests to end")
-    wait_until(lambda: not holders(stage, form), "the lock to be free")
+    with granted_and_revoked(stage, form):
+        stage.redis.pause()
+        clients = [stage.connect("/lock/acquire", **request) for _ in range(2)]
+        wait_until(lambda: stage.has_in_flight(2), "both requests to be in flight")
+        for client in clients:
+            client.close()
+        stage.redis.resume()
+        wait_until(lambda: stage.has_in_flight(0), "the requests to end")
 
 
 @pytest.mark.parametrize("form", [FORMS["identified"], FORMS["several-identified"]], ids=["one", "several"])
@@ -165,15 +177,17 @@ def test_disconnect_of_a_repeat_keeps_the_lock_of_the_completed_request(stage: S
 
 
 def test_reentrant_entry_is_released_when_its_response_is_lost(stage: Stage) -> None:
-    request = {"resource": "entered", "owner": "here", "ttl_ms": 60_000, "timeout": 0, "reentrant": True}
+    request = {"resource": "entered", "owner": "here", "ttl_ms": 120_000, "timeout": 0, "reentrant": True}
     stage.node.ok("/lock/acquire", **request)
     stage.redis.pause()
-    client = stage.connect("/lock/acquire", **request)
+    client = stage.connect("/lock/acquire", **request | {"ttl_ms": 600_000})
     wait_until(lambda: stage.has_in_flight(1), "the second entry to be in flight")
     client.close()
     stage.redis.resume()
     wait_until(lambda: stage.has_in_flight(0), "it to end")
     wait_until(lambda: stage.node.get("/lock/entered").json["holders"][0]["holds"] == 1, "one entry to be gone")
+    (holder,) = stage.node.get("/lock/entered").json["holders"]
+    assert holder["expires_in_ms"] > 2 * request["ttl_ms"], "the second entry was granted, and has lengthened the lease"
 
 
 @pytest.mark.slow
