@@ -8,10 +8,9 @@ from typing import Any, Self
 
 import orjson
 
+from loadtest import bodies
 from loadtest.stage import BenchError
 
-DATA = {"text": "x" * 117}
-"""The payload of messages and cached values: 128 bytes as JSON."""
 ANSWER_S = 60
 IDLE_S = 60
 """A node closes connections that stay idle, so an older one is replaced."""
@@ -23,8 +22,9 @@ class Busy(BenchError):
 
 
 class Caller:
-    def __init__(self, port: int) -> None:
+    def __init__(self, port: int, id_ttl_ms: int = bodies.ID_TTL_MS) -> None:
         self._port = port
+        self._id_ttl_line = f"{bodies.ID_TTL_HEADER}: {id_ttl_ms}\r\n"
         self._socket: socket.socket | None = None
         self._answered_at = 0.0
 
@@ -45,7 +45,8 @@ class Caller:
             self._socket = socket.create_connection(("127.0.0.1", self._port), ANSWER_S)
             self._socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         content = orjson.dumps(body)
-        head = f"POST {path} HTTP/1.1\r\nHost: localhost\r\nContent-Length: {len(content)}\r\n\r\n"
+        id_ttl_line = self._id_ttl_line if bodies.has_id_ttl(path, body) else ""
+        head = f"POST {path} HTTP/1.1\r\nHost: localhost\r\nContent-Length: {len(content)}\r\n{id_ttl_line}\r\n"
         self._socket.sendall(head.encode() + content)
 
     def is_answered(self) -> bool:
@@ -73,4 +74,4 @@ def fill(port: int, topic: str, messages: int) -> None:
     """Publishes so many messages, in batches of 1,000."""
     with Caller(port) as caller:
         for done in range(0, messages, 1000):
-            caller.post("/queue/publish", topic=topic, messages=[{"data": DATA}] * min(1000, messages - done))
+            caller.post("/queue/publish", **bodies.publish_batch(topic, min(1000, messages - done)))

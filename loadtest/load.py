@@ -8,10 +8,13 @@ import os
 import subprocess
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from secrets import token_hex
 from time import perf_counter
 from typing import Any, NamedTuple
 
-from loadtest.caller import DATA, Caller, fill
+from loadtest import bodies
+from loadtest.bodies import DATA, ID_TTL_MS, Body
+from loadtest.caller import Caller, fill
 from loadtest.stage import BenchError, new_name, program
 from tests.harness.support import NodeProcess
 
@@ -20,6 +23,8 @@ BATCH_CALLERS = 4
 FILLED = 50_000
 """More messages than a node can deliver and have acknowledged in a round."""
 SCRIPTS = Path(__file__).parent / "wrk"
+NUMBER = "%08d"
+"""In a body, wrk/numbered.lua replaces it with the number of the request."""
 
 
 class Load(NamedTuple):
@@ -46,6 +51,16 @@ def wrk(url: str, script: str, *arguments: Any) -> Load:
     return Load(found["requests"], per_s, found["p50_us"] / 1000, found["p99_us"] / 1000)
 
 
+def numbered(body: Body) -> Body:
+    """The body with a request id that differs in each request and each round. It is as long as a client's."""
+    return {**body, "request_id": token_hex(4) + NUMBER}
+
+
+def numbered_acquire(prefix: str) -> Body:
+    """Each request has its own lock and owner. A lock that an earlier round left held would be refused."""
+    return numbered({**bodies.acquire(f"{prefix}-{NUMBER}"), "owner": f"{bodies.CALLER}.{token_hex(2)}{NUMBER}"})
+
+
 def _checked(load: Load, done: int) -> Load:
     if not load.requests <= done <= load.requests + CONNECTIONS:
         raise BenchError(f"{load.requests} requests were answered, but {done} had an effect")
@@ -53,32 +68,37 @@ def _checked(load: Load, done: int) -> Load:
 
 
 def publish(node: NodeProcess, topic: str) -> Load:
-    load = wrk(node.url, "fixed", "POST", "/queue/publish", {"topic": topic, "data": DATA})
+    load = wrk(node.url, "write", "/queue/publish", numbered(bodies.publish(topic)), ID_TTL_MS)
     return _checked(load, node.get(f"/queue/{topic}").json["ready"])
 
 
 def consume_ack(node: NodeProcess, topic: str) -> Load:
     """Of a topic that holds FILLED messages. A message takes two requests."""
-    load = wrk(node.url, "queue_pair", "/queue/consume", "/queue/ack", {"topic": topic}, topic)
+    load = wrk(
+        node.url, "queue_pair", "/queue/consume", "/queue/ack", numbered(bodies.consume(topic)), topic, ID_TTL_MS
+    )
     left = node.get(f"/queue/{topic}").json
     return _checked(load, 2 * (FILLED - left["ready"]) - left["inflight"])
 
 
 def acquire_release(node: NodeProcess, prefix: str) -> Load:
     """Every lock is new and released once, so a lost one would show as a refusal."""
-    return wrk(node.url, "lock_pair", "/lock/acquire", "/lock/release", f"{prefix}-")
+    load = wrk(node.url, "lock_pair", "/lock/acquire", "/lock/release", numbered_acquire(prefix))
+    if node.get(f"/lock/{prefix}-{NUMBER % CONNECTIONS}").json.get("holders"):
+        raise BenchError("wrk did not release one of its first locks")
+    return load
 
 
 def put(node: NodeProcess, key: str) -> Load:
     before = node.ok("/cache/put", key=key, value=0)["version"]
-    load = wrk(node.url, "fixed", "POST", "/cache/put", {"key": key, "value": DATA})
+    load = wrk(node.url, "write", "/cache/put", numbered(bodies.put(key)), ID_TTL_MS)
     return _checked(load, node.ok("/cache/get", key=key, consistency="strong")["version"] - before)
 
 
-def get(node: NodeProcess, key: str, consistency: str = "local") -> Load:
+def get(node: NodeProcess, key: str, *, strong: bool = False) -> Load:
     node.ok("/cache/put", key=key, value=DATA)
-    load = wrk(node.url, "fixed", "POST", "/cache/get", {"key": key, "consistency": consistency})
-    if node.ok("/cache/get", key=key, consistency=consistency).get("value") != DATA:
+    load = wrk(node.url, "fixed", "POST", "/cache/get", bodies.get(key, strong=strong))
+    if node.ok("/cache/get", **bodies.get(key, strong=strong)).get("value") != DATA:
         raise BenchError("the cache lost the value that was read")
     return load
 
@@ -104,8 +124,8 @@ def consume_batches(node: NodeProcess, messages: int) -> float:
     def work(_: int) -> int:
         acked = 0
         with Caller(node.port) as caller:
-            while batch := caller.post("/queue/consume", topic=topic, max=1000)["messages"]:
-                acked += caller.post("/queue/ack", topic=topic, receipts=[one["receipt"] for one in batch])["acked"]
+            while batch := caller.post("/queue/consume", **bodies.consume(topic, 1000))["messages"]:
+                acked += caller.post("/queue/ack", **bodies.ack_batch(topic, batch))["acked"]
         return acked
 
     fill(node.port, topic, messages)

@@ -12,7 +12,8 @@ from functools import partial
 from itertools import chain
 from typing import Any
 
-from loadtest.caller import DATA, Busy, Caller, fill
+from loadtest import bodies
+from loadtest.caller import Busy, Caller, fill
 from loadtest.cpu import Cost, cost_of, on_one_core
 from loadtest.stage import BenchError, Stage, pid
 from tests.harness.support import NodeProcess, RedisServer
@@ -34,11 +35,11 @@ class Crowd:
         self.redis = redis
         self._callers = [stage.enter_context(Caller(node.port)) for _ in range(WAVE)]
 
-    def ask(self, path: str, bodies: Sequence[dict[str, Any]]) -> list[Any]:
-        callers = self._callers[: len(bodies)]
+    def ask(self, path: str, wave: Sequence[bodies.Body]) -> list[Any]:
+        callers = self._callers[: len(wave)]
         self.node.signal(signal.SIGSTOP)
         try:
-            for caller, body in zip(callers, bodies, strict=True):
+            for caller, body in zip(callers, wave, strict=True):
                 caller.send(path, **body)
         finally:
             self.node.signal(signal.SIGCONT)
@@ -47,7 +48,7 @@ class Crowd:
             with suppress(Busy):
                 answers[caller] = caller.receive()
         # A node refuses part of a wave if Redis is slow, as it is under callgrind. Those requests go again, one by one.
-        pairs = zip(callers, bodies, strict=True)
+        pairs = zip(callers, wave, strict=True)
         return [answers[caller] if caller in answers else caller.post(path, **body) for caller, body in pairs]
 
 
@@ -64,49 +65,48 @@ def costs_in_turns(stage: Stage, crowds: dict[str, Crowd], operation: Operation,
         return stage.turns(sides, ROUNDS)
 
 
+def _names(name: str) -> list[str]:
+    """A lock or key for each caller."""
+    return [f"{name}-{number}" for number in range(WAVE)]
+
+
+def _acquire(crowd: Crowd, name: str) -> list[bodies.Body]:
+    return crowd.ask("/lock/acquire", [bodies.acquire(resource) for resource in _names(name)])
+
+
 def acquire_release(crowd: Crowd, name: str, _: int) -> Wave:
-    locks = [{"resource": f"{name}-{number}", "owner": "alice"} for number in range(WAVE)]
-
-    def wave() -> int:
-        crowd.ask("/lock/acquire", locks)
-        return len(crowd.ask("/lock/release", locks))
-
-    return wave
+    return lambda: len(crowd.ask("/lock/release", [bodies.release(grant) for grant in _acquire(crowd, name)]))
 
 
 def renew(crowd: Crowd, name: str, _: int) -> Wave:
-    locks = [{"resource": f"{name}-{number}", "owner": "alice"} for number in range(WAVE)]
-    grants = crowd.ask("/lock/acquire", locks)
-    holds = [{**lock, "token": grant["token"]} for lock, grant in zip(locks, grants, strict=True)]
-    return lambda: len(crowd.ask("/lock/renew", holds))
+    renewals = [bodies.renew(grant) for grant in _acquire(crowd, name)]
+    return lambda: len(crowd.ask("/lock/renew", renewals))
 
 
 def publish(crowd: Crowd, name: str, _: int) -> Wave:
-    return lambda: len(crowd.ask("/queue/publish", [{"topic": name, "data": DATA}] * WAVE))
+    return lambda: len(crowd.ask("/queue/publish", [bodies.publish(name) for _ in range(WAVE)]))
 
 
 def consume_ack(crowd: Crowd, name: str, waves: int) -> Wave:
     fill(crowd.node.port, name, waves * WAVE)
 
     def wave() -> int:
-        deliveries = crowd.ask("/queue/consume", [{"topic": name}] * WAVE)
-        return len(crowd.ask("/queue/ack", [{"topic": name, "receipt": one["receipt"]} for one in deliveries]))
+        deliveries = crowd.ask("/queue/consume", [bodies.consume(name) for _ in range(WAVE)])
+        return len(crowd.ask("/queue/ack", [bodies.ack(name, delivery) for delivery in deliveries]))
 
     return wave
 
 
 def publish_batch(crowd: Crowd, name: str, _: int) -> Wave:
-    return lambda: len(
-        crowd.ask("/queue/publish", [{"topic": name, "messages": [{"data": DATA}] * BATCH}] * BATCH_WAVE)
-    )
+    return lambda: len(crowd.ask("/queue/publish", [bodies.publish_batch(name, BATCH) for _ in range(BATCH_WAVE)]))
 
 
 def consume_ack_batch(crowd: Crowd, name: str, waves: int) -> Wave:
     fill(crowd.node.port, name, waves * BATCH_WAVE * BATCH)
 
     def wave() -> int:
-        batches = crowd.ask("/queue/consume", [{"topic": name, "max": BATCH}] * BATCH_WAVE)
-        acks = [{"topic": name, "receipts": [one["receipt"] for one in batch["messages"]]} for batch in batches]
+        batches = crowd.ask("/queue/consume", [bodies.consume(name, BATCH) for _ in range(BATCH_WAVE)])
+        acks = [bodies.ack_batch(name, batch["messages"]) for batch in batches]
         if any(answer["acked"] != BATCH for answer in crowd.ask("/queue/ack", acks)):
             raise BenchError(f"a batch had fewer than {BATCH} messages to acknowledge")
         return BATCH_WAVE
@@ -115,21 +115,17 @@ def consume_ack_batch(crowd: Crowd, name: str, waves: int) -> Wave:
 
 
 def put(crowd: Crowd, name: str, _: int) -> Wave:
-    values = [{"key": f"{name}-{number}", "value": DATA} for number in range(WAVE)]
-    return lambda: len(crowd.ask("/cache/put", values))
+    return lambda: len(crowd.ask("/cache/put", [bodies.put(key) for key in _names(name)]))
 
 
-def _get(consistency: str) -> Operation:
-    def prepare(crowd: Crowd, name: str, _: int) -> Wave:
-        reads = [{"key": f"{name}-{number}", "consistency": consistency} for number in range(WAVE)]
-        put(crowd, name, 1)()
-        crowd.ask("/cache/get", reads)
-        return lambda: sum(answer["found"] for answer in crowd.ask("/cache/get", reads))
-
-    return prepare
+def get(crowd: Crowd, name: str, _: int, *, strong: bool) -> Wave:
+    reads = [bodies.get(key, strong=strong) for key in _names(name)]
+    put(crowd, name, 1)()
+    crowd.ask("/cache/get", reads)
+    return lambda: sum(answer["found"] for answer in crowd.ask("/cache/get", reads))
 
 
-near_get = _get("local")
+near_get = partial(get, strong=False)
 
 OPERATIONS: dict[str, Operation] = {
     "acquire + release": acquire_release,
@@ -139,6 +135,6 @@ OPERATIONS: dict[str, Operation] = {
     f"publish {BATCH}": publish_batch,
     f"consume + ack {BATCH}": consume_ack_batch,
     "cache put": put,
-    "cache get, strong": _get("strong"),
+    "cache get, strong": partial(get, strong=True),
     "cache get, near": near_get,
 }

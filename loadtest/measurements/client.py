@@ -1,4 +1,9 @@
-"""What one program gets done through the Python client, from an event loop and from threads."""
+"""What one program gets done through the Python client, from an event loop and from threads.
+
+The µs are the program's own CPU time for a call. The client combines concurrent publishes in one request, and fetches
+and acknowledges for a worker in batches. A thread whose message shared a request must be woken, which costs about as
+much CPU as the rest of its call. `publish_many` avoids that.
+"""
 
 import asyncio
 import os
@@ -12,7 +17,8 @@ from typing import Any, NamedTuple
 
 from simpul import AsyncMessage, AsyncSimpul, Message, Simpul
 
-from loadtest.caller import DATA, fill
+from loadtest.bodies import DATA
+from loadtest.caller import fill
 from loadtest.rounds import figure, ratio, table
 from loadtest.stage import Stage, new_name
 from tests.harness.support import NodeProcess

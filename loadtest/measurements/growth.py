@@ -7,7 +7,9 @@ from functools import partial
 from itertools import cycle
 from typing import NamedTuple
 
-from loadtest.caller import DATA, Busy, Caller, fill
+from loadtest import bodies
+from loadtest.bodies import DATA
+from loadtest.caller import Busy, Caller, fill
 from loadtest.cpu import resident_bytes
 from loadtest.operations import OPERATIONS, WAVE, Crowd, costs_in_turns
 from loadtest.rounds import figure, ratio, table
@@ -26,9 +28,10 @@ def messages(_: Stage, crowds: list[Crowd], count: int) -> None:
 
 
 def topics(_: Stage, crowds: list[Crowd], count: int) -> None:
-    bodies = [{"topic": f"t{number}", "data": DATA} for number in range(count)]
+    """Without request ids, because their outcomes would count as memory of the topics."""
+    publishes = [{"topic": f"t{number}", "data": DATA} for number in range(count)]
     for done in range(0, count, WAVE):
-        crowds[0].ask("/queue/publish", bodies[done : done + WAVE])
+        crowds[0].ask("/queue/publish", publishes[done : done + WAVE])
 
 
 def results(_: Stage, crowds: list[Crowd], count: int) -> None:
@@ -45,7 +48,7 @@ def lock_waiters(stage: Stage, crowds: list[Crowd], count: int) -> None:
     for lock in locks:
         node.ok("/lock/acquire", resource=lock, owner="holder", ttl_ms=300_000)
 
-    asked = [{"resource": locks[n % len(locks)], "owner": f"w{n}", "timeout": 300} for n in range(count)]
+    asked = [bodies.acquire(locks[number % len(locks)], timeout_s=300) for number in range(count)]
     waiters = {stage.enter_context(Caller(next(ports))): body for body in asked}
 
     def are_waiting(some: list[Caller], looked_at: list[str], each: int) -> bool:

@@ -5,6 +5,7 @@ from functools import partial
 from statistics import quantiles
 from time import perf_counter
 
+from loadtest import bodies
 from loadtest.caller import Caller
 from loadtest.rounds import figure, table
 from loadtest.stage import BenchError, Stage, new_name
@@ -20,11 +21,11 @@ def ms_since(began: float) -> float:
 
 def near_cache(here: Caller, there: Caller) -> float:
     key = new_name()
-    here.post("/cache/put", key=key, value="old")
+    here.post("/cache/put", **bodies.put(key, "old"))
     while there.post("/cache/get", key=key)["source"] != "local":
         pass
     began = perf_counter()
-    here.post("/cache/put", key=key, value="new")
+    here.post("/cache/put", **bodies.put(key, "new"))
     while there.post("/cache/get", key=key)["value"] != "new":
         if ms_since(began) > WAIT_MS:
             raise BenchError(f"a node served an old value for {WAIT_MS} ms")
@@ -33,29 +34,29 @@ def near_cache(here: Caller, there: Caller) -> float:
 
 def delay(here: Caller, there: Caller) -> float:
     topic, began = new_name(), perf_counter()
-    here.post("/queue/publish", topic=topic, data=1, delay_ms=DUE_MS)
+    here.post("/queue/publish", **bodies.publish(topic), delay_ms=DUE_MS)
     return _delivered(there, topic, began)
 
 
 def lapse(here: Caller, there: Caller) -> float:
     topic = new_name()
-    here.post("/queue/publish", topic=topic, data=1)
+    here.post("/queue/publish", **bodies.publish(topic))
     began = perf_counter()
-    here.post("/queue/consume", topic=topic, visibility_ms=DUE_MS)
+    here.post("/queue/consume", **bodies.consume(topic), visibility_ms=DUE_MS)
     return _delivered(there, topic, began)
 
 
 def _delivered(there: Caller, topic: str, began: float) -> float:
-    delivery = there.post("/queue/consume", topic=topic, wait_ms=WAIT_MS)
+    delivery = there.post("/queue/consume", **bodies.consume(topic), wait_ms=WAIT_MS)
     late_ms = ms_since(began) - DUE_MS
-    there.post("/queue/ack", topic=topic, receipt=delivery["receipt"])
+    there.post("/queue/ack", **bodies.ack(topic, delivery))
     return late_ms
 
 
 def lease(here: Caller, there: Caller) -> float:
     resource, began = new_name(), perf_counter()
-    here.post("/lock/acquire", resource=resource, owner="gone", ttl_ms=DUE_MS)
-    there.post("/lock/acquire", resource=resource, owner="next", timeout=WAIT_MS / 1000)
+    here.post("/lock/acquire", **bodies.acquire(resource) | {"ttl_ms": DUE_MS})
+    there.post("/lock/acquire", **bodies.acquire(resource, WAIT_MS / 1000))
     return ms_since(began) - DUE_MS
 
 

@@ -4,8 +4,8 @@ from collections.abc import Callable, Iterator
 from functools import partial
 from time import perf_counter
 
-from loadtest import load
-from loadtest.caller import DATA, Caller
+from loadtest import bodies, load
+from loadtest.caller import Caller
 from loadtest.measurements import replicated_program
 from loadtest.rounds import figure, ratio, table
 from loadtest.stage import Stage, new_name
@@ -16,7 +16,7 @@ def one_caller(node: NodeProcess, messages: int) -> float:
     topic, began = new_name(), perf_counter()
     with Caller(node.port) as caller:
         for _ in range(messages):
-            caller.post("/queue/publish", topic=topic, data=DATA)
+            caller.post("/queue/publish", **bodies.publish(topic))
     return messages / (perf_counter() - began)
 
 

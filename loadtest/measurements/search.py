@@ -1,11 +1,16 @@
-"""How long the scans of a whole topic take, and how long they block Redis."""
+"""How long the scans of a whole topic take, and how long they block Redis.
+
+Two operations read a whole topic: grouping its dead letters by error, and searching for one job. Both work in many
+short scripts, between which Redis serves other requests. The search takes longer, because it reads every payload. The
+time of the longest script comes from the slow log of Redis.
+"""
 
 from collections.abc import Callable, Iterator
 from functools import partial
 from itertools import cycle
 from time import perf_counter
 
-from loadtest.caller import DATA
+from loadtest.bodies import DATA
 from loadtest.operations import WAVE, Crowd
 from loadtest.rounds import figure, ratio, table
 from loadtest.stage import BenchError, Stage

@@ -4,12 +4,15 @@ from collections.abc import Callable, Iterator
 from functools import partial
 from typing import Any
 
-from loadtest.caller import DATA, Caller
+from loadtest import bodies
+from loadtest.bodies import DATA
+from loadtest.caller import Caller
 from loadtest.rounds import table
 from loadtest.stage import Stage, new_name
 from tests.harness.support import START_MOST_S, wait_until
 
-DAY_MS = 86_400_000
+HOUR_MS = 3_600_000
+DAY_MS = 24 * HOUR_MS
 AT_ONCE = 200
 STEPS_OF_A_JOB = 10
 Ask = Callable[..., Any]
@@ -19,11 +22,13 @@ Fill = Callable[[Ask, str, int], None]
 
 def messages(ask: Ask, topic: str, count: int, **options: Any) -> None:
     for _ in range(count // AT_ONCE):
-        ask("/queue/publish", topic=topic, messages=[{"data": DATA, **options}] * AT_ONCE)
+        ask("/queue/publish", **bodies.publish_batch(topic, AT_ONCE, **options))
 
 
 def receipts(ask: Ask, topic: str) -> Iterator[list[str]]:
-    while taken := ask("/queue/consume", topic=topic, max=AT_ONCE, visibility_ms=3_600_000)["messages"]:
+    """Without request ids, because the outcome of a consume names each of its messages."""
+    request = {"topic": topic, "consumer": bodies.CALLER, "max": AT_ONCE, "visibility_ms": HOUR_MS}
+    while taken := ask("/queue/consume", **request)["messages"]:
         yield [delivery["receipt"] for delivery in taken]
 
 
@@ -50,7 +55,7 @@ def jobs_with_steps(ask: Ask, topic: str, count: int, steps: int = STEPS_OF_A_JO
 
 def locks(ask: Ask, name: str, count: int) -> None:
     for number in range(count):
-        ask("/lock/acquire", resource=f"{name}:{number}", owner="worker-1", ttl_ms=3_600_000)
+        ask("/lock/acquire", resource=f"{name}:{number}", owner=bodies.new_owner(), ttl_ms=HOUR_MS)
 
 
 def values(ask: Ask, name: str, count: int) -> None:
@@ -60,8 +65,13 @@ def values(ask: Ask, name: str, count: int) -> None:
 
 
 def outcomes(ask: Ask, name: str, count: int) -> None:
-    for number in range(count):
-        ask("/cache/put", key=name, value=1, request_id=f"{name}-{number}")
+    for _ in range(count):
+        ask("/cache/put", **bodies.put(name))
+
+
+def lock_outcomes(ask: Ask, name: str, count: int) -> None:
+    for _ in range(count):
+        ask("/lock/release", **bodies.release(ask("/lock/acquire", **bodies.acquire(name))))
 
 
 BACKLOGS: dict[str, Fill] = {
@@ -74,14 +84,15 @@ OTHERS: dict[str, Fill] = {
     "a step": jobs_with_steps,
     "a lock that is held": locks,
     "a value with a TTL": values,
-    "the outcome of a request id": outcomes,
+    "the outcome of a put's request id": outcomes,
+    "the outcome of an acquire's request id": lock_outcomes,
 }
 
 
 def measure(stage: Stage) -> Iterator[str]:
     count, redis = stage.size(20_000, 2_000), stage.redis()
     node, client = stage.node(redis), redis.kept_client()
-    ask = stage.enter_context(Caller(node.port)).post
+    ask = stage.enter_context(Caller(node.port, id_ttl_ms=HOUR_MS)).post  # no outcome expires meanwhile
 
     def used_bytes() -> int:
         memory = client.info("memory")

@@ -11,7 +11,7 @@ from typing import Any
 import orjson
 import uvloop
 
-from loadtest.caller import DATA
+from loadtest.bodies import DATA
 from loadtest.load import CONNECTIONS
 from loadtest.peers import PAUSE_S, Works
 from loadtest.stage import Stage, new_name, program, require_library

@@ -5,8 +5,8 @@ from functools import partial
 from statistics import median
 from time import perf_counter, sleep
 
-from loadtest import load
-from loadtest.caller import DATA, Caller, fill
+from loadtest import bodies, load
+from loadtest.caller import Caller, fill
 from loadtest.peers import PAUSE_S, Lock, Works, hand_offs_per_s
 from loadtest.stage import Stage, new_name
 from tests.harness.support import NodeProcess
@@ -19,14 +19,14 @@ def delivery(nodes: list[NodeProcess], messages: int) -> float:
     topic, times = new_name(), []
     with Caller(nodes[0].port) as producer, Caller(nodes[1].port) as consumer:
         for _ in range(messages):
-            consumer.send("/queue/consume", topic=topic, wait_ms=10_000)
+            consumer.send("/queue/consume", **bodies.consume(topic), wait_ms=10_000)
             sleep(PAUSE_S)
             began = perf_counter()
-            producer.send("/queue/publish", topic=topic, data=DATA)
-            receipt = consumer.receive()["receipt"]
+            producer.send("/queue/publish", **bodies.publish(topic))
+            delivered = consumer.receive()
             times.append(perf_counter() - began)
             producer.receive()
-            consumer.post("/queue/ack", topic=topic, receipt=receipt)
+            consumer.post("/queue/ack", **bodies.ack(topic, delivered))
     return median(times) * 1000
 
 
@@ -36,8 +36,11 @@ def hand_offs(nodes: list[NodeProcess], grants: int) -> float:
 
         def lock(number: int) -> Lock:
             caller = callers.enter_context(Caller(nodes[number % len(nodes)].port))
-            post = partial(caller.post, resource=resource, owner=f"w{number}")
-            return partial(post, "/lock/acquire", timeout=30), partial(post, "/lock/release")
+            grant: bodies.Body = {}
+            return (
+                lambda: grant.update(caller.post("/lock/acquire", **bodies.acquire(resource, timeout_s=30))),
+                lambda: caller.post("/lock/release", **bodies.release(grant)),
+            )
 
         return hand_offs_per_s([lock(number) for number in range(load.CONNECTIONS)], grants)
 

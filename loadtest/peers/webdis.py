@@ -2,7 +2,7 @@
 
 import json
 
-from loadtest.caller import DATA
+from loadtest.bodies import DATA
 from loadtest.load import wrk
 from loadtest.peers import Works
 from loadtest.stage import BenchError, Stage, program

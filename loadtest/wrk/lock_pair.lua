@@ -1,31 +1,29 @@
--- Acquire and release in pairs on distinct resources: PATH_OF_ACQUIRE PATH_OF_RELEASE PREFIX.
--- As in queue_pair.lua a grant is released on whichever connection is free next. The names carry a prefix of the
--- round: a resource that an earlier round left held would be refused.
+-- Acquire and release in pairs on distinct resources: PATH_OF_ACQUIRE PATH_OF_RELEASE BODY_OF_ACQUIRE.
+-- As in queue_pair.lua a grant is released on whichever connection is free next.
+-- Against an echo the body of an acquire is a grant, so that this script does the same work there.
 require("report")
+local numbered = require("numbered")
 
-local granted, held, number = {}, 0, 0
-local acquire_path, release_path, prefix
-local headers = { ["Content-Type"] = "application/json" }
+local releases, held = {}, 0
+local next_acquire, release_path
 
 function init(args)
-  acquire_path, release_path, prefix = args[1], args[2], args[3]
+  next_acquire, release_path = numbered.requests(args[1], args[3]), args[2]
 end
 
 function request()
   if held == 0 then
-    number = number + 1
-    local body = '{"resource":"' .. prefix .. number .. '","owner":"alice","mode":"exclusive"}'
-    return wrk.format("POST", acquire_path, headers, body)
+    return next_acquire()
   end
-  local resource = granted[held]
+  local release = releases[held]
   held = held - 1
-  return wrk.format("POST", release_path, headers, '{"resource":"' .. resource .. '","owner":"alice"}')
+  return wrk.format("POST", release_path, {}, release)
 end
 
 function response(status, _, body)
-  -- Only a grant, or an echoed acquire, names a mode.
-  if status == 200 and string.find(body, '"mode"', 1, true) then
+  if status == 200 and string.sub(body, 1, 15) == '{"granted":true' then
+    local resource, owner = string.match(body, '"resource":"[^"]+"'), string.match(body, '"owner":"[^"]+"')
     held = held + 1
-    granted[held] = string.match(body, '"resource":"([^"]+)"')
+    releases[held] = "{" .. resource .. "," .. owner .. "," .. string.match(body, '"token":%d+') .. "}"
   end
 end
