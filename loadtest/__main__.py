@@ -1,4 +1,4 @@
-"""The measurements of docs/performance.md. Each starts its own Redis and nodes, and prints its tables."""
+"""The benchmark. Each measurement starts its own Redis and nodes, and prints its tables."""
 
 import argparse
 import os
@@ -66,6 +66,11 @@ def measured(name: str, options: argparse.Namespace) -> str:
     return "\n\n".join([*tables, textwrap.fill(" ".join(notes), 130, break_on_hyphens=False)])
 
 
+def names_on(page: str) -> list[str]:
+    """The measurements whose tables the page shows."""
+    return [name for name in NAMES if f"<!-- bench: {name} -->" in page]
+
+
 def rewritten(page: str, name: str, text: str) -> str:
     """The page with `text` between the marks of this name."""
     marks = re.compile(rf"(<!-- bench: {name} -->\n).*?(<!-- end -->)", re.DOTALL)
@@ -75,15 +80,24 @@ def rewritten(page: str, name: str, text: str) -> str:
     return page
 
 
+def with_tables(page: str, name: str, text: str) -> str:
+    """The page with the new tables of a measurement, and this machine. Unchanged if it does not show them."""
+    if name not in names_on(page):
+        return page
+    return rewritten(rewritten(page, name, text), "machine", machine())
+
+
 def parsed() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m loadtest", description=__doc__)
     parser.add_argument("names", nargs="*", metavar="NAME", help=f"{', '.join(NAMES)}; by default all")
     parser.add_argument("--against", metavar="COMMIT|TREE", help=f"compare with its nodes; for {', '.join(COMPARING)}")
     parser.add_argument("--rounds", type=int, help="rounds of each comparison, in place of its own number")
     parser.add_argument("--quick", action="store_true", help="only see that it runs; the figures mean nothing")
-    parser.add_argument("--write", action="store_true", help="also put the tables into docs/performance.md")
+    parser.add_argument("--write", action="store_true", help="update docs/performance.md; by default all of its tables")
     options = parser.parse_intermixed_args()
-    options.names = options.names or (["cost"] if options.against else NAMES)
+    if not options.names:
+        usual = names_on(PAGE.read_text()) if options.write else NAMES
+        options.names = ["cost"] if options.against else usual
     if unknown := [name for name in options.names if name not in NAMES]:
         parser.error(f"there is no measurement {unknown[0]!r}: choose from {', '.join(NAMES)}")
     if options.against and set(options.names).isdisjoint(COMPARING):
@@ -108,7 +122,7 @@ def main() -> int:
             text = measured(name, options)
             print(text, flush=True)
             if options.write:
-                PAGE.write_text(rewritten(rewritten(PAGE.read_text(), name, text), "machine", machine()))
+                PAGE.write_text(with_tables(PAGE.read_text(), name, text))
         except Missing as missing:
             print(f"Skipped: {missing}.", flush=True)
         except BenchError as error:

@@ -1,4 +1,7 @@
-"""A parent that waits for its empty children: beside DBOS, and with ten times the children."""
+"""A parent that waits for its empty children: beside DBOS, and with ten times the children.
+
+DBOS starts the children in the parent's process, without a queue.
+"""
 
 import asyncio
 import sys

@@ -1,11 +1,10 @@
 """Calls a second of one asyncio program with 1 and 32 callers, on Simpul and on the library that it replaces.
 
-The slower rows spend their CPU time as follows. These shares are estimates, which `make bench` does not update.
+The slower rows spend their CPU time as follows. The shares were estimated on 0.9.0; `make bench` does not update them.
 
 * A single call. The client uses 60 % of the time of a plain `get`, and about a third for the other calls. Half of the
   client's time goes to asyncio's event loop and the socket.
-* `put` and locks with 32 callers use both cores fully. The node uses 40 %, and the client about a third. A put's
-  outcome is stored for retries, which is a third of its cost in Redis.
+* Locks with 32 callers use both cores fully. The node uses 40 %, and the client about a third.
 * A job costs the same requests as in a blocking program. With 32 callers, publishes, fetches and acknowledgements share
   requests. But each `result` keeps its own request and two script calls: before and after the job's end.
 * Five steps add six round trips, one after the other: one reads the journal, and each step is stored before the next
@@ -131,7 +130,7 @@ def measure(stage: Stage) -> Iterator[str]:
         for title, ours, theirs in rows(stage, runner.get_loop().run_until_complete):
             lines.append([title])
             for callers in CALLERS:
-                found = stage.turns({"ours": partial(rate, ours, callers), "peer": partial(rate, theirs, callers)}, 11)
+                found = stage.turns({"ours": partial(rate, ours, callers), "peer": partial(rate, theirs, callers)}, 15)
                 lines[-1] += [figure(found["ours"]), figure(found["peer"]), ratio(found["ours"], found["peer"])]
             if title == "`put`":
                 sides = {"burst": partial(burst_rate, ours), "callers": partial(rate, ours, CONCURRENCY)}

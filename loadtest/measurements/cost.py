@@ -1,7 +1,15 @@
 """What each main operation costs the node and Redis. With --against, beside what it costs in another tree.
 
-CPU time is taken in many short rounds, and over several starts, because two processes of one program differ by a few
-per cent. Virtual machines seldom have hardware counters, so callgrind counts the instructions of Redis.
+This is made for comparing two versions of the code, so it keeps the scheduler out of the result: all processes share
+one core, and requests come in waves (loadtest/operations.py). A whole wave shares one round trip to Redis, so size a
+cluster by `endpoints` instead, which measures continuous load. A row with two requests shows their sum.
+
+CPU time is taken in many short rounds, and over five starts, because two processes of one program differ by a few per
+cent. The quartiles of a ratio are those of the starts. `--against HEAD` in a clean checkout shows a machine's noise.
+
+Judge a script by its instructions, which do not depend on the machine's load. Virtual machines seldom have hardware
+counters, so callgrind counts them: inside EVALSHA, in the cheapest wave, without Lua's garbage collection. The figure
+is the mean of eight such counts, each with new topics or keys.
 """
 
 import re

@@ -1,4 +1,8 @@
-"""The CPU time of a node with SIMPUL_MIDDLEWARE, as a multiple of its time on the fast path."""
+"""The CPU time of a node with SIMPUL_MIDDLEWARE, as a multiple of its time on the fast path.
+
+With the setting, every request goes through ASGI and the router. Three nodes get the waves of `cost` in turn: one
+without the setting, one with an empty list of middleware, and one with a middleware that does nothing.
+"""
 
 from collections.abc import Iterator
 

@@ -22,7 +22,7 @@ CACHE_ROWS = {
     "local_get:1": ("`get` with `localCache`, one caller", 5_000),
     "local_get:32": ("`get` with `localCache`, 32 callers", 20_000),
     "put:1": ("`put`, one caller", 1_000),
-    "put:32": ("`put`, 32 callers", 3_000),
+    "put:32": ("`put`, 32 callers", 10_000),
 }
 
 
@@ -37,7 +37,7 @@ def _compare(stage: Stage, unit: str, peer: str, sides: dict[str, Works], plan: 
     rows = []
     for work, (title, full) in plan.items():
         times = stage.size(full, 64)
-        found = stage.turns({name: partial(works[work], times) for name, works in sides.items()}, 9)
+        found = stage.turns({name: partial(works[work], times) for name, works in sides.items()}, 15)
         ours, theirs = found["Simpul"], found[peer]
         rows.append([title, figure(ours), figure(theirs), ratio(ours, theirs)])
     return table([unit, "Simpul", peer, "ratio"], rows)

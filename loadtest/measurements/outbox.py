@@ -1,4 +1,7 @@
-"""How long the relay of a starting worker needs for a backlog of delayed jobs, and for a tenth of that backlog."""
+"""How long the relay of a starting worker needs for a backlog of delayed jobs, and for a tenth of that backlog.
+
+The jobs of the rows are already in the cluster, so the relay only checks them.
+"""
 
 import subprocess
 import sys

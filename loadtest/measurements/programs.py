@@ -1,6 +1,6 @@
 """Calls a second of one Python program with one caller, on Simpul and on the library that it replaces.
 
-The slower rows spend their CPU time as follows. These shares are estimates, which `make bench` does not update.
+The slower rows spend their CPU time as follows. The shares were estimated on 0.9.0; `make bench` does not update them.
 
 * `with lock`, `get` and `set`. A lock takes two requests and the others one, each with one script call. The client uses
   30 % of the time, the node 40 % and Redis 30 %. Client and node spend a third to a half of their time on sending,
@@ -97,6 +97,6 @@ def measure(stage: Stage) -> Iterator[str]:
     seconds, lines = 0.01 if stage.options.quick else ROUND_S, []
     for title, ours, theirs in rows(stage):
         sides = {"ours": partial(calls_per_s, ours, seconds), "theirs": partial(calls_per_s, theirs, seconds)}
-        found = stage.turns(sides, 9)
+        found = stage.turns(sides, 15)
         lines.append([title, figure(found["ours"]), figure(found["theirs"]), ratio(found["ours"], found["theirs"])])
     yield table(["calls a second", "Simpul", "peer", "ratio"], lines)

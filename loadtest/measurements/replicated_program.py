@@ -108,7 +108,7 @@ def measure(stage: Stage) -> Iterator[str]:
         for title, cells in rows.items():
             for callers in CALLERS:
                 turns = {side: partial(rate, calls[title], callers) for side, calls in sides.items()}
-                ours, *others = stage.turns(turns, 7).values()
+                ours, *others = stage.turns(turns, 15).values()
                 cells.extend([figure(ours), figure(others[0]), *(ratio(ours, other) for other in others)])
     finally:
         runner.run(clients.aclose())

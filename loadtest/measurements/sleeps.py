@@ -1,4 +1,8 @@
-"""The CPU time of Redis for a run of a job that gathers many sleeps, when half of them have ended."""
+"""The CPU time of Redis for a run of a job that gathers many sleeps, when half of them have ended.
+
+The sleeps end one by one. Each end starts a run, and each suspension names all open sleeps, so the cost of one sleep
+grows with their number.
+"""
 
 from collections.abc import Iterator
 from functools import partial

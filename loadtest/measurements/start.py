@@ -1,4 +1,8 @@
-"""How long the fixture's server and `simpul up` take until they are ready. With --against, also in another tree."""
+"""How long the fixture's server and `simpul up` take until they are ready. With --against, also in another tree.
+
+The fixture's server is `simpul up` with one node and an empty folder. The second start has three nodes, and includes
+their election. A node spends most of its start on imports; meanwhile `simpul up` builds the scripts for all nodes.
+"""
 
 import os
 import subprocess

@@ -1,4 +1,7 @@
-"""The time of a job of concurrent, empty steps, and how that time grows with ten times the steps."""
+"""The time of a job of concurrent, empty steps, and how that time grows with ten times the steps.
+
+A ratio of 10 between 990 steps and 99 means that the time grows in proportion to the number of steps.
+"""
 
 import shutil
 import subprocess

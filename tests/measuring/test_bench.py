@@ -1,5 +1,4 @@
-"""`make bench`: the measurements that can do without peers run in their quick form, and the page has a place for
-each."""
+"""`make bench`: the measurements that can do without peers run in their quick form, and the page names each."""
 
 import re
 import shutil
@@ -8,7 +7,7 @@ import sys
 
 import pytest
 
-from loadtest.__main__ import NAMES, PAGE, rewritten
+from loadtest.__main__ import NAMES, PAGE, machine, names_on, rewritten, with_tables
 from loadtest.rounds import in_turns, ratio
 from tests.harness.support import ROOT
 
@@ -58,11 +57,26 @@ def test_it_says_what_is_wrong_with_its_arguments(argument: str, said: str) -> N
 
 def test_a_run_replaces_its_own_table_in_the_page_and_nothing_else() -> None:
     page = PAGE.read_text()
-    for name in ("machine", *NAMES):
+    for name in ("machine", *names_on(page)):
         before, _, after = rewritten(page, name, "NEW TABLE").partition("NEW TABLE\n")
         assert page.startswith(before)
         assert page.endswith(after)
         assert "<!--" not in page[len(before) : -len(after)]
+
+
+def test_the_page_shows_or_lists_each_measurement() -> None:
+    page = PAGE.read_text()
+    shown = re.findall(r"<!-- bench: (\w+) -->", page)
+    listed = re.findall(
+        r'^\| (?:<a id="[\w-]+"></a>)?`(\w+)` \|', page.partition("## Other measurements")[2], re.MULTILINE
+    )
+    assert sorted(shown + listed) == sorted(["machine", *NAMES])
+
+
+def test_a_measurement_without_a_table_leaves_the_page_unchanged() -> None:
+    page = "<!-- bench: machine -->\nanother machine\n<!-- end -->\n<!-- bench: sizes -->\nold\n<!-- end -->\n"
+    assert with_tables(page, "cost", "new") == page
+    assert with_tables(page, "sizes", "new") == page.replace("another machine", machine()).replace("old", "new")
 
 
 def test_a_machine_that_slows_down_favours_no_side() -> None:
