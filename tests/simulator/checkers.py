@@ -12,7 +12,11 @@ from tests.chaos.checkers.holds import LOST_CODES, OPERATIONS, holds, no_two_hol
 from tests.chaos.checkers.lease import lease_end_ms
 from tests.chaos.history import NEMESIS, Event, Violation, by_target, conflict, has_ended_leases, losses, select
 from tests.simulator.cluster import NODES
-from tests.simulator.faults import UNNOTICED_S, redis_goes_back_in_time
+from tests.simulator.faults import (
+    UNNOTICED_S,
+    a_lagging_replica_in_sync_takes_over,
+    redis_goes_back_in_time,
+)
 from tests.simulator.operator_changes import REMOVING_FAULTS
 from tests.simulator.recovery import DEADLOCK, RECOVERY_S_MAX
 from tests.simulator.system.node import RESTART
@@ -35,6 +39,8 @@ def check_history(history: Sequence[Event]) -> list[Violation]:
         *lost_locks_have_a_reason(history),
         *invalidated_results_stay_gone(history),
         *no_own_write_is_missed(history),
+        *each_put_is_stored_once(history),
+        *cache_versions_rise(history),
     ]
     return [
         *(one for one in about_data if not _may_go_unnoticed(one, history)),
@@ -206,4 +212,56 @@ def invalidated_results_stay_gone(history: Sequence[Event]) -> list[Violation]:
             if origin is not None and is_old and event.invoked_ms > invalidation.completed_ms + NEAR_STALE_MS:
                 says = f"{event.values['value']} was returned though it had been invalidated"
                 found.append(conflict("result outlives its tag", says, origin, invalidation, event))
+    return found
+
+
+def _with_versions(history: Sequence[Event], *operations: str) -> list[Event]:
+    return [event for event in select(history, *operations, outcome="ok") if event.values.get("version")]
+
+
+def _overlaps_any(faults: Sequence[Event], since_ms: float, until_ms: float) -> bool:
+    return any(fault.invoked_ms <= until_ms and fault.completed_ms >= since_ms for fault in faults)
+
+
+def each_put_is_stored_once(history: Sequence[Event]) -> list[Violation]:
+    """Check that responses and reads show each value with only one version. A put that is stored again can overwrite
+    a newer value.
+
+    A retry is rightly stored again if Redis has lost its request id. A read does not wait for the replicas, so it can
+    show a first attempt that a lagging replica lacks.
+    """
+    lagging = a_lagging_replica_in_sync_takes_over.__name__
+    forgetting = [
+        fault
+        for fault in select(history, NEMESIS)
+        if fault.values.get("loses") or fault.values.get("clock_steps") or fault.target == lagging
+    ]
+    puts = {put.values["value"]: put for put in select(history, "put") if "value" in put.values}
+    first_seen: dict[str, Event] = {}
+    found = []
+    for event in _with_versions(history, "put", "get"):
+        put = puts.get(event.values.get("value"))
+        if put is None:
+            continue
+        first = first_seen.setdefault(put.values["value"], event)
+        versions, until_ms = (
+            (first.values["version"], event.values["version"]),
+            max(first.completed_ms, event.completed_ms),
+        )
+        if versions[0] != versions[1] and not _overlaps_any(forgetting, put.invoked_ms, until_ms):
+            says = f"{put.target}: {put.values['value']} has the versions {versions[0]} and {versions[1]}"
+            found.append(conflict("put stored twice", says, first, event))
+    return found
+
+
+def cache_versions_rise(history: Sequence[Event]) -> list[Violation]:
+    """Check that a put gets a higher version than every put of its key that was acknowledged before it began."""
+    found = []
+    for key, puts in by_target(_with_versions(history, "put")).items():
+        for put in puts:
+            earlier = (other for other in puts if other.completed_ms < put.asked_ms)
+            highest = max(earlier, key=lambda other: other.values["version"], default=None)
+            if highest is not None and highest.values["version"] >= put.values["version"]:
+                says = f"{key} got version {put.values['version']} after {highest.values['version']}"
+                found.append(conflict("versions rise", says, highest, put))
     return found

@@ -13,7 +13,9 @@ from functools import partial
 from types import SimpleNamespace
 from typing import Any, NamedTuple
 
+from simpul.aio import combined_puts
 from simpul.cache import local_cache
+from simpul.transport.combined_exchange import CombinedExchange, NothingStored
 
 from simpul_server.decisions.leader import generation_control, raise_limit, restoration
 from simpul_server.decisions.recovery import announcement, highest_tokens, leases
@@ -303,6 +305,42 @@ def _counts_again() -> None:
             )
         }
     )
+
+
+@_known_bug("combined puts go alone if their outcome is unknown")
+def _parts_retried() -> None:
+    def failed(*_: Any, **__: Any) -> None:
+        raise NothingStored(0.0)
+
+    replace(CombinedExchange, "failed", failed)
+
+
+@_known_bug("combined puts check only the first fence")
+def _first_fence() -> None:
+    replace_in_lua(
+        {
+            "cache/put_combined": text(
+                "for index = 0, last_index do\n  local partition_fence", "for index = 0, 0 do\n  local partition_fence"
+            )
+        }
+    )
+
+
+@_known_bug("combined puts get each other's versions")
+def _other_versions() -> None:
+    async def send_combined(self: Any, group: Any) -> list[Any]:
+        return [*reversed(await real(self, group))]
+
+    real = replace(combined_puts.CombinedPuts, "_send_combined", send_combined)
+
+
+@_known_bug("combined puts are refused although an earlier attempt has stored them")
+def _refused_after_attempt() -> None:
+    def failed(self: Any, *arguments: Any, **named: Any) -> None:
+        real(self, *arguments, **named)
+        self._may_have_executed = False
+
+    real = replace(CombinedExchange, "failed", failed)
 
 
 # -- Redis

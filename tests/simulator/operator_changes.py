@@ -120,10 +120,10 @@ async def the_delegation_is_longer_for_a_while(cluster: Cluster, rng: Random) ->
 
 
 async def scripts_are_rolled_out(cluster: Cluster, rng: Random) -> None:
-    """Upgrade one node to a release with other scripts, activate them, and sometimes roll them back."""
+    """Move one node to a release with other scripts, activate them, and sometimes roll them back."""
     async with cluster.operator:
         node = _pick_node(cluster, rng)
-        node.scripts = releases.newer_scripts()
+        node.scripts = rng.choice((releases.newer_scripts, releases.scripts_without_combined_puts))()
         VICTIM.set(node.name)
         await node_restarts(cluster, rng)
         for step in ("stage", "activate"):

@@ -15,6 +15,13 @@ def newer_scripts() -> ScriptSet:
     return _newer_than(bundle.shipped().version)
 
 
+def scripts_without_combined_puts() -> ScriptSet:
+    """Return the scripts of a release that cannot combine puts, and has the same layout."""
+    newer = newer_scripts()
+    kept = {name: script for name, script in newer.scripts.items() if name != "cache.put_combined"}
+    return bundle._set_of(kept, newer.layout, newer.reads)
+
+
 @cache
 def _newer_than(_version: str) -> ScriptSet:
     """The version is the key of the cache, because a known bug may replace the shipped scripts."""

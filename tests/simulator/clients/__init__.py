@@ -10,6 +10,7 @@ from tests.chaos.clients.counter_clients import COUNTER_CLIENTS
 from tests.chaos.clients.dead_letter_clients import DEAD_LETTER_CLIENTS
 from tests.chaos.workload import ClientFunction
 from tests.simulator.clients import programs
+from tests.simulator.clients.concurrent_puts import CONCURRENT_PUTS
 from tests.simulator.clients.lease_holders import LEASE_HOLDERS
 from tests.simulator.clients.status_probes import STATUS_PROBES
 
@@ -35,4 +36,5 @@ WORKLOADS: tuple[tuple[ClientFunction, ...], ...] = (
     job_clients.BATCHES,
     step_clients.DURABLE_JOBS,
     COALESCING,
+    CONCURRENT_PUTS,
 )

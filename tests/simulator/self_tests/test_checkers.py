@@ -8,9 +8,11 @@ import pytest
 from tests.chaos.checkers.cache import no_own_write_is_missed
 from tests.chaos.history import NEMESIS, Event
 from tests.simulator.checkers import (
+    cache_versions_rise,
     check_history,
     deadlock_victims_hold_a_lock,
     deadlocks_are_ended,
+    each_put_is_stored_once,
     every_job_is_done,
     every_node_recovers,
     invalidated_results_stay_gone,
@@ -167,3 +169,17 @@ def test_a_read_that_misses_its_own_clients_write_is_found() -> None:
     read = _event("get", "k", 30, 30, version=1, sees_own_writes=True)
     assert [found.events for found in no_own_write_is_missed([first, second, read])] == [(second, read)]
     assert not no_own_write_is_missed([first, replace(second, client="other"), read])
+
+
+def test_put_with_two_versions_is_found_unless_redis_lost_data_meanwhile() -> None:
+    put, read = _event("put", "k", 10, 50, value="a", version=3), _event("get", "k", 20, 21, value="a", version=1)
+    assert [found.events for found in each_put_is_stored_once([put, read])] == [(put, read)]
+    assert each_put_is_stored_once([LOSS, put, read])
+    assert not each_put_is_stored_once([replace(LOSS, completed_ms=30), put, read])
+    assert not each_put_is_stored_once([put, replace(read, values=put.values)])
+
+
+def test_put_with_a_lower_version_than_an_acknowledged_one_is_found() -> None:
+    first, later = _event("put", "k", 10, 20, version=5), _event("put", "k", 30, 40, version=1)
+    assert [found.events for found in cache_versions_rise([LOSS, first, later])] == [(first, later)]
+    assert not cache_versions_rise([first, replace(later, invoked_ms=15)])

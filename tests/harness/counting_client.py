@@ -1,0 +1,23 @@
+"""An async client that counts its combined puts. A caller cannot tell otherwise that puts were combined."""
+
+from typing import Any
+
+from simpul import AsyncSimpul
+from simpul.transport.call import Call, Reply
+
+
+def is_combined(call: Call) -> bool:
+    return call.body.startswith(b'{"puts"')
+
+
+class CountingClient(AsyncSimpul):
+    combined_sent = 0
+    """Requests that combined puts. Retries are not counted."""
+    combined_stored = 0
+    """Those of them that were acknowledged."""
+
+    async def _send(self, call: Call, *arguments: Any, **named: Any) -> Reply:
+        self.combined_sent += is_combined(call)
+        reply = await super()._send(call, *arguments, **named)
+        self.combined_stored += is_combined(call)
+        return reply
