@@ -17,7 +17,8 @@ def _passes(options: argparse.Namespace, name: str) -> bool:
     scenario, folder = scenario_of(name), Path(tempfile.mkdtemp(prefix=f"simpul-failover-{name}-"))
     result = trial.run(name, folder, options.redis, options.release)
     verdict = "FAILED" if result.violations else "ok"
-    lines = [f"{verdict} {name}: {result.publishes_lost} of {result.acknowledged} acknowledged publishes lost"]
+    lost = f"{result.publishes_lost} of {result.acknowledged} acknowledged publishes lost"
+    lines = [f"{verdict} {name}: {lost}, {result.combined_requests} requests with combined puts"]
     if scenario.known_loss:
         lines.append(f"known loss: {scenario.known_loss}")
     if result.violations:

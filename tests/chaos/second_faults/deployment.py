@@ -74,6 +74,8 @@ class Deployment:
         self.servers: dict[str, ConfiguredServer] = {}
         self.nodes: dict[str, NodeProcess] = {}
         self.data_servers = ("primary", "candidate", "replica")[: setup.replicas + 1]
+        self.combines_puts = not (setup.is_cluster or setup.has_old_followers or release)
+        """Whether the nodes must offer combined puts. Earlier releases may lack them."""
         self._folder, self._flavour = folder, flavour
         self._stalled: set[str] = set()
         self._env_by_host: dict[str, dict[str, str]] = {}

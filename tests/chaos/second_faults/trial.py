@@ -29,6 +29,7 @@ class Result(NamedTuple):
     acknowledged: int = 0
     publishes_lost: int = 0
     is_loss_reported: bool = False
+    combined_requests: int = 0
 
 
 def why_unavailable() -> str:
@@ -71,9 +72,11 @@ def _run_here(scenario: Scenario, site: Deployment, workload: Workload) -> Resul
 
     node = site.nodes["follower1"]
     publishes = judge(workload.publishes, consume_all(node, "numbers"))
+    puts = judge(workload.puts.outcomes, workload.stored_puts(has_lost_data=bool(scenario.known_loss)))
     violations = [
         *_violations(scenario, "publishes", publishes),
         *_violations(scenario, "increments", judge(workload.increments, workload.counted())),
+        *_violations(scenario, "puts", puts),
         *_violations(scenario, "jobs", judge(workload.jobs, workload.finished_jobs())),
     ]
     is_reported = bool(node.get("/readyz").json.get("data_losses"))
@@ -86,10 +89,21 @@ def _run_here(scenario: Scenario, site: Deployment, workload: Workload) -> Resul
         violations.append("the known loss did not occur")
     if publishes.lost and not is_reported:
         violations.append("the status does not report the loss")
+    writer = workload.puts.client
+    if scenario.setup.is_cluster and writer.combined_sent:
+        violations.append("puts were combined on a Redis Cluster")
+    if site.combines_puts and not writer.combined_stored:
+        violations.append("no puts were combined")
     # A grant that was in flight at the last step does not count.
     granted_s = [at_s for at_s, _ in workload.grants if at_s > ended_s][1]
     return Result(
-        violations, granted_s - ended_s, workload.lost_locks(), publishes.acknowledged, len(publishes.lost), is_reported
+        violations,
+        granted_s - ended_s,
+        workload.lost_locks(),
+        publishes.acknowledged,
+        len(publishes.lost),
+        is_reported,
+        writer.combined_sent,
     )
 
 

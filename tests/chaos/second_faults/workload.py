@@ -1,4 +1,4 @@
-"""The programs that run through a scenario: the README's, a publisher in each client, a counter and lock holders."""
+"""The programs of a scenario: the README's, a publisher in each client, cache writers and lock holders."""
 
 import asyncio
 import itertools
@@ -14,6 +14,7 @@ from pathlib import Path
 
 from simpul import AsyncSimpul, Simpul, SimpulError
 
+from tests.chaos.second_faults.concurrent_puts import ConcurrentPuts, effects_of_puts
 from tests.chaos.second_faults.deployment import Deployment
 from tests.chaos.second_faults.verdict import OK
 from tests.harness.support import ROOT, wait_until
@@ -33,6 +34,7 @@ class Workload:
         self.publishes: Outcomes = {}
         self.increments: Outcomes = {}
         self.jobs: Outcomes = {}
+        self.puts = ConcurrentPuts(site.url, TIMEOUT_S)
         self.http_errors: list[str] = []
         """The codes that a client without retries got."""
         self.grants: list[tuple[float, int]] = []
@@ -55,6 +57,7 @@ class Workload:
             "typescript": (self._publish_typescript, self.publishes),
             "http": (self._publish_http, self.publishes),
             "counter": (self._increment, self.increments),
+            "puts": (self._put_concurrently, {}),
             "day": (self._enqueue, self.jobs),
             "free": (self._lock, {}),
         }
@@ -104,6 +107,9 @@ class Workload:
     def _increment(self, name: str) -> None:
         self._client.increment(name)
 
+    def _put_concurrently(self, name: str) -> str:
+        return asyncio.run_coroutine_threadsafe(self.puts.put_several(name), self._loop).result()
+
     def _enqueue(self, name: str) -> None:
         self._write_report.enqueue(name)
 
@@ -132,6 +138,11 @@ class Workload:
         """The name of each increment, as often as it took effect."""
         values = self._patient_client.get_many(list(self.increments), strong=True)
         return [name for name, value in values.items() for _ in range(value)]
+
+    def stored_puts(self, *, has_lost_data: bool) -> list[str]:
+        """The key of each put, as often as it is known to have taken effect. A loss may undo the rival's puts."""
+        values = self._patient_client.get_many(list(self.puts.outcomes), strong=True)
+        return effects_of_puts(values, set() if has_lost_data else self.puts.overwritten)
 
     def finished_jobs(self) -> set[str]:
         """Wait until the README's program has emptied its topic, and return the reports that it wrote."""

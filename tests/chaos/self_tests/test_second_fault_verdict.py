@@ -1,5 +1,6 @@
 """The verdict on failovers believes each acknowledgement and each `retry`."""
 
+from tests.chaos.second_faults.concurrent_puts import NEWER, effects_of_puts
 from tests.chaos.second_faults.verdict import Verdict, judge
 
 
@@ -12,3 +13,9 @@ def test_only_a_call_with_an_unknown_outcome_may_or_may_not_take_effect() -> Non
         executed_despite_refusal=["later 1", "later 2"],
         repeated=["ok 2", "same-id 2", "later 2"],
     )
+
+
+def test_put_that_replaces_the_newer_value_of_the_rival_took_effect_twice() -> None:
+    values = {"kept": "kept", "overwritten": NEWER, "repeated": "repeated", "mixed up": "kept"}
+    verdict = judge(dict.fromkeys([*values, "missing"], "ok"), effects_of_puts(values, {"overwritten", "repeated"}))
+    assert (verdict.lost, verdict.repeated) == (["mixed up", "missing"], ["repeated"])
