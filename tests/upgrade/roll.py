@@ -2,9 +2,10 @@
 
 It fails on any failed request, lost or repeated message, repeated token, second holder, or error in a node's log. Each
 release leads the other for a while, and gets a snapshot from it. One node goes back in between, and so do the scripts
-if the layout is the same.
+if the layout is the same: once beside a node of the release, and once without.
 """
 
+import asyncio
 import re
 import shutil
 import sys
@@ -14,13 +15,18 @@ import time
 import uuid
 from contextlib import ExitStack
 from functools import partial
+from itertools import cycle
 from pathlib import Path
+
+from simpul import AsyncSimpul
+from simpul.aio import combined_puts
 
 from simpul_server.limits import SIGNALS_MAX
 from simpul_server.store.lua_build.bundle import shipped
 from tests.cluster.releases import active, simpul
 from tests.cluster.upgrade_load import Load
-from tests.harness.support import ROOT, NodeProcess, founders, redis_server, running, wait_until
+from tests.harness.counting_client import CountingClient
+from tests.harness.support import DEADLINE_S, ROOT, NodeProcess, founders, redis_server, running, wait_until
 from tests.upgrade.releases import LATEST, Release
 
 ROUNDS = 15
@@ -37,6 +43,10 @@ class FullLoad(Load):
         self.work |= {f"worker {name}": partial(self._consume, name) for name in _SUBSCRIPTIONS}
         self.work |= {"modes": self._modes, "keeper": self._keep, "publisher": self._publish, "counter": self._count}
         self.work |= {"durable job": self._run_durable_job, "batches": self._run_batch}
+        self.work |= {"concurrent puts": self._put_concurrently}
+        self.writer = CountingClient(nodes[0].url, timeout=3 * DEADLINE_S)  # it waits for a node that restarts
+        self._addresses = cycle([AsyncSimpul(node.url)._nodes for node in nodes])
+        self._loop = asyncio.new_event_loop()
         self._holder = threading.Lock()
         self._last_token = 0
         self._sent: list[str] = []
@@ -100,6 +110,21 @@ class FullLoad(Load):
         assert counted["value"] == last["sum"], f"{counted} after {last['sum']} increments"
         assert self.ask("/cache/get", key="sum", min_version=counted["version"])["value"] == last["sum"]
 
+    def _put_concurrently(self, last: dict[str, int]) -> None:
+        """The client changes its node after two rounds, as behind a load balancer. So a node of the release gets the
+        combined puts that another node has offered."""
+        number = last["rounds"] = last.get("rounds", 0) + 1
+        if number % 2:
+            self.writer._nodes = next(self._addresses)
+        keys = [f"concurrent {position}" for position in range(5)]
+
+        async def put_all() -> list[int]:
+            return await asyncio.gather(*(self.writer.put(key, f"{key} {number}") for key in keys))
+
+        for key, version in zip(keys, self._loop.run_until_complete(put_all()), strict=True):
+            got = self.ask("/cache/get", key=key, min_version=version)
+            assert (got["value"], got["version"]) == (f"{key} {number}", version)
+
     def _run_durable_job(self, last: dict[str, int]) -> None:
         """One attempt of a job that lasts through many steps of the roll: a step, and a wait that a signal ends."""
         number, count = divmod(last.get("attempts", 0), SIGNALS_MAX)
@@ -130,6 +155,8 @@ class FullLoad(Load):
     def judge(self) -> None:
         """Call this when the clients have stopped."""
         assert not self.failures, self.failures
+        self._loop.run_until_complete(self.writer.close())
+        self._loop.close()
         # These come first, because nobody renews them any more.
         self.ask("/lock/release", **self._kept)
         self.ask("/queue/ack", topic="kept", receipt=self._receipt)
@@ -166,11 +193,14 @@ class Roll:
         self._load.join(node)
         self._goes_on(f"{node.name} runs {'the checkout' if is_new else 'the release'}, {self.leader().name} leads")
 
-    def scripts(self, command: str, version: str) -> None:
-        done = simpul(ROOT, "scripts", command, "--url", self._nodes[0].url, "--wait", "10")
+    def scripts(self, command: str, version: str, *arguments: str) -> None:
+        done = simpul(ROOT, "scripts", command, *arguments, "--url", self._nodes[0].url, "--wait", "10")
         assert done.returncode == 0, done.stderr
         self._goes_on(f"simpul scripts {command}")
         assert {active(node) for node in self._nodes} == {version}
+        if command == "activate":
+            writer, stored = self._load.writer, self._load.writer.combined_stored
+            wait_until(lambda: self._load.failures or writer.combined_stored > stored, "combined puts")
 
     def _goes_on(self, after: str) -> None:
         print(f"{time.monotonic() - self._began:5.1f} s  {after}", flush=True)
@@ -188,6 +218,11 @@ class Roll:
             early = simpul(ROOT, "scripts", "activate", "--url", first.url, "--wait", "2")
             assert early.returncode != 0, "activated while a node cannot read the layout"
             assert active(first) == old
+        elif old != shipped().version:
+            staged = simpul(ROOT, "scripts", "stage", "--url", first.url)
+            assert staged.returncode == 0, staged.stderr
+            self.scripts("activate", shipped().version, shipped().version)  # with mixed nodes, it must be named
+            self.scripts("rollback", old)
         self.restart(last, is_new=True)
         same_layout = first.get("/scripts").json["layout"] == shipped().layout
         self.scripts("activate", shipped().version)
@@ -203,6 +238,7 @@ class Roll:
 
 def roll(commit: str, folder: Path) -> None:
     release = Release(commit, folder)
+    combined_puts.PAUSE_S = 0.0  # the real pause after a refusal would last through several steps
     with ExitStack() as stack:
         server = stack.enter_context(redis_server(folder / "redis"))
         nodes = stack.enter_context(running([release.install(node) for node in founders(folder, server.url)]))
@@ -212,6 +248,7 @@ def roll(commit: str, folder: Path) -> None:
             Roll(release, nodes, load).run()
         load.judge()
     print(f"no request failed; rounds: {dict(load.done)}; asked another node: {dict(load.retried)}")
+    print(f"requests with combined puts: {load.writer.combined_sent} sent, {load.writer.combined_stored} stored")
 
 
 def _show_errors(nodes: list[NodeProcess]) -> None:
