@@ -21,7 +21,7 @@ class NothingStored(Exception):
     """The request was refused, and no attempt has stored its puts."""
 
     def __init__(self, spent_s: float) -> None:
-        super().__init__()
+        super().__init__(spent_s)
         self.spent_s = spent_s
         """How many seconds of the timeout are used."""
 
