@@ -143,6 +143,13 @@ class Topic:
         """Return whether a message may have been delivered unobserved and then requeued in this interval."""
         return any(one.completed_ms + GIVING_BACK_MS >= since_ms for one in self._unobserved_consumes(until_ms))
 
+    def overlaps_leaving_consumer(self, consume: Event) -> bool:
+        """Return whether another consumer disconnected during this consume, and may have hidden a message from it."""
+        return any(
+            other.code == LEFT and other.invoked_ms <= consume.completed_ms and consume.invoked_ms <= other.completed_ms
+            for other in self.of("consume")
+        )
+
     def _unobserved_consumes(self, until_ms: float) -> Iterator[Event]:
         unknown = (event for event in self.of("consume") if event.outcome == "unknown" and event.invoked_ms <= until_ms)
         return (event for event in unknown if event.code != LEFT or self._overlaps_fault(event))

@@ -74,7 +74,7 @@ def no_message_is_overtaken(history: History) -> list[Violation]:
                 is_behind = second.priority < first.priority or (
                     second.priority == first.priority and passing.attempt == 1 and first.came_before(second)
                 )
-                if is_behind:
+                if is_behind and not topic.overlaps_leaving_consumer(passing.event):
                     says = f"{topic.name}: {second.id} of priority {second.priority} was delivered before {first.id} of"
                     says += f" priority {first.priority}, which was ready"
                     found.append(conflict("overtaken", says, first.publishes[0], passing.event, own.event))
@@ -95,6 +95,7 @@ def no_empty_consume_while_ready(history: History) -> list[Violation]:
         # A retried consume returns nothing if its original delivery is no longer in flight.
         firsts = [event for event in consumes if event.outcome == "ok" and "asked_ms" not in event.values]
         empty = [event for event in firsts if "id" not in event.values]
+        empty = [event for event in empty if not topic.overlaps_leaving_consumer(event)]
         for one, own in _waiting(topic):
             in_vain = _within(empty, one.stored_ms, own.asked_ms)
             if in_vain:

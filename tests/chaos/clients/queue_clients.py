@@ -289,7 +289,7 @@ async def _crowd(context: RunContext, name: str, topic: str) -> None:
         return {"priority": rng.choice((0, 5)), "delay_ms": rng.choice(DELAYS_MS)} if topic == RANKED else {}
 
     def leaves() -> Leaves | None:
-        """A consumer that leaves hides a message for a moment. The checkers expect that only where consumers wait."""
+        """A consumer that leaves hides a message for a moment. So only this topic has such consumers."""
         return partial(asyncio.sleep, rng.uniform(0, 0.0005)) if topic == KEYED and rng.random() < 0.2 else None
 
     while context.running:

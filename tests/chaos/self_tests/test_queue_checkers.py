@@ -259,6 +259,18 @@ BAD: dict[str, tuple[str, list[Event]]] = {
             ack("b", (14, 15)),
         ],
     ),
+    "a message that lost its place after a consumer had left": (
+        "overtaken",
+        [
+            publish("a", (0, 5)),
+            consume_in_vain((6, 7), "unknown", code=LEFT),
+            publish("b", (9, 10)),
+            consume("b", (11, 13)),
+            consume("a", (14, 15)),
+            ack("a", (16, 17)),
+            ack("b", (18, 19)),
+        ],
+    ),
     "nothing for a consumer": (
         "sent away",
         [publish("m", (0, 5)), consume_in_vain((6, 7)), consume("m", (8, 9)), ack("m", (10, 11))],
@@ -308,6 +320,16 @@ GOOD: dict[str, list[Event]] = {
         fault((8, 50)),
         consume("m", (310, 315), 2),
         ack("m", (316, 317), 2),
+    ],
+    "a message that a leaving consumer hid from two concurrent ones": [
+        publish("a", (0, 5)),
+        consume_in_vain((6, 12), "unknown", code=LEFT),
+        consume_in_vain((7, 8)),
+        publish("b", (9, 10)),
+        consume("b", (11, 13)),
+        consume("a", (14, 15)),
+        ack("a", (16, 17)),
+        ack("b", (18, 19)),
     ],
     "two dead letters with one id": [
         in_family("orders", publish("17", (0, 5), data="a")),
