@@ -67,6 +67,8 @@ def _is_excused_by(rollback_ms: float, found: Violation, history: Sequence[Event
     ended_before_discovery = ended_ms < rollback_ms + unnoticed_ms
     if first.asked_ms > rollback_ms:
         return ended_before_discovery
+    if found.rule == "versions rise" and ended_before_discovery:
+        return True  # an acquire compares the counter with the node's highest token, but a put has no such check
     kills = [one for one in select(history, RESTART) if one.values.get("was_killed")]
     was_in_last_second = first.completed_ms > rollback_ms - unnoticed_ms
     all_nodes_forgot = len(_restarted(kills, first.completed_ms, ended_ms)) == NODES

@@ -183,3 +183,13 @@ def test_put_with_a_lower_version_than_an_acknowledged_one_is_found() -> None:
     first, later = _event("put", "k", 10, 20, version=5), _event("put", "k", 30, 40, version=1)
     assert [found.events for found in cache_versions_rise([LOSS, first, later])] == [(first, later)]
     assert not cache_versions_rise([first, replace(later, invoked_ms=15)])
+
+
+@pytest.mark.parametrize(("put_ms", "rules"), [(3_100, []), (4_100, ["versions rise"])])
+def test_a_rollback_excuses_a_lower_version_only_until_its_discovery(put_ms: int, rules: list[str]) -> None:
+    reset = Event("", NEMESIS, ROLLBACK, 100, 3_000, "ok", values={"loses": True, "generations": 1})
+    puts = (
+        _event("put", "k", 500, 510, version=5, value="a"),
+        _event("put", "k", put_ms, put_ms + 1, version=1, value="b"),
+    )
+    assert [found.rule for found in check_history([reset, *puts])] == rules
