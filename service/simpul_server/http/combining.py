@@ -10,11 +10,12 @@ from typing import Any
 
 import msgspec
 
+from simpul_server.api.names import REQUEST_ID_TTL_MS
 from simpul_server.api.operation import CombinedForm, Services
 from simpul_server.api.remote_caller import RemoteCaller
 from simpul_server.error_registry import BodyTooLarge
 from simpul_server.http.body import decode
-from simpul_server.http.exchange import Exchange, Head, RequestHandler
+from simpul_server.http.exchange import Exchange, RequestHandler
 from simpul_server.http.problem import HttpResponse
 from simpul_server.settings.config import Config
 
@@ -25,14 +26,14 @@ _OFFER = b',"combines":true}'
 
 class CombiningHandler:
     def __init__(
-        self, endpoint: RequestHandler, form: CombinedForm, services: Services, read_head: Callable[[Head], None]
+        self, endpoint: RequestHandler, form: CombinedForm, services: Services, parse_id_ttl_ms: Callable[[bytes], int]
     ) -> None:
-        """`read_head` applies the headers that are no fields of the request."""
+        """`parse_id_ttl_ms` reads the header `Simpul-Request-Id-Ttl-Ms`."""
         config: Config = services[Config]
         self.operation = endpoint.operation
         self.with_combining: RequestHandler = self
         self._endpoint = endpoint
-        self._read_head = read_head
+        self._parse_id_ttl_ms = parse_id_ttl_ms
         self._field = form.field
         self._is_combined = re.compile(rb'\s*\{\s*"%b"' % form.field.encode()).match
         self._decoder = msgspec.json.Decoder(form.request)
@@ -56,5 +57,6 @@ class CombiningHandler:
             return await self._endpoint.decode(exchange)
         if len(exchange.body) > self._body_bytes_max:
             raise BodyTooLarge(limit_bytes=self._body_bytes_max)
-        self._read_head(exchange.head)
+        if (header := exchange.head.request_id_ttl_ms) is not None:
+            REQUEST_ID_TTL_MS.set(self._parse_id_ttl_ms(header))
         return decode(self._decoder, exchange.body, self._field)

@@ -28,7 +28,7 @@ from simpul_server.http.combining import CombiningHandler
 from simpul_server.http.compression import GZIP_BYTES_MIN, GZIPPED, gzipped, holds_payloads, refuse_encoded
 from simpul_server.http.conditions import condition_of
 from simpul_server.http.endpoint import Endpoint
-from simpul_server.http.exchange import Exchange, Head, RequestHandler
+from simpul_server.http.exchange import Exchange, RequestHandler
 from simpul_server.http.field_hints import FieldHints
 from simpul_server.http.loose_bodies import LooseFields, decoders_of_whole_numbers, in_utf8
 from simpul_server.http.post_query import PostQuery, QueryRules, with_warning
@@ -109,7 +109,7 @@ class OperationEndpoint(Endpoint):
         self.with_query = _QueryHandler(self, self._checks, self._body_bytes_max)
         # Middleware may check or count each call by its fields, so the combined form would bypass it.
         if declared.combined_form and not services[Config].middleware:
-            self.with_combining = CombiningHandler(self, declared.combined_form, services, self._set_request_id_ttl)
+            self.with_combining = CombiningHandler(self, declared.combined_form, services, self._request_id_ttl_ms)
 
     async def handle(self, exchange: Exchange, caller: RemoteCaller) -> HttpResponse:
         takes_gzip = exchange.head.takes_gzip  # a request that waits forgets its head
@@ -138,12 +138,9 @@ class OperationEndpoint(Endpoint):
             request = await self._read_loosely(head.headers, body)
         if head.has_fields:
             self._read_headers(head.headers, request)
-        self._set_request_id_ttl(head)
-        return request
-
-    def _set_request_id_ttl(self, head: Head) -> None:
         if head.request_id_ttl_ms is not None:
             REQUEST_ID_TTL_MS.set(self._request_id_ttl_ms(head.request_id_ttl_ms))
+        return request
 
     def _request_id_ttl_ms(self, header: bytes) -> int:
         """How long the outcome is kept; 0 for the usual time. Raises FieldInvalid."""
