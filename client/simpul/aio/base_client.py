@@ -212,7 +212,7 @@ class AsyncBaseClient:
     async def _send(
         self, call: Call, headers: Mapping[str, str], timeout_s: float, exchange: Exchange | None = None
     ) -> Reply:
-        """`exchange`: that of puts which have waited to be combined."""
+        """Only `combined_puts` passes an `exchange`. Any other request first lets the waiting puts be sent."""
         state = self._loop_state()
         if self._declared.is_watched and state.watching is None:
             _watch_later(ref(self), state)

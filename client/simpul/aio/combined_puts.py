@@ -26,7 +26,7 @@ from simpul.transport.request_id import new_request_id
 from simpul.transport.retry_policy import Exchange
 
 PUTS_MAX = 16
-"""With larger groups, the client and the node wait for each other instead of working at the same time."""
+"""Small, so that the client can prepare one request while the node handles another."""
 BYTES_MAX = 7_500
 """For the puts of one request. Some firewalls refuse bodies above 8 kB, and nginx buffers them in files."""
 PAUSE_S = 10.0
@@ -34,7 +34,7 @@ PAUSE_S = 10.0
 _HEADER = {"Simpul-Combine": "1"}
 _OFFER = b'"combines":true'
 _OWN_ID = b',"request_id":'
-"""Begins the last field of a plain put."""
+"""Begins the last field of a single put. It is cut off, because a combined request has one id for all puts."""
 
 
 class _Client(Protocol):
@@ -81,7 +81,7 @@ class _Group:
         return [put for put in self.puts if not put.outcome.done()]
 
     async def send(self, exchange: Exchange, headers: Mapping[str, str]) -> Reply:
-        """A program that cancels all tasks but its own must not fail the puts of those, so the request is retried."""
+        """Sends the request. If this task is cancelled while a caller still waits, it retries with the same id."""
         while True:
             try:
                 return await self.client._send(exchange.call, headers, self.timeout_s, exchange)

@@ -132,6 +132,7 @@ class Operation(Declared):
     variant: Variant | None = None
     """It is tried only if the body does not fit `request`, so that the usual form costs no more."""
     combined_form: CombinedForm | None = None
+    """It is accepted only with the header `Simpul-Combine`."""
 
     def __call__(self, function: Function) -> Function:
         super().__call__(function)

@@ -15,7 +15,7 @@ import { shared } from "../common/shared";
 import { CombinedExchange, NothingStored } from "../transport/combined-exchange";
 import type { DeferredCalls, SendOptions, Transport } from "../transport/transport";
 
-/** With larger groups, the client and the node wait for each other instead of working at the same time. */
+/** Small, so that the client can prepare one request while the node handles another. */
 export const PUTS_MAX = 16;
 /** For the puts of one request. Some firewalls refuse bodies above 8 kB, and nginx buffers them in files. */
 const BYTES_MAX = 7_500;
