@@ -9,11 +9,13 @@ from tests.docs.pages import Page, page
 from tests.harness.support import ROOT
 from tests.install.with_pip import require_commit
 
-LAST_RELEASE = "db025306"
-"""0.10.0."""
+LAST_RELEASE = "f4f14a40"
+"""0.11.0."""
 
 
-@pytest.mark.parametrize("release", ["9a45cce3", "536836cf", "a41d4839", "6bc2e899", "687f234a", LAST_RELEASE])
+@pytest.mark.parametrize(
+    "release", ["9a45cce3", "536836cf", "a41d4839", "6bc2e899", "687f234a", "db025306", LAST_RELEASE]
+)
 def test_every_page_of_a_release_exists_or_has_moved(release: str) -> None:
     require_commit(release)
     assert _pages_of(release) - set(documents()) - set(moved()) == set()

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from tests.harness.support import ROOT, NodeProcess
 
-LATEST = "db025306"
+LATEST = "f4f14a40"
 """The release from which the checkout must be reached node by node."""
 
 

@@ -50,6 +50,7 @@ def test_shipped_scripts_have_every_capability() -> None:
         "a41d4839",
         "6bc2e899",
         "687f234a",
+        "db025306",
         LATEST,
     ],
 )

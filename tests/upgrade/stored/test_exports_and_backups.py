@@ -99,7 +99,7 @@ def test_topic_export_of_each_format_is_imported_whole(
 
 
 @pytest.mark.needs_server("redis-7")
-@pytest.mark.parametrize("commit", ["536836cf", "a41d4839", "6bc2e899", "687f234a", LATEST])
+@pytest.mark.parametrize("commit", ["536836cf", "a41d4839", "6bc2e899", "687f234a", "db025306", LATEST])
 def test_backup_of_a_release_is_restored_into_a_new_cluster(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, commit: str
 ) -> None:
