@@ -24,6 +24,7 @@ from simpul.queue.message import Attempt, Delivered, cancelled
 from simpul.worker.execution import Outcome, Returned, logged_failure, release, result_or_raise, run, start_async
 from simpul.worker.registration import RegisteredWorker
 from simpul.worker_program import frames
+from simpul.worker_program.event_loop import program_runner
 from simpul.worker_program.frames import READ_BYTES, Ended, Frame, Reader, Work
 from simpul.worker_program.job_exits import run_despite_job_exits
 from simpul.worker_program.loading import is_async
@@ -113,16 +114,14 @@ def _serve(parent: _Parent) -> None:
     }
     parent.shared_topics = {topic for topic, _ in workers if load.watches_slots}
     parent.extends_time_limits = load.extends_time_limits
-    loop, has_tasks, reports = asyncio.Runner(), False, load.log_destinations <= log_destinations()
+    has_tasks, reports = False, load.log_destinations <= log_destinations()
     parent.send(frames.Ready())
-    try:
+    with program_runner() as loop:
         while (frame := loop.run(_receive(parent)) if has_tasks else parent.receive()) is not None:
             if isinstance(frame, Work):
                 worker, needs_loop = workers[frame.topic, frame.subscription]
                 parent.send(_handle(worker, frame, parent, loop if needs_loop else None, reports=reports))
                 has_tasks = (needs_loop or has_tasks) and bool(asyncio.all_tasks(loop.get_loop()))
-    finally:
-        loop.close()
 
 
 async def _receive(parent: _Parent) -> Frame | None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from collections import Counter
 from collections.abc import Sequence
 from contextlib import AsyncExitStack
@@ -15,6 +14,7 @@ from simpul.worker.crew import Crew, run_crews
 from simpul.worker.handler_pool import MakePool, Tasks, Threads
 from simpul.worker.health import UNAUTHENTICATED_EXIT_S, Health, parse_address
 from simpul.worker.registration import RegisteredWorker
+from simpul.worker_program.event_loop import program_runner
 from simpul.worker_program.job_exits import run_despite_job_exits
 from simpul.worker_program.loading import NoWorkers, Program, is_async
 from simpul.worker_program.processes import Processes, serve_if_rerun
@@ -78,7 +78,7 @@ def run_program(
     if processes is not None:
         _require_distinct(workers)
     children = None if processes is None else Processes(program, processes, max_jobs, rerun=rerun)
-    with asyncio.Runner() as runner:
+    with program_runner() as runner:
         run_despite_job_exits(runner, _run(workers, children, address))
 
 
