@@ -13,7 +13,7 @@ from simpul.testing.server import server
 
 from tests.job_programs.races.comparison.examples import EXAMPLES
 from tests.job_programs.races.comparison.judge import RELEASE, judging
-from tests.job_programs.races.program import Program, generate, generate_for_comparison, with_queues_and_timeouts
+from tests.job_programs.races.program import Program, generate, generate_for_comparison
 from tests.job_programs.races.trial import COMMANDS, Trial
 from tests.upgrade.releases import Release
 
@@ -41,7 +41,7 @@ def compare_with_memory(options: argparse.Namespace, seeds: range, folder: Path)
         trial = Trial(client, url, folder)
         with trial.worker(options.worker):
             for seed in seeds:
-                program = with_queues_and_timeouts(generate(seed, can_cancel=options.worker == "python"), seed)
+                program = generate(seed, can_cancel=options.worker == "python")
                 yield verdict_of(f"seed {seed}", partial(check, program), program, trial.log)
 
 

@@ -20,6 +20,12 @@ class Program:
         return f"Program({_source_of(self.body)}, {self.signals}, {self.worker_interval})"
 
 
+def signal_fields(name: str) -> dict[str, Any]:
+    """The fields of the request that sends one of a program's signals."""
+    queue, _, number = name.partition(" #")
+    return {"name": queue, "data": name, "numbered": True} if number else {"name": name, "data": name}
+
+
 def _source_of(value: Any) -> str:
     """The calls of the functions below that make it."""
     if isinstance(value, list):
@@ -104,11 +110,12 @@ def generate(seed: int, *, can_cancel: bool) -> Program:
             return step(name, loses_delivery=random.random() < 0.3)
         return sleep(name, hours) if kind == "sleep" else child(name, hours)
 
-    return Program([*sequence(0), sleep("last", random.randint(1, 200))], signals)
+    body = [*sequence(0), sleep("last", random.randint(1, 200))]
+    return _with_queues_and_timeouts(Program(body, signals), seed)
 
 
-def with_queues_and_timeouts(program: Program, seed: int) -> Program:
-    """Replaces some waits and steps by calls that the last release lacks."""
+def _with_queues_and_timeouts(program: Program, seed: int) -> Program:
+    """Replaces some waits and steps by `receive` and `hang`."""
     random, signals = Random(f"additions {seed}"), dict(program.signals)
 
     def varied(operation: Operation) -> Operation:
@@ -136,5 +143,7 @@ def generate_for_comparison(seed: int, *, can_cancel: bool) -> Program:
             operation = retry(operation["name"], random.randint(1, 200))
         return lock(f"lock {next(numbers)}", operation) if random.random() < lock_share else operation
 
-    signals = {name: hour for name, hour in program.signals.items() if random.random() < 0.7}
+    unsent = {name for name in program.signals if random.random() < 0.3}
+    unsent |= {name.replace(" #1", " #2") for name in unsent}
+    signals = {name: hour for name, hour in program.signals.items() if name not in unsent}
     return Program(list(map(varied, program.body)), signals, random.choice([1, 1, 100]))

@@ -9,17 +9,7 @@ from simpul import Simpul
 from tests.client.worker import drained
 from tests.harness.support import NodeProcess, RedisServer, running
 from tests.job_programs.races.oracle import expected_of
-from tests.job_programs.races.program import (
-    Program,
-    child,
-    gather,
-    generate,
-    race,
-    sleep,
-    step,
-    wait,
-    with_queues_and_timeouts,
-)
+from tests.job_programs.races.program import Program, child, gather, generate, race, sleep, step, wait
 from tests.job_programs.races.trial import COMMANDS, Trial
 from tests.typescript.package import built
 from tests.upgrade.releases import Release
@@ -106,7 +96,7 @@ def test_generated_programs_run_as_in_memory_and_keep_their_winners_after_outage
     with trial.worker(kind):
         for seed in range(1, 13):
             print("seed", seed)
-            program = with_queues_and_timeouts(generate(seed, can_cancel=kind == "python"), seed)
+            program = generate(seed, can_cancel=kind == "python")
             trial.check(program, has_outages=seed % 4 == 0)
 
 

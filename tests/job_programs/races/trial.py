@@ -16,7 +16,7 @@ from simpul.transport.call import Call
 
 from tests.harness.support import DEADLINE_S, ROOT, wait_until
 from tests.job_programs.races.oracle import Expected, expected_of
-from tests.job_programs.races.program import Program
+from tests.job_programs.races.program import Program, signal_fields
 from tests.upgrade.releases import Release
 
 HOUR_MS = 3_600_000
@@ -54,9 +54,7 @@ class Trial:
         self._hour = 0
 
     def signal(self, name: str) -> None:
-        queue, _, number = name.partition(" #")
-        fields = {"name": queue, "numbered": True} if number else {"name": name}
-        self._post("/queue/signal", topic=self.topic, id=self._job_id, data=name, **fields)
+        self._post("/queue/signal", topic=self.topic, id=self._job_id, **signal_fields(name))
 
     def advance(self, hour: int) -> None:
         self._post("/test/advance", ms=(hour - self._hour) * HOUR_MS)

@@ -1,10 +1,8 @@
-"""Fixed programs: those that the last release runs wrongly, and others, which must not change."""
+"""Fixed programs. Their effects must be those of the last release, unless they name a correction."""
 
 from typing import NamedTuple
 
 from tests.job_programs.races.program import Program, child, gather, lock, poll, race, retry, sleep, step, wait
-
-LOCKS = "locks"
 
 
 class Example(NamedTuple):
@@ -13,8 +11,6 @@ class Example(NamedTuple):
     """Some effects of the right ledger, with their hours."""
     correction: str | None = None
     end: str = "done"
-    wrong_in: str | None = None
-    """The client that needs the correction, if not both do."""
 
 
 _CHARGES = [
@@ -33,8 +29,6 @@ EXAMPLES = {
     "step under a lock beats a deadline": Example(
         Program([_SHIPPING, sleep("transit", 10)], {"paid": 1}),
         {"ship": 1, "race won by 0": 1, "after transit": 11},
-        LOCKS,
-        wrong_in="typescript",
     ),
     "charges under a lock": Example(Program([_SUBSCRIPTION], {}), {"charge 4": 8, "race won by 1": 10}),
     "cancelled charges under a lock": Example(

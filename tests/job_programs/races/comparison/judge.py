@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from tests.harness.support import ROOT, HttpNode, NodeProcess, RedisServer, running
-from tests.job_programs.races.comparison.examples import LOCKS, Example
+from tests.job_programs.races.comparison.examples import Example
 from tests.job_programs.races.comparison.ledger import Ledger, Worker, ledgers_of
 from tests.job_programs.races.oracle import expected_of
 from tests.job_programs.races.program import Program
@@ -18,8 +18,6 @@ from tests.upgrade.releases import LATEST, Release, node_command
 
 RELEASE = LATEST
 """The corrections are relative to it."""
-WITH_STALE_IDLE_CHECKS = "db025306"
-"""0.10.0. Its Python worker has a race, which single_run.py avoids."""
 RELEASED, CHECKOUT = "release", "checkout"
 OLD_WORKER, NEW_WORKER = "old worker on new node", "new worker on old node"
 
@@ -46,50 +44,33 @@ class Judge:
         return ledgers_of(program, self.old_node, on_old_node) | ledgers_of(program, self.new_node, on_new_node)
 
     def check_example(self, example: Example) -> str:
-        correction = example.correction if example.wrong_in in (None, self.kind) else None
         ledgers = self._ledgers(example.program)
         released, checkout = ledgers.pop(RELEASED), ledgers[CHECKOUT]
         for setup, ledger in ledgers.items():
             _require_single_effects(setup, ledger)
-            # With locks, timing decides what an old worker does.
-            if correction is None or (setup == OLD_WORKER and correction != LOCKS):
+            if example.correction is None or setup == OLD_WORKER:
                 _require_same(setup, ledger, released)
         missing = {(hour, name) for name, hour in example.effects.items()} - set(checkout.effects)
         assert not missing, f"{CHECKOUT}: lacks {missing} in {checkout.effects}"
         winners = {name for _, name in checkout.effects if " won by " in name}
         assert winners <= example.effects.keys(), f"{CHECKOUT}: has a wrong winner in {checkout.effects}"
         assert checkout.end == example.end, f"{CHECKOUT}: is {checkout.end} instead of {example.end}"
-        return f"corrected: {correction}" if correction else "same"
+        return f"corrected: {example.correction}" if example.correction else "same"
 
     def check_generated(self, program: Program) -> str:
-        """The ledgers must agree until the first hour that depends on timing or on a correction.
-
-        After a concurrent lock call, this checkout must continue as in memory.
-        """
+        """The ledgers must agree until the first hour that depends on timing."""
         expected = expected_of(program)
-        limits = {
-            "a tie": expected.ambiguous_from,
-            "a late worker's choice": expected.late_choice_from,
-            "a concurrent lock call": expected.concurrent_lock_from,
-        }
-        reason = min(limits, key=limits.__getitem__)
+        until = min(expected.ambiguous_from, expected.late_choice_from)
         ledgers = self._ledgers(program)
         released = ledgers.pop(RELEASED)
         for setup, ledger in ledgers.items():
             _require_single_effects(setup, ledger)
-            _require_same(setup, ledger, released, limits[reason])
-            # An old TypeScript replay does not wait for locks, so two branches may win at once, which fails the job.
-            if expected.concurrent_lock_from == math.inf or setup in (CHECKOUT, NEW_WORKER):
-                assert ledger.end in ("done", "waiting"), f"{setup}: {ledger}"
-            if expected.concurrent_lock_from == math.inf:
-                _require_same_replays(setup, ledger)
-        in_memory_until = min(expected.ambiguous_from, expected.late_choice_from)
-        if expected.concurrent_lock_from < in_memory_until:
-            effects = [(hour, name) for name, hour in expected.steps.items()]
-            in_memory = Ledger(effects, "done" if expected.is_done else "waiting")
-            _require_same(CHECKOUT, ledgers[CHECKOUT], in_memory, in_memory_until)
-            return f"same until {reason}, then as in memory"
-        return "same" if limits[reason] == math.inf else f"same until {reason}"
+            _require_same(setup, ledger, released, until)
+            _require_same_replays(setup, ledger)
+            assert ledger.end in ("done", "waiting"), f"{setup}: {ledger}"
+        if until == math.inf:
+            return "same"
+        return "same until a tie" if until == expected.ambiguous_from else "same until a late worker's choice"
 
 
 def _require_same(setup: str, ledger: Ledger, reference: Ledger, until: float = math.inf) -> None:
@@ -113,8 +94,6 @@ def worker_of(kind: str, tree: Path, folder: Path) -> Worker:
     log = folder / "workers.log"
     if kind == "python":
         command = [sys.executable, "-m", f"{__package__}.single_run"]
-        if tree != ROOT and tree.name.startswith(WITH_STALE_IDLE_CHECKS):
-            command.append("--avoid-stale-idle-checks")
         return Worker(command, {"PYTHONPATH": str(tree / "client")}, log)
     package = tree / "client" / "js"
     if not (package / "node_modules").exists():

@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from tests.harness.support import DEADLINE_S, ROOT, HttpNode, wait_until
-from tests.job_programs.races.program import Program
+from tests.job_programs.races.program import Program, signal_fields
 from tests.job_programs.races.trial import HOUR_MS
 
 _RUNS_MAX = 200
@@ -79,7 +79,7 @@ class _Recording:
         while True:
             for name, hour in self._program.signals.items():
                 if hour == self._hour:
-                    self._node.ok("/queue/signal", topic=self._topic, id="job", name=name, data=name)
+                    self._node.ok("/queue/signal", topic=self._topic, id="job", **signal_fields(name))
             found = yield from self._settle()
             if self.ledger.end != "waiting" or (next_hour := self._next_event(found)) is None:
                 break
