@@ -13611,6 +13611,12 @@ components:
         nested:
           type: boolean
           description: As in /queue/step.
+        run_ms:
+          type: integer
+          minimum: 0
+          maximum: 31622400000
+          format: int64
+          description: How long the attempt ran, in milliseconds. It is stored if the failure is final.
         request_id:
           type: string
           minLength: 1
@@ -14143,7 +14149,8 @@ components:
           minimum: 1
           maximum: 100000000000000
           format: int64
-          description: When the sleep ends or the wait times out, in milliseconds since 1970.
+          description: When the sleep ends or the wait times out, in milliseconds since 1970. An export has `run_ms` in this
+            field.
         result:
           description: Result of a `done` step, byte for byte. At most 1048576 bytes.
         signals:
@@ -14182,6 +14189,13 @@ components:
         nested:
           type: boolean
           description: Given if the step ran inside another one.
+        run_ms:
+          type: integer
+          minimum: 1
+          maximum: 100000000000000
+          format: int64
+          description: 'For a result or a final failure, if known: how many milliseconds the last attempt ran, or the step
+            waited for its children. That time ended at `at_ms`.'
       required:
       - name
       - state
@@ -15297,11 +15311,17 @@ components:
             $ref: '#/components/schemas/FollowingStep'
           maxItems: 100
           minItems: 1
-          description: Further steps, each with `name` and `result`, which are stored after this one in their order. A refused
-            request stores none of its steps.
+          description: Further steps, each with `name`, `result` and optionally `run_ms`, which are stored after this one
+            in their order. A refused request stores none of its steps.
         nested:
           type: boolean
           description: Whether each of these steps ran inside another one, so that a later run need not ask for it.
+        run_ms:
+          type: integer
+          minimum: 0
+          maximum: 31622400000
+          format: int64
+          description: How long the step ran, in milliseconds. The console draws it on the job's timeline.
         request_id:
           type: string
           minLength: 1
@@ -15324,6 +15344,12 @@ components:
           description: Name of the step, unique in its job.
         result:
           description: 'Result of the step: any JSON. At most 1048576 bytes.'
+        run_ms:
+          type: integer
+          minimum: 0
+          maximum: 31622400000
+          format: int64
+          description: How long the step ran, in milliseconds.
       required:
       - name
       - result
@@ -17283,7 +17309,8 @@ components:
           minimum: 1
           maximum: 100000000000000
           format: int64
-          description: When the sleep ends or the wait times out, in milliseconds since 1970.
+          description: When the sleep ends or the wait times out, in milliseconds since 1970. An export has `run_ms` in this
+            field.
         result:
           description: Result of a `done` step, byte for byte.
         signals:
@@ -17322,6 +17349,13 @@ components:
         nested:
           type: boolean
           description: Given if the step ran inside another one.
+        run_ms:
+          type: integer
+          minimum: 1
+          maximum: 100000000000000
+          format: int64
+          description: 'For a result or a final failure, if known: how many milliseconds the last attempt ran, or the step
+            waited for its children. That time ended at `at_ms`.'
       required:
       - name
       - state
@@ -18720,7 +18754,8 @@ components:
           minimum: 1
           maximum: 100000000000000
           format: int64
-          description: When the sleep ends or the wait times out, in milliseconds since 1970.
+          description: When the sleep ends or the wait times out, in milliseconds since 1970. An export has `run_ms` in this
+            field.
         result:
           description: Result of a `done` step, byte for byte.
         signals:
@@ -18759,6 +18794,13 @@ components:
         nested:
           type: boolean
           description: Given if the step ran inside another one.
+        run_ms:
+          type: integer
+          minimum: 1
+          maximum: 100000000000000
+          format: int64
+          description: 'For a result or a final failure, if known: how many milliseconds the last attempt ran, or the step
+            waited for its children. That time ended at `at_ms`.'
         following:
           type: array
           items:

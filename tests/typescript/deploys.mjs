@@ -194,6 +194,17 @@ test("nested steps are stored by nodes that refuse their mark", async (t) => {
   assert.deepEqual(marks, [true, undefined, undefined]);
 });
 
+test("nodes that refuse run times get steps without them, and with the mark of nested steps", async (t) => {
+  const refusal = { code: "field_unknown", status: 422, detail: "", action: "", retry: "no", field: "run_ms" };
+  const { sent, requests } = await mockWorker(t, ({ step }) => step("outer", () => step("inner", () => 0)), {
+    "/queue/step": (body) => ("run_ms" in body ? [422, refusal] : undefined),
+  });
+  await sent("/queue/ack");
+  const bodies = requests.filter(({ path }) => path === "/queue/step").map(({ body }) => body);
+  const fields = bodies.map(({ nested, run_ms }) => `${nested} ${typeof run_ms}`);
+  assert.deepEqual(fields, ["true number", "true undefined", "undefined undefined"]);
+});
+
 test("the error for a repeated wait shows how to keep the name of the signal", async (t) => {
   const { job } = await durable(t, ({ waitFor }) => {
     const wait = () => waitFor("approved", { timeoutMs: 0 });

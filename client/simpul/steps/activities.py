@@ -11,8 +11,9 @@ from functools import partial
 from itertools import count, islice
 from typing import Any
 
-from simpul.api_types import STEPS_MAX
+from simpul.api_types import DELAY_S_MAX, STEPS_MAX
 from simpul.common.clock import steady_s
+from simpul.common.seconds import to_ms
 from simpul.steps.effects import Wait, Waiters
 from simpul.transport.call import Flow
 
@@ -29,6 +30,8 @@ class Activity:
     """Of a sleep or a timeout, or until children are checked."""
     signals: list[str] | None = None
     """Of a wait for one of several signals."""
+    started_s: float | None = None
+    """When the step's function was last called, by `steady_s`."""
 
     def __init__(self, name: str, kind: str, task: asyncio.Task[Any] | None) -> None:
         self.number = next(_call_numbers)
@@ -45,6 +48,10 @@ class Activity:
         """Whether a call inside this step has raised Misfit. Then no outcome of the step is stored."""
         self.blocked_by: set[Activity] = set()
         """The sleeps, waits and refused calls inside this step that wait for the other steps."""
+
+    def run_ms(self) -> int | None:
+        """The time since the step's function was last called."""
+        return None if self.started_s is None else to_ms(min(max(steady_s() - self.started_s, 0), DELAY_S_MAX))
 
 
 enclosing_steps: ContextVar[tuple[Activity, ...]] = ContextVar("simpul_steps", default=())

@@ -13,6 +13,7 @@ from typing import Any, NamedTuple, NoReturn, cast
 import msgspec
 
 from simpul.api_types import DELAY_S_MAX, FailStepRequest, Step
+from simpul.common.clock import steady_s
 from simpul.common.function_checks import finished
 from simpul.common.seconds import require_seconds, to_ms
 from simpul.common.tracebacks import free_locals
@@ -136,6 +137,7 @@ def run_with_retries(steps: Steps, step: Activity, policy: RetryPolicy, step_cal
         else:
             yield from steps.open_calls.await_earlier_events(step)
         while True:
+            step.started_s = steady_s()
             result, error = cast(tuple[Any, Exception | None], (yield effect))
             if error is None:
                 break
@@ -193,5 +195,6 @@ def _failure_request(
         type=type(error).__name__[:_TYPE_CHARS_MAX],
         error=encodable(text or "")[:_ERROR_CHARS_MAX],
         retry_in_ms=None if delay_s is None else to_ms(delay_s),
+        run_ms=step.run_ms(),
         **steps.journal.receipt_fields,
     )

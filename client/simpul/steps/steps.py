@@ -8,6 +8,7 @@ from typing import Any
 
 from simpul import api_types
 from simpul.api_types import DELAY_S_MAX, Step
+from simpul.common.clock import steady_s
 from simpul.common.frozen_errors import PassingFrozenErrors
 from simpul.common.seconds import to_ms
 from simpul.queue.failure import stored_failure_in
@@ -136,6 +137,7 @@ class Steps:
         self.run.pitfalls.on_step_start(step.name)
         enclosing = enclosing_steps.set((*step.parents, step))
         was_in_step = in_step.set(step.kind == "step" or in_step.get())
+        step.started_s = steady_s()
         try:
             yield
         except BaseException as error:

@@ -33,10 +33,12 @@ from simpul.transport.flow_driver import Sleep
 _RETRY_PAUSE_S = 0.5
 _BATCH_MAX = 101
 _SINCE_0_7_0 = {FailStepRequest.path: "retrying", ChildrenRequest.path: "children", OnFailureRequest.path: "on_failure"}
+_TIMED_PATHS = (StepRequest.path, FailStepRequest.path)
 
 
 class _Write(NamedTuple):
     step: Activity
+    run_ms: int | None
     result: msgspec.Raw
     stored: Pending[Step]
 
@@ -59,10 +61,11 @@ class StepWriter:
         self._is_flushing = False
         self._batch_max = _BATCH_MAX
         self._nodes_mark_nested = True
+        self._nodes_store_run_times = True
 
     def store(self, step: Activity, result: Any) -> Flow[Step]:
         """The write continues if the caller is cancelled, and the step counts as running until it has ended."""
-        write = _Write(step, self._encoded(step, result), Pending())
+        write = _Write(step, step.run_ms(), self._encoded(step, result), Pending())
         yield from self._enqueue(step, write)
         return cast(Step, (yield write.stored))
 
@@ -71,7 +74,7 @@ class StepWriter:
         marker = Activity(name, "step", step.task)
         marker.parents = (*step.parents, step)
         self._run.steps[marker] = 0
-        yield from self._enqueue(marker, _Write(marker, msgspec.Raw(b"null"), Pending()))
+        yield from self._enqueue(marker, _Write(marker, None, msgspec.Raw(b"null"), Pending()))
 
     def submit(self, step: Activity, requests: Flow[Result]) -> Flow[Result]:
         """Like `store`, for any other requests of a step."""
@@ -128,12 +131,15 @@ class StepWriter:
         return self._send(batch) if batch else None
 
     def _send(self, batch: list[_Write]) -> Flow[None]:
-        name, following = batch[0].step.name, [FollowingStep(name=step.name, result=raw) for step, raw, _ in batch[1:]]
+        first, name = batch[0], batch[0].step.name
+        following = [FollowingStep(name=step.name, result=raw, run_ms=run_ms) for step, run_ms, raw, _ in batch[1:]]
         delivery = delivery_of(self._run.attempt.message)
-        request = call(StepRequest(name=name, result=batch[0].result, following=following or None, **delivery))
+        request = call(
+            StepRequest(name=name, result=first.result, run_ms=first.run_ms, following=following or None, **delivery)
+        )
         problem = f"result of step {name} cannot be stored"
         try:
-            body = yield from self.write(request, problem, step=batch[0].step, is_shared=bool(following))
+            body = yield from self.write(request, problem, step=first.step, is_shared=bool(following))
             stored = msgspec.json.decode(body, type=_Stored)
         except BaseException as error:
             if following and isinstance(error, SimpulError) and error.retry == "no":
@@ -151,11 +157,26 @@ class StepWriter:
             self._run.steps.end(write.step)
 
     def _post(self, request: Call, step: Activity | None) -> Flow[bytes]:
+        """Leaves out the run times if the nodes are older than 0.12.0."""
+        if self._nodes_store_run_times:
+            try:
+                return (yield from self._post_with_mark(request, step))
+            except FieldUnknown as error:
+                if not _refuses_run_times(error):
+                    raise
+                self._nodes_store_run_times = False
+        if request.path in _TIMED_PATHS:
+            request = _without_run_times(request)
+        return (yield from self._post_with_mark(request, step))
+
+    def _post_with_mark(self, request: Call, step: Activity | None) -> Flow[bytes]:
         """Adds the mark of a nested step, unless the nodes are older than 0.8.0."""
         if step is not None and step.parents and self._nodes_mark_nested:
             try:
                 return (yield msgspec.structs.replace(request, body=b'{"nested":true,' + request.body[1:])).body
-            except FieldUnknown:
+            except FieldUnknown as error:
+                if _refuses_run_times(error):
+                    raise
                 reply = yield request  # raises again if another field is unknown
                 self._nodes_mark_nested = False
                 return reply.body
@@ -183,6 +204,22 @@ class StepWriter:
                     self._run.on_store_error(error)
                     raise
             yield Sleep(_RETRY_PAUSE_S)
+
+
+def _refuses_run_times(error: FieldUnknown) -> bool:
+    return str(error.fields.get("field")).endswith("run_ms")
+
+
+def _without_run_times(request: Call) -> Call:
+    """Keeps the bytes of the results."""
+    fields = msgspec.json.decode(request.body, type=dict[str, msgspec.Raw])
+    fields.pop("run_ms", None)
+    if "following" in fields:
+        following = msgspec.json.decode(fields["following"], type=list[dict[str, msgspec.Raw]])
+        for step in following:
+            step.pop("run_ms", None)
+        fields["following"] = msgspec.Raw(msgspec.json.encode(following))
+    return msgspec.structs.replace(request, body=msgspec.json.encode(fields))
 
 
 class FailureWriter:

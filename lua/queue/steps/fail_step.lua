@@ -10,6 +10,7 @@
 --   value: of its entry, with the number of the attempt (see queue/lib/steps/journal_entry)
 --   retry_in_ms?: time until the next attempt, empty = the failure is final
 --   nested?: 1 = the step runs inside another step
+--   run_ms?: how long the attempt ran, which is stored with a final failure; 0 or empty = unknown
 -- Replies:
 --   OK entry:bytes: the step as it is stored, which may be an earlier one
 -- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
@@ -30,9 +31,9 @@ if code ~= OK then
   return { code }
 end
 local journal, is_final = JournalPages.open(queue, ARGV.id), ARGV.retry_in_ms == ""
-local due_at = is_final and 0 or queue.now_ms + ARGV.retry_in_ms
+local until_ms = is_final and (tonumber(ARGV.run_ms) or 0) or queue.now_ms + ARGV.retry_in_ms
 local state = is_final and "gave_up" or "retrying"
-local entry = JournalEntry.build_step(ARGV.name, state, queue.now_ms, due_at, ARGV.value, ARGV.nested == "1")
+local entry = JournalEntry.build_step(ARGV.name, state, queue.now_ms, until_ms, ARGV.value, ARGV.nested == "1")
 local stored = JournalPages.find_step(journal, ARGV.name)
 if stored then
   if JournalEntry.state_of(stored) ~= "retrying" then

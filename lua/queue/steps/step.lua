@@ -10,6 +10,7 @@
 --   result: JSON
 --   following?: further steps, as a MessagePack array of name, result, name, result and so on
 --   nested?: 1 = each step runs inside another step
+--   run_ms?: how long each step ran, in their order and separated by spaces; 0 or empty = unknown
 -- Replies:
 --   OK entry:bytes: the step of each name as it is stored (see queue/lib/steps/journal_entry), which may be an earlier one
 -- Complexity: O(b) with b bytes in the results. A repeat reads the journal, about 1 MiB at most
@@ -33,11 +34,12 @@ local steps = ARGV.following ~= "" and cmsgpack.unpack(ARGV.following) or {}
 -- The first step goes before the others, which begin at 1. Shifting those would cost more.
 steps[-1], steps[0] = ARGV.name, ARGV.result
 local entries, new_entries, is_listed = {}, {}, {}
+local next_run_ms = string.gmatch(ARGV.run_ms, "%d+")
 for at = -1, #steps, 2 do
-  local name, result = steps[at], steps[at + 1]
+  local name, result, run_ms = steps[at], steps[at + 1], next_run_ms() or 0
   if not is_listed[name] then
     local stored = JournalPages.find_step(journal, name)
-    local entry = JournalPages.result_entry(journal, stored, name, result, ARGV.nested == "1")
+    local entry = JournalPages.result_entry(journal, stored, name, result, run_ms, ARGV.nested == "1")
     new_entries[#new_entries + 1] = entry
     entries[#entries + 1], is_listed[name] = entry or stored, true
   end

@@ -26,6 +26,7 @@ interface PendingResult {
   name: string;
   /** Its name and result, encoded. */
   members: string;
+  runMs: number;
   resolve: (step: Step) => void;
   reject: (error: unknown) => void;
 }
@@ -67,6 +68,7 @@ export class Journal {
   private readonly usedNames = new Set<string>();
   private readonly nestedNames = new Set<string>();
   private nodesMarkNested = true;
+  private nodesStoreRunTimes = true;
   private loading: Promise<number | undefined> | undefined;
   /** In the order in which the steps ended. The first of them are in flight. */
   private readonly pending: PendingResult[] = [];
@@ -148,7 +150,7 @@ export class Journal {
   }
 
   /** Resolves in the same order. Results that are ready together share a request. */
-  store(name: string, result: unknown): Promise<Step> {
+  store(name: string, result: unknown, runMs: number): Promise<Step> {
     const { task, topic } = this.owner.message;
     let members = `"name":${JSON.stringify(name.toWellFormed())},"result":`;
     try {
@@ -166,15 +168,16 @@ export class Journal {
       throw new Reject(`result of step ${name} cannot be stored: ${errorSummary(error)}`);
     }
     return new Promise((resolve, reject) => {
-      if (this.pending.push({ name, members, resolve, reject }) === 1) void this.storePending();
+      if (this.pending.push({ name, members, runMs, resolve, reject }) === 1) void this.storePending();
     });
   }
 
   /** Stores a failed attempt. The step that it returns may have been concluded earlier. */
   async storeFailure(failure: Omit<Schemas["FailStepRequest"], "receipt">): Promise<Step> {
     const request = { ...failure, receipt: this.owner.message.receipt };
-    const post = (nested?: true) => this.failures.writeAttempt({ ...request, nested });
-    const send = () => this.withMark(failure.name, post).catch(explainOldNodes("job.retrying()", "0.7.0"));
+    const post = (nested?: true, isTimed?: true) =>
+      this.failures.writeAttempt({ ...request, nested, run_ms: isTimed && request.run_ms });
+    const send = () => this.withRunTimes(failure.name, post).catch(explainOldNodes("job.retrying()", "0.7.0"));
     return this.conclude(send, `failure of step ${failure.name}`);
   }
 
@@ -274,10 +277,13 @@ export class Journal {
   }
 
   private async storeBatch([first, ...others]: PendingResult[]): Promise<Step[]> {
-    let { members } = first!;
-    if (others.length > 0) members += `,"following":[${others.map((other) => `{${other.members}}`).join()}]`;
-    const post = (nested?: true) => this.post("/queue/step", withNested(members, nested));
-    const { following = [], ...step } = await this.writeInOrder(() => this.withMark(first!.name, post));
+    const post = (nested?: true, isTimed?: true) => {
+      const encode = ({ members, runMs }: PendingResult) => (isTimed ? `"run_ms":${runMs},${members}` : members);
+      let members = encode(first!);
+      if (others.length > 0) members += `,"following":[${others.map((other) => `{${encode(other)}}`).join()}]`;
+      return this.post("/queue/step", withNested(members, nested));
+    };
+    const { following = [], ...step } = await this.writeInOrder(() => this.withRunTimes(first!.name, post));
     return [step, ...following];
   }
 
@@ -312,11 +318,24 @@ export class Journal {
     return this.requests.postMembers(path, this.withReceipt(members));
   }
 
+  /** Like `withMark`, and adds the run times, unless the nodes are older than 0.12.0. */
+  private withRunTimes<Response>(
+    name: string,
+    post: (nested?: true, isTimed?: true) => Promise<Response>,
+  ): Promise<Response> {
+    if (!this.nodesStoreRunTimes) return this.withMark(name, post);
+    return this.withMark(name, (nested) => post(nested, true)).catch((error: unknown) => {
+      if (!refusesRunTimes(error)) throw error;
+      this.nodesStoreRunTimes = false;
+      return this.withMark(name, post);
+    });
+  }
+
   /** Adds the mark of a nested step, unless the nodes are older than 0.8.0. */
   private withMark<Response>(name: string, post: (nested?: true) => Promise<Response>): Promise<Response> {
     if (!this.nestedNames.has(name) || !this.nodesMarkNested) return post();
     return post(true).catch(async (error: unknown) => {
-      if (asSimpulError(error).code !== "field_unknown") throw error;
+      if (asSimpulError(error).code !== "field_unknown" || refusesRunTimes(error)) throw error;
       const response = await post(); // throws again if another field is unknown
       this.nodesMarkNested = false;
       return response;
@@ -360,6 +379,11 @@ export function isConcluded({ state }: Step): boolean {
 
 function isOpenPause(step: Step): boolean {
   return !isConcluded(step) && !step.children && !step.failure;
+}
+
+function refusesRunTimes(error: unknown): boolean {
+  const { code, fields } = asSimpulError(error);
+  return code === "field_unknown" && String(fields.field).endsWith("run_ms");
 }
 
 function withNested(members: string, nested?: true): string {

@@ -5,7 +5,7 @@ import { isStoreFull, Reject, Retry, storedFailureIn } from "../common/errors";
 import { checkOptionsWithTimeout, checkPositiveInteger } from "../common/options";
 import type { RetryingOptions } from "../tasks/message";
 
-const DELAY_MS_MAX = 366 * 86_400_000;
+export const DELAY_MS_MAX = 366 * 86_400_000;
 const DOUBLINGS_MAX = 64;
 const TYPE_LENGTH_MAX = 200;
 const ERROR_LENGTH_MAX = 2_000;

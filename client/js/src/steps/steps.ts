@@ -31,7 +31,7 @@ import { Misfits } from "./misfits";
 import { OpenCalls } from "./open-calls";
 import { Pitfalls } from "./pitfalls";
 import { ReplayCheck } from "./replay-check";
-import { countsAsAttempt, describeFailure, RetryPolicy } from "./retrying";
+import { countsAsAttempt, DELAY_MS_MAX, describeFailure, RetryPolicy } from "./retrying";
 import type { Run } from "./run";
 import { isReceive, SignalQueues } from "./signal-queues";
 import { Suspender } from "./suspender";
@@ -173,6 +173,8 @@ export class Steps {
     const { run, journal } = this;
     await this.begin(scope);
     const timeoutMs = policy?.timeoutMs;
+    const startedAt = now();
+    const runMs = () => Math.round(Math.min(Math.max(now() - startedAt, 0), DELAY_MS_MAX));
     let result: unknown;
     try {
       result = await (timeoutMs === undefined ? work() : withTimeout(run, scope, timeoutMs, work));
@@ -183,23 +185,29 @@ export class Steps {
         if (run.suspension) return run.park(scope);
       }
       if (policy && !run.owner.interruption && !journal.failure && countsAsAttempt(error)) {
-        return this.stored(scope, () => this.storeFailure(scope, error, policy, attempt));
+        return this.stored(scope, () => this.storeFailure(scope, error, policy, attempt, runMs()));
       }
       journal.releaseName(scope.name); // it may be tried again in the same run
       run.onStepFailed(scope.name, error);
       this.pitfalls.onStepError(scope, error);
       throw error;
     }
-    return this.stored(scope, () => journal.store(scope.name, result));
+    return this.stored(scope, () => journal.store(scope.name, result, runMs()));
   }
 
-  private async storeFailure(scope: Scope, cause: unknown, policy: RetryPolicy, attempt: number): Promise<Attempted> {
+  private async storeFailure(
+    scope: Scope,
+    cause: unknown,
+    policy: RetryPolicy,
+    attempt: number,
+    runMs: number,
+  ): Promise<Attempted> {
     const { name } = scope;
     const failed = `step "${name}" failed on attempt ${attempt} of ${policy.attempts}`;
     this.log.warn(`${this.run.owner.label}: ${failed}:`, traceLines(cause));
     const delayMs = policy.delayMs(attempt, cause);
     const failure = { name, attempt, ...describeFailure(cause), retry_in_ms: delayMs, beside: stepsBeside(scope) };
-    return { ...(await this.journal.storeFailure(failure)), cause, delayMs };
+    return { ...(await this.journal.storeFailure({ ...failure, run_ms: runMs })), cause, delayMs };
   }
 
   private async retry(scope: Scope, work: () => unknown, policy: RetryPolicy, stored?: StoredStep): Promise<Attempted> {

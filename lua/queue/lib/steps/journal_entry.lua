@@ -3,7 +3,7 @@
 -- An entry is <nul>, its section, its name, "\1", then `state at_ms until_ms value`. Names have no control characters and values
 -- no <nul>, so a plain search finds an entry. simpul_server/queue/steps/journal.py reads and writes the same format.
 --   section  name         state                          until_ms                   value
---   s        of the step  done                           0                          its result
+--   s        of the step  done                           its run time               its result
 --                         sleeping, slept                the end of the sleep
 --                         waiting, received, timed_out   the timeout, 0 for none    its signals, between "\2"; see `awaits`
 --                         retrying, gave_up, recovered   the next attempt, or 0     four parts
@@ -20,6 +20,8 @@
 -- The four parts, with "\2" between them: the number of failed attempts, or the stem and topic of the children; hashes of the
 -- steps that ran beside a failure; details as JSON; the result. The states retrying and children are open:
 -- such a step moves to the end when it concludes, because a replay returns steps in the order of the journal.
+--
+-- A step with a result or a final failure has no deadline, so its until_ms holds how long it ran, or 0 if that is unknown.
 --
 -- The at_ms of a step that ran inside another one has a leading zero. Readers that do not know this mark get the same number.
 local JournalEntry = {}
@@ -129,6 +131,16 @@ function JournalEntry.entries_in(text, section)
     entry, to = JournalEntry.next_entry(text, section, to + 1)
   end
   return entries
+end
+
+-- How many bytes shorter a text would be without its run times.
+function JournalEntry.run_time_bytes(text)
+  local has_run_time, bytes = { done = true, recovered = true, gave_up = true, collected = true, child_failed = true }, 0
+  for _, step in ipairs(JournalEntry.entries_in(text, JournalEntry.step_section)) do
+    local state, digits = string.match(step, "\1(%S+) %d+ (%d+)")
+    bytes = bytes + (has_run_time[state] and #digits - 1 or 0)
+  end
+  return bytes
 end
 
 -- Whether this signal ends a wait. A wait without a list of signals has the name of its signal.

@@ -33,7 +33,7 @@ function JournalFailures.without_failures(text)
         return
       elseif state == "gave_up" or state == "child_failed" then
         beside, failed_ms = beside or JournalEntry.beside_of(entry), failed_ms or JournalEntry.stored_ms_of(entry)
-        entries[number] = state == "gave_up" and "" or JournalEntry.with_step_state(entry, name, "children")
+        entries[number] = state == "gave_up" and "" or JournalEntry.with_step_state(JournalEntry.with_until(entry, 0), name, "children")
       end
     end
   end

@@ -6,6 +6,7 @@
 --
 -- A small index has a hash of each step's name in the full pages, so that a new step is stored without reading them.
 -- Open concurrent waits (see queue/lib/steps/open_calls) have a page of their own, and do not count towards the limits.
+-- Nor do the run times of steps, so whether a journal fits does not depend on timing.
 -- Replies:
 --   JOURNAL_FULL unit:text limit: refused: the job would have more than this many steps, signals or bytes
 local Limits = require("limits")
@@ -78,8 +79,12 @@ end
 -- Appends entries of any section, or returns a refusal if the journal would be too large. JournalPages.save writes them.
 function JournalPages.append_text(journal, text)
   local last = journal.last .. text
-  if journal.full.bytes + #last > Limits.journal_bytes_max then
-    return { JOURNAL_FULL, "bytes", Limits.journal_bytes_max }
+  local excess = journal.full.bytes + #last - Limits.journal_bytes_max
+  if excess > 0 then -- rare
+    JournalPages.text_of(journal) -- reads the pages
+    if excess > JournalEntry.run_time_bytes(table.concat(journal.pages) .. last) then
+      return { JOURNAL_FULL, "bytes", Limits.journal_bytes_max }
+    end
   end
   journal.last = last
 end
@@ -151,13 +156,13 @@ function JournalPages.put_step(journal, stored, entry, concludes)
 end
 
 -- The entry to add for the result of a step; nil if its `stored` entry stays. One that waits for its next attempt is removed.
-function JournalPages.result_entry(journal, stored, name, result, is_nested)
+function JournalPages.result_entry(journal, stored, name, result, run_ms, is_nested)
   if not stored then
-    return JournalEntry.build_step(name, "done", journal.queue.now_ms, 0, result, is_nested)
+    return JournalEntry.build_step(name, "done", journal.queue.now_ms, run_ms, result, is_nested)
   elseif JournalEntry.state_of(stored) == "retrying" then -- rare
     JournalPages.replace_step(journal, stored, "")
     local value = JournalEntry.recovered_value(stored, result)
-    return JournalEntry.build_step(name, "recovered", journal.queue.now_ms, 0, value, is_nested)
+    return JournalEntry.build_step(name, "recovered", journal.queue.now_ms, run_ms, value, is_nested)
   end
 end
 

@@ -22,7 +22,7 @@ from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, KeepFinishedMs, Priority
 from simpul_server.queue.jobs.wind_down import wind_down_of
 from simpul_server.queue.records import RESULT_DROPPED, FinishedState, Job, last_delivery, message_of
-from simpul_server.queue.steps.journal import Journal, decode_journal
+from simpul_server.queue.steps.journal import Journal, decode_for_export
 from simpul_server.queue.steps.outcomes import is_child_id
 from simpul_server.queue.topics import Topic
 from simpul_server.store.connection.congestion import Rank
@@ -190,7 +190,7 @@ def _cursor_in(text: str) -> _Cursor:
 def _exported(topic: Topic, part: Part, stored: Record) -> ExportedMessage:
     message, last = message_of(stored.record), last_delivery(stored.delivered)
     job = _decode_job(stored.job) if stored.job else _Job()
-    journal = decode_journal(stored.journal) if stored.journal else UNSET
+    journal = decode_for_export(stored.journal) if stored.journal else UNSET
     part = "waiting" if part == "released" else part
     # A message that is held back by a rate, or claimed for a move, returns to the head of the ready ones.
     state: MessageState = "ready" if part == "urgent" or (part == "delayed" and stored.has_turn) else part

@@ -18,6 +18,7 @@ from simpul_server.queue.refusals import DELIVERY_ERRORS
 from simpul_server.queue.steps.journal import Step, decode_journal, encode_attempts
 from simpul_server.queue.steps.nesting import nested_argument
 from simpul_server.queue.steps.outcomes import AttemptNumber, ErrorType, StepFailure, StepsBeside, hashes_of
+from simpul_server.queue.steps.run_times import RunMs, run_ms_argument
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
 
@@ -44,6 +45,8 @@ class FailStepRequest(msgspec.Struct, forbid_unknown_fields=True):
     subscription: Name | None = None
     nested: bool | UnsetType = UNSET
     """As in /queue/step."""
+    run_ms: RunMs | UnsetType = UNSET
+    """How long the attempt ran, in milliseconds. It is stored if the failure is final."""
 
 
 @operation(
@@ -88,5 +91,6 @@ async def fail_step(queues: QueueContext, request: FailStepRequest) -> Step:
         value=encode_attempts(request.attempt, failure, hashes_of(beside) if failure.final else ""),
         retry_in_ms=b"" if failure.final else request.retry_in_ms,
         nested=nested_argument(queues, FAIL_STEP, request.nested),
+        run_ms=run_ms_argument(queues, FAIL_STEP, [request.run_ms]),
     )
     return decode_journal(reply.entry).steps[0]

@@ -12,6 +12,7 @@ from simpul_server.api.payload import check_payload
 from simpul_server.error_registry import FieldInvalid, PayloadTooLarge
 from simpul_server.limits import (
     CLEANUPS_MAX,
+    DELAY_MS_MAX,
     JOURNAL_BYTES_MAX,
     JOURNAL_ERROR_BYTES_MAX,
     JOURNAL_ERRORS_MAX,
@@ -41,8 +42,10 @@ _ATTEMPT_STATES: dict[str, StepState] = {"retrying": "sleeping", "gave_up": "tim
 _CHILDREN_STATES: dict[str, StepState] = {"children": "waiting", "collected": "done", "child_failed": "done"}
 """How the API shows these stored states. Released clients refuse a response with any other StepState."""
 _OPEN_CHILDREN = re.compile(rb"\x00s([^\x01]+)\x01children \d+ (\d+)")
-_IMPORTED_BYTES_MAX = JOURNAL_BYTES_MAX + 2 * STEPS_MAX
-"""The state of a step may get longer after the step was admitted."""
+_IMPORTED_BYTES_MAX = JOURNAL_BYTES_MAX + (2 + len(str(DELAY_MS_MAX))) * STEPS_MAX
+"""The state of a step may get longer after the step was admitted, and its run time does not count."""
+_TIMED_STATES = frozenset(("done", "recovered", "gave_up", "collected", "child_failed"))
+"""In these stored states, the until_ms of an entry holds its run time."""
 
 
 class Step(msgspec.Struct, omit_defaults=True):
@@ -56,7 +59,7 @@ class Step(msgspec.Struct, omit_defaults=True):
     at_ms: _TimeMs
     """When it was stored, in milliseconds since 1970."""
     until_ms: _TimeMs | None = None
-    """When the sleep ends or the wait times out, in milliseconds since 1970."""
+    """When the sleep ends or the wait times out, in milliseconds since 1970. An export has `run_ms` in this field."""
     result: msgspec.Raw | UnsetType = UNSET
     """Result of a `done` step, byte for byte."""
     signals: SignalNames | UnsetType = UNSET
@@ -73,6 +76,9 @@ class Step(msgspec.Struct, omit_defaults=True):
     """Identifies the steps that were running when this one failed, if it was the first to fail."""
     nested: bool | UnsetType = UNSET
     """Given if the step ran inside another one."""
+    run_ms: _TimeMs | UnsetType = UNSET
+    """For a result or a final failure, if known: how many milliseconds the last attempt ran, or the step waited for its
+    children. That time ended at `at_ms`."""
 
 
 class Signal(msgspec.Struct):
@@ -154,6 +160,8 @@ def decode_journal(stored: bytes) -> Journal:
         if entry.startswith((_STEP, _OPEN_CALL)):
             step = Step(name.decode(), cast(StepState, state.decode()), int(at_ms), int(until_ms) or None)
             step.nested = at_ms.startswith(_NESTED) or UNSET
+            if step.state in _TIMED_STATES:
+                step.run_ms, step.until_ms = step.until_ms or UNSET, None
             if step.state == "done":
                 step.result = msgspec.Raw(value)
             elif step.state in _ATTEMPT_STATES or step.state in _CHILDREN_STATES:
@@ -175,6 +183,15 @@ def decode_journal(stored: bytes) -> Journal:
     for step in journal.steps:
         if step.signals and step.state == "received" and (winner := _first_awaited(step, journal.signals)):
             step.signal = winner.name
+    return journal
+
+
+def decode_for_export(stored: bytes) -> Journal:
+    """Gives run times as `until_ms`, because earlier releases refuse to import an unknown field."""
+    journal = decode_journal(stored)
+    for step in journal.steps:
+        if step.run_ms is not UNSET:
+            step.until_ms, step.run_ms = step.run_ms, UNSET
     return journal
 
 
@@ -307,6 +324,8 @@ def _encode_children_step(path: str, step: Step, children: Children) -> bytes:
 
 def _step_entry(path: str, step: Step, state: str, value: bytes, until_ms: int) -> bytes:
     name, mark = encode_name(f"{path}.name", step.name), _NESTED if step.nested else b""
+    if state in _TIMED_STATES:
+        until_ms = step.run_ms or step.until_ms or 0
     return b"\0%b%b\1%b %b%d %d %b" % (_STEP, name, state.encode(), mark, step.at_ms, until_ms, value)
 
 

@@ -19,6 +19,7 @@ from simpul_server.queue.fields import TOPIC_DEFAULT, Receipt
 from simpul_server.queue.refusals import DELIVERY_ERRORS
 from simpul_server.queue.steps.journal import Step, decode_journal
 from simpul_server.queue.steps.nesting import nested_argument
+from simpul_server.queue.steps.run_times import RunMs, run_ms_argument
 from simpul_server.queue.steps.steps import EXAMPLE
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
@@ -34,6 +35,8 @@ class FollowingStep(msgspec.Struct, forbid_unknown_fields=True):
     """Name of the step, unique in its job."""
     result: msgspec.Raw
     """Result of the step: any JSON."""
+    run_ms: RunMs | UnsetType = UNSET
+    """How long the step ran, in milliseconds."""
 
 
 class StepRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -47,10 +50,12 @@ class StepRequest(msgspec.Struct, forbid_unknown_fields=True):
     topic: Name = TOPIC_DEFAULT
     subscription: Name | None = None
     following: Annotated[list[FollowingStep], Meta(min_length=1, max_length=FOLLOWING_MAX)] | UnsetType = UNSET
-    """Further steps, each with `name` and `result`, which are stored after this one in their order. A refused request
-    stores none of its steps."""
+    """Further steps, each with `name`, `result` and optionally `run_ms`, which are stored after this one in their
+    order. A refused request stores none of its steps."""
     nested: bool | UnsetType = UNSET
     """Whether each of these steps ran inside another one, so that a later run need not ask for it."""
+    run_ms: RunMs | UnsetType = UNSET
+    """How long the step ran, in milliseconds. The console draws it on the job's timeline."""
 
 
 class StoredStep(Step):
@@ -84,9 +89,10 @@ async def step(queues: QueueContext, request: StepRequest) -> StoredStep:
     name, result = _checked("", request)
     following = _pack_following(request.name, request.following) if request.following else b""
     nested = nested_argument(queues, STEP, request.nested)
+    run_ms = run_ms_argument(queues, STEP, [request.run_ms, *(given.run_ms for given in request.following or ())])
     try:
         reply = await queues.call_on_delivery(
-            STEP, request, name=name, result=result, following=following, nested=nested
+            STEP, request, name=name, result=result, following=following, nested=nested, run_ms=run_ms
         )
     except ScriptAbsent:
         if following:  # respond as the nodes of those scripts do, because clients would wait for newer scripts

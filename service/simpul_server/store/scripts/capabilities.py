@@ -67,3 +67,5 @@ PREFERRED_WAIT = Capability("0.10.0", "queue.suspend", "prefer")
 
 COMBINED_PUTS = Capability("0.11.0", "cache.put_combined")
 TIME_BOUND = Capability("0.11.0", "lock.acquire", "latest_ms")
+
+STEP_RUN_TIMES = Capability("0.12.0", "queue.step", "run_ms")

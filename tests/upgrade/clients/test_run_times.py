@@ -1,0 +1,53 @@
+"""A worker reports how long each step ran, and leaves that out for nodes that refuse it."""
+
+import asyncio
+from contextlib import suppress
+from pathlib import Path
+
+import pytest
+from simpul import AsyncSimpul, StepFailed, current_job
+from simpul.steps import activities, retrying, steps
+
+from tests.client.worker.running import workers_of
+from tests.harness.support import DEADLINE_S, PATIENT, NodeProcess, RedisServer, running
+from tests.upgrade.releases import Release
+
+
+async def run_job(url: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    sp, elapsed_s = AsyncSimpul(url, timeout=DEADLINE_S), list[int]()
+    for module in (activities, retrying, steps):
+        monkeypatch.setattr(module, "steady_s", lambda: sum(elapsed_s))
+
+    async def work(seconds: int) -> None:
+        elapsed_s.append(seconds)
+
+    async def fail() -> None:
+        await work(4)
+        raise OSError
+
+    async def outer() -> None:
+        await asyncio.gather(current_job().astep("a", work, 1), current_job().astep("b", work, 2))
+
+    @sp.task("t", keep=3600)
+    async def job() -> None:
+        await current_job().astep("outer", outer)
+        with suppress(StepFailed):
+            await current_job().retrying(2, backoff=0).astep("failed", fail)
+
+    async with workers_of(sp):
+        await (await job.options(id="j").enqueue()).result(DEADLINE_S)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("release", "run_times"), [(None, [1000, 2000, 3000, 4000]), ("f4f14a40", [None] * 4)])
+def test_worker_sends_run_times_to_nodes_that_accept_them(
+    tmp_path: Path, server: RedisServer, monkeypatch: pytest.MonkeyPatch, release: str | None, run_times: list[object]
+) -> None:
+    node = NodeProcess(tmp_path, server.url, **PATIENT)
+    if release:
+        Release(release, tmp_path).install(node)
+    with running([node]):
+        asyncio.run(run_job(node.url, monkeypatch))
+        stored = node.ok("/queue/find", topic="t", id="j")["journal"]["steps"]
+    assert [step.get("run_ms") for step in stored] == run_times
+    assert [step.get("nested") for step in stored] == [True, True, None, None]
