@@ -3847,6 +3847,7 @@ paths:
                       per_ms: 1000
                       keep_finished_ms: 0
                       saga_wait: null
+                      key_hold: null
                       paused_in: false
                       paused_out: true
         '400':
@@ -4947,6 +4948,7 @@ paths:
                       per_ms: 1000
                       keep_finished_ms: 0
                       saga_wait: null
+                      key_hold: null
                       paused_in: false
                       paused_out: false
         '400':
@@ -6152,6 +6154,7 @@ paths:
                       per_ms: 1000
                       keep_finished_ms: 0
                       saga_wait: null
+                      key_hold: null
                       paused_in: false
                       paused_out: false
                     subscription: null
@@ -15225,6 +15228,13 @@ components:
           description: 'Whether a parent in this topic waits for the cleanups of a failed child, and its own cleanups wait
             for its cancelled children. `always`: unless a deadlock is proven. `never`: they do not wait. Without it, they
             wait unless a deadlock is suspected. A change also applies to jobs that are waiting.'
+        key_hold:
+          anyOf:
+          - $ref: '#/components/schemas/KeyHold'
+          - type: 'null'
+          description: 'For how long a message counts towards `key_concurrency`. `until_end`, the default, keeps the order
+            of a key. `while_running`: not while the message sleeps, waits or backs off, so others of its key may pass it,
+            and `key_concurrency` can change at any time. It cannot be turned off while messages have ordering keys.'
         request_id:
           pattern: ^[^\x00-\x1f\x7f-\x9f]+$
           type: string
@@ -16763,6 +16773,12 @@ components:
       - skip
       description: 'What happens to missed ticks. `once`: one message is published for all of them. `skip`: ticks that are
         more than 10 s late are dropped. `all`: one message is published for each.'
+    KeyHold:
+      type: string
+      enum:
+      - until_end
+      - while_running
+      description: For how long a message counts towards `key_concurrency`.
     OverflowPolicy:
       type: string
       enum:
@@ -18282,6 +18298,13 @@ components:
           description: 'Whether a parent in this topic waits for the cleanups of a failed child, and its own cleanups wait
             for its cancelled children. `always`: unless a deadlock is proven. `never`: they do not wait. Without it, they
             wait unless a deadlock is suspected. A change also applies to jobs that are waiting.'
+        key_hold:
+          anyOf:
+          - $ref: '#/components/schemas/KeyHold'
+          - type: 'null'
+          description: 'For how long a message counts towards `key_concurrency`. `until_end`, the default, keeps the order
+            of a key. `while_running`: not while the message sleeps, waits or backs off, so others of its key may pass it,
+            and `key_concurrency` can change at any time. It cannot be turned off while messages have ordering keys.'
         paused_in:
           type: boolean
           description: Whether publishing is paused.
@@ -18308,6 +18331,7 @@ components:
       - per_ms
       - keep_finished_ms
       - saga_wait
+      - key_hold
       - paused_in
       - paused_out
     PeekedPage:

@@ -154,6 +154,28 @@ def consume_behind_held_back(run: Runner) -> None:
     assert [name for _ in IDS for name in run.consume_ids(1_000)] == [IDS[0], "other"]
 
 
+def free_key_slots(run: Runner) -> None:
+    publish_small_before_large(run)
+    for delivery in run.consume(1_000):
+        run.nack(delivery.receipt, 600_000)
+    run.configure(key_hold="while_running")
+    process_all_due(run, 1)
+    assert run.counted()["ready"] == len(IDS)
+
+
+def fill_key_slots(run: Runner) -> None:
+    publish_small_before_large(run)
+    run.configure(key_hold="while_running", key_concurrency=2)
+    process_all_due(run, 1)
+    assert run.counted()["ready"] == 2 * len(IDS)
+
+
+def turn_key_hold_off(run: Runner) -> None:
+    run.configure(key_hold="while_running")
+    publish_large(run, delay_ms=50_000)
+    assert run.configure(key_hold="") == ("topic_in_use", [b"key_hold_unchecked"])
+
+
 def consume_large_behind_small(run: Runner) -> None:
     run.publish("small")
     publish_large(run)
@@ -298,6 +320,9 @@ SCENARIOS = [
     stop_large_children,
     *(time_out_with_large_journals, release_and_skip_large_journals, remove_journals_with_many_pages),
     *(redrive, kick_delayed_by_id, move_dead_letters_by_id, end_delays, expire, consume_behind_expired),
+    free_key_slots,
+    fill_key_slots,
+    turn_key_hold_off,
     *(consume_behind_held_back, consume_large_behind_small, ack_before_large, ack_last_members_of_batches),
     *(group_of_acks_before_large, last_deliveries_lapse_before_large, undeliver_cancelled_before_large),
     *(purge_small_before_large, drop_oldest, drop_oldest_with_ordering_keys, publish_duplicates, import_duplicates),

@@ -58,7 +58,8 @@ VALUES: dict[str, list[Any]] = {
     "retention": [None, None, 3],
     "dead_retention": [None, None, 2],
     "dedup": [None, None, 2],
-    "key_concurrency": [None, 2],
+    "key_concurrency": [None, 2, 3],
+    "key_hold": [None, "until_end", "while_running"],
     "is_rated": [False, False, True],
     "sends_dead_to": [None, None, OTHER],
     "paused_in": [False, False, True],
@@ -74,6 +75,8 @@ PROFILES: list[dict[str, Any]] = [
     {"dead_retention": 2, "max_deliveries": 1},
     {"sends_dead_to": OTHER, "max_deliveries": 1},
     {"key_concurrency": 2},
+    {"key_hold": "while_running"},
+    {"key_hold": "while_running", "key_concurrency": 2, "backoff": 1},
     {"is_rated": True},
     {"concurrency": 2},
 ]
@@ -454,13 +457,25 @@ class TopicMachine(World):
     def configure(self, change: tuple[str, Any]) -> None:
         topic, (name, value) = self.topic, change
         reply = self.run.configure(**as_sent(name, value))
-        if name == "key_concurrency" and (value or 1) != (topic.settings.key_concurrency or 1) and topic.key_slots_used:
+        changes_slots = name == "key_concurrency" and (value or 1) != (topic.settings.key_concurrency or 1)
+        if name == "key_hold" and value != "while_running" and topic.frees_slots() and topic.has_keyed_messages():
+            assert reply == ("topic_in_use", [b"key_hold"])
+        elif changes_slots and topic.key_slots_used and not topic.frees_slots():
             assert reply == ("topic_in_use", [b"key_concurrency"])
         elif name == "max_length" and value and value < min(topic.length(), topic.settings.max_length or math.inf):
             assert reply == ("topic_in_use", [b"max_length"])
         else:
             assert reply.code == "ok"
             setattr(topic.settings, name, value)
+
+    @rule(delay=MOMENTS, sets_key_hold=st.booleans(), limit=st.sampled_from(VALUES["key_concurrency"]))
+    def back_off_in_a_busy_key(self, delay: int, sets_key_hold: bool, limit: int | None) -> None:
+        """A rule for changes to the slots of a key with a backlog, which would otherwise be rare."""
+        self.publish([(f"m-{number}", 0, 0, 0, "k") for number in range(3, 7)])
+        self.nack(pick=1, delay=delay, reason="", counts=False)
+        if sets_key_hold:
+            self.configure(("key_hold", "while_running"))
+        self.configure(("key_concurrency", limit))
 
     @rule()
     def tend(self) -> None:
@@ -523,13 +538,15 @@ class TopicMachine(World):
         assert self.topic.messages == {}
 
     def end(self) -> None:
-        assert self.run.configure(key_concurrency="").code == "ok", "no key has a pending message"
+        assert self.run.configure(key_concurrency="", key_hold="").code == "ok", "no key has a pending message"
         self.run.process_due()
 
     def come_to_rest(self) -> None:
         """Remove all limits, and let all deliveries and delays end."""
         self.run.configure(**NOTHING_SET)
-        self.topic.settings = Settings(key_concurrency=self.topic.settings.key_concurrency)
+        self.topic.settings = Settings(
+            key_concurrency=self.topic.settings.key_concurrency, key_hold=self.topic.settings.key_hold
+        )
         self.move_on(TOTAL_MOST)
         self.topic.tend(self.tick())
         self.run.process_due()

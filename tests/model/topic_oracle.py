@@ -38,6 +38,8 @@ class StoredMessage:
     """The worker vanished before its last delivery."""
     claimed: int = -1
     """When somebody began to move it to another topic: until the next moment nobody else does."""
+    keeps_slot: bool = False
+    """Whether it holds a slot of its key during its delay."""
 
 
 @dataclass
@@ -53,6 +55,7 @@ class Settings:
     dead_retention: int | None = None
     dedup: int | None = None
     key_concurrency: int | None = None
+    key_hold: str | None = None
     is_rated: bool = False
     """One delivery a moment."""
     sends_dead_to: str | None = None
@@ -126,6 +129,16 @@ class Topic:
     def is_last(self, one: StoredMessage) -> bool:
         return one.attempt >= (self.settings.max_deliveries or 5)
 
+    def frees_slots(self) -> bool:
+        return self.settings.key_hold == "while_running"
+
+    def unused_slots(self, key: str) -> int:
+        """Negative after the limit was lowered."""
+        return (self.settings.key_concurrency or 1) - self.key_slots_used[key]
+
+    def has_keyed_messages(self) -> bool:
+        return any(message.key and message.state != "dead" for message in self.messages.values())
+
     # -- what happens to one
 
     def refusal(self, ids: Iterable[str]) -> list[object]:
@@ -175,10 +188,11 @@ class Topic:
         return True
 
     def enter(self, one: StoredMessage) -> None:
-        """Make the message ready, or queue it behind others of its key."""
-        if one.key and self.key_slots_used[one.key] >= (self.settings.key_concurrency or 1):
+        """Make the message ready, or queue it behind others of its key. Those that have begun come first."""
+        if one.key and (self.unused_slots(one.key) <= 0 or self.waiting.get(one.key)):
             one.state = "waiting"
             self.waiting.setdefault(one.key, []).append(one)
+            self.waiting[one.key].sort(key=lambda message: message.place is None)
             return
         if one.key:
             self.key_slots_used[one.key] += 1
@@ -191,14 +205,14 @@ class Topic:
     def release_key_slot(self, key: str) -> None:
         if not key:
             return
-        if self.waiting.get(key):
+        if self.waiting.get(key) and self.unused_slots(key) >= 0:
             self.queue(self.waiting[key].pop(0))
         else:
             self.key_slots_used[key] -= 1
             self.key_slots_used += Counter()  # drops the keys whose count is zero
 
     def remove(self, one: StoredMessage) -> None:
-        has_key_slot = one.state in ("ready", "inflight") or (one.state == "delayed" and one.place is not None)
+        has_key_slot = one.state in ("ready", "inflight") or (one.state == "delayed" and one.keeps_slot)
         if one.state == "ready":
             self.ready[one.priority].remove(one)
         elif one.state == "waiting":
@@ -229,8 +243,15 @@ class Topic:
     def requeue(self, one: StoredMessage, delay: int, tick: int) -> None:
         if delay and not self.is_over(one) and not self.is_last(one):
             one.state, one.ends, one.since = "delayed", self.now + delay, tick
+            one.keeps_slot = True
+            self.free_slot_of_delayed(one)
         else:
             self.come_back(one, tick)
+
+    def free_slot_of_delayed(self, message: StoredMessage) -> None:
+        if message.keeps_slot and self.frees_slots():
+            message.keeps_slot = False
+            self.release_key_slot(message.key)
 
     def undeliver(self, batch: Iterable[StoredMessage]) -> None:
         """As if they had not been delivered."""
@@ -258,8 +279,7 @@ class Topic:
         self.enter(one)
 
     def end_delay(self, one: StoredMessage) -> None:
-        """A nacked message already has its key slot."""
-        if one.place is not None:
+        if one.keeps_slot:
             self.queue(one)
         else:
             self.enter(one)
@@ -277,6 +297,15 @@ class Topic:
             self.expire(one)
         self.remove_all([one for one in self.dead() if one.ends + self.dead_kept() <= self.now])
         self.seen = {name: until for name, until in self.seen.items() if until > self.now}
+        self.apply_key_settings()
+
+    def apply_key_settings(self) -> None:
+        for message in self.of("delayed"):
+            self.free_slot_of_delayed(message)
+        for key, waiting in sorted(self.waiting.items()):
+            while waiting and self.unused_slots(key) > 0:
+                self.key_slots_used[key] += 1
+                self.queue(waiting.pop(0))
 
     def take(self, most: int) -> list[StoredMessage]:
         if self.settings.paused_out:

@@ -322,7 +322,9 @@ class _Import:
         self._previous_settings.append((place, (yield from _state_of(place))["settings"]))
         yield topic_status.pause(place, None, True)
         self._queues.append((place, queue.settings))
-        yield from _configure(place, queue.settings)
+        # Only an explicit value turns key_hold off, and a topic that never had the setting exports it as null.
+        settings = {name: value for name, value in queue.settings.items() if value is not None or name != "key_hold"}
+        yield from _configure(place, settings)
 
     def _schedule(self, schedule: api_types.Schedule) -> Flow[None]:
         fields = _without_none(schedule)

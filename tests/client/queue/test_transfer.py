@@ -32,6 +32,14 @@ def drained(topic) -> list[str]:
     return ids
 
 
+def test_import_of_a_topic_without_key_hold_does_not_turn_it_off(sp: Simpul, name: Name) -> None:
+    old, new = sp.topic(name()), sp.topic(name())
+    old.publish(1, key="k")
+    new.configure(key_hold="while_running")
+    new.import_from(io.BytesIO(exported(old)))
+    assert new.status().settings["key_hold"] == "while_running"
+
+
 def test_every_field_arrives(sp: Simpul, name: Name, nodes: list[NodeProcess]) -> None:
     old, new = sp.topic(name()), sp.topic(name())
     old.configure(max_deliveries=7, rate=5000, per=60)

@@ -25,6 +25,12 @@ export const DEFAULTS: Values = {
   paused_out: false,
 } satisfies Partial<Schemas["TopicSettings"]>;
 
+/** The settings that are skipped with a warning if the cluster is older than their release. */
+const ADDED_IN = new Map<unknown, string>([
+  ["saga_wait", "0.9.0"],
+  ["key_hold", "0.12.0"],
+]);
+
 /** @internal Changes the given settings, and returns all settings. */
 export async function configure(
   transport: Transport,
@@ -42,22 +48,27 @@ export async function configure(
 }
 
 /** Returns all settings, or undefined if the node knows none of the given ones. */
-async function apply(transport: Transport, source: Source, settings: Settings, signal?: AbortSignal) {
-  const change = async (values: Settings) => {
-    const request = { request_id: newRequestId(), ...values, ...source };
-    return (await transport.post("/queue/settings", request, { signal })).settings;
-  };
+async function apply(
+  transport: Transport,
+  source: Source,
+  settings: Settings,
+  signal?: AbortSignal,
+): Promise<Schemas["TopicSettings"] | undefined> {
   try {
-    return await change(settings);
+    const request = { request_id: newRequestId(), ...settings, ...source };
+    return (await transport.post("/queue/settings", request, { signal })).settings;
   } catch (error) {
     const { code, fields } = asSimpulError(error);
-    if (code !== "field_unknown" || fields.field !== "saga_wait") throw error;
+    if (code !== "field_unknown" && code !== "script_absent") throw error;
+    const unknown = fields.field ?? fields.argument;
+    const release = ADDED_IN.get(unknown);
+    if (release === undefined) throw error;
     transport.log.warn(
-      `saga_wait of ${source.topic} was not set, because it needs nodes of release 0.9.0 or later. ` +
-        "Set it again, or restart this program, after their upgrade.",
+      `${unknown} of ${source.topic} was not set, because it needs the nodes and scripts of release ${release} ` +
+        "or later. Set it again, or restart this program, after their upgrade.",
     );
-    const others = givenIn(settings).filter(([name]) => name !== "saga_wait");
-    return others.length === 0 ? undefined : await change(Object.fromEntries(others));
+    const others = givenIn(settings).filter(([name]) => name !== unknown);
+    return others.length === 0 ? undefined : await apply(transport, source, Object.fromEntries(others), signal);
   }
 }
 

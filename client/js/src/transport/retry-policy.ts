@@ -115,6 +115,8 @@ export class RetryPolicy {
   }
 
   protected afterRefusal(error: SimpulError, retryAfter: string | undefined): number {
+    // No node can set it yet, and the caller continues without it.
+    if (error.code === "script_absent" && error.fields.argument === "key_hold") throw error;
     if (NODE_SPECIFIC.has(error.code) || error.retry === "same-id") return this.failOver(error, 0);
     const delayMs = Number(retryAfter ?? 0) >= 0 ? Number(retryAfter ?? 0) * 1000 : 1000; // a proxy may send a date
     if (error.status === 503 && (error.retry === "later" || this.hasUntriedNodes)) return this.failOver(error, delayMs);

@@ -12,8 +12,8 @@ local Record = require("queue.lib.storage.record")
 local Chain = {}
 
 -- Whether a message may become ready now: acquire_key_slot for one that may have to wait in a chain. `cleanup_of`: the id of its
--- job, if it is a cleanup.
-function Chain.acquire_slots(queue, id, key, cleanup_of)
+-- job, if it is a cleanup. `resumes`: as in acquire_key_slot.
+function Chain.acquire_slots(queue, id, key, cleanup_of, resumes)
   local chain = queue.config.has_jobs and Record.chain_field .. (cleanup_of or id)
   if chain and redis.call("HEXISTS", queue.messages, chain) == 1 then
     local place = Record.ordering_member(chain, redis.call("HINCRBY", queue.flow, Flow.places_field, 1), id)
@@ -23,7 +23,7 @@ function Chain.acquire_slots(queue, id, key, cleanup_of)
   elseif cleanup_of then
     redis.call("HSET", queue.messages, chain, id)
   end
-  return Message.acquire_key_slot(queue, id, key, cleanup_of)
+  return Message.acquire_key_slot(queue, id, key, cleanup_of, resumes)
 end
 
 -- Call this when a cleanup ends, before it frees its slot of the ordering key, and with an empty id when a wind-down ends. If that

@@ -4,7 +4,8 @@
 -- ARGV:
 --   id: of the parent
 -- Replies:
---   OK saga_wait:text is_unfinished: never, always, or empty; 1 if the parent has not ended
+--   OK saga_wait:text is_unfinished frees_slots?: never, always, or empty; 1 if the parent has not ended; 1 if key_hold is
+--     while_running
 -- Complexity: O(1)
 -- Retry: read-only
 local Children = require("queue.lib.steps.children")
@@ -14,4 +15,5 @@ local queue, refusal = Queue.open(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
 end
-return { OK, queue.config.saga_wait or "", Children.state_of_child(queue, ARGV.id) == "unfinished" and 1 or 0 }
+local is_unfinished = Children.state_of_child(queue, ARGV.id) == "unfinished"
+return { OK, queue.config.saga_wait or "", is_unfinished and 1 or 0, Queue.frees_key_slots(queue) and 1 or 0 }

@@ -82,8 +82,14 @@ async def check_cleanup_wait(sagas: SagaWaits, topic: Topic, child_id: str) -> N
         return
     for ancestor in cleanup.ancestors:
         ancestor_topic = sagas.topics.stored_as(ancestor.queue)
+        parent = await sagas.read_parent(ancestor)
         blocked = await sagas.scripts.call(
-            FIND_BLOCKED_JOB, ancestor_topic, id=ancestor.id, from_ms=waiting.from_ms, to_ms=waiting.to_ms
+            FIND_BLOCKED_JOB,
+            ancestor_topic,
+            id=ancestor.id,
+            from_ms=waiting.from_ms,
+            to_ms=waiting.to_ms,
+            frees_slots=1 if parent.frees_slots else b"",
         )
         if blocked.id:
             await _end_suspected_deadlock(sagas, cleanup, _needs_key(blocked.id, ancestor.id))

@@ -42,6 +42,7 @@ class Cleanup(NamedTuple):
 class Parent(NamedTuple):
     saga_wait: str = ""
     is_unfinished: bool = False
+    frees_slots: bool = False
 
 
 def address_in(topic: Topic, job_id: str) -> JobAddress:
@@ -70,7 +71,7 @@ class SagaWaits:
         if not self.scripts.supports(capabilities.SAGA_WAIT_SETTING):
             return Parent()
         reply = await self.scripts.call(SAGA_WAIT, self.topics.stored_as(job.queue), id=job.id)
-        return Parent(reply.saga_wait, bool(reply.is_unfinished)) if reply.is_ok else Parent()
+        return Parent(reply.saga_wait, bool(reply.is_unfinished), bool(reply.frees_slots)) if reply.is_ok else Parent()
 
     async def never_waits(self, job: JobAddress) -> bool:
         return (await self.read_parent(job)).saga_wait == "never"

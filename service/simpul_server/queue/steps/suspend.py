@@ -99,8 +99,8 @@ class Suspension(msgspec.Struct):
 async def suspend(queues: QueueContext, request: SuspendRequest) -> Suspension:
     """End a delivery until a sleep, a wait, a backoff or children have ended, or get the outcome of that step.
 
-    The job is `delayed` meanwhile. It keeps its ordering key, and the delivery does not count as an attempt. It
-    also wakes for the retries and children of its other steps.
+    The job is `delayed` meanwhile. It keeps its ordering key unless `key_hold` is `while_running`, and the delivery
+    does not count as an attempt. It also wakes for the retries and children of its other steps.
     """
     _check_call("", request)
     if request.kind in ("retry", "children"):

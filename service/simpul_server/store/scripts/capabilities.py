@@ -69,3 +69,4 @@ COMBINED_PUTS = Capability("0.11.0", "cache.put_combined")
 TIME_BOUND = Capability("0.11.0", "lock.acquire", "latest_ms")
 
 STEP_RUN_TIMES = Capability("0.12.0", "queue.step", "run_ms")
+KEY_HOLD = Capability("0.12.0", "queue.find_blocked_job", "frees_slots")
