@@ -8,7 +8,7 @@ import { ForSome, RESTART_EFFECT, describe, failureOf, listOf, redrive } from ".
 import { Action, Excerpt, JobLink, Json, Link, Name, Problem, Whole, duration, moment, pathOf, plural, titleOf, useLive } from "./parts.js";
 import { originOf } from "./relatives.js";
 import { Traceback, errorFirst } from "./traceback.js";
-import { errorOfStep, isOpen, retryErrorOf, signalsOf, waitsOf } from "./waits.js";
+import { errorOfStep, isOpen, missedSignalOf, retryErrorOf, signalsOf, waitsOf } from "./waits.js";
 
 const NOT_SIGNALLED = { duplicate: "it has an earlier signal of this name", late: "its wait has timed out", ended: "it has ended" };
 const RELATIONS = /^(parent-(topic|subscription|id)|cleanup-(of|name|cause))$/;
@@ -43,9 +43,10 @@ function pendingErrorOf(job) {
 
 function Status({ job }) {
   const error = pendingErrorOf(job);
-  const needsAttention = error || job.state === "cancelled" || job.state === "expired";
+  const missedSignal = job.state === "delayed" && missedSignalOf(job.journal);
+  const needsAttention = error || missedSignal || job.state === "cancelled" || job.state === "expired";
   const tone = job.state === "dead" ? "problem" : needsAttention ? "notice" : "good";
-  return html`<div role="status" class=${tone}>${whereIs(job, Boolean(error))}${error && html`<${Excerpt}>${error}<//>`}</div>`;
+  return html`<div role="status" class=${tone}>${whereIs(job, Boolean(error))}${missedSignal && ` ${missedSignal}`}${error && html`<${Excerpt}>${error}<//>`}</div>`;
 }
 
 const code = (text) => html`<code><${Whole}>${text}<//></code>`;

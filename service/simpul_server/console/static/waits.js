@@ -38,3 +38,17 @@ export function waitsOf(steps = [], nowMs) {
   if (open.length > WAITS_NAMED) sentences.push(`Its history shows all ${count(open.length)} calls that it awaits.`);
   return sentences.join(" ");
 }
+
+/** A sentence about a signal that an open wait misses, because only one of the two is numbered. */
+export function missedSignalOf({ steps = [], signals = [] } = {}) {
+  const waits = steps.filter(({ state, children, failure }) => ["waiting", "received", "timed_out"].includes(state) && !children && !failure);
+  const awaited = new Set(waits.flatMap((wait) => wait.signals ?? [wait.name]));
+  const unread = new Set(signals.map(({ name }) => name).filter((name) => !awaited.has(name)));
+  for (const wait of waits.filter(isOpen)) {
+    const queue = /^(.+) \(receive \d+\)$/s.exec(wait.name)?.[1];
+    if (unread.has(queue)) return `The signal “${queue}” is unread: it was sent with signal(), but receive() gets only the numbered signals of send().`;
+    const name = signalsOf(wait).find((signal) => unread.has(`${signal} #1`));
+    if (name) return `The signal “${name} #1” is unread: it was sent with send(), but this wait gets only that of signal().`;
+  }
+  return undefined;
+}
