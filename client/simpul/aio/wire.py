@@ -16,6 +16,7 @@ from weakref import WeakSet
 
 import aiohappyeyeballs
 
+from simpul.common.own_threads import in_own_thread
 from simpul.transport.host_addresses import HostAddresses
 from simpul.transport.wire import Endpoint, Response, ResponseParser
 
@@ -193,12 +194,11 @@ class Connector:
     async def _resolve(self) -> list[Any]:
         host, port = self._endpoint.host, self._endpoint.port
         with suppress(socket.gaierror):
-            # An IP address needs no thread. The program may keep all threads of the loop's executor busy.
+            # An IP address needs no thread.
             return socket.getaddrinfo(host, port, type=socket.SOCK_STREAM, flags=socket.AI_NUMERICHOST)
         async with self._looking_up:
             if not self._addresses or monotonic() >= self._addresses_expire_at:
-                loop = asyncio.get_running_loop()
-                self._addresses = await loop.getaddrinfo(host, port, type=socket.SOCK_STREAM, flags=_LOOKUP_FLAGS)
+                self._addresses = await _look_up(host, port)
                 self._addresses_expire_at = monotonic() + _ADDRESSES_KEPT_S
             return self._addresses
 
@@ -207,6 +207,14 @@ class Connector:
         sock = socket.socket(address[0], socket.SOCK_STREAM, socket.IPPROTO_TCP)
         self._sockets.add(sock)
         return sock
+
+
+async def _look_up(host: str, port: int) -> list[Any]:
+    """The resolver of asyncio needs a thread of the program's executor. That of uvloop, or a patched one, does not."""
+    resolve = asyncio.get_running_loop().getaddrinfo
+    if getattr(resolve, "__module__", None) == asyncio.BaseEventLoop.__module__:
+        return await in_own_thread(socket.getaddrinfo, host, port, 0, socket.SOCK_STREAM, 0, _LOOKUP_FLAGS)
+    return await resolve(host, port, type=socket.SOCK_STREAM, flags=_LOOKUP_FLAGS)
 
 
 def _peer_of(sock: socket.socket) -> str:

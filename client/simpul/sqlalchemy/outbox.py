@@ -13,6 +13,7 @@ from sqlalchemy import Connection, Engine, MetaData, Table
 from sqlalchemy.orm import Session, scoped_session
 
 from simpul.blocking import Job, Simpul
+from simpul.common.own_threads import in_own_thread
 from simpul.outbox import in_tests
 from simpul.outbox.jobs import AsyncOutboxJob, OutboxJob
 from simpul.outbox.location import LocationCheck
@@ -219,7 +220,7 @@ class Outbox(Generic[AnyJob]):
         if not is_async:
             self._blocking_client._run(flow)
         elif isinstance(self._client, Simpul):
-            await_(asyncio.to_thread(self._client._run, flow))
+            await_(in_own_thread(self._client._run, flow))
         else:
             await_(self._client._run(flow))
 

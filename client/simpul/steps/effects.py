@@ -6,11 +6,11 @@ import asyncio
 import math
 import threading
 from collections.abc import Callable
-from contextvars import copy_context
 from functools import partial
 from typing import Any, Generic, NamedTuple, cast
 
 from simpul.common.clock import steady_s
+from simpul.common.own_threads import in_own_thread
 from simpul.tasks.runtime_client import RuntimeClient, is_async_client
 from simpul.transport.call import Flow, Result
 from simpul.transport.flow_driver import Sleep
@@ -90,7 +90,7 @@ class Start(NamedTuple):
         future: asyncio.Future[None] = (
             asyncio.create_task(self.client._run(self.flow))
             if is_async_client(self.client)
-            else asyncio.get_running_loop().run_in_executor(None, copy_context().run, self.perform)
+            else in_own_thread(self.perform)
         )
         _background.add(future)
         future.add_done_callback(_background.discard)
