@@ -15,6 +15,7 @@ from typing import Any, TypeVar
 from simpul.aio.base_client import clients as async_clients
 from simpul.blocking.base_client import clients
 from simpul.common import clock
+from simpul.common.own_threads import in_own_thread
 from simpul.common.owner import new_process_name
 from simpul.errors import NotFound
 from simpul.outbox import in_tests
@@ -24,6 +25,7 @@ from simpul.queue.failure import Reject, Retry, failure_of
 from simpul.queue.message import Attempt, Delivered
 from simpul.steps.children import ChildCalls
 from simpul.steps.retrying import LONG_BACKOFF_S
+from simpul.testing.leases import Lease
 from simpul.transport.call import Call, Flow
 from simpul.worker import task_schedules
 from simpul.worker.execution import result_or_raise, run, start_async
@@ -87,11 +89,11 @@ class Drain:
         while True:
             for (store, publisher, topic, is_async), ids in in_tests.recorded():
                 if is_async:
-                    send = partial(asyncio.to_thread, self._fixture._run)
+                    send = partial(in_own_thread, self._fixture._run)
                     await Sweeper(store, publisher, send, store.run).check(topic, ids)
             await _in_thread(self._run_blocking)
             await self._run_async()
-            if not await asyncio.to_thread(self._prepare_next_round):
+            if not await in_own_thread(self._prepare_next_round):
                 return self._handled
 
     def _run_blocking(self) -> None:
@@ -107,7 +109,8 @@ class Drain:
             while messages := worker.topic.consume():
                 attempt = _DrainedAttempt(messages[0], self._policy)
                 try:
-                    result = run(worker, attempt)
+                    with Lease(self._fixture, worker, attempt):
+                        result = run(worker, attempt)
                 except Exception as error:
                     worker.client._run(self._policy.settling(attempt, error))
                     if self._policy.is_raised(attempt, error):
@@ -121,7 +124,8 @@ class Drain:
             while messages := await worker.topic.consume():
                 attempt = _DrainedAttempt(messages[0], self._policy)
                 try:
-                    result = result_or_raise(await start_async(worker, attempt))
+                    with Lease(self._fixture, worker, attempt):
+                        result = result_or_raise(await start_async(worker, attempt))
                 except Exception as error:
                     await worker.client._run(self._policy.settling(attempt, error))
                     if self._policy.is_raised(attempt, error):
@@ -216,7 +220,7 @@ def _async_workers() -> list[RegisteredWorker]:
 async def _in_thread(function: Callable[[], Result]) -> Result:
     """With Django, that is the thread which has the test's database connection."""
     if "django.db" not in sys.modules:
-        return await asyncio.to_thread(function)
+        return await in_own_thread(function)
     from asgiref.sync import sync_to_async  # noqa: PLC0415 - Django requires it
 
     return await sync_to_async(function)()

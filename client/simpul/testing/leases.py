@@ -1,0 +1,51 @@
+"""Extends the delivery of a job that `drain` runs, as a worker would."""
+
+from __future__ import annotations
+
+import logging
+import threading
+from contextvars import copy_context
+
+from simpul.blocking import Simpul
+from simpul.common.process import start_thread
+from simpul.error import SimpulError
+from simpul.queue import settling
+from simpul.queue.message import Attempt
+from simpul.worker.registration import RegisteredWorker
+
+_EXTEND_AFTER = 1 / 3
+"""A fraction of the visibility timeout."""
+_QUICK_JOB_S = 0.25
+"""A job that ends within this time causes no request."""
+_log = logging.getLogger("simpul")
+
+
+class Lease:
+    """A context manager around the job. It uses a thread, because the job may block the test's thread or loop."""
+
+    def __init__(self, client: Simpul, worker: RegisteredWorker, attempt: Attempt) -> None:
+        self._client = client
+        self._worker = worker
+        self._attempt = attempt
+        self._ended = threading.Event()
+
+    def __enter__(self) -> None:
+        self._thread = start_thread("simpul-drain-lease", copy_context().run, self._renew)
+
+    def __exit__(self, *_: object) -> None:
+        self._ended.set()
+        self._thread.join()
+
+    def _renew(self) -> None:
+        source, message = self._worker.topic, self._attempt.message
+        visibility = self._worker.options.visibility
+        if self._ended.wait(min(visibility * _EXTEND_AFTER, _QUICK_JOB_S)):
+            return
+        try:
+            topic = self._client.topic(source.name, subscription=source.subscription)
+            visibility = topic.status().settings.get("visibility", visibility)
+            while not self._ended.wait(visibility * _EXTEND_AFTER) and not message.is_settled:
+                self._client._call(settling.extend(message, visibility))
+        except SimpulError as error:
+            # The job may just have ended its delivery. Otherwise its ack reports the loss.
+            _log.debug("%s is no longer extended: %s", self._attempt, error)
