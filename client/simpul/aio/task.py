@@ -15,6 +15,7 @@ from simpul.common.decorator_order import registered_by
 from simpul.common.seconds import Seconds, to_ms, to_seconds
 from simpul.errors import MessageUnknown
 from simpul.queue.publish_options import JobOptions, checked, outgoing
+from simpul.steps.running_job import current_run
 from simpul.tasks import jobs
 from simpul.tasks.functions import TaskCall, TaskFunction, name_of_task
 from simpul.tasks.jobs import BatchStatus, JobStatus
@@ -86,8 +87,10 @@ class AsyncJob(Generic[Result]):
         """Add a signal to the job's queue of this name, which it reads with `RunningJob.receive`.
 
         Returns False if the job has ended, and raises MessageUnknown if it is not kept. If the job already has 100
-        signals, read or not, the error has the code `journal_full`.
+        signals, read or not, the error has the code `journal_full`. A durable job must send inside a step.
         """
+        if run := current_run():
+            run.pitfalls.on_send(name)
         return await self._topic._client._run(jobs.signal(self._topic, self.id, name, data, numbered=True))
 
     def __repr__(self) -> str:

@@ -84,7 +84,7 @@ def signal_names(names: Iterable[str]) -> list[str]:
         require_name(name)
     if not 0 < len(set(given)) <= _SIGNALS_MAX:
         raise ValueError(f"names: a job can wait for 1 to {_SIGNALS_MAX} signals, not for {len(set(given))}")
-    return sorted(set(given))
+    return sorted(set(map(str.__str__, given)))  # the plain text of a subclass
 
 
 def name_of_wait(signals: list[str]) -> str:

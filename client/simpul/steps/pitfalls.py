@@ -13,7 +13,7 @@ from simpul.common.error_chain import error_chain
 from simpul.error import JobCancelled
 from simpul.queue.failure import stored_failure_in
 from simpul.queue.message import Attempt
-from simpul.steps.activities import CHILDREN, Activity
+from simpul.steps.activities import CHILDREN, Activity, enclosing_steps
 
 _last_failed: ContextVar[str | None] = ContextVar("simpul_failed_step", default=None)
 """A task that is created in an `except` block does not see the error, but inherits this."""
@@ -21,6 +21,9 @@ _last_failed: ContextVar[str | None] = ContextVar("simpul_failed_step", default=
 
 class Pitfalls:
     """Observes the steps of one run."""
+
+    _unstored_send: str | None = None
+    """The name of a numbered signal that the run has sent outside a step."""
 
     def __init__(self, attempt: Attempt) -> None:
         self._attempt = attempt
@@ -57,6 +60,10 @@ class Pitfalls:
             name,
         )
 
+    def on_send(self, name: str) -> None:
+        if not enclosing_steps.get():
+            self._unstored_send = name
+
     def on_repeated_sleep(self, name: str) -> None:
         self._attempt.warn_once(
             "calls its sleep %r a second time. That call never ends, so the job waits only for its other calls. In a "
@@ -80,6 +87,12 @@ class Pitfalls:
 
     def on_suspended(self) -> None:
         self.warn_of_cancelled_children()
+        if self._unstored_send is not None:
+            self._attempt.warn_once(
+                "has sent %r outside a step and is now suspended, so each later run sends that signal again. Call "
+                "Job.send() inside a step.",
+                self._unstored_send,
+            )
         if self._cancelled_step is not None:
             self._attempt.warn_once(
                 "cancelled its step %r, as a timeout around a step does. That is not stored, so the step runs again "

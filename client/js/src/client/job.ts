@@ -5,6 +5,7 @@ import { now } from "../common/clock";
 import { clientClosed, explainOldNodes, JobFailed, SimpulError } from "../common/errors";
 import { newRequestId } from "../common/names";
 import { checkOptions } from "../common/options";
+import { noteSend } from "../common/scope";
 import { jobStorage } from "../tasks/message";
 import { CHECK_EVERY_MS, ResultWait } from "../tasks/result-waits";
 import type { Context } from "./context";
@@ -64,9 +65,10 @@ export class Job<Result = unknown> {
 
   /**
    * Adds a signal to the job's queue of this name, which it reads with `receive`. False if the job has ended. Throws
-   * `journal_full` if the job already has 100 signals, read or not.
+   * `journal_full` if the job already has 100 signals, read or not. A durable job must send inside a step.
    */
   async send(name: string, data: unknown = null): Promise<boolean> {
+    noteSend(name);
     const request = { topic: this.topic, id: this.id, name, data, numbered: true, request_id: newRequestId() };
     const response = this.#context.transport.post("/queue/signal", request);
     return (await response.catch(explainOldNodes("Job.send()", "0.11.0"))).outcome === "stored";

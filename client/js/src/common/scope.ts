@@ -21,6 +21,12 @@ export function isInStep(): boolean {
   return currentScope()?.step !== undefined;
 }
 
+/** Notes a `Job.send` that a replay of the calling job would repeat. */
+export function noteSend(name: string): void {
+  const path = currentScope()?.path;
+  if (path?.every(({ kind }) => kind !== "step")) path.at(-1)!.unstoredSend = name;
+}
+
 export class Scope {
   /** The scopes of the whole run that have not ended, without its phases. */
   readonly open: Set<Scope>;
@@ -42,6 +48,10 @@ export class Scope {
   mayBeFree = false;
   /** For a lock that is held: releases it without waiting for its function. */
   release: (() => Promise<void>) | undefined;
+  /** For a lock that is held: asks its function to stop, and keeps the lock. */
+  abortWork: ((reason: Error) => void) | undefined;
+  /** For the outermost scope: the name of a numbered signal that the run has sent outside a step. */
+  unstoredSend: string | undefined;
   /** For a phase whose function has ended. */
   outcome: "returned" | "failed" | undefined;
   private blockedCalls = 0;
@@ -64,6 +74,11 @@ export class Scope {
   /** The innermost running step that this scope is, or is in. */
   get step(): Scope | undefined {
     return this.kind === "step" && !this.isClosed ? this : this.parent?.step;
+  }
+
+  /** The error of an attempt around this scope that has timed out. */
+  get enclosingTimeout(): Error | undefined {
+    return this.timeoutError ?? this.parent?.enclosingTimeout;
   }
 
   /** How the function that started this scope has ended, if it has. */
@@ -104,6 +119,7 @@ export class Scope {
   /** Sockets and timers that were created in it keep it alive, so it drops the lock and its signal's listeners. */
   close(): void {
     this.release = undefined;
+    this.abortWork = undefined;
     this.open.delete(this);
     this.changed.notify();
   }

@@ -53,6 +53,8 @@ export async function withLock<Result>(
     if (scope?.isClosed) await hold.end().then(() => new Promise(() => {}));
     if (!scope) return await runUnder(hold, work);
     scope.release = () => hold.revoke("its job was suspended or has ended");
+    scope.abortWork = (reason) => hold.abortWork(reason);
+    if (scope.enclosingTimeout) hold.abortWork(scope.enclosingTimeout);
     return await runUnder(hold, async () => {
       try {
         return await work(hold);
@@ -72,7 +74,7 @@ async function runUnder<Result>(hold: Hold, work: (held: HeldLocks) => Result): 
   } catch (error) {
     await hold.end();
     // Node's own functions wrap the reason of a signal in an AbortError. Any other error says more than the loss.
-    if ((error as Error | undefined)?.name === "AbortError") hold.signal.throwIfAborted();
+    if ((error as Error | undefined)?.name === "AbortError") hold.throwIfLost();
     throw error;
   }
   await hold.release();

@@ -22,7 +22,10 @@ export interface Held {
   readonly owner: string;
   /** The fencing token of `name`. The protected resource can refuse a writer whose token is lower than the last. */
   readonly token: number;
-  /** Aborted with `lock_lost` when the lock is lost, or only a fifth of its lease is left. */
+  /**
+   * Aborted with `lock_lost` when the lock is lost, or only a fifth of its lease is left. The `timeoutMs` of a step around
+   * `withLock` aborts it with a TimeoutError, and the lock then stays held.
+   */
   readonly signal: AbortSignal;
   /** For how long the lease is still valid unless it is renewed; 0 once the lock is lost or released. */
   readonly leftMs: number;
@@ -49,8 +52,9 @@ export class Hold implements AcquiredLock {
   readonly owner: string;
   readonly token: number;
   readonly tokens: Record<string, number>;
-  private readonly lost = new AbortController();
-  readonly signal: AbortSignal = this.lost.signal;
+  private readonly work = new AbortController();
+  readonly signal: AbortSignal = this.work.signal;
+  private loss: SimpulError | undefined = undefined;
   /** Aborted when the lock is lost or released. */
   private readonly ended = new AbortController();
   /** How requests name this hold. */
@@ -78,7 +82,7 @@ export class Hold implements AcquiredLock {
     this.owner = owner;
     this.token = this.tokens[this.name]!;
     this.expiresAt = sentAt + response.waited_ms + response.ttl_ms;
-    hide(this, "transport", "lost", "ended", "identity", "lastFailure", "releasing", "isReleaseUnconfirmed");
+    hide(this, "transport", "work", "loss", "ended", "identity", "lastFailure", "releasing", "isReleaseUnconfirmed");
   }
 
   get leftMs(): number {
@@ -93,7 +97,16 @@ export class Hold implements AcquiredLock {
   check(): void {
     if (this.ended.signal.aborted) this.lose(`${this.label} was released by this program.`);
     else if (this.isExpiring) this.loseByTimeout();
-    this.signal.throwIfAborted();
+    this.throwIfLost();
+  }
+
+  throwIfLost(): void {
+    if (this.loss) throw this.loss;
+  }
+
+  /** Aborts `signal`. The lock is still renewed. */
+  abortWork(reason: Error): void {
+    this.work.abort(reason);
   }
 
   /** Renews the lease until the lock is lost or released. `ref`: whether that keeps the process alive. */
@@ -104,14 +117,14 @@ export class Hold implements AcquiredLock {
 
   async release(): Promise<void> {
     await this.end();
-    this.signal.throwIfAborted();
+    this.throwIfLost();
   }
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.release();
   }
 
-  /** Releases the lock without throwing. Afterwards `signal` says whether it was lost before. */
+  /** Releases the lock without throwing. Afterwards `throwIfLost` says whether it was lost before. */
   end(): Promise<void> {
     if (this.isReleaseUnconfirmed) this.releasing = this.postRelease();
     if (this.releasing) return this.releasing;
@@ -130,7 +143,7 @@ export class Hold implements AcquiredLock {
   private async sendRelease(): Promise<void> {
     const leftMs = this.expiresAt - leaseNow();
     if (leftMs <= 0) this.loseByTimeout(); // the event loop was blocked, so no timer has noticed
-    if (this.signal.aborted) {
+    if (this.loss) {
       // If one of several locks was lost, the others may still be held. If this fails, they expire.
       if (leftMs <= 0 || !this.identity.resources) return;
       const options = { timeoutMs: CLEANUP_TIMEOUT_MS };
@@ -212,6 +225,7 @@ export class Hold implements AcquiredLock {
   private lose(detail: string, more: { reason?: string } = {}): void {
     const fields = { resource: this.name, token: this.token, ...this.identity, ...more };
     this.ended.abort();
-    this.lost.abort(new SimpulError("lock_lost", detail, "Stop the work that the lock protects.", fields));
+    this.loss ??= new SimpulError("lock_lost", detail, "Stop the work that the lock protects.", fields);
+    this.abortWork(this.loss);
   }
 }

@@ -2,10 +2,13 @@
 
 import { setMaxListeners } from "node:events";
 
-import { after, clearTimeout } from "../common/clock";
+import { after, clearTimeout, now } from "../common/clock";
 import { Scope } from "../common/scope";
 import type { StepAttempt } from "../tasks/message";
 import type { Run } from "./run";
+
+/** A timer is this late only if the event loop was blocked. */
+const BLOCKED_MS = 100;
 
 /** Settles like `work`, or throws a TimeoutError. Once the run is interrupted, the run limits the wait instead. */
 export async function withTimeout(
@@ -18,6 +21,7 @@ export async function withTimeout(
   jobSignal.throwIfAborted();
   const attempt = new Scope("attempt", step.name, step);
   const controller = new AbortController();
+  const overdueAt = now() + Math.max(timeoutMs, 0) + BLOCKED_MS;
   let timer: NodeJS.Timeout | undefined;
   const onInterrupted = () => {
     clearTimeout(timer);
@@ -38,6 +42,7 @@ export async function withTimeout(
       void working.then(resolve, reject).then(() => attempt.close());
     });
   } finally {
+    if (now() > overdueAt && !controller.signal.aborted) run.pitfalls?.onTimeoutMissed(step.name);
     clearTimeout(timer);
     jobSignal.removeEventListener("abort", onInterrupted);
   }

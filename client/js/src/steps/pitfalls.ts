@@ -64,6 +64,14 @@ export class Pitfalls {
     );
   }
 
+  onTimeoutMissed(name: string): void {
+    this.warn(
+      "missed timeout",
+      `has exceeded the timeout of its step "${name}", which could not fire because the event loop was blocked. ` +
+        "Use asynchronous calls, or a worker thread.",
+    );
+  }
+
   onRepeatedSleep(name: string): void {
     this.warn(
       "repeated sleep",

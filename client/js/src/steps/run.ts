@@ -137,6 +137,10 @@ export class Run {
     return [...this.root.open].find(({ kind, isAbandoned }) => kind === "step" && isAbandoned)?.name;
   }
 
+  get unstoredSend(): string | undefined {
+    return this.root.unstoredSend;
+  }
+
   hasUsedTimeLimit(share: number): boolean {
     return now() - this.root.startedAt > share * this.settings.timeLimitMs;
   }
@@ -200,6 +204,7 @@ export class Run {
     attempt.isAbandoned = true;
     attempt.open.add(attempt);
     this.hasTimedOutAttempt = true;
+    for (const scope of [...attempt.open]) if (scope.path.includes(attempt)) scope.abortWork?.(error);
     this.root.changed.notify();
   }
 
@@ -361,9 +366,21 @@ export class Run {
 
   private releaseLocks(scopes: Scope[]): void {
     for (const scope of scopes) {
+      if (scope.release && scope.enclosingTimeout && !scope.isBlocked) {
+        this.lockReleases.push(this.releaseAfterUnwinding(scope));
+        continue;
+      }
       if (scope.release) this.lockReleases.push(scope.release());
       scope.close();
     }
+  }
+
+  /** The function of a timed-out attempt gets time to stop. One that ignores its signal must not block the next run. */
+  private async releaseAfterUnwinding(lock: Scope): Promise<void> {
+    const ended = lock.changed.until(() => lock.isClosed);
+    await waitAtMost(UNWIND_MS, ended);
+    await lock.release?.();
+    lock.close();
   }
 
   private exceedTimeLimit(): void {
