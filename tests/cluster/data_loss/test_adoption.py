@@ -73,6 +73,23 @@ def test_leases_of_an_adopted_cluster_are_honoured_across_further_data_loss(clus
     assert held_back_ms(cluster) > 500_000, "the node was lost, too"
 
 
+@pytest.mark.slow
+@on_virtual_time
+def test_adopted_backup_repeats_no_token_of_the_generations_after_it(cluster: TimedCluster) -> None:
+    def new_token(node: TimedNode) -> int:
+        return int(cluster.wait_until(lambda: acquire(node, "r", "o").get("token"), "a lock"))
+
+    former = cluster.nodes[0]
+    former_id, backup = former.get("/cluster").json["cluster_id"], cluster.redis.copy()
+    cluster.restart_redis(backup)
+    last_token = new_token(former)
+    cluster.restart_redis(backup)
+    node = cluster.replace_with_one_node(keeps_redis=True)
+    cluster.wait_until(partial(is_refused_for, node, former_id), "the refusal")
+    assert adopt(node, former_id).status == 200
+    assert new_token(node) > last_token
+
+
 def adopt_and_lose(cluster: TimedCluster, node: TimedNode, cluster_id: str) -> None:
     """Decide an adoption with a long quarantine. Redis restarts empty before the node can take the data over."""
     node.cut_from_redis()

@@ -42,6 +42,7 @@ from simpul_server.decisions.recovery.earlier_leases import EarlierLeases
 from simpul_server.decisions.recovery.highest_tokens import HighestTokens
 from simpul_server.decisions.replicated.commands import BeginGeneration, RaiseGeneration
 from simpul_server.decisions.replicated.machine import DecisionMachine
+from simpul_server.decisions.replicated.rules.generations import SKIPPED_TO_MAX
 from simpul_server.decisions.replicated.state import LEASE_COVER_MS_DEFAULT, State
 from simpul_server.error_registry import GenerationDelayed, GenerationMoved, OutcomeUnknown
 from simpul_server.errors import SimpulError
@@ -56,6 +57,8 @@ log = logging.getLogger("simpul.decisions")
 
 WHY_CHARS_MAX = 500 - len(CLOCK_JUMP) - len(UNREACHED)
 """A Redis Cluster may have many primaries, and a decision has limited space for its reason."""
+SKIPPED_AT_ADOPTION = 1_000
+"""Adopted data may be a backup, after which its cluster granted tokens in further generations."""
 _LAYOUT_WITH_BEGIN_GENERATION = 4
 """Every release that can work with this layout also knows the command BeginGeneration."""
 
@@ -68,7 +71,7 @@ class _Loss(NamedTuple):
     """The primaries that cannot serve without a new generation."""
     partitions: frozenset[Partition]
     highest: int
-    """The highest generation found in any partition."""
+    """The highest generation found in any partition, or that an adopted cluster may have reached."""
     hold_ms: int
     """How long leases can still run that another cluster granted on this data."""
     is_certain: bool = True
@@ -104,6 +107,11 @@ reaches."""
 def _awaits_first_generation(state: State) -> bool:
     """Whether no generation has begun. The first one needs every primary, and a later one does not."""
     return state.generation == 0
+
+
+def _last_skipped(adopted_generation: int) -> int:
+    """Stays well below SKIPPED_TO_MAX, because no cluster could adopt this data again above it."""
+    return min(adopted_generation + SKIPPED_AT_ADOPTION, SKIPPED_TO_MAX - SKIPPED_AT_ADOPTION)
 
 
 class GenerationControl:
@@ -152,8 +160,8 @@ class GenerationControl:
         """Partitions that have the closed fence, or may have it."""
         self._adopted_from: dict[Partition, str] = {}
         """Partitions that had data of an adopted cluster when they were last outdated, with the id of that cluster."""
-        self._other_clusters: set[str] = set()
-        """Other clusters whose data this leader has seen in Redis and has not taken over yet."""
+        self._other_clusters: dict[str, int] = {}
+        """The highest generation of each other cluster whose data this leader has seen and not taken over yet."""
         self._last_serving_run_ids: set[str] = set()
         """The run ids of the primaries that had the partitions when all were last in order in this term."""
 
@@ -292,17 +300,19 @@ class GenerationControl:
             with self.failures.isolate(link):
                 await self._layouts.settle({link: incarnation})
                 reasons[link] = await self._inspect(link, incarnation, is_none_replaced=is_none_replaced)
-        highest = max([state.generation, *(reason.highest_generation for reason in reasons.values())])
+        found = max([state.generation, *(reason.highest_generation for reason in reasons.values())])
         reasons = {link: reason for link, reason in reasons.items() if reason.needs_new_generation}
         lost = frozenset(p for reason in reasons.values() if reason.needs_restoration for p in reason.partitions)
         # The data of an adopted cluster may be lost before it is taken over. Its leases still run.
-        adopted_clusters = state.adopted if state.generation == 0 else self._other_clusters.intersection(state.adopted)
+        adopted_clusters = state.adopted if state.generation == 0 else self._other_clusters.keys() & state.adopted
         holds_ms = [state.adopted[cluster_id] for cluster_id in adopted_clusters]
+        skipped = [_last_skipped(self._other_clusters.get(cluster_id, 0)) for cluster_id in adopted_clusters]
+        highest = max([found, *skipped])
         if state.generation == 0:
-            if highest == 0 and not adopted_clusters:
+            if highest == 0:
                 return _Loss("first start", (*connected,), frozenset(), 0, 0)
             hold_ms = max(holds_ms, default=LEASE_COVER_MS_DEFAULT)
-            return _Loss(f"took over data of generation {highest}", (*connected,), lost, highest, hold_ms)
+            return _Loss(f"took over data of generation {found}", (*connected,), lost, highest, hold_ms)
         if not reasons:
             return None
         why = "; ".join(map(str, reasons.values()))[:WHY_CHARS_MAX]
@@ -333,7 +343,8 @@ class GenerationControl:
             self._found[partition] = finding.generation
             self._highest_found[partition] = max(finding.generation, self._highest_found.get(partition, 0))
             if finding.other_cluster:
-                self._other_clusters.add(finding.other_cluster)
+                seen = self._other_clusters.get(finding.other_cluster, 0)
+                self._other_clusters[finding.other_cluster] = max(seen, finding.generation)
                 if finding.other_cluster not in state.adopted:
                     raise Foreign(finding.other_cluster)
                 self._adopted_from[partition] = finding.other_cluster

@@ -14,6 +14,7 @@ from simpul_server.decisions.leader.raise_limit import RAISES_AN_HOUR, RaiseLimi
 from simpul_server.decisions.node.fence_scripts import CHECK, INSTALL, RECORD_FINDING, Refused, closed_fence
 from simpul_server.decisions.recovery.highest_tokens import HighestTokens
 from simpul_server.decisions.replicated.commands import ActivateScripts, AdoptData, RaiseGeneration, StageScripts
+from simpul_server.decisions.replicated.rules.generations import SKIPPED_TO_MAX
 from simpul_server.decisions.status.inspection import read_partitions
 from simpul_server.error_registry import GenerationMoved
 from simpul_server.errors import SimpulError
@@ -314,7 +315,7 @@ class TestOtherClusters:
             await leader.control.settle(lambda: 0, lambda *_: ())
         leader.log.decide(AdoptData("theirs", 900_000))
         assert await leader.settle(500_000) == "done"
-        assert (leader.generation, leader.why) == (6, "took over data of generation 5")
+        assert (leader.generation, leader.why) == (1_006, "took over data of generation 5")
         assert (leader.fenced(), await leader.held_back(), leader.adopted) == (ALL, ALL, [900_000])
 
     async def test_foreign_data_can_be_adopted_by_a_cluster_that_has_its_own_data(self, leader: Leader) -> None:
@@ -324,12 +325,23 @@ class TestOtherClusters:
         leader.log.decide(AdoptData("theirs", 900_000))
         leader.redis.forget(0)
         assert await leader.settle(500_000) == "done"
-        assert (leader.generation, leader.fenced()) == (6, ALL)
+        assert (leader.generation, leader.fenced()) == (1_006, ALL)
         assert (await leader.held_back(), leader.adopted) == (ALL, [900_000])
         leader.redis.forget(0)
         leader.control.check_all_again()
         assert await leader.settle(500_000) == "done"
         assert leader.adopted == [900_000], "its leases were counted already"
+        assert leader.generation == 1_007
+
+    @pytest.mark.parametrize(("room_before", "room_after"), [(1_500, 999), (500, 499), (1, 0)])
+    async def test_adoption_near_the_limit_skips_less_and_leaves_room_for_the_next(
+        self, redis: FencedRedis, room_before: int, room_after: int
+    ) -> None:
+        leader = Leader(redis)
+        redis.be_of("theirs", SKIPPED_TO_MAX - room_before)
+        leader.log.decide(AdoptData("theirs", 0))
+        assert await leader.settle() == "done"
+        assert leader.generation == SKIPPED_TO_MAX - room_after
 
     async def test_leases_of_an_adopted_cluster_are_waited_for_also_if_its_data_is_lost(
         self, redis: FencedRedis
@@ -337,7 +349,7 @@ class TestOtherClusters:
         leader = Leader(redis)
         leader.log.decide(AdoptData("theirs", 900_000))
         assert await leader.settle() == "done"
-        assert (leader.generation, leader.adopted) == (1, [900_000])
+        assert (leader.generation, leader.adopted) == (1_001, [900_000])
 
     async def test_data_that_was_not_taken_over_in_an_earlier_term_holds_nothing_back(self, leader: Leader) -> None:
         leader.redis.be_of("theirs", 5)
