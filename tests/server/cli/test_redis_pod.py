@@ -45,6 +45,7 @@ class ScriptedPeers:
         pytest.param("hz 10", True, ["c:1"], {"c:1": PRIMARY}, "c:1", id="a primary has handed over"),
         pytest.param("replicaof a 1", True, ["c:1"], {"c:1": PRIMARY}, "c:1", id="a replica has missed a failover"),
         pytest.param("replicaof a 1", True, [], {}, "a:1", id="a replica keeps its role"),
+        pytest.param("replicaof b 1", True, [], {}, None, id="a primary has the snapshot of its replica's volume"),
         pytest.param("hz 10", True, [], {"c:1": REPLICA}, None, id="a primary with data is left to the start script"),
     ],
 )
@@ -70,11 +71,12 @@ def test_redis_has_the_settings_of_simpul_init_with_the_charts_values_and_its_ro
     assert "replicaof" not in pod.redis_conf(None)
 
 
-def test_rewritten_sentinel_keeps_its_id_epochs_and_primary_but_no_old_setting(pod: redis_pod.Pod) -> None:
-    state = ["myid 123", "config-epoch simpul 4", "leader-epoch simpul 5", "current-epoch 5", "monitor simpul c 6379 2"]
-    previous = "".join(f"sentinel {line}\n" for line in [*state, "auth-pass simpul old"])
+def test_rewritten_sentinel_keeps_its_epochs_and_primary_but_no_old_id_or_setting(pod: redis_pod.Pod) -> None:
+    state = ["config-epoch simpul 4", "leader-epoch simpul 5", "current-epoch 5", "monitor simpul c 6379 2"]
+    previous = "".join(f"sentinel {line}\n" for line in [*state, "myid 123", "auth-pass simpul old"])
     primary = redis_pod.saved_address(previous, "sentinel monitor simpul")
     assert primary
     lines = pod.sentinel_conf(primary, previous).splitlines()
     assert {f"sentinel {line}" for line in [*state, "known-replica simpul a 6379"]} <= set(lines)
     assert [line for line in lines if "auth-pass" in line] == ["sentinel auth-pass simpul new"]
+    assert [line for line in lines if "myid" in line] == [f"sentinel myid {redis_pod.sentinel_id(pod.sentinel)}"]

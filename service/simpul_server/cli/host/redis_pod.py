@@ -34,7 +34,7 @@ SETTLE_S = 3.0
 HANDOVER_MAX_S = 30.0
 """The chart's termination grace period is longer."""
 _ALL_ADDRESSES = {"bind": "0.0.0.0"}  # noqa: S104
-_SENTINEL_STATE = re.compile(r"(?m)^sentinel (?:myid|current-epoch|config-epoch|leader-epoch) .*\n")
+_SENTINEL_EPOCHS = re.compile(r"(?m)^sentinel (?:current-epoch|config-epoch|leader-epoch) .*\n")
 
 
 class Pod:
@@ -64,6 +64,7 @@ class Pod:
         by_role = sorted(self.setup.servers, key=lambda server: server.address != primary)
         setup = replace(self.setup, servers=by_role)
         settings = {
+            "sentinel myid": sentinel_id(self.sentinel),
             "sentinel resolve-hostnames": "yes",
             "sentinel announce-hostnames": "yes",
             **setup.sentinel_settings(self.sentinel),
@@ -74,8 +75,7 @@ class Pod:
         for other in setup.sentinels:
             if other != self.sentinel:
                 settings[f"sentinel known-sentinel {SERVICE} {other.host}"] = f"{other.port} {sentinel_id(other)}"
-        state = "".join(_SENTINEL_STATE.findall(previous_conf)) or f"sentinel myid {sentinel_id(self.sentinel)}\n"
-        return conf_text(settings) + state
+        return conf_text(settings) + "".join(_SENTINEL_EPOCHS.findall(previous_conf))
 
     def credentials(self, purpose: str) -> LocalRedis:
         """Today's settings without a role. The saved configuration may be missing, or have an earlier password."""
@@ -92,7 +92,7 @@ class Pod:
 
 
 def sentinel_id(sentinel: Instance) -> str:
-    """The same after the loss of a volume, so that the others never count a fourth sentinel."""
+    """Never from the volume: a lost one would add a fourth sentinel, and a copied one would give two the same id."""
     return hashlib.sha256(sentinel.address.encode()).hexdigest()[:40]
 
 
@@ -119,6 +119,8 @@ def saved_address(conf: str, setting: str) -> str | None:
 def choose_primary(own: str, peers: Peers, saved_conf: str, *, has_data: bool) -> str | None:
     """The address to replicate from. With None, the start script decides whether this server may be the primary."""
     saved = saved_address(saved_conf, "replicaof")
+    if saved == own:
+        saved = None  # the volume is a snapshot of a replica's volume
     if not saved and not (saved_conf and has_data):
         return wait_for_role(own, peers, has_data=has_data)
     # Sentinel would correct an outdated role too, but only after up to a `failover-timeout`.
