@@ -8312,6 +8312,138 @@ paths:
           pattern: ^[!-~]+$
       tags:
       - Caches
+  /cache/rate-limits:
+    post:
+      operationId: rateLimits
+      summary: Count a request against several limits of one key, or say when all have room for it.
+      description: 'With this request, the costs that were allowed for the key in the last `per_ms`, by the clock of Redis
+        and through all nodes, are at most `limit`. A reserved cost counts at its reserved time. This holds while Redis keeps
+        its data.
+
+
+        Needs the scope `cache:write` for `key`.'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/RateLimitsRequest'
+            examples:
+              '1':
+                value:
+                  key: api:bob
+                  limits:
+                  - limit: 10
+                    per_ms: 1000
+                  - limit: 1000
+                    per_ms: 3600000
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/RateLimitsVerdict'
+              examples:
+                '1':
+                  value:
+                    allowed: true
+                    remaining:
+                    - 9
+                    - 999
+                    retry_after_ms: 0
+        '400':
+          description: 'Refused: `request_malformed`, `body_not_json`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '401':
+          description: 'Refused: `key_missing`, `key_unknown`, `key_expired`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '403':
+          description: 'Refused: `origin_foreign`, `scope_missing`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '408':
+          description: 'Refused: `request_timeout`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '413':
+          description: 'Refused: `body_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '415':
+          description: 'Refused: `encoding_unsupported`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '421':
+          description: 'Refused: `host_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '422':
+          description: 'Refused: `field_invalid`, `field_missing`, `field_unknown`, `request_id_reused`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '429':
+          description: 'Refused: `quota_exceeded`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '431':
+          description: 'Refused: `head_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '500':
+          description: 'Refused: `internal_error`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '503':
+          description: 'Refused: `store_nearly_full`, `connections_full`, `buffers_full`, `keys_unconfirmed`, `store_unavailable`,
+            `store_busy`, `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`, `store_disk_failed`,
+            `store_unsettled`, `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`,
+            `script_absent`, `clock_ahead`, `fence_missing`, `fence_stale`, `generation_delayed`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '504':
+          description: 'Refused: `outcome_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      parameters:
+      - name: Idempotency-Key
+        in: header
+        description: 'Replaces `request_id`: a repeat of the request gets the result of the first one.'
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 512
+          pattern: ^[!-~]+$
+      tags:
+      - Caches
   /cache/reset-rate-limit:
     post:
       operationId: resetRateLimit
@@ -8342,6 +8474,7 @@ paths:
                 '1':
                   value:
                     ok: true
+                    found: false
         '400':
           description: 'Refused: `request_malformed`, `body_not_json`.'
           content:
@@ -16003,6 +16136,73 @@ components:
       - limit
       - per_ms
       additionalProperties: false
+    RateLimitsRequest:
+      type: object
+      description: What to count, and the limits that must all have room.
+      properties:
+        key:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: What is limited, such as a customer.
+        limits:
+          type: array
+          items:
+            $ref: '#/components/schemas/RateLimit'
+          maxItems: 8
+          minItems: 1
+          description: No two may have the same `name` and `per_ms`.
+        request_id:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Makes it safe to repeat the request. A repeat with the same id gets the result of the first request.
+        reserve_within_ms:
+          type: integer
+          minimum: 0
+          maximum: 2678400000
+          format: int64
+          description: 'If the costs do not fit now, reserves the earliest time at which all do, unless that is further ahead
+            than this. The response comes at once: wait for its `delay_ms` before you act.'
+      required:
+      - key
+      - limits
+      additionalProperties: false
+    RateLimit:
+      type: object
+      description: One of the limits of a key.
+      properties:
+        limit:
+          type: integer
+          minimum: 1
+          maximum: 1000000000
+          format: int64
+          description: How much is allowed in any window. Another limit applies at once, to the same count.
+        per_ms:
+          type: integer
+          minimum: 1
+          maximum: 2678400000
+          format: int64
+          description: Length of the window in milliseconds.
+        cost:
+          type: integer
+          minimum: 0
+          maximum: 1000000000
+          format: int64
+          description: 'How much this request counts, at most `limit`. With 0, the limit is only read, and delays nothing.
+            Default: `1`.'
+        name:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Gives the limit a count of its own. Without a name, it shares the count of /cache/rate-limit.
+      required:
+      - limit
+      - per_ms
+      additionalProperties: false
     ResetRateLimitRequest:
       type: object
       description: Which count to forget.
@@ -16025,6 +16225,14 @@ components:
           maxLength: 512
           minLength: 1
           description: Makes it safe to repeat the request. A repeat with the same id gets the result of the first request.
+        name:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type:
+          - string
+          - 'null'
+          maxLength: 512
+          minLength: 1
+          description: The name of a limit in /cache/rate-limits. Without it, only the count that has no name is forgotten.
       required:
       - key
       - per_ms
@@ -19180,6 +19388,32 @@ components:
       - allowed
       - remaining
       - retry_after_ms
+    RateLimitsVerdict:
+      type: object
+      description: Whether the request is within all limits.
+      properties:
+        allowed:
+          type: boolean
+          description: Whether all costs were counted. If not, none was.
+        remaining:
+          type: array
+          items:
+            type: integer
+            format: int64
+          description: How much each limit allows after this request, in the order of `limits`.
+        retry_after_ms:
+          type: integer
+          format: int64
+          description: Milliseconds until all costs are allowed, unless others use the room first; 0 if they were allowed.
+        delay_ms:
+          type: integer
+          format: int64
+          description: 'Only with `reserve_within_ms`: milliseconds until the reserved time; 0 if there is nothing to wait
+            for.'
+      required:
+      - allowed
+      - remaining
+      - retry_after_ms
     RateLimitReset:
       type: object
       description: There is no count now.
@@ -19187,6 +19421,9 @@ components:
         ok:
           type: boolean
           description: Always true, also if there was no count.
+        found:
+          type: boolean
+          description: Whether there was a count. It is missing while the scripts of release 0.11.0 are active.
       required:
       - ok
     Touched:

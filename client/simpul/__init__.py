@@ -10,7 +10,7 @@ if TYPE_CHECKING:
     from simpul.aio import AsyncBatch, AsyncHeld, AsyncJob, AsyncMessage, AsyncSimpul, AsyncTask, AsyncTopic
     from simpul.blocking import Batch, Held, Job, Message, Simpul, Task, Topic
     from simpul.cache.cache_calls import Entry
-    from simpul.cache.rate_limit import RateVerdict
+    from simpul.cache.rate_limit import RateLimit, RateLimitsVerdict, RateVerdict
     from simpul.error import (
         AlreadyDone,
         JobCancelled,
@@ -81,6 +81,8 @@ __all__ = [
     "OperationRefused",
     "Peeked",
     "Published",
+    "RateLimit",
+    "RateLimitsVerdict",
     "RateVerdict",
     "ReceiptExpired",
     "ReceiptSuperseded",
@@ -112,7 +114,7 @@ _MODULES = {
     "simpul.aio": {"AsyncBatch", "AsyncHeld", "AsyncJob", "AsyncMessage", "AsyncSimpul", "AsyncTask", "AsyncTopic"},
     "simpul.blocking": {"Batch", "Held", "Job", "Message", "Simpul", "Task", "Topic"},
     "simpul.cache.cache_calls": {"Entry"},
-    "simpul.cache.rate_limit": {"RateVerdict"},
+    "simpul.cache.rate_limit": {"RateLimit", "RateLimitsVerdict", "RateVerdict"},
     "simpul.error": {
         "AlreadyDone",
         "JobCancelled",

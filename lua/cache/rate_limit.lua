@@ -12,12 +12,11 @@
 --   OK is_allowed remaining retry_after_ms delay_ms?: is_allowed = 1 if the cost was admitted or reserved; how much the window
 --     admits now; how long it takes until it admits a cost that it has refused; the time that is left until the reserved one
 --   STORE_NEARLY_FULL: there is no log, and none may begin
--- Complexity: O(1): a log has about 50 entries at most, and 1000 in the future
+-- Complexity: O(1): a log has about 50 entries at most
 local Clock = require("lib.clock")
 local Idempotency = require("lib.idempotency")
 local Memory = require("lib.memory")
 local SlidingWindow = require("lib.sliding_window")
-local Limits = require("limits")
 
 local denied, allowed = 0, 1
 local delay_at = 5 -- where a reply has delay_ms. The kept outcome has the reserved time there.
@@ -36,18 +35,15 @@ local reserved_ms
 if cost == 0 then
   return { OK, allowed, room, 0 }
 elseif cost > room then
-  local is_too_late = next_at - now_ms > (tonumber(ARGV.reserve_within_ms) or 0)
-  if is_too_late or SlidingWindow.has_future_entries(window, Limits.rate_reservations_max) then
+  if next_at - now_ms > (tonumber(ARGV.reserve_within_ms) or 0) then
     return { OK, denied, room, next_at - now_ms }
   end
   reserved_ms = next_at
 elseif not packed and ARGV.is_short_of_memory == "1" then
   return { STORE_NEARLY_FULL }
 end
-local log, ends_at = SlidingWindow.admit(window, cost, reserved_ms)
 Memory.ignore_maxmemory(KEYS.fence)
--- Redis may count the TTL from the start of the script, which is before `now_ms`. So the log is kept a second longer.
-redis.call("SET", KEYS.rate_window, log, "PX", string.format("%.0f", ends_at - now_ms + 1000))
+SlidingWindow.store_admission(KEYS.rate_window, window, cost, reserved_ms)
 if reserved_ms then
   Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, allowed, 0, 0, reserved_ms })
   return { OK, allowed, 0, 0, reserved_ms - now_ms }

@@ -2,7 +2,7 @@
 -- Promises: the next cost finds an empty window. A retry does not forget what was admitted since.
 -- KEYS: fence rate_window outcome?
 -- Replies:
---   OK: there is no log now
+--   OK found?:text: there is no log now; 1 = there was one, 0 = there was none. Outcomes of earlier releases lack the value
 -- Complexity: O(1)
 local Idempotency = require("lib.idempotency")
 
@@ -10,5 +10,5 @@ local early_reply = Idempotency.find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
   return early_reply
 end
-redis.call("DEL", KEYS.rate_window)
-return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK })
+local found = tostring(redis.call("DEL", KEYS.rate_window))
+return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, found })

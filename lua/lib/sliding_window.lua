@@ -5,23 +5,31 @@
 --
 -- A reservation is an entry in the future. A log with one is followed by a second packed value, the time of the last. That tells it
 -- from an entry that lies ahead because the clock was put back. Earlier releases read only the list.
+-- Nothing is admitted before the last reservation, so a log keeps only the window that ends there.
 local SlidingWindow = {}
 
 local slots = 50
 
--- The entries of a packed log, if there is one, that are still in the window, and the sum of their counts. Times are cut to whole
--- milliseconds, so an entry stays for one more.
-function SlidingWindow.open(packed, now_ms, per_ms)
-  local stored, log, sum, reserved_until = {}, {}, 0, nil
-  if packed then
-    stored, reserved_until = cmsgpack.unpack(packed)
-  end
+-- The entries of a log from a time on, and the sum of their counts.
+local function entries_since(stored, since_ms)
+  local log, sum = {}, 0
   for at = 1, #stored, 2 do
     local admitted_ms, count = stored[at], stored[at + 1]
-    if admitted_ms >= now_ms - per_ms then
+    if admitted_ms >= since_ms then
       log[#log + 1], log[#log + 2], sum = admitted_ms, count, sum + count
     end
   end
+  return log, sum
+end
+
+-- The entries of a packed log, if there is one, that are still in the window, and the sum of their counts. Times are cut to whole
+-- milliseconds, so an entry stays for one more.
+function SlidingWindow.open(packed, now_ms, per_ms)
+  local stored, reserved_until = {}, nil
+  if packed then
+    stored, reserved_until = cmsgpack.unpack(packed)
+  end
+  local log, sum = entries_since(stored, now_ms - per_ms)
   return { log = log, sum = sum, now_ms = now_ms, per_ms = per_ms, reserved_until = reserved_until }
 end
 
@@ -38,12 +46,6 @@ function SlidingWindow.room(window, limit, count)
   return math.max(limit - window.sum, 0), next_at
 end
 
--- Whether at least `count` entries are in the future.
-function SlidingWindow.has_future_entries(window, count)
-  local entry_ms = window.log[#window.log + 1 - 2 * count]
-  return entry_ms ~= nil and entry_ms > window.now_ms
-end
-
 -- Adds an admission, now or at the later time `reserved_ms`. Returns the packed log, and the time from which none of it counts.
 function SlidingWindow.admit(window, count, reserved_ms)
   local log, at_ms, slot_ms = window.log, reserved_ms or window.now_ms, window.per_ms / slots
@@ -55,6 +57,16 @@ function SlidingWindow.admit(window, count, reserved_ms)
   end
   local packed = reserved_ms and cmsgpack.pack(log, reserved_ms) or cmsgpack.pack(log)
   return packed, log[#log - 1] + window.per_ms + 1
+end
+
+-- Adds an admission to a log that has a key of its own, and drops the entries that no longer count at a reserved time.
+function SlidingWindow.store_admission(key, window, count, reserved_ms)
+  if reserved_ms then
+    window.log, window.sum = entries_since(window.log, reserved_ms - window.per_ms)
+  end
+  local packed, ends_at = SlidingWindow.admit(window, count, reserved_ms)
+  -- Redis may count the TTL from the start of the script, which is before `now_ms`. So the log is kept a second longer.
+  redis.call("SET", key, packed, "PX", string.format("%.0f", ends_at - window.now_ms + 1000))
 end
 
 return SlidingWindow

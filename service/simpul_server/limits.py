@@ -116,8 +116,8 @@ RATE_MAX = 1_000_000_000
 """Deliveries in one window, of a topic or of an ordering key."""
 PER_MS_DEFAULT = 1_000
 PER_MS_MAX = 31 * 24 * 60 * 60 * 1000
-RATE_RESERVATIONS_MAX = 1_000
-"""Future entries in the log of a rate limit. Reservations within 2 % of the window share one."""
+RATE_LIMITS_MAX = 8
+"""Rate limits in one request."""
 DEAD_GROUPS_MAX = 100
 DEAD_LETTERS_GROUPED_MAX = 250_000
 """How many dead letters of a topic are read to group them: the oldest."""

@@ -9,7 +9,7 @@ from typing import Any
 import msgspec
 import pytest
 import simpul
-from simpul import AsyncSimpul, JobOptions, Retry, Simpul, TopicSettings, current_job, redis_lock, testing
+from simpul import AsyncSimpul, JobOptions, RateLimit, Retry, Simpul, TopicSettings, current_job, redis_lock, testing
 from simpul.celery.options import options_of
 from simpul.django.cache import SimpulCache
 from simpul.transport.call import Call
@@ -58,6 +58,7 @@ REQUESTS: dict[str, Callable[[Simpul, Any], object]] = {
     "expire": lambda sp, time: sp.expire("a", time),
     "changes": lambda sp, time: sp.changes({"a": 0}, wait=time),
     "rate_limit": lambda sp, time: sp.rate_limit("a", limit=1, per=time, wait=time),
+    "rate_limits": lambda sp, time: sp.rate_limits("a", [RateLimit(1, per=time)], wait=time),
     "reset_rate_limit": lambda sp, time: sp.reset_rate_limit("a", per=time),
     "cached": lambda sp, time: sp.cached("a", ttl=time, stale=time, compute=time)(lambda: 1)(),
     "publish": lambda sp, time: sp.topic("a").publish(1, delay=time, ttl=2 * time, keep=time),

@@ -39,7 +39,8 @@ def test_scripts_are_declared_as_the_memory_class_of_their_operation_requires() 
     modules = [module for name, module in sys.modules.items() if name.startswith("simpul_server.")]
     declared = [value for module in modules for value in vars(module).values() if type(value) is Script]
     metered = {script.name for script in declared if script.needs_memory}
-    metered.add("cache.rate_limit")  # its operation applies the class, because only the script knows what it stores
+    # Their operations apply the class, because only the scripts know what they store.
+    metered |= {"cache.rate_limit", "cache.rate_limits"}
     for operation in OPERATIONS:
         memory, names = operation.memory, scripts_of(operation) & WRITING
         assert bool(names) != (memory is STORES_NOTHING), f"{describe(operation)}, but its writing scripts are {names}"

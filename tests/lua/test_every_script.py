@@ -85,6 +85,12 @@ MUTATIONS: dict[str, Once] = {
     "cache.rate_limit": lambda run, rid: run.call(
         "cache.rate_limit", "limited", limit=9, per_ms=60_000, cost=1, request_id=rid
     ),
+    "cache.rate_limits": lambda run, rid: run.call(
+        "cache.rate_limits",
+        "limited",
+        items=[{"limit": 9, "per_ms": 60_000, "cost": 1, "is_short_of_memory": ""}],
+        request_id=rid,
+    ),
     "cache.reset_rate_limit": lambda run, rid: run.call("cache.reset_rate_limit", "limited", request_id=rid),
     "cache.invalidate": lambda run, rid: run.invalidate("k", "none", request_id=rid),
     "atomic.apply": lambda run, rid: groups.apply(

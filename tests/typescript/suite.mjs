@@ -316,6 +316,42 @@ test("rateLimit sleeps for its reservation until a signal or close() ends that, 
   assert.ok((await hourly()).allowed);
 });
 
+test("rateLimits counts against all limits or none, sleeps for the latest, and is reset by name", async () => {
+  const perMs = 3_600_000;
+  const limits = [
+    { limit: 3, perMs },
+    { limit: 10, perMs, cost: 6, name: "to\tkens" },
+  ];
+  assert.deepEqual(await sp.rateLimits("model", limits), { allowed: true, remaining: [2, 4], retryAfterMs: 0 });
+  const refused = await sp.rateLimits("model", new Set(limits), { waitMs: 1_000 });
+  assert.deepEqual([refused.allowed, refused.remaining], [false, [2, 4]]);
+  const reset = () => sp.resetRateLimit("model", { perMs, name: "to\tkens" });
+  assert.deepEqual([await reset(), await reset()], [true, false]);
+  await assert.rejects(sp.rateLimits("model", limits[0]), /give an array/);
+  await assert.rejects(sp.rateLimits("model", [{ ...limits[0], waitMs: 1 }]), /waitMs is not a valid option/);
+
+  const { now } = internals("common/clock");
+  const startedAt = now();
+  const waiting = () => sp.rateLimits("model", [limits[0], { limit: 1, perMs: 100 }], { waitMs: Infinity });
+  assert.ok((await waiting()).allowed && (await waiting()).allowed && now() - startedAt >= 100);
+});
+
+test("a rate limit that refuses an unlimited wait warns once", async (t) => {
+  const warnings = [];
+  const sp = new Simpul({ log: { warn: (message) => warnings.push(message) }, timeoutMs: HANG_MS });
+  t.after(() => sp.close());
+  const perMs = 20 * 24 * 3_600_000;
+  const reserve = () =>
+    sp.call("/cache/rate-limit", { key: "far", limit: 1, per_ms: perMs, reserve_within_ms: perMs + 1 });
+  await Promise.all(range(2).map(reserve));
+  const counts = [];
+  for (const waitMs of [1, Infinity, Infinity]) {
+    assert.equal((await sp.rateLimit("far", { limit: 1, perMs, waitMs })).allowed, false);
+    counts.push(warnings.filter((message) => message.includes("waitMs: Infinity")).length);
+  }
+  assert.deepEqual(counts, [0, 1, 1]);
+});
+
 test("a rate limit admits its limit to concurrent callers, and counts a request id once", async () => {
   const hourly = { limit: 3, perMs: 3_600_000 };
   const verdicts = await Promise.all(range(5).map(() => sp.rateLimit("api:ada", hourly)));

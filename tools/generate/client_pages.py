@@ -13,7 +13,7 @@ from simpul.blocking import Batch, Held, Job, Lock, Message, Simpul, Task, Topic
 from simpul.blocking.atomic import Atomic
 from simpul.blocking.cached import Cached
 from simpul.cache.cache_calls import Entry
-from simpul.cache.rate_limit import RateVerdict
+from simpul.cache.rate_limit import RateLimit, RateLimitsVerdict, RateVerdict
 from simpul.cli.main import cli
 from simpul.queue.failure import Reject, Retry, UnknownTask
 from simpul.queue.publish_options import JobOptions, PublishOptions
@@ -63,6 +63,8 @@ _CLASSES: tuple[type[Any], ...] = (
     Cached,
     Entry,
     RateVerdict,
+    RateLimit,
+    RateLimitsVerdict,
     Peeked,
     Found,
     DeadGroups,

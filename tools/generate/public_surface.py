@@ -39,6 +39,8 @@ _BOUNDS = {
 }
 _NO_PROMISES = ("CLOCK_DRIFT_MAX", "COPIED_AT_ONCE_MAX")
 """Constants in limits.py that limit no request."""
+_LIFTED_LIMITS = ("RATE_RESERVATIONS_MAX",)
+"""Limits of earlier releases that no longer apply."""
 Schema = dict[str, Any]
 
 
@@ -178,6 +180,7 @@ def _errors() -> Iterator[str]:
 
 
 def _limits() -> Iterator[str]:
+    yield from (f"limit {name}: at most inf" for name in _LIFTED_LIMITS)
     for name, value in vars(limits).items():
         if name.endswith(("_MAX", "_DEFAULT")) and name not in _NO_PROMISES:
             yield f"limit {name}: {'at most' if name.endswith('_MAX') else 'default'} {_number(value)}"

@@ -1,7 +1,13 @@
 /** The client of Simpul. What this file and testing.ts export is public; nothing else is. */
 
 export type { Cache, CacheEntry, GetOptions, GetOrPutOptions, PutOptions } from "./cache/cache";
-export type { RateLimitOptions, RateLimitVerdict } from "./cache/rate-limit";
+export type {
+  RateLimit,
+  RateLimitOptions,
+  RateLimitsOptions,
+  RateLimitsVerdict,
+  RateLimitVerdict,
+} from "./cache/rate-limit";
 export { Simpul, type SimpulOptions } from "./client/client";
 export type { Job, JobStatus } from "./client/job";
 export type { CallOptions, EnqueueOptions, Tasks } from "./client/tasks";

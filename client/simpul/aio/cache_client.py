@@ -13,7 +13,7 @@ from simpul.cache import cache_calls, filling, listing
 from simpul.cache.cache_calls import Entry
 from simpul.cache.caching import Caching
 from simpul.cache.changes import changes
-from simpul.cache.rate_limit import RateVerdict, rate_limit, reset_rate_limit
+from simpul.cache.rate_limit import RateLimit, RateLimitsVerdict, RateVerdict, rate_limit, rate_limits, reset_rate_limit
 from simpul.cache.writer import require_ttl
 from simpul.common.argument_names import explains_arguments
 from simpul.common.cancellation import shielded
@@ -212,11 +212,23 @@ class AsyncCacheClient(AsyncBaseClient):
         """
         return await self._run(rate_limit(key, limit, per, cost, request_id, wait=wait))
 
-    async def reset_rate_limit(self, key: str, *, per: Seconds) -> None:
-        """Forget the count of `rate_limit` for this `key` and `per`, as after a successful login. Callers that already
-        sleep for a reservation still go on at their time, and no longer count.
+    async def rate_limits(
+        self, key: str, limits: Iterable[RateLimit], *, request_id: str | None = None, wait: Seconds | None = 0
+    ) -> RateLimitsVerdict:
+        """Count a call towards up to 8 limits of one `key`, at a moment at which all have room. A refusal counts
+        towards none. Limits with the same `per` need different names.
+
+        `key`, `request_id` and `wait` work as in `rate_limit`.
         """
-        await self._run(reset_rate_limit(key, per))
+        return await self._run(rate_limits(key, limits, request_id, wait=wait))
+
+    async def reset_rate_limit(self, key: str, *, per: Seconds, name: str | None = None) -> bool | None:
+        """Forget the count for this `key`, `per` and `name`, as after a successful login. Callers that already sleep
+        for a reservation still go on at their time, and no longer count.
+
+        Returns whether there was such a count, or None from a cluster of release 0.11.0.
+        """
+        return await self._run(reset_rate_limit(key, per, name))
 
     async def touch(self, key: str, ttl: Seconds, *, tags: Sequence[str] = ()) -> bool:
         """Extend a value's lifetime to at least `ttl` seconds from now. Returns False if there is no value.

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import math
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import KW_ONLY, dataclass
 
 import msgspec
 
@@ -12,6 +13,7 @@ from simpul import api_types
 from simpul.common.name_template import fitted
 from simpul.common.payload import plain
 from simpul.common.seconds import Seconds, seconds_to_wait, to_ms
+from simpul.common.warn_once import warn_once
 from simpul.errors import FieldUnknown, NotFound, ScriptAbsent
 from simpul.transport.call import Flow, call
 from simpul.transport.flow_driver import Sleep
@@ -32,30 +34,106 @@ class RateVerdict:
         return self.allowed
 
 
+@dataclass(frozen=True)
+class RateLimit:
+    """One of the limits of `rate_limits`, as in `RateLimit(1000, per=60, cost=tokens, name="tokens")`."""
+
+    limit: int
+    """How much any window allows."""
+    per: Seconds
+    """The length of the window in seconds."""
+    _: KW_ONLY
+    cost: int = 1
+    """How much the call counts; 1 by default. With 0, the limit is only read, and delays nothing."""
+    name: str | None = None
+    """Gives the limit a count of its own. Without a name, it shares the count of `rate_limit`."""
+
+
+@dataclass(frozen=True)
+class RateLimitsVerdict:
+    """The result of `rate_limits`. It is true if the call is allowed."""
+
+    allowed: bool
+    remaining: list[int]
+    """How much of each limit is left after this call, in the order of the limits."""
+    retry_after: float
+    """Seconds until a refused call fits all limits, if nobody else uses them. 0 if it is allowed."""
+
+    def __bool__(self) -> bool:
+        return self.allowed
+
+
 def rate_limit(
     key: str, limit: int, per: Seconds, cost: int, request_id: str | None, *, wait: Seconds | None
 ) -> Flow[RateVerdict]:
-    wait_ms = to_ms(min(seconds_to_wait(wait), api_types.RESERVE_S_MAX))
+    wait_ms = _reserve_within_ms(wait)
     request = api_types.RateLimitRequest(
         key=_fitted_key(key),
         limit=limit,
         per_ms=to_ms(per),
         cost=None if cost == 1 else cost,
         request_id=new_request_id() if request_id is None else request_id,
-        reserve_within_ms=wait_ms or None,
+        reserve_within_ms=wait_ms,
     )
     with _needing("rate_limit with `wait`", "0.11.0") if wait_ms else _needing("rate_limit", "0.6.0"):
         reply = yield call(request) if request_id is None else call(request).with_reused_id()
     verdict = msgspec.json.decode(reply.body, type=api_types.RateVerdict)
-    if verdict.delay_ms:
-        yield Sleep(verdict.delay_ms / 1000)
+    yield from _wait_for_reservation(request.key, verdict, wait)
     return RateVerdict(verdict.allowed, verdict.remaining, verdict.retry_after_ms / 1000)
 
 
-def reset_rate_limit(key: str, per: Seconds) -> Flow[None]:
-    request = api_types.ResetRateLimitRequest(key=_fitted_key(key), per_ms=to_ms(per), request_id=new_request_id())
-    with _needing("reset_rate_limit", "0.11.0"):
-        yield call(request)
+def rate_limits(
+    key: str, limits: Iterable[RateLimit], request_id: str | None, *, wait: Seconds | None
+) -> Flow[RateLimitsVerdict]:
+    if isinstance(limits, RateLimit):
+        raise TypeError(f"limits: give a list, as [{limits!r}]")
+    request = api_types.RateLimitsRequest(
+        key=_fitted_key(key),
+        limits=[_as_sent(limit) for limit in limits],
+        request_id=new_request_id() if request_id is None else request_id,
+        reserve_within_ms=_reserve_within_ms(wait),
+    )
+    with _needing("rate_limits", "0.12.0"):
+        reply = yield call(request) if request_id is None else call(request).with_reused_id()
+    verdict = msgspec.json.decode(reply.body, type=api_types.RateLimitsVerdict)
+    yield from _wait_for_reservation(request.key, verdict, wait)
+    return RateLimitsVerdict(verdict.allowed, list(verdict.remaining), verdict.retry_after_ms / 1000)
+
+
+def reset_rate_limit(key: str, per: Seconds, name: str | None) -> Flow[bool | None]:
+    request = api_types.ResetRateLimitRequest(
+        key=_fitted_key(key), per_ms=to_ms(per), request_id=new_request_id(), name=_fitted_name(name)
+    )
+    with _needing("reset_rate_limit", "0.11.0") if name is None else _needing("reset_rate_limit with `name`", "0.12.0"):
+        reply = yield call(request)
+    return msgspec.json.decode(reply.body, type=api_types.RateLimitReset).found
+
+
+def _as_sent(limit: RateLimit) -> api_types.RateLimit:
+    if not isinstance(limit, RateLimit):
+        raise TypeError(f"limits: {limit!r} is not a RateLimit. Write each as simpul.RateLimit(10, per=60)")
+    name = _fitted_name(limit.name)
+    return api_types.RateLimit(limit=limit.limit, per_ms=to_ms(limit.per), cost=limit.cost, name=name)
+
+
+def _reserve_within_ms(wait: Seconds | None) -> int | None:
+    return to_ms(min(seconds_to_wait(wait), api_types.RESERVE_S_MAX)) or None
+
+
+def _wait_for_reservation(
+    key: str, verdict: api_types.RateVerdict | api_types.RateLimitsVerdict, wait: Seconds | None
+) -> Flow[None]:
+    """Sleeps until the reserved time. Logs the refusal of an unlimited wait, whose caller may not check the result."""
+    if verdict.delay_ms:
+        yield Sleep(verdict.delay_ms / 1000)
+    elif not verdict.allowed and seconds_to_wait(wait) == math.inf:
+        warn_once(
+            key,
+            "The rate limit %r refused a call with wait=None, and has room for it in %.0f s. Nodes reserve at most "
+            "31 days ahead, and release 0.11.0 at most 1000 times. Check the result of the call before you act.",
+            key,
+            verdict.retry_after_ms / 1000,
+        )
 
 
 @contextmanager
@@ -66,6 +144,10 @@ def _needing(feature: str, release: str) -> Iterator[None]:
     except (FieldUnknown, NotFound, ScriptAbsent) as error:
         error.add_note(f"{feature} needs release {release} on all nodes. Upgrade them.")
         raise
+
+
+def _fitted_name(name: str | None) -> str | None:
+    return None if name is None else _fitted_key(name)
 
 
 def _fitted_key(key: str) -> str:

@@ -18,8 +18,10 @@ from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
 
 RATE_LIMIT = Script("cache.rate_limit", rank=Rank.BEGINNING)
-_ADMISSION_BYTES = 400
+ADMISSION_BYTES = 400
 """About how much memory an admission needs at most, with a new log and the outcome of a request id."""
+_NAME_MARK = b"\1"
+"""Separates the key from the name of a limit. Neither can contain it."""
 
 
 class RateLimitRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -52,9 +54,16 @@ class RateVerdict(msgspec.Struct):
     """Only with `reserve_within_ms`: milliseconds until the reserved time; 0 if there is nothing to wait for."""
 
 
-def place_of_count(caches: CacheContext, key: str, per_ms: int) -> Place:
-    name = encode_name("key", key)
-    return Place(caches.keys.partition_of(name), b"%d:%b" % (per_ms, name))
+def place_of_count(caches: CacheContext, key: str, per_ms: int, name: bytes = b"") -> Place:
+    """All counts of a key are in its partition, whatever their names."""
+    encoded_key = encode_name("key", key)
+    suffix = _NAME_MARK + name if name else b""
+    return Place(caches.keys.partition_of(encoded_key), b"%d:%b%b" % (per_ms, encoded_key, suffix))
+
+
+def check_cost(field: str, cost: int, limit: int) -> None:
+    if cost > limit:
+        raise FieldInvalid(field=field, reason=f"is above the limit of {limit}, so it would never be allowed")
 
 
 @operation(
@@ -72,8 +81,7 @@ def place_of_count(caches: CacheContext, key: str, per_ms: int) -> Place:
 )
 async def rate_limit(caches: CacheContext, request: RateLimitRequest) -> RateVerdict:
     """Count a request against a limit for a sliding window, or say when there is room for it."""
-    if request.cost > request.limit:
-        raise FieldInvalid(field="cost", reason=f"is above the limit of {request.limit}, so it would never be allowed")
+    check_cost("cost", request.cost, request.limit)
     place = place_of_count(caches, request.key, request.per_ms)
     memory = caches.scripts.memory_limit(place.partition)
     # Only the script knows whether the count exists, so it gets the verdict.
@@ -94,6 +102,6 @@ async def rate_limit(caches: CacheContext, request: RateLimitRequest) -> RateVer
     if memory_refusal and not reply.is_ok:
         raise memory_refusal
     if reply.is_allowed and memory.points_above is not None:
-        memory.meter.count(_ADMISSION_BYTES)
+        memory.meter.count(ADMISSION_BYTES)
     delay_ms = UNSET if request.reserve_within_ms is UNSET else reply.delay_ms
     return RateVerdict(bool(reply.is_allowed), reply.remaining, reply.retry_after_ms, delay_ms)

@@ -3,10 +3,10 @@
 from typing import Annotated, Literal
 
 import msgspec
-from msgspec import Meta
+from msgspec import UNSET, Meta, UnsetType
 
 from simpul_server.api.memory_classes import ENDING
-from simpul_server.api.names import Name, RequestId, identity_of
+from simpul_server.api.names import Name, RequestId, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
@@ -27,6 +27,8 @@ class ResetRateLimitRequest(msgspec.Struct, forbid_unknown_fields=True):
     per_ms: Annotated[int, Meta(ge=1, le=PER_MS_MAX)]
     """Length of the window in milliseconds. The key's counts for other windows stay."""
     request_id: RequestId | None = None
+    name: Name | UnsetType | None = UNSET
+    """The name of a limit in /cache/rate-limits. Without it, only the count that has no name is forgotten."""
 
 
 class RateLimitReset(msgspec.Struct):
@@ -34,6 +36,8 @@ class RateLimitReset(msgspec.Struct):
 
     ok: Literal[True] = True
     """Always true, also if there was no count."""
+    found: bool | UnsetType = UNSET
+    """Whether there was a count. It is missing while the scripts of release 0.11.0 are active."""
 
 
 @operation(
@@ -41,13 +45,14 @@ class RateLimitReset(msgspec.Struct):
     name="resetRateLimit",
     memory=ENDING,
     needs=(Need("cache:write", "key"),),
-    examples=(Example({"key": "logins:ada", "per_ms": 900_000}, RateLimitReset()),),
+    examples=(Example({"key": "logins:ada", "per_ms": 900_000}, RateLimitReset(found=False)),),
 )
 async def reset_rate_limit(caches: CacheContext, request: ResetRateLimitRequest) -> RateLimitReset:
     """Forget the count of a rate limit, with its reservations."""
-    place = place_of_count(caches, request.key, request.per_ms)
+    name = encode_name("name", request.name) if request.name else b""
+    place = place_of_count(caches, request.key, request.per_ms, name)
     identity = identity_of(RESET_RATE_LIMIT.name, request, request.request_id)
     reply = await caches.scripts.call(RESET_RATE_LIMIT, place, identity)
     if reply.code == "request_id_reused":
         raise RequestIdReused(request_id=request.request_id)
-    return RateLimitReset()
+    return RateLimitReset(found=reply.found == "1" if reply.found else UNSET)

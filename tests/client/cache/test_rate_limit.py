@@ -1,4 +1,4 @@
-"""`rate_limit` in both clients. The server's tests have the rules of the window."""
+"""`rate_limit` and `rate_limits` in both clients. The server's tests have the rules of the window."""
 
 import asyncio
 import json
@@ -7,7 +7,7 @@ from uuid import uuid4
 
 import httpx2
 import pytest
-from simpul import AsyncSimpul, RateVerdict, Simpul
+from simpul import AsyncSimpul, RateLimit, RateLimitsVerdict, RateVerdict, Simpul
 from simpul.errors import FieldInvalid
 from simpul.transport.flow_driver import Sleep
 
@@ -43,14 +43,54 @@ def test_verdict_has_what_is_left_and_when_to_retry(sp: Simpul, name: Callable[[
         sp.rate_limit(key, limit=5, per=DAY_S, cost=6)
 
 
-async def test_waiting_call_sleeps_until_its_reservation_and_a_reset_forgets_it(client, name, monkeypatch) -> None:
-    slept_days = []
+@pytest.fixture
+def slept_days(monkeypatch: pytest.MonkeyPatch) -> list[int]:
+    """Records the sleeps for reservations, and skips them."""
+    days = []
 
     def sleep(seconds: float) -> Sleep:
-        slept_days.append(round(seconds / DAY_S))
+        days.append(round(seconds / DAY_S))
         return Sleep(0)
 
     monkeypatch.setattr("simpul.cache.rate_limit.Sleep", sleep)
+    return days
+
+
+async def test_several_limits_wait_for_the_latest_and_are_reset_by_name(client, name, slept_days) -> None:
+    key, limits = name(), [RateLimit(3, per=DAY_S), RateLimit(10, per=2 * DAY_S, cost=6, name="to\tkens")]
+    verdicts = [await done(client.rate_limits(key, iter(limits), request_id=key)) for _ in range(2)]
+    assert verdicts == [RateLimitsVerdict(allowed=True, remaining=[2, 4], retry_after=0)] * 2
+    refused = await done(client.rate_limits(key, limits, wait=DAY_S))
+    assert (bool(refused), refused.remaining, round(refused.retry_after / DAY_S)) == (False, [2, 4], 2)
+    assert (bool(await done(client.rate_limits(key, limits, wait=None))), slept_days) == (True, [2])
+    resets = [await done(client.reset_rate_limit(key, per=2 * DAY_S, name=named)) for named in (None, "to\tkens") * 2]
+    assert resets == [False, True, False, False]
+
+
+@pytest.mark.parametrize("limits", [RateLimit(1, per=1), [(1, 60)], {"limit": 1}])
+def test_limits_of_another_type_are_explained(sp: Simpul, limits) -> None:
+    with pytest.raises(TypeError, match=r"limits: .*RateLimit\("):
+        sp.rate_limits("a", limits)
+
+
+def test_a_call_takes_one_to_eight_limits(sp: Simpul, name: Callable[[], str]) -> None:
+    limits = [RateLimit(1, per=seconds) for seconds in range(1, 10)]
+    assert sp.rate_limits(name(), limits[:8])
+    for refused in ([], limits):
+        with pytest.raises(FieldInvalid, match="limits"):
+            sp.rate_limits(name(), refused)
+
+
+def test_only_the_refusal_of_an_unlimited_wait_is_logged_once(sp: Simpul, name, slept_days, caplog) -> None:
+    first, second = name(), name()
+    calls = [(None, True, 0), (None, True, 0), (1, False, 0), (None, False, 2), (None, False, 2)]
+    for wait, allowed, warnings in calls:
+        assert sp.rate_limit(first, limit=1, per=20 * DAY_S, wait=wait).allowed is allowed
+        assert sp.rate_limits(second, [RateLimit(1, per=20 * DAY_S)], wait=wait).allowed is allowed
+        assert caplog.text.count("refused a call with wait=None") == warnings
+
+
+async def test_waiting_call_sleeps_until_its_reservation_and_a_reset_forgets_it(client, name, slept_days) -> None:
     key = name() + "\t"
     waits = (DAY_S, 2 * DAY_S, 1.5 * DAY_S, None)
     verdicts = [await done(client.rate_limit(key, limit=1, per=DAY_S, wait=wait)) for wait in waits]

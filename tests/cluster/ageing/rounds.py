@@ -101,6 +101,7 @@ class Rounds:
         self.post("/cache/mget", keys=[put(ttl_ms=SHORT_MS, evictable=True)])
         self.post("/cache/increment", key=self.name(), **short)
         self.post("/cache/rate-limit", key=self.name(), limit=1, per_ms=SHORT_MS)
+        self.post("/cache/rate-limits", key=self.name(), limits=[{"limit": 1, "per_ms": SHORT_MS, "name": "n"}])
         self.post("/cache/reset-rate-limit", key=self.name(), per_ms=SHORT_MS)
         self.post("/cache/wait", keys=[self.name()], wait_ms=10)
         self.post("/cache/get", key=self.name(), fill_ms=1000)

@@ -54,6 +54,11 @@ CHANGES: dict[str | tuple[str, str], dict[str, Any]] = {
     "/cache/touch": {"ttl_ms": 2 * HOUR_MS},
     "/cache/rate-limit": {"per_ms": HOUR_MS},
     ("/cache/rate-limit", "for a count that exists, or with `per_ms` of up to a minute"): {"per_ms": LEASE_MS_SHORT},
+    "/cache/rate-limits": {"key": "k"},
+    ("/cache/rate-limits", "if each count exists, or has `per_ms` of up to a minute"): {
+        "key": "k",
+        "limits": [{"limit": 1, "per_ms": LEASE_MS_SHORT}],
+    },
     ("/cache/put", "`evictable`"): {"ttl_ms": HOUR_MS, "evictable": True},
     ("/cache/mput", "`evictable`"): {"items": [{"key": "k", "value": 1, "ttl_ms": HOUR_MS}], "evictable": True},
     "/atomic": {"operations": [{"op": "queue.publish", "topic": "t", "data": 1}]},

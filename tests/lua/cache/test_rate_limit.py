@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from simpul_server.limits import PER_MS_MAX, RATE_RESERVATIONS_MAX
+from simpul_server.limits import PER_MS_MAX
 from tests.lua.runner import Reply, Runner, out_of_memory
 from tests.simulator.redis import determinism
 
@@ -117,11 +117,11 @@ def test_no_window_exceeds_the_limit_with_reservations_and_none_is_overtaken(run
 
 
 @pytest.mark.slow
-def test_log_holds_a_fixed_number_of_reserved_times(run: Runner) -> None:
+def test_any_number_of_reservations_fits_into_a_short_log(run: Runner) -> None:
     def is_allowed() -> int:
         return run.call(
             "cache.rate_limit", "a", limit=1, per_ms=HOUR_MS // 6, cost=1, reserve_within_ms=PER_MS_MAX
         ).fields[0]
 
-    assert sum(is_allowed() for _ in range(RATE_RESERVATIONS_MAX + 5)) == 1 + RATE_RESERVATIONS_MAX
-    assert run.redis.strlen(run.key("rate_window", "a")) < 15_000
+    assert sum(is_allowed() for _ in range(1_100)) == 1_100
+    assert run.redis.strlen(run.key("rate_window", "a")) < 100

@@ -1,10 +1,13 @@
-"""/cache/rate-limit, through the operation and the real script."""
+"""/cache/rate-limit and /cache/rate-limits, through the operations and the real scripts."""
 
 from typing import Any
+
+import pytest
 
 from tests.harness.direct_node import DirectNode
 
 HOURLY: dict[str, Any] = {"key": "k", "limit": 2, "per_ms": 3_600_000}
+LIMIT: dict[str, Any] = {"limit": 2, "per_ms": 3_600_000}
 
 
 async def test_count_is_shared_by_nodes_and_apart_from_values_and_other_windows(node: DirectNode) -> None:
@@ -17,3 +20,25 @@ async def test_count_is_shared_by_nodes_and_apart_from_values_and_other_windows(
 
 async def test_cost_above_the_limit_is_an_error(node: DirectNode) -> None:
     assert (await node.refusal("/cache/rate-limit", **HOURLY, cost=3)).fields["field"] == "cost"
+
+
+async def test_named_limit_has_its_own_count_and_an_unnamed_one_shares_that_of_rate_limit(node: DirectNode) -> None:
+    for key in ("k", "k:n", "kn"):
+        await node.ask("/cache/rate-limit", key=key, **LIMIT)
+    verdict = await node.ask(
+        "/cache/rate-limits", key="k", limits=[LIMIT | {"name": "{n}"}, LIMIT | {"name": "n"}, LIMIT]
+    )
+    assert verdict == {"allowed": True, "remaining": [1, 1, 0], "retry_after_ms": 0}
+
+
+@pytest.mark.parametrize(
+    ("limits", "field"),
+    [
+        ([LIMIT, LIMIT | {"limit": 5}], "limits[1]"),
+        ([LIMIT | {"name": "n"}, LIMIT, LIMIT | {"name": "n"}], "limits[2]"),
+        ([LIMIT, LIMIT | {"name": "n", "cost": 3}], "limits[1].cost"),
+        ([LIMIT | {"name": "a\1b"}], "limits[0].name"),
+    ],
+)
+async def test_invalid_limits_are_refused_by_field(node: DirectNode, limits: list[Any], field: str) -> None:
+    assert (await node.refusal("/cache/rate-limits", key="k", limits=limits)).fields["field"] == field

@@ -44,6 +44,7 @@ ON_KEYS: dict[str, Bodies] = {
     "invalidate": ({}, {"if_version": 1}),
     "put": ({"value": 1}, {"value": 2}),
     "rate-limit": ({"limit": 9, "per_ms": 60_000}, {"limit": 9, "per_ms": 60_000, "cost": 2}),
+    "rate-limits": ({"limits": [{"limit": 9, "per_ms": 60_000}]}, {"limits": [{"limit": 8, "per_ms": 60_000}]}),
     "reset-rate-limit": ({"per_ms": 60_000}, {"per_ms": 90_000}),
     "touch": ({"ttl_ms": 60_000}, {"ttl_ms": 90_000}),
 }

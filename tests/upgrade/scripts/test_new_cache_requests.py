@@ -3,7 +3,7 @@
 from pathlib import Path
 
 import pytest
-from simpul import Simpul, SimpulError
+from simpul import RateLimit, Simpul, SimpulError
 
 from tests.harness.support import NodeProcess, RedisServer, running
 from tests.upgrade.releases import Release
@@ -31,20 +31,39 @@ def test_local_cache_keeps_nothing_from_a_node_of_0_4_0(tmp_path: Path, server: 
             assert (one.get("k"), many.get_many(["k"])) == (value, {"k": value})
 
 
+def node_with(older: str, commit: str, tmp_path: Path, server: RedisServer) -> NodeProcess:
+    """A node of an earlier release, or one of this release that calls the earlier scripts."""
+    if older == "node":
+        return Release(commit, tmp_path).install(NodeProcess(tmp_path / "node", server.url))
+    stored = StoredData(commit, tmp_path / "stored")
+    stored.into_redis(lambda _: server.kept_client())
+    node = stored.node("log", server.url)
+    stored.keep_redis_running(server.kept_client())
+    return node
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("older", ["node", "scripts"])
 def test_rate_limit_of_0_10_0_works_and_its_wait_and_reset_name_the_release(
     tmp_path: Path, server: RedisServer, older: str
 ) -> None:
-    if older == "node":
-        node = Release("db025306", tmp_path).install(NodeProcess(tmp_path / "node", server.url))
-    else:
-        stored = StoredData("db025306", tmp_path / "stored")
-        stored.into_redis(lambda _: server.kept_client())
-        node = stored.node("log", server.url)
-        stored.keep_redis_running(server.kept_client())
+    node = node_with(older, "db025306", tmp_path, server)
     with running([node]), Simpul(node.url) as sp:
         for call in (lambda: sp.rate_limit("k", limit=1, per=600, wait=1), lambda: sp.reset_rate_limit("k", per=600)):
             with pytest.raises(SimpulError, match=r"needs release 0\.11\.0"):
                 call()
         assert [bool(sp.rate_limit("k", limit=1, per=600)) for _ in range(2)] == [True, False]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("older", ["node", "scripts"])
+def test_reset_of_0_11_0_works_without_a_result_and_rate_limits_names_the_release(
+    tmp_path: Path, server: RedisServer, older: str
+) -> None:
+    node = node_with(older, "f4f14a40", tmp_path, server)
+    with running([node]), Simpul(node.url) as sp:
+        with pytest.raises(SimpulError, match=r"needs release 0\.12\.0"):
+            sp.rate_limits("k", [RateLimit(1, per=600)])
+        for _ in range(2):
+            assert [bool(sp.rate_limit("k", limit=1, per=600, wait=1)) for _ in range(2)] == [True, False]
+            assert sp.reset_rate_limit("k", per=600) is None

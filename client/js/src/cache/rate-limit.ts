@@ -3,12 +3,13 @@
 import { now, sleep } from "../common/clock";
 import { clientClosed, explainOldNodes } from "../common/errors";
 import { fitted, newRequestId } from "../common/names";
-import { checkOptions, checkPositiveInteger } from "../common/options";
+import { checkOptions, checkPositiveInteger, isCollection } from "../common/options";
 import type { Transport } from "../transport/transport";
 
 const RESERVE_MS_MAX = 31 * 24 * 3_600_000;
 /** How often a caller that sleeps checks whether the client was closed. */
 const CHECK_EVERY_MS = 500;
+const CALL_OPTIONS = ["waitMs", "requestId", "signal", "failFast"] as const;
 
 export interface RateLimitOptions {
   /** How much any window of `perMs` admits. A changed limit counts at once. */
@@ -42,32 +43,102 @@ export interface RateLimitVerdict {
   retryAfterMs: number;
 }
 
+/** One of the limits of `rateLimits`. */
+export interface RateLimit {
+  /** How much any window of `perMs` admits. */
+  limit: number;
+  /** The length of the window. */
+  perMs: number;
+  /** How much of the limit this call takes. With 0, the limit is only read, and delays nothing. Default: 1. */
+  cost?: number;
+  /** Gives the limit a count of its own. Without a name, it shares the count of `rateLimit`. */
+  name?: string;
+}
+
+export type RateLimitsOptions = Omit<RateLimitOptions, keyof RateLimit>;
+
+export interface RateLimitsVerdict {
+  /** If false, nothing was counted. */
+  allowed: boolean;
+  /** How much of each limit is left after this call, in the order of the limits. */
+  remaining: number[];
+  /** 0 if it was allowed. Otherwise the time until all its costs fit, unless others take that first. */
+  retryAfterMs: number;
+}
+
+interface VerdictResponse<Remaining> {
+  allowed: boolean;
+  remaining: Remaining;
+  retry_after_ms: number;
+  delay_ms?: number;
+}
+
 /** @internal */
 export async function rateLimit(
   transport: Transport,
   key: string,
   options: RateLimitOptions,
 ): Promise<RateLimitVerdict> {
-  checkOptions(options, ["limit", "perMs", "cost", "waitMs", "requestId", "signal", "failFast"]);
-  const { limit, perMs, cost, waitMs, requestId, signal, failFast } = options;
-  checkPositiveInteger("limit", limit);
-  const request = {
-    ...countOf(key, perMs),
-    limit,
-    cost,
-    request_id: requestId ?? newRequestId(),
-    reserve_within_ms: waitMs && waitMs > 0 ? Math.min(Math.ceil(waitMs), RESERVE_MS_MAX) : undefined,
-  };
-  const { closeCount } = transport;
-  const { allowed, remaining, retry_after_ms, delay_ms } = await transport
-    .post("/cache/rate-limit", request, {
-      idReusedForMs: requestId ? Infinity : 0,
-      signal,
-      failFast: failFast && transport.isInOutage,
-    })
+  checkOptions(options, ["limit", "perMs", "cost", ...CALL_OPTIONS]);
+  const request = { ...callFields(key, options), ...limitFields(options) };
+  const response = transport
+    .post("/cache/rate-limit", request, sendOptions(transport, options))
     .catch(
       request.reserve_within_ms ? explainOldNodes("rateLimit with waitMs", "0.11.0") : explainOldNodes("rateLimit"),
     );
+  return await waitForReservation(transport, request.key, response, options);
+}
+
+/** @internal */
+export async function rateLimits(
+  transport: Transport,
+  key: string,
+  limits: Iterable<RateLimit>,
+  options: RateLimitsOptions,
+): Promise<RateLimitsVerdict> {
+  checkOptions(options, CALL_OPTIONS);
+  if (!isCollection(limits)) throw new TypeError("limits: give an array, as [{ limit: 10, perMs: 1000 }]");
+  const sentLimits = [...limits].map((limit) => {
+    checkOptions(limit, ["limit", "perMs", "cost", "name"]);
+    return { ...limitFields(limit), name: fittedName(limit.name) };
+  });
+  const request = { ...callFields(key, options), limits: sentLimits };
+  const response = transport
+    .post("/cache/rate-limits", request, sendOptions(transport, options))
+    .catch(explainOldNodes("rateLimits", "0.12.0"));
+  return await waitForReservation(transport, request.key, response, options);
+}
+
+/** @internal */
+export async function resetRateLimit(
+  transport: Transport,
+  key: string,
+  options: { perMs: number; name?: string },
+): Promise<boolean | undefined> {
+  checkOptions(options, ["perMs", "name"]);
+  const name = fittedName(options.name);
+  const request = { key: fitted(key), per_ms: windowMs(options.perMs), name, request_id: newRequestId() };
+  const { found } = await transport
+    .post("/cache/reset-rate-limit", request)
+    .catch(name ? explainOldNodes("resetRateLimit with name", "0.12.0") : explainOldNodes("resetRateLimit", "0.11.0"));
+  return found;
+}
+
+/** Sleeps until the reserved time. Logs the refusal of an unlimited wait, whose caller may not check the result. */
+async function waitForReservation<Remaining>(
+  transport: Transport,
+  key: string,
+  response: Promise<VerdictResponse<Remaining>>,
+  { waitMs, signal }: RateLimitsOptions,
+): Promise<{ allowed: boolean; remaining: Remaining; retryAfterMs: number }> {
+  const { closeCount, log } = transport;
+  const { allowed, remaining, retry_after_ms, delay_ms } = await response;
+  if (!allowed && waitMs === Infinity && log.isFirst("refused unlimited wait", String(key))) {
+    log.warn(
+      `The rate limit ${key} refused a call with waitMs: Infinity, and has room for it in ${retry_after_ms} ms. ` +
+        "Nodes reserve at most 31 days ahead, and release 0.11.0 at most 1000 times. Check `allowed` before you act.",
+    );
+  }
   const reservedAt = now() + (delay_ms ?? 0);
   while (delay_ms && now() < reservedAt) {
     if (transport.closeCount !== closeCount) throw clientClosed(`the rate limit ${key}`);
@@ -77,15 +148,28 @@ export async function rateLimit(
   return { allowed, remaining, retryAfterMs: retry_after_ms };
 }
 
-/** @internal */
-export async function resetRateLimit(transport: Transport, key: string, options: { perMs: number }): Promise<void> {
-  checkOptions(options, ["perMs"]);
-  const request = { ...countOf(key, options.perMs), request_id: newRequestId() };
-  await transport.post("/cache/reset-rate-limit", request).catch(explainOldNodes("resetRateLimit", "0.11.0"));
+function callFields(key: string, { waitMs, requestId }: RateLimitsOptions) {
+  return {
+    key: fitted(key),
+    request_id: requestId ?? newRequestId(),
+    reserve_within_ms: waitMs && waitMs > 0 ? Math.min(Math.ceil(waitMs), RESERVE_MS_MAX) : undefined,
+  };
 }
 
-/** The fields that name a count. */
-function countOf(key: string, perMs: number): { key: string; per_ms: number } {
+function sendOptions(transport: Transport, { requestId, signal, failFast }: RateLimitsOptions) {
+  return { idReusedForMs: requestId ? Infinity : 0, signal, failFast: failFast && transport.isInOutage };
+}
+
+function limitFields({ limit, perMs, cost }: RateLimit) {
+  checkPositiveInteger("limit", limit);
+  return { limit, per_ms: windowMs(perMs), cost };
+}
+
+function windowMs(perMs: number): number {
   if (!(perMs > 0 && perMs < Infinity)) throw new TypeError(`perMs: ${perMs} is not a finite time above 0`);
-  return { key: fitted(key), per_ms: Math.ceil(perMs) };
+  return Math.ceil(perMs);
+}
+
+function fittedName(name: string | undefined): string | undefined {
+  return name === undefined ? undefined : fitted(name);
 }

@@ -5,7 +5,16 @@ import { createHash } from "node:crypto";
 import { Cache } from "../cache/cache";
 import { CacheContext } from "../cache/context";
 import { LocalCache, writesValues } from "../cache/local-cache";
-import { rateLimit, type RateLimitOptions, type RateLimitVerdict, resetRateLimit } from "../cache/rate-limit";
+import {
+  type RateLimit,
+  rateLimit,
+  type RateLimitOptions,
+  rateLimits,
+  type RateLimitsOptions,
+  type RateLimitsVerdict,
+  type RateLimitVerdict,
+  resetRateLimit,
+} from "../cache/rate-limit";
 import type { Answer, Path, Request, Schemas } from "../common/api";
 import { hide } from "../common/hide";
 import { consoleLog, type Log, Logger } from "../common/log";
@@ -107,8 +116,17 @@ export class Simpul {
     return rateLimit(this.context.transport, key, options);
   }
 
-  /** Forgets the count of `rateLimit` for this key and `perMs`, as after a successful login. */
-  resetRateLimit(key: string, options: { perMs: number }): Promise<void> {
+  /** Counts a call against up to 8 limits of one key, at a moment at which all have room, or against none. */
+  rateLimits(key: string, limits: Iterable<RateLimit>, options: RateLimitsOptions = {}): Promise<RateLimitsVerdict> {
+    return rateLimits(this.context.transport, key, limits, options);
+  }
+
+  /**
+   * Forgets the count for this key, `perMs` and `name`, as after a successful login. Resolves to whether there was
+   * such a count, or to undefined with a cluster of release 0.11.0.
+   */
+  // eslint-disable-next-line @typescript-eslint/no-explicit-any -- programs may use the result as a Promise<void>
+  resetRateLimit(key: string, options: { perMs: number; name?: string }): Promise<any> {
     return resetRateLimit(this.context.transport, key, options);
   }
 
