@@ -17,8 +17,9 @@ from django.core.exceptions import ImproperlyConfigured
 
 from simpul import SimpulError
 from simpul.common.seconds import to_seconds
+from simpul.django.cache_aliases import warn_if_shared
 from simpul.django.cache_keys import is_session_key, is_valid_name, scope_of
-from simpul.django.connection import client_at, options_of
+from simpul.django.connection import client_at, has_database_number, options_of
 from simpul.django.hashed_keys import HashedKeys, is_hash
 from simpul.errors import BodyTooLarge, KeyAbsent, PayloadTooLarge, ValueNotInteger, VersionMismatch
 
@@ -39,6 +40,7 @@ _COMPRESSED_FROM_BYTES = 4096
 _STORED = int | bytes
 """An integer stays one, so that nodes can add to it. Other values are pickled."""
 _TOO_LARGE = (PayloadTooLarge, BodyTooLarge)
+_NO_DATABASES = "Simpul has no database numbers: remove the number from LOCATION, and give each cache a KEY_PREFIX."
 _log = logging.getLogger("simpul")
 Method = TypeVar("Method", bound=Callable[..., Any])
 
@@ -87,7 +89,13 @@ class CoreCache(BaseCache):
             raise ImproperlyConfigured('OPTIONS of Simpul: evict_without_timeout contradicts "evictable": False.')
         self._unlimited_ttl = _TTL_S_MAX if options["evict_without_timeout"] else None
         """The lifetime of a value without a timeout. An evictable value needs one."""
-        self._client = client_at(location, options)
+        self._location = location
+        try:
+            self._client = client_at(location, options)
+        except ImproperlyConfigured as error:
+            if has_database_number(location):
+                raise ImproperlyConfigured(f"{error}. {_NO_DATABASES}") from None
+            raise
         self._reader = self._client.with_fail_fast()
         # A write whose failure is ignored must not hold up every request of a long outage either.
         self._writer = self._reader if self._ignores_outages else self._client
@@ -240,6 +248,7 @@ class CoreCache(BaseCache):
     def clear(self) -> None:
         """Removes the values with this KEY_PREFIX, of all versions."""
         self._writer.invalidate(prefix=self._scope)
+        warn_if_shared(CoreCache, self._client, self._scope)
 
     aget_many = _in_thread("get_many")
     ahas_key = _in_thread("has_key")
@@ -275,6 +284,8 @@ class CoreCache(BaseCache):
 
     def _raise_unless_ignored(self, error: SimpulError) -> None:
         """IGNORE_EXCEPTIONS covers outages and overload, but no mistake such as a wrong API key."""
+        if error.status == 404 and has_database_number(self._location):
+            error.action = _NO_DATABASES
         if not self._ignores_outages or (error.retry == "no" and error.status < 500):
             raise error
         _log.warning("The cache is unavailable, which IGNORE_EXCEPTIONS ignores: %s", error)

@@ -61,9 +61,18 @@ def client_at(location: str | Sequence[str] | None, options: Mapping[str, Any], 
     """Django makes a backend for each thread, and under ASGI for each request. Those of one `user` share a client,
     which keeps the connections and knows the failed nodes. Raises ImproperlyConfigured.
     """
-    nodes = re.split(r"[;,\s]+", location) if isinstance(location, str) else location or ()
     of_client = {name: options[name] for name in _OF_CLIENT}
-    return _client(user, tuple(filter(None, nodes)), local_cache=options.get("local_cache", 0), **of_client)
+    return _client(user, _nodes_in(location), local_cache=options.get("local_cache", 0), **of_client)
+
+
+def has_database_number(location: str | Sequence[str] | None) -> bool:
+    """Whether an address ends as one of Redis does, with `/1` or `?db=1`. Behind a proxy, such a path may be right."""
+    return any(re.search(r"/\d+/?($|\?)|[?&]db=", str(node)) for node in _nodes_in(location))
+
+
+def _nodes_in(location: str | Sequence[str] | None) -> tuple[str, ...]:
+    nodes = re.split(r"[;,\s]+", location) if isinstance(location, str) else location or ()
+    return tuple(filter(None, nodes))
 
 
 @cache
