@@ -41,6 +41,30 @@ def test_backlog_behind_a_delayed_retry_is_listed(page: Page, node: NodeProcess)
     expect(stuck(page, "orders")).to_contain_text("281 messages")
 
 
+def test_backlog_links_to_the_jobs_that_hold_its_key_and_key_hold_frees_them(page: Page, node: NodeProcess) -> None:
+    node.ok("/queue/settings", topic="documents", key_concurrency=2)
+    node.ok("/queue/publish", topic="documents", messages=[{"data": 1, "key": "<acme>", "delay_ms": 500_000}] * 100)
+    messages = [{"id": f"doc-{number}", "data": 1, "key": "<acme>"} for number in range(5)]
+    node.ok("/queue/publish", topic="documents", messages=messages)
+    first, second = node.ok("/queue/consume", topic="documents", max=2)["messages"]
+    node.ok("/queue/suspend", topic="documents", receipt=first["receipt"], name="approval", kind="wait")
+    node.ok("/queue/nack", topic="documents", receipt=second["receipt"], delay_ms=600_000)
+    problem = stuck(page, "The key <acme> has 2 slots")
+    expect(problem).to_contain_text("doc-0 holds a slot. It waits for the signal “approval”.")
+    expect(problem).to_contain_text("doc-1 holds a slot. It is delivered again in")
+    expect(problem).to_contain_text("key_hold=while_running")
+    expect(problem.get_by_role("link", name="doc-0")).to_be_visible()
+
+    problem.get_by_role("link", name="delayed jobs").click()
+    page.get_by_role("button", name="Change settings").click()
+    page.locator("select[name=key_hold]").select_option("while_running")
+    page.locator("input[name=key_concurrency]").fill("3")
+    page.keyboard.press("Enter")
+    expect(page.get_by_text("key_hold is while_running")).to_be_visible()
+    assert len(node.ok("/queue/consume", topic="documents", max=10)["messages"]) == 3
+    node.ok("/queue/delete", topic="documents", force=True)
+
+
 def test_waiting_cleanup_names_the_awaited_job_in_the_list_and_on_its_page(page: Page, node: NodeProcess) -> None:
     node.ok("/queue/publish", topic="sagas", id="order-7", data=1, key="customer-7")
     delivery = {"topic": "sagas", "receipt": node.ok("/queue/consume", topic="sagas", visibility_ms=600_000)["receipt"]}

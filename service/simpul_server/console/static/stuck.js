@@ -2,6 +2,7 @@
 
 import { html, useState } from "./vendor/htm-preact.js";
 import { get, nameIn, post } from "./api.js";
+import { KeyHolders, findKeyHolders } from "./key-holders.js";
 import { heldFor } from "./locks.js";
 import { Link, Name, Problem, TopicLink, Whole, backlogOf, count, duration, pathOf, pathOfJob, plural, titleOf } from "./parts.js";
 
@@ -29,9 +30,14 @@ function failingTask(item) {
     <${Link} class="button" to=${pathOf(item, "tasks")}>See its tasks<//></li>`;
 }
 
+const freesKeySlots = (settings) => settings.key_hold === "while_running";
+const isBehindDelayedJobs = (topic) => topic.holders && (topic.holders.length > 0 || (!topic.inflight && !topic.settings.key_rate));
+
 function causeOfBacklog(topic) {
+  if (isBehindDelayedJobs(topic)) return "An earlier message of the ordering key is delayed, by a retry, a sleep or a wait.";
   if (!topic.ready) {
-    return topic.inflight ? "Each waits until the earlier messages of its ordering key are done." : "An earlier message of the ordering key is delayed, by a retry or a sleep.";
+    if (!topic.inflight && topic.settings.key_rate) return "The topic's key_rate may hold it back.";
+    return freesKeySlots(topic.settings) ? "Each waits for a slot of its ordering key. Raise key_concurrency to run more at once." : "Each waits until the earlier messages of its ordering key are done.";
   }
   if (topic.consumers) return "Workers are free, but the topic's rate or concurrency holds it back.";
   return topic.inflight || topic.acknowledged_per_s > 0 ? "Its workers are too slow." : "No worker consumes it.";
@@ -39,7 +45,8 @@ function causeOfBacklog(topic) {
 
 function backlog(topic) {
   return html`<li><${Bold}>${titleOf(topic)}<//> has a backlog of ${backlogOf(topic)}. The next one has waited ${duration(topic.ageMs)}. ${causeOfBacklog(topic)}
-    <${Link} class="button" to=${pathOf(topic, topic.waiting > topic.ready ? "waiting" : "ready")}>See them<//></li>`;
+    <${Link} class="button" to=${pathOf(topic, topic.waiting > topic.ready ? "waiting" : "ready")}>See them<//>
+    ${isBehindDelayedJobs(topic) && html`<${KeyHolders} topic=${topic} orderingKey=${topic.key} holders=${topic.holders} />`}</li>`;
 }
 
 function longDelivery(topic) {
@@ -137,15 +144,24 @@ async function findWaitingCleanup(topic) {
   return undefined;
 }
 
+/** The ordering key and the age of the next waiting message. The node reports the age of ready messages only. */
+async function findNextWaiting(topic, settings) {
+  // A woken job may be days old without having waited, so the first one that has not begun counts.
+  const skipsWoken = freesKeySlots(settings);
+  const { messages, now_ms } = await post("/queue/peek", { ...requestAbout(topic), state: "waiting", max: skipsWoken ? PEEK_MAX : 1 });
+  const next = messages.find((item) => !(skipsWoken && item.delivered_ms))?.message;
+  // A message without an ordering key waits for its batch, as it should.
+  return next?.key == null ? { ageMs: 0 } : { key: next.key, ageMs: now_ms - next.ts * 1000 };
+}
+
 /** The topic with its settings and the age of its next message; nothing if that is not old. */
 async function findBacklog(topic) {
-  let ageMs = topic.ready_age_ms;
-  if (!topic.ready) {
-    // The node reports the age of ready messages only. A message without an ordering key waits for its batch, as it should.
-    const { messages: [next], now_ms } = await post("/queue/peek", { ...requestAbout(topic), state: "waiting", max: 1 });
-    ageMs = next?.message.key == null ? 0 : now_ms - next.message.ts * 1000;
-  }
-  return ageMs > OLD_MS ? { ...topic, ageMs, settings: await settingsOf(topic) } : undefined;
+  const settings = await settingsOf(topic);
+  const { key, ageMs } = topic.ready ? { ageMs: topic.ready_age_ms } : await findNextWaiting(topic, settings);
+  if (!(ageMs > OLD_MS)) return undefined;
+  const mayHaveHolders = key != null && topic.delayed > 0 && !freesKeySlots(settings);
+  const holders = mayHaveHolders ? await findKeyHolders(requestAbout(topic), key, settings.key_concurrency) : undefined;
+  return { ...topic, ageMs, settings, key, holders };
 }
 
 /** The waits for each lock, in their order. */
