@@ -14,8 +14,9 @@ from tests.server.queue.jobs.test_steps import HOUR_MS
 class Workload:
     """Checks each delivery against a model: the cleanups that each job holds, and those that it has released."""
 
-    def __init__(self, node: DirectNode, rng: Random) -> None:
+    def __init__(self, node: DirectNode, rng: Random, key_hold: str) -> None:
         self.node, self.rng, self.numbers = node, rng, count()
+        self.key_hold = key_hold
         self.slots = rng.choice([1, 2])
         self.running: dict[str, Any] = {}
         self.held: dict[str, list[str]] = {}
@@ -25,7 +26,9 @@ class Workload:
         return await self.node.ask(f"/queue/{operation}", **{"topic": "t", **body})
 
     async def configure(self) -> None:
-        await self.ask("settings", key_concurrency=self.slots, max_deliveries=1000, visibility_ms=HOUR_MS)
+        await self.ask(
+            "settings", key_concurrency=self.slots, key_hold=self.key_hold, max_deliveries=1000, visibility_ms=HOUR_MS
+        )
 
     async def publish(self) -> None:
         key, priority = self.rng.choice([None, "a", "ä"]), self.rng.choice([0, 5])
@@ -61,6 +64,14 @@ class Workload:
         if ending in ("bury", "cancel"):
             self.released[message_id] = self.held.pop(message_id, [])
 
+    async def back_off(self) -> None:
+        if self.running:
+            delivery = self.running.pop(self.rng.choice(list(self.running)))
+            await self.ask("nack", receipt=delivery["receipt"], delay_ms=HOUR_MS)
+
+    async def wake(self) -> None:
+        await self.ask("kick", max=1000)
+
     async def redrive(self) -> None:
         topic = self.rng.choice(["t", "grave"])
         if topic == "grave":
@@ -79,11 +90,12 @@ class Workload:
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(8))
 async def test_each_cleanup_runs_once_and_in_order_exactly_if_its_job_has_failed(node: DirectNode, seed: int) -> None:
-    work = Workload(node, Random(seed))
+    work = Workload(node, Random(seed), "while_running" if seed % 2 else "until_end")
     await work.configure()
-    actions = (work.publish, work.consume, work.finish, work.redrive, work.reimport)
-    for action in work.rng.choices(actions, weights=(3, 5, 8, 2, 1), k=200):
+    actions = (work.publish, work.consume, work.finish, work.redrive, work.reimport, work.back_off, work.wake)
+    for action in work.rng.choices(actions, weights=(3, 5, 8, 2, 1, 3, 1), k=200):
         await action()
+    await work.wake()
     await work.consume()
     while work.running:
         await work.finish("ack")
