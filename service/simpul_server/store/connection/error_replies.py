@@ -70,13 +70,15 @@ is in a script."""
 
 _WRAPPING = re.compile(r"ERR Error running script \(call to \w+\): @user_script:\d+: (@user_script: \d+: )?-?")
 """The text that Redis 6.2 puts before an error from within a script. Later servers put the position after it."""
+_PROXY_PREFIX = re.compile("^ERR (?=CROSSSLOT)")
+"""Some sharding proxies put this before their own refusal of a call."""
 _PLACE = "user_script:"
 _NO_RIGHT = re.compile("no permissions to|user executing the script can't", re.IGNORECASE)
 
 
 def typed_error(text: str, address: str) -> SimpulError:
     """The error that the caller of a script or command gets for an error reply."""
-    bare = _WRAPPING.sub("", text)
+    bare = _PROXY_PREFIX.sub("", _WRAPPING.sub("", text))
     word = bare.partition(" ")[0]
     meaning = _AT_THE_FIRST_WRITE.get(word)
     if meaning is None and _PLACE not in text:

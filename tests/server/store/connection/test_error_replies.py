@@ -145,3 +145,10 @@ def test_an_error_that_may_come_after_a_write_leaves_the_outcome_unknown(server:
         error = typed_error(str(reply(server, "EVAL", f'redis.call("SET", KEYS[1], "1") {fails}', 1, "k")), "here")
     assert type(error) is OutcomeUnknown
     assert ask(server, "EXISTS", "k") == 1
+
+
+@pytest.mark.parametrize("prefix", ["", "ERR "])
+def test_crossslot_changed_nothing_also_in_the_spelling_of_a_proxy(prefix: str) -> None:
+    assert (
+        typed_error(f"{prefix}CROSSSLOT Keys in request don't hash to the same slot", "proxy").code == "store_refused"
+    )
