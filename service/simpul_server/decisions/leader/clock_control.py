@@ -7,7 +7,7 @@ generation. So the next call that passes finds the holds restored.
 
 import logging
 from collections import deque
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Mapping
 from contextlib import suppress
 from math import ceil
 
@@ -28,6 +28,8 @@ log = logging.getLogger("simpul.decisions")
 RESTORATIONS_AN_HOUR = 10
 """How many generations an hour may begin because of a jump. The rest of RAISES_AN_HOUR is kept for losses of data."""
 _HOUR_S = 3600.0
+_SAME_CLOCK_S = 0.05
+"""Partitions whose readings differ by no more than this are polled as one."""
 _READ_CLOCK = "return redis.call('TIME')"
 """A script sees the clock that ends leases. A proxy may refuse a plain TIME, or reply with the time of its own host."""
 _TRANSIENT_ERRORS = ("BUSY", "CLUSTERDOWN", "LOADING", "MASTERDOWN", "TRYAGAIN")
@@ -63,6 +65,8 @@ class ClockControl:
         """The partitions whose holds must be restored, each with the latest reading. A clock that goes back again does
         not undo the jump, because keys have expired."""
         self._polling: set[Link] = set()
+        self._with_one_clock: set[Link] = set()
+        """The links whose partitions agreed at the last full read. Behind a sharding proxy, they may not."""
         self._unreadable: dict[Link, str] = {}
         """The warning for each primary that refuses to show its clock."""
         self._restored_at: deque[float] = deque(maxlen=RESTORATIONS_AN_HOUR)
@@ -75,6 +79,7 @@ class ClockControl:
         """Begin a new term. A jump that still matters is found again."""
         self._jumps.clear()
         self._unreadable.clear()
+        self._with_one_clock.clear()
 
     @property
     def has_jump(self) -> bool:
@@ -100,35 +105,53 @@ class ClockControl:
     async def _poll(self, link: Link) -> None:
         try:
             with suppress(SimpulError):  # the link reports that itself, and the next pass reads again
-                await self.read(link)
+                await self._read(link, of_each_partition=link not in self._with_one_clock)
         finally:
             self._polling.discard(link)
 
     async def read(self, link: Link) -> None:
-        """Read a primary's clock, and follow it or note a jump. Raises the store's errors."""
+        """Read all of a primary's clocks, and follow them or note a jump. Raises the store's errors."""
+        await self._read(link, of_each_partition=True)
+
+    async def _read(self, link: Link, *, of_each_partition: bool) -> None:
         partitions = self._primaries.partitions_of(link)
         if not partitions or not self._is_on():
             self._accept(partitions, None)
             return
-        # Some providers require a key. On a Redis Cluster, its slot might be migrating.
-        keys = () if self._primaries.is_cluster else (partitions[0].fence,)
+        asked = partitions if of_each_partition and self._primaries.has_one_address else partitions[:1]
         sent_at = steady_s()
-        reply = await link.execute("EVAL", _READ_CLOCK, len(keys), *keys)
-        if isinstance(reply, list):
-            self._unreadable.pop(link, None)
-            self._follow(link, ClockReading(int(reply[0]) + int(reply[1]) / 1e6, sent_at, steady_s()))
-        elif not str(reply).startswith(_TRANSIENT_ERRORS):
-            self._serve_unprotected(link, str(reply))
+        replies = await link.execute_all(self._command(partition) for partition in asked)
+        received_at = steady_s()
+        if error := next((str(reply) for reply in replies if not isinstance(reply, list)), ""):
+            if not error.startswith(_TRANSIENT_ERRORS):
+                self._serve_unprotected(link, error)
+            return
+        self._unreadable.pop(link, None)
+        times_s = [int(seconds) + int(microseconds) / 1e6 for seconds, microseconds in replies]
+        if len(asked) == 1:
+            times_s *= len(partitions)
+        elif max(times_s) - min(times_s) <= _SAME_CLOCK_S:
+            self._with_one_clock.add(link)
+        else:
+            self._with_one_clock.discard(link)
+        readings = (ClockReading(time_s, sent_at, received_at) for time_s in times_s)
+        self._follow(link, dict(zip(partitions, readings, strict=True)))
 
-    def _follow(self, link: Link, reading: ClockReading) -> None:
-        partitions = self._primaries.partitions_of(link)
-        jumped = [p for p in partitions if p not in self._jumps and not self.time.follow(p, reading)]
-        self._jumps |= {p: reading for p in partitions if p in self._jumps}
+    def _command(self, partition: Partition) -> tuple[str | int | bytes, ...]:
+        """A proxy needs a key to choose the shard. On a Redis Cluster, the key's slot might be migrating."""
+        keys = () if self._primaries.is_cluster else (partition.fence,)
+        return "EVAL", _READ_CLOCK, len(keys), *keys
+
+    def _follow(self, link: Link, readings: Mapping[Partition, ClockReading]) -> None:
+        partitions = [p for p in self._primaries.partitions_of(link) if p in readings]  # some may have moved
+        jumped = [p for p in partitions if p not in self._jumps and not self.time.follow(p, readings[p])]
+        self._jumps |= {p: readings[p] for p in partitions if p in self._jumps}
         if jumped and self._is_at_the_cap():
-            self._accept(jumped, reading)
+            for partition in jumped:
+                self._accept((partition,), readings[partition])
             self._warn_of_ended_leases(_NOT_RESTORED)
         else:
-            self._jumps |= dict.fromkeys(jumped, reading)
+            self._jumps |= {p: readings[p] for p in jumped}
 
     def _serve_unprotected(self, link: Link, error: str) -> None:
         warning = f"Redis at {link.address} refuses to show its clock, so a jump forwards would end leases early"
