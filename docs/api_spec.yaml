@@ -22035,8 +22035,10 @@ components:
     WarningKind:
       type: string
       enum:
+      - address_moved
       - backup
       - certificate
+      - chained_replica
       - clock_jump
       - lease_file
       - memory

@@ -88,7 +88,7 @@ class Primary(BlockingRedis):
     async def execute_all(self, calls: Iterable[Sequence[Any]]) -> list[Any]:
         return [await self.execute(*call) for call in calls]
 
-    def wait_for(self, replicas: tuple[str, ...], minimum: int) -> None:
+    def wait_for(self, replicas: tuple[str, ...], minimum: int, excused: tuple[str, ...] = ()) -> None:
         assert (replicas, minimum) == ((), 0), "it has no replicas"
 
     def reconnect(self, because: str) -> None:
@@ -109,6 +109,7 @@ class FencedRedis:
 
     is_cluster = False
     has_one_address = False
+    moving_address = None
 
     def __init__(self, port: int, count: int = 1) -> None:
         self.keys = Keys(f"fenced-{next(_numbers)}")

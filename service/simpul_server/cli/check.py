@@ -64,7 +64,8 @@ def check(redis_url: str | None, as_json: bool) -> None:
         click.echo(json.dumps(report, indent=2))
     else:
         warning_lines = (line for warning in warnings for line in entry("warning", warning, "yellow"))
-        click.echo("\n".join([*(_lines(findings) if works else _faults(findings)), *warning_lines]))
+        lines = _lines(findings, has_electors=has_electors) if works else _faults(findings)
+        click.echo("\n".join([*lines, *warning_lines]))
     if not works:
         if not redis_url:
             note(f"to check a Redis that only the nodes reach, run this beside one:\n{in_container('check')}")
@@ -85,7 +86,7 @@ def _faults(findings: Sequence["Finding"]) -> Iterable[str]:
             yield from entry("wrong", f"{finding.address}: {finding.fault}", "red")
 
 
-def _lines(findings: Sequence["Finding"]) -> Iterable[str]:
+def _lines(findings: Sequence["Finding"], *, has_electors: bool) -> Iterable[str]:
     from simpul_server.store.connection.offers import COMMANDS_UNTESTED, Promise  # noqa: PLC0415
 
     if any(risk.name == COMMANDS_UNTESTED for finding in findings for risk in finding.risks):
@@ -97,6 +98,8 @@ def _lines(findings: Sequence["Finding"]) -> Iterable[str]:
     if alone := [finding.address for finding in findings if finding.replicas == 0]:
         of_some = "" if len(alone) == len(findings) else f" of {', '.join(alone)}"
         yield from entry("note", f"no replica{of_some}: no failover is possible, and the data has no second copy")
+    if not has_electors and any(finding.replicas for finding in findings):
+        yield from entry("note", "a failover behind one address is less safe than with Sentinel's URL")
     for promise, holds in zip(Promise, _promises(findings).values(), strict=True):
         yield from entry("promised", promise.value, "green") if holds else entry("at risk", promise.value, "yellow")
     for risk in dict.fromkeys(risk for finding in findings for risk in finding.risks):

@@ -21,6 +21,7 @@ from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.runtime.prometheus_helpers import gauge
 from simpul_server.runtime.recent_result import RecentResult
 from simpul_server.runtime.throttled_call import ThrottledCall
+from simpul_server.store.topology.moving_address import MOVE_ACTION
 from simpul_server.store.topology.primaries import Primaries
 from simpul_server.store.topology.sentinel_health import OMISSION_ACTION
 
@@ -41,6 +42,8 @@ WarningKind = Literal[
     "clock_jump",
     "topics_unchecked",
     "sentinels_omitted",
+    "address_moved",
+    "chained_replica",
 ]
 """What an early warning is about."""
 _STORE_KINDS: tuple[WarningKind, ...] = ("memory", "no_failover", "slow_replica", "clock_jump")
@@ -53,6 +56,8 @@ _GUIDANCE: dict[WarningKind, tuple[str, str]] = {
     ),
     "no_failover": ("Start or add the missing sentinels and replicas.", "simpulnofailover"),
     "sentinels_omitted": (OMISSION_ACTION, "the-url-omits-sentinels"),
+    "address_moved": (MOVE_ACTION, "the-address-leads-to-another-primary"),
+    "chained_replica": ("Before you promote one, attach it to the primary.", "a-replica-has-replicas"),
     "slow_replica": ("A failover to it may lose writes. Check its CPU, disk and network.", "simpulreplicaslow"),
     "clock_jump": ("Let the time service of that host slew its clock, and never step it.", "the-clock-of-redis-jumped"),
     "no_worker": (
@@ -139,6 +144,8 @@ class EarlyWarnings:
             *(_warning("no_failover", detail) for detail in risks.obstacles),
             *(_warning("slow_replica", detail) for detail in risks.slow_replicas),
             *(_warning("sentinels_omitted", detail) for detail in risks.omitted_sentinels),
+            *(_warning("chained_replica", detail) for detail in risks.chained_replicas),
+            *_address_warnings(self._primaries),
         ]
 
     async def _check_topics(self) -> list[EarlyWarning]:
@@ -159,6 +166,11 @@ def _memory_warnings(primaries: Primaries) -> Iterator[EarlyWarning]:
                 f"Redis at {link.address} uses {memory.percent_max + memory.points_above:.0f} % of maxmemory, nearly "
                 f"all for data that cannot be evicted. Publishes and puts are refused from {memory.percent_max} %.",
             )
+
+
+def _address_warnings(primaries: Primaries) -> Iterator[EarlyWarning]:
+    if primaries.moving_address is not None and (detail := primaries.moving_address.warning):
+        yield _warning("address_moved", detail)
 
 
 def _clock_warnings(primaries: Primaries) -> Iterator[EarlyWarning]:

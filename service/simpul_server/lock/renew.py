@@ -86,6 +86,8 @@ class Renewal(NamedTuple):
     """Fencing token of a renewed hold."""
 
 
+_RENEW = RENEW._replace(is_renewal=True)
+"""The other callers of this script confirm a new grant with it, which every in-sync replica must have."""
 _TOKEN = 68_719_476_737
 _TOKENS = {"r1": _TOKEN, "r2": _TOKEN + 1}
 
@@ -193,7 +195,7 @@ class _Renewing:
     async def _renew(self, locks: Group, tokens: Sequence[int]) -> list[Renewal]:
         result = await call_and_record_leases(
             self._context,
-            RENEW,
+            _RENEW,
             locks,
             self._identity,
             may_prove=True,

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from simpul_server.store.durability.removal_rule import ADDRESS_MOVE_S
+from simpul_server.store.topology.moving_address import LONE_DIAL_EVERY_S
 from tests.cluster.raft_cluster import complete_replicas
 from tests.cluster.redis.test_in_sync import PUBLISH, view, with_replicas
 from tests.cluster.redis.test_tls import certificate
@@ -169,6 +170,22 @@ def test_a_replaced_primary_is_not_accepted_while_one_node_still_writes_to_its_s
         cluster.pass_time(ADDRESS_MOVE_S + 10)
         assert [publishes(node) for node in (*returning, staying)] == [False, False, True]
         assert "stop the successor" in faults(returning[0])
+
+
+@on_virtual_time
+def test_nodes_warn_while_the_address_of_a_lone_redis_leads_to_a_copy(cluster: TimedCluster) -> None:
+    node = cluster.nodes[0]
+    with cluster.another_redis() as copy:
+        copy.valkey.go_back(cluster.redis.copy())
+        cluster.move_address(copy, cluster.nodes)
+        cluster.pass_time(2 * LONE_DIAL_EVERY_S + 2)
+        assert [warning["kind"] for warning in node.get("/cluster").json["early_warnings"]] == ["address_moved"]
+        assert node.logged("now leads to another primary") == 1
+        assert publishes(node)
+        assert generation(node) == 1
+        cluster.move_address(copy, [])
+        cluster.pass_time(LONE_DIAL_EVERY_S + 1)
+        assert not node.get("/cluster").json["early_warnings"]
 
 
 @pytest.mark.needs_server("redis-7")  # Debian's is built with TLS

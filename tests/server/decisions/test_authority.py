@@ -38,7 +38,9 @@ class Nodes:
     def start(self, name: str, *founders: str, **env: str) -> Authority:
         member = self.wire.member(name, *founders, **env)
         authority = self.all[name] = Authority(member.config, member, Fence(member.machine), KEYS, small_set(1))
-        primaries: Any = SimpleNamespace(links=(), finder=None, is_cluster=False, partitions_of=lambda _: ())
+        primaries: Any = SimpleNamespace(
+            links=(), finder=None, moving_address=None, is_cluster=False, partitions_of=lambda _: ()
+        )
         scripts: Any = SimpleNamespace(latency={}, activate=lambda *_: None)
         authority.connect(primaries, scripts)
         self.wire.more_answers[member.id] = authority.answers()

@@ -26,8 +26,8 @@ from simpul_server.decisions.leader.in_sync import InSyncControl
 from simpul_server.decisions.leader.layouts import Layouts
 from simpul_server.decisions.leader.loss_reason import CLOCK_JUMP, OLDER, UNREACHED, LossReason
 from simpul_server.decisions.leader.primary_failures import PrimaryFailures
+from simpul_server.decisions.leader.primary_guard import PrimaryGuard
 from simpul_server.decisions.leader.raise_limit import RAISES_AN_HOUR, RaiseLimit
-from simpul_server.decisions.leader.replaced_primary import ReplacedPrimaryGuard
 from simpul_server.decisions.node.fence import as_blessed, is_accepted_primary
 from simpul_server.decisions.node.fence_scripts import (
     CHECK,
@@ -141,7 +141,7 @@ class GenerationControl:
         self._scripts = scripts
         self._layouts = Layouts(machine, primaries)
         self._limit = RaiseLimit(steady_s, wall_s)
-        self.replaced_primaries = ReplacedPrimaryGuard(steady_s)
+        self.primary_guard = PrimaryGuard(machine, steady_s)
         self.failures = PrimaryFailures()
         self._checked: dict[Link, str] = {}
         """The incarnation and fence with which each primary was last verified."""
@@ -197,7 +197,7 @@ class GenerationControl:
         self._highest_found.clear()
         self._other_clusters.clear()
         self._last_serving_run_ids.clear()
-        self.replaced_primaries.take_over()
+        self.primary_guard.take_over()
 
     async def settle(self, hold_ms: Callable[[], int], objectors: Objectors) -> None:
         """Bring Redis into agreement with the log. `hold_ms` returns how long leases of older generations can still
@@ -216,9 +216,9 @@ class GenerationControl:
             return
         self._needs_check, self._checked = False, {}
         self._refuse_if_outvoted(connected, objectors)
-        if self._primaries.has_one_address:
+        if (address := self._primaries.moving_address) is not None:
             for link, incarnation in connected.items():
-                self.replaced_primaries.check(link.address, incarnation, state)
+                await self.primary_guard.check(link, incarnation, address.observer)
 
         in_sync_index = state.in_sync_index
         loss = await self._find_loss(connected)
@@ -333,6 +333,7 @@ class GenerationControl:
             partitions,
             is_new=is_new,
             was_complete=is_new and self._in_sync.has_all_writes(incarnation),
+            lacks_only_renewals=is_new and self._in_sync.lacks_only_renewals(incarnation),
             was_added=is_new and is_none_replaced and incarnation.has_both_ids and was_never_admitted,
             was_restarted_cleanly=clean_restart.is_successor(incarnation.run_id, state.primaries),
         )

@@ -5,7 +5,9 @@ all that the primary had by then, it has every acknowledged write. Then it is *c
 nothing. A replica that is in the set from the beginning of a generation is complete at once, because no node works
 under the new fence without knowing the set.
 
-A replica that lags or disconnects leaves only if nobody may be promoting it: see `removal_rule`.
+A replica that lags or disconnects leaves only if nobody may be promoting it: see `removal_rule`. One that must stay
+for long is *excused*: renewals of leases stop waiting for it. The same decision ends its being complete, so that a
+later failover to it restores the holds.
 
 A *backup* is a replica that reports `replica-priority 0`. Sentinel never promotes it, so it stays out of the set unless
 the minimum needs it. It leaves by the same decision as a replica that lags, and promoting it counts as a possible loss.
@@ -31,7 +33,7 @@ from simpul_server.raft.messages import NodeId
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.connection.incarnation import Incarnation
 from simpul_server.store.connection.link import Link
-from simpul_server.store.durability.replica_probe import Problem, ReplicaProber
+from simpul_server.store.durability.replica_probe import Probe, Problem, ReplicaProber
 from simpul_server.store.durability.replication import Replication, replication_of
 from simpul_server.store.topology.electors import Electors
 from simpul_server.store.topology.primaries import Primaries
@@ -43,6 +45,7 @@ LAG_S = 1.5
 CONFIRMS_EVERY_S = 1.0
 SUSPECT_S = 0.5
 """With this much lag, a replica may be due to leave at the next pass."""
+BACKUPS_REMEMBERED = 16
 
 
 class Policy(NamedTuple):
@@ -134,11 +137,20 @@ class InSyncControl:
 
     def has_all_writes(self, promoted: Incarnation) -> bool:
         """Whether this new primary was a complete replica of an accepted one, and continues its data."""
-        return promoted.has_both_ids and any(
-            in_sync.replication_id == promoted.earlier_replication_id
-            and any(replica.is_complete and replica.run_id == promoted.run_id for replica in in_sync.replicas)
+        return any(member.is_complete and member.run_id == promoted.run_id for member in self._former_set(promoted))
+
+    def lacks_only_renewals(self, promoted: Incarnation) -> bool:
+        """The same for a replica that was complete until it was excused."""
+        return any(member.excused_run_id == promoted.run_id for member in self._former_set(promoted))
+
+    def _former_set(self, promoted: Incarnation) -> list[Replica]:
+        """The in-sync replicas of the primary whose data this one continues."""
+        return [
+            member
             for in_sync in self._machine.state.in_sync
-        )
+            if promoted.has_both_ids and in_sync.replication_id == promoted.earlier_replication_id
+            for member in in_sync.replicas
+        ]
 
     async def for_new_generation(
         self, connected: Mapping[Link, Incarnation], run_ids: Collection[str]
@@ -179,7 +191,8 @@ class InSyncControl:
         for link in queried:
             primary = connected[link]
             sets[primary.run_id] = await self._next_set(link, primary, sets.get(primary.run_id))
-        return tuple(new for _, new in sorted(sets.items()) if new is not None and (new.replicas or new.minimum))
+        found = (new for _, new in sorted(sets.items()) if new is not None)
+        return tuple(new for new in found if new.replicas or new.minimum or new.backup_run_ids)
 
     def _watch(self, link: Link, primary: Incarnation) -> _Watched:
         prober = ReplicaProber(self._primaries.server, link.execute, client_name=self._policy.client_name)
@@ -201,13 +214,16 @@ class InSyncControl:
         if before is not None and before.replication_id != replication_id:
             # Responses still wait for these addresses, but each replica must be verified and become complete again.
             members = tuple(Replica(replica.address, run_id="") for replica in members)
-        replicas, blocked_reason = await self._next_members(watched, replication, members, replication_id, minimum)
+        replicas, blocked_reason, probes = await self._next_members(
+            watched, replication, members, replication_id, minimum
+        )
         if len(replicas) < minimum:
             # Those that lag still have every acknowledged write, because nothing is acknowledged without them.
             staying = {replica.address for replica in replicas}
             replicas += [replica for replica in members if replica.address not in staying]
         replicas.sort(key=lambda replica: replica.address)
-        in_sync = InSync(primary.run_id, replication_id, tuple(replicas), minimum, blocked_reason)
+        backups = _backup_run_ids(before, probes.values(), replicas) if self._primaries.has_one_address else ()
+        in_sync = InSync(primary.run_id, replication_id, tuple(replicas), minimum, blocked_reason, backups)
         return _with_complete(in_sync, self._caught_up(watched, replication, members))
 
     async def _next_members(
@@ -217,9 +233,9 @@ class InSyncControl:
         members: Collection[Replica],
         replication_id: str,
         minimum: int,
-    ) -> tuple[list[Replica], str]:
-        """The replicas that keep up and the members that must not leave, with the reason for the latter. Backups count
-        only up to `minimum`."""
+    ) -> tuple[list[Replica], str, dict[str, Probe]]:
+        """The replicas that keep up and the members that must not leave; the reason for the latter; and the probes
+        of the former. Backups count only up to `minimum`."""
         now = steady_s()
         due = watched.due_offset(now, replication.offset)
         by_address = {member.address: member for member in members}
@@ -236,19 +252,25 @@ class InSyncControl:
             watched.prober.probe(keeping_up, replication, replication_id),
             watched.removal.obstacles(silent_since, leaving, replication_id, minimum, disconnected=disconnected),
         )
-        replicas = list(obstacles.keys())  # the members that must stay
+        may_excuse = len(probes) >= minimum  # otherwise renewals could not pass anyway
+        replicas = [
+            _excused(member) if may_excuse and obstacle.excuses_renewals else member
+            for member, obstacle in obstacles.items()
+        ]
         backups: list[Replica] = []
         for address, probe in probes.items():
             member = by_address.get(address)
             is_same = member is not None and (member.run_id == probe.run_id or probe.problem is Problem.UNREACHABLE)
-            replica = by_address[address] if is_same else Replica(address, probe.run_id)
+            is_unchanged = is_same and not by_address[address].is_excused
+            replica = by_address[address] if is_unchanged else Replica(address, probe.run_id)
             (backups if probe.is_backup else replicas).append(replica)
         backups.sort(key=lambda backup: (backup.address not in by_address, backup.address))
         reasons = (
             f"The replica {member.address} confirms no writes, but stays in the in-sync set: {obstacle.reason}."
             for member, obstacle in obstacles.items()
         )
-        return replicas + backups[: max(0, minimum - len(replicas))], " ".join(reasons)
+        needed = max(0, minimum - sum(not replica.is_excused for replica in replicas))
+        return replicas + backups[:needed], " ".join(reasons), probes
 
     def _caught_up(self, watched: _Watched, replication: Replication, members: Iterable[Replica]) -> list[Replica]:
         """The members that have everything that the primary had when the last node began to wait for them."""
@@ -264,9 +286,23 @@ class InSyncControl:
         return [replica for replica in members if replica.address in caught_up]
 
 
+def _excused(member: Replica) -> Replica:
+    if member.is_excused:
+        return member
+    return Replica(member.address, "", is_excused=True, excused_run_id=member.run_id if member.is_complete else "")
+
+
+def _backup_run_ids(before: InSync | None, probes: Iterable[Probe], members: Iterable[Replica]) -> tuple[str, ...]:
+    earlier = before.backup_run_ids if before else ()
+    connected = [probe.run_id for probe in probes if probe.is_backup and probe.run_id]
+    in_sync = {member.known_run_id for member in members}
+    run_ids = [run_id for run_id in dict.fromkeys((*earlier, *connected)) if run_id not in in_sync]
+    return tuple(run_ids[-(BACKUPS_REMEMBERED + len(connected)) :])
+
+
 def _with_complete(in_sync: InSync, complete: Collection[Replica]) -> InSync:
     replicas = (
-        Replica(replica.address, replica.run_id, is_complete=bool(replica.run_id)) if replica in complete else replica
+        msgspec.structs.replace(replica, is_complete=bool(replica.run_id)) if replica in complete else replica
         for replica in in_sync.replicas
     )
     return msgspec.structs.replace(in_sync, replicas=tuple(replicas))

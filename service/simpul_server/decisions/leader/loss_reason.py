@@ -33,6 +33,8 @@ class LossReason:
     """Whether the cluster has not accepted this server process yet."""
     was_complete: bool = False
     """Whether it was a replica that had every acknowledged write."""
+    lacks_only_renewals: bool = False
+    """The same, except for renewals of leases. There is no loss to report, but the holds must be restored."""
     was_added: bool = False
     """Whether it has joined a Redis Cluster without replacing a primary."""
     was_restarted_cleanly: bool = False
@@ -72,7 +74,7 @@ class LossReason:
     def is_intact(self) -> bool:
         """Whether there is no loss to report."""
         has_kept_data = not self.is_new or self.was_complete or self.was_added or self.was_restarted_cleanly
-        return has_kept_data and not self.is_certain and not self.is_in_doubt
+        return (has_kept_data or self.lacks_only_renewals) and not self.is_certain and not self.is_in_doubt
 
     @property
     def needs_restoration(self) -> bool:
@@ -90,7 +92,7 @@ class LossReason:
             return f"the clock of Redis at {self.address} went ahead by {self.clock_jump_ms / 1000:.1f} s"
         if self.is_intact and not self.is_new:
             return f"Redis at {self.address} had not received the last generation, and nothing was lost"
-        if self.is_intact and self.was_complete:
+        if self.is_intact and (self.was_complete or self.lacks_only_renewals):
             return f"the in-sync replica at {self.address} took over, and nothing was lost"
         if self.is_intact and self.was_restarted_cleanly:
             return f"Redis at {self.address} was restarted after a clean stop, and nothing was lost"

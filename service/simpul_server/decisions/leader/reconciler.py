@@ -110,7 +110,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         has_changed = self.node_statuses.record(report, self._machine.state)
         self._disagreement.record(report)
         self._generation_control.tokens.learn(report.tokens)
-        self._generation_control.replaced_primaries.record_report(report.run_ids, self._machine.state)
+        self._generation_control.primary_guard.record_report(report.run_ids)
         if report.is_troubled:
             self._generation_control.check_all_again()
             await self._wait_for_fresh_pass()

@@ -59,7 +59,8 @@ class RemovalCheck:
         """The latest query to each replica, and to each elector's address."""
         self._elector_reports: dict[str, ElectorReport | None] = {}
         self._refusing: set[Replica] = set()
-        self._promoted_at: dict[Replica, float] = {}
+        self._promoted_at: dict[str, float] = {}
+        """By address, because a member changes when it is excused."""
         self._successors_seen_s: dict[str, float] = {}
         """By the replication id of each promoted replica that a node has reached: when that was first reported."""
 
@@ -80,7 +81,8 @@ class RemovalCheck:
 
         Raises the store's errors."""
         self._refusing.clear()
-        self._promoted_at = {member: at_s for member, at_s in self._promoted_at.items() if member in silent_since}
+        silent = {member.address for member in silent_since}
+        self._promoted_at = {address: at_s for address, at_s in self._promoted_at.items() if address in silent}
         if not silent_since:
             return {}
         electors = await self._elector_queries()
@@ -121,7 +123,7 @@ class RemovalCheck:
         """Without electors, only the replica can report its promotion. So it gets as long as it usually needs. A new
         leader, or one that has reconnected to the primary, does not know that time, and allows the longest."""
         probe, running = self._prober.last_identified(member.address), self._running.get(member)
-        if running is not None and (member.run_id or probe is not None):
+        if running is not None and (member.known_run_id or probe is not None):
             usual_s = probe.response_s if probe is not None else inf
             until_s = silent_since_s + min(2 * usual_s, DISTANT_RESPONSE_S)
             await asyncio.wait([running.task], timeout=max(0, until_s - steady_s()))
@@ -130,11 +132,11 @@ class RemovalCheck:
         probe = self._prober.last_identified(member.address)
         return MissingReplica(
             silent_since_s,
-            promoted_at_s=self._promoted_at.get(member, -inf),
+            promoted_at_s=self._promoted_at.get(member.address, -inf),
             successor_seen_s=max(self._successors_seen_s.values(), default=-inf),
             is_disconnected=member in disconnected,
             refuses_connections=member in self._refusing,
-            was_reachable=bool(member.run_id) or probe is not None,
+            was_reachable=bool(member.known_run_id) or probe is not None,
             is_backup=probe is not None and probe.is_backup,
             last_contact_s=self._replica_contacts.last_contact_s(member.address),
         )
@@ -161,9 +163,9 @@ class RemovalCheck:
             self._running[server] = _Running(background.finite(run(), "checking for a failover"), steady_s())
 
     async def _ask_replica(self, member: Replica, replication_id: str) -> None:
-        state = await self._prober.state_of(member.address, member.run_id, replication_id)
+        state = await self._prober.state_of(member.address, member.known_run_id, replication_id)
         if state is ReplicaState.PROMOTED:
-            self._promoted_at.setdefault(member, steady_s())
+            self._promoted_at.setdefault(member.address, steady_s())
         elif state is ReplicaState.REFUSES_CONNECTIONS:
             self._refusing.add(member)
 

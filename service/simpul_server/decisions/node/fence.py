@@ -19,8 +19,9 @@ import msgspec
 from simpul_server.decisions.node.reports import Answer
 from simpul_server.decisions.node.stored_sets import layout_refusal, usable_set
 from simpul_server.decisions.recovery.highest_tokens import HighestTokens
-from simpul_server.decisions.replicated.commands import Blessed
+from simpul_server.decisions.replicated.commands import Blessed, InSync
 from simpul_server.decisions.replicated.machine import DecisionMachine
+from simpul_server.decisions.replicated.state import State
 from simpul_server.error_registry import ClusterForeign, StoreUnblessed
 from simpul_server.errors import SimpulError
 from simpul_server.runtime import background
@@ -37,6 +38,7 @@ from simpul_server.store.scripts.script_errors import located_error, syntax_erro
 from simpul_server.store.scripts.scripts import Scripts
 from simpul_server.store.scripts.trusted_time import TrustedTime
 from simpul_server.store.topology.primaries import Primaries
+from simpul_server.store.topology.primary_rule import Accepted
 
 log = logging.getLogger("simpul.decisions")
 
@@ -71,6 +73,25 @@ def as_blessed(incarnation: Incarnation) -> Blessed:
 
 def is_accepted_primary(incarnation: Incarnation, primaries: Iterable[Blessed]) -> bool:
     return any(incarnation.is_same(*msgspec.structs.astuple(primary)) for primary in primaries)
+
+
+def accepted_of(state: State) -> Accepted:
+    """The accepted primary, for a REDIS_URL that names one server."""
+    if not state.primaries:
+        return Accepted()
+    primary = state.primaries[0]
+    # The set has the later replication id: a primary gets a new one when its first replica connects.
+    in_sync = state.in_sync_of(primary.run_id) or InSync(primary.run_id, primary.replication_id, (), 0)
+    run_ids = tuple(replica.known_run_id for replica in in_sync.replicas if replica.known_run_id)
+    return Accepted(
+        state.cluster_id,
+        state.generation,
+        primary.run_id,
+        in_sync.replication_id,
+        in_sync_run_ids=run_ids,
+        has_unverified_replicas=len(run_ids) < len(in_sync.replicas),
+        backup_run_ids=in_sync.backup_run_ids,
+    )
 
 
 class Fence:
@@ -248,6 +269,8 @@ class Fence:
 
     def _follow_log(self) -> None:
         state = self._machine.state
+        if self._primaries.moving_address is not None:
+            self._primaries.moving_address.accepted = accepted_of(state)
         self._sync_script_sets()
         for link in self._primaries.links:
             self._follow_in_sync(link)
@@ -276,9 +299,9 @@ class Fence:
         it is disconnected."""
         if link.incarnation is not None and self._is_accepted_primary(link.incarnation):
             found = self._machine.state.in_sync_of(link.incarnation.run_id)
-            link.wait_for(
-                tuple(replica.address for replica in found.replicas) if found else (), found.minimum if found else 0
-            )
+            replicas, minimum = (found.replicas, found.minimum) if found else ((), 0)
+            excused = tuple(replica.address for replica in replicas if replica.is_excused)
+            link.wait_for(tuple(replica.address for replica in replicas), minimum, excused)
 
     def _disconnect_unaccepted(self) -> None:
         for link in self._primaries.links:

@@ -23,6 +23,7 @@ from simpul_server.runtime import background
 from simpul_server.runtime.clock import steady_s
 from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.runtime.shielding import shielded
+from simpul_server.store.connection.incarnation import was_promoted
 from simpul_server.store.topology.primaries import Primaries
 
 REPORTS_PER_DELEGATION = 10
@@ -187,5 +188,8 @@ class Reporter(background.Daemon, work="reports to the leader"):
         for link in self._primaries.links:
             if link.incarnation is not None and link.offers is not None:
                 current_id = link.offers.info.get("master_replid", "")
-                lineages[link.incarnation.run_id] = Lineage(current_id, link.incarnation.earlier_replication_id)
+                # Electors name only a primary that they have chosen. One address may lead to a restarted server.
+                is_chosen = not self._primaries.has_one_address or was_promoted(link.offers.info)
+                earlier_id = link.incarnation.earlier_replication_id if is_chosen else ""
+                lineages[link.incarnation.run_id] = Lineage(current_id, earlier_id)
         return lineages

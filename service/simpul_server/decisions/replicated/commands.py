@@ -92,6 +92,15 @@ class Replica(msgspec.Struct, array_like=True, frozen=True):
     run_id: Annotated[str, msgspec.Meta(max_length=64)]
     is_complete: bool = False
     """Whether this process has every acknowledged write."""
+    is_excused: bool = False
+    """Whether renewals of leases no longer wait for it. Then `run_id` is empty, so that no leader of any release takes
+    it for complete. Releases before 0.12.0 ignore this field and the next."""
+    excused_run_id: Annotated[str, msgspec.Meta(max_length=64)] = ""
+    """Its run id, if it was complete until it was excused."""
+
+    @property
+    def known_run_id(self) -> str:
+        return self.run_id or self.excused_run_id
 
 
 class InSync(msgspec.Struct, array_like=True, frozen=True):
@@ -103,6 +112,9 @@ class InSync(msgspec.Struct, array_like=True, frozen=True):
     minimum: int
     blocked_reason: str = ""
     """Why a replica that confirms no writes must stay in the set. It is only shown; releases before 0.9.0 ignore it."""
+    backup_run_ids: tuple[str, ...] = ()
+    """The latest replicas that were left out for `replica-priority 0`, also if they have been detached since. Releases
+    before 0.12.0 ignore it."""
 
 
 class KeepInSync(msgspec.Struct, array_like=True, frozen=True, tag="keep_in_sync"):

@@ -88,7 +88,7 @@ def _of_replicas(
     if joining := ", ".join(replica.address for replica in members if replica.run_id and not replica.is_complete):
         effect = f"it may lack writes, and a failover to it {_BLOCKS_LOCKS}"
         yield Risk("replica_joining", f"the replica {joining} is catching up", effect, "", _KEPT)
-    if unverified := sorted(replica.address for replica in members if not replica.run_id):
+    if unverified := sorted(replica.address for replica in members if not replica.run_id and not replica.is_excused):
         results = {address: probes.get(address, Probe()) for address in unverified}
         risk = _unverified(results)
         replica_count = len(members) + len(outside)  # even a backup can take a member's place

@@ -33,6 +33,8 @@ class Replicas(NamedTuple):
     """With fewer replicas, writes are refused."""
     slow: tuple[str, ...] = ()
     """A sentence about each slow replica."""
+    with_replicas: tuple[str, ...] = ()
+    """The addresses of those that have replicas of their own."""
 
 
 class FailoverRisks(NamedTuple):
@@ -42,6 +44,7 @@ class FailoverRisks(NamedTuple):
     """Why a failover is not possible, or would not restore writes."""
     slow_replicas: list[str]
     omitted_sentinels: list[str]
+    chained_replicas: list[str]
 
 
 async def failover_risks(primaries: Primaries, state: State, durability: str, failures: FailureLog) -> FailoverRisks:
@@ -61,6 +64,12 @@ async def failover_risks(primaries: Primaries, state: State, durability: str, fa
         obstacles=[*of_sentinels, *of_replicas],
         slow_replicas=[text for replicas in found for text in replicas.slow],
         omitted_sentinels=[sentinels.omission] if sentinels and sentinels.omission else [],
+        chained_replicas=[
+            f"The replica {address} of Redis at {replicas.primary} has replicas of its own. No write waits for "
+            "those, so promoting one of them loses acknowledged writes."
+            for replicas in found
+            for address in replicas.with_replicas
+        ],
     )
 
 
@@ -106,10 +115,12 @@ async def _query_replicas(link: Link, state: State, durability: str) -> Replicas
         return None
     fields, in_sync = fields_of(info), state.in_sync_of(incarnation.run_id)
     backups, outside = set[str](), set[str]()
-    if durability != "primary" and (addresses := replicas_to_probe(replication, in_sync)):
-        replication_id = fields.get("master_replid", "")
-        probes = await link.replica_prober.probe(addresses, replication, replication_id, wait_s=PROBE_WAIT_S)
-        backups = {address for address, probe in probes.items() if probe.is_backup}
+    with_replicas: tuple[str, ...] = ()
+    if durability != "primary":
+        addresses, replication_id = replicas_to_probe(replication, in_sync), fields.get("master_replid", "")
+        probes = await link.replica_prober.probe(replication.copied, replication, replication_id, wait_s=PROBE_WAIT_S)
+        backups = {address for address in addresses if probes[address].is_backup}
+        with_replicas = tuple(address for address, probe in probes.items() if probe.has_replicas)
         if state.in_sync_index and offers.allows("WAIT"):  # otherwise the leader keeps no in-sync set
             outside = set(addresses) - {replica.address for replica in (in_sync.replicas if in_sync else ())}
     slow = [
@@ -122,4 +133,5 @@ async def _query_replicas(link: Link, state: State, durability: str) -> Replicas
     online = info.count(b",state=online,")
     if online < info.count(b",state="):
         slow.append(f"A replica of Redis at {link.address} is still receiving a full copy.")
-    return Replicas(link.address, online - len(backups), online, in_sync.minimum if in_sync else 0, tuple(slow))
+    minimum = in_sync.minimum if in_sync else 0
+    return Replicas(link.address, online - len(backups), online, minimum, tuple(slow), with_replicas)

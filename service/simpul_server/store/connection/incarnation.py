@@ -1,5 +1,6 @@
 """The identity of a running Redis primary. It is read on every new connection before anything else."""
 
+from collections.abc import Mapping
 from typing import NamedTuple
 
 UNKNOWN = "unknown"
@@ -14,7 +15,7 @@ class Incarnation(NamedTuple):
     run_id: str
     replication_id: str
     earlier_replication_id: str
-    """The id of the data that it had before it became a primary; empty if it never was a replica."""
+    """The id of the data that it had before it became a primary: as a replica, or in the snapshot that it loaded."""
     role: str
     version: str
     loading: bool
@@ -70,6 +71,16 @@ def parse(info: bytes) -> Incarnation:
         f"{product} {version}",
         found.get("loading") == "1",
     )
+
+
+def was_promoted(fields: Mapping[str, str]) -> bool:
+    """Whether these fields of INFO are those of a primary whose process has been a replica.
+
+    From Redis 7, a primary that starts from a snapshot has an earlier replication id, too. But it has received no
+    replication stream. Redis 6.2 neither does this, nor counts those bytes.
+    """
+    has_earlier_id = (fields.get("master_replid2") or _NONE) != _NONE
+    return has_earlier_id and fields.get("total_net_repl_input_bytes") != "0"
 
 
 def fields_of(info: bytes) -> dict[str, str]:

@@ -41,6 +41,8 @@ TOKEN_PROPAGATION_S = 2.5
 """After this many seconds, a node knows the highest tokens of all others: it takes a report to the leader and its
 response."""
 
+_DIALS_FOR_A_PROCESS = 12
+"""How many connections in a row may reach other servers, before a link stops trying to reach the wanted one."""
 _LOGGED_REFUSALS_MAX = 8
 """One cause, such as a refused TLS handshake, can end each attempt to connect with another error."""
 _ASKING = b"*1\r\n$6\r\nASKING\r\n"
@@ -102,6 +104,8 @@ class Link(background.Daemon, work="redis link"):
         self._reconnect_now = asyncio.Event()
         self._announced = ""
         """The primary that was announced since the current attempt to connect began."""
+        self._wanted_run_id = ""
+        """The process that the next connection should reach, if its address leads to several."""
         self.memory = MemoryLimit(settings.memory_percent_max, self._refresh_memory)
         self.lease_memory = MemoryLimit(settings.lease_memory_percent_max, self._refresh_memory, refuse_long_lease)
         self._must_check_rights = False
@@ -219,19 +223,25 @@ class Link(background.Daemon, work="redis link"):
         if self._attached is not None:
             self._attached.close(because)
 
+    def move_to(self, run_id: str, because: str) -> None:
+        """End the current connection, and dial the address until it leads to this process."""
+        self._wanted_run_id = run_id
+        self.reconnect(because)
+
     def follow(self, address: str) -> None:
         """Leave any other server than the one that the sentinels have just announced."""
         self._announced = address
         if self.address != address or self.incarnation is None:
             self.reconnect(f"the sentinels made {address} the primary")
 
-    def wait_for(self, replicas: tuple[str, ...], minimum: int) -> None:
-        """Acknowledge writes only when the replicas at these addresses have them, and they are at least `minimum`."""
+    def wait_for(self, replicas: tuple[str, ...], minimum: int, excused: tuple[str, ...] = ()) -> None:
+        """Acknowledge writes only when the replicas at these addresses have them, and they are at least `minimum`.
+        Renewals of leases do not wait for those that are `excused`."""
         if self._barrier is None or self.offers is None:
             return
         before = self._barrier.copies
         copies = self._barrier.copies = Copies(
-            replicas, minimum, self._settings.waits_for_fsync and self.offers.can_fsync
+            replicas, minimum, self._settings.waits_for_fsync and self.offers.can_fsync, excused
         )
         self.barrier = None if copies == Copies() else self._barrier
         if self._attached is not None:
@@ -269,7 +279,7 @@ class Link(background.Daemon, work="redis link"):
         self._announced = ""
         settings, server = self._settings, await self._locate()
         self.address = server.address
-        line = await self._dial(server)
+        line = await self._dial_wanted(server) or await self._dial(server)
         lost: asyncio.Future[str] = asyncio.get_running_loop().create_future()
 
         def end(because: str) -> None:
@@ -326,6 +336,19 @@ class Link(background.Daemon, work="redis link"):
         # These reasons are outdated now. If Redis refuses writes, that is what callers need to know during admission.
         if cause is not None and isinstance(self._refusal, StoreUnavailable | StoreReadOnly | StoreLoading):
             self._refusal = cause
+
+    async def _dial_wanted(self, server: Server) -> Line | None:
+        """A connection to the process that `move_to` has named; None if there is none."""
+        run_id, self._wanted_run_id = self._wanted_run_id, ""
+        if not run_id:
+            return None
+        for _ in range(_DIALS_FOR_A_PROCESS):
+            with contextlib.ExitStack() as cleanup:
+                line = cleanup.enter_context(contextlib.closing(await self._dial(server)))
+                if identity.parse(await read_info(line, self._settings.timeout_s)).run_id == run_id:
+                    cleanup.pop_all()
+                    return line
+        return None
 
     async def _dial(self, server: Server) -> Line:
         """Connects, unless another server is named meanwhile. A host that was lost does not refuse, it is silent."""
@@ -411,7 +434,8 @@ class Link(background.Daemon, work="redis link"):
             if not identity.is_still(found, info):
                 return identity.parse(info)
         if self._barrier is not None:
-            self.wait_for(self._barrier.copies.replicas, self._barrier.copies.minimum)  # `appendonly` may have changed
+            copies = self._barrier.copies
+            self.wait_for(copies.replicas, copies.minimum, copies.excused)  # `appendonly` may have changed
         if isinstance(published, hiredis.ReplyError):
             self._must_check_rights = True
         await self._verify_rights(server)

@@ -13,7 +13,7 @@ import asyncio
 import logging
 from collections import deque
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import lru_cache
 from math import inf
 from typing import Any, NamedTuple
@@ -63,6 +63,8 @@ class Copies(NamedTuple):
     minimum: int = 0
     """With fewer of them, nothing is acknowledged."""
     is_on_disk: bool = False
+    excused: tuple[str, ...] = ()
+    """Those of `replicas` for which renewals of leases do not wait."""
 
 
 @dataclass(slots=True)
@@ -73,6 +75,8 @@ class _Batch:
     since_s: float
     offset: int = _NOT_READ
     """The offset that the replicas must reach."""
+    renewals: list["asyncio.Future[None]"] = field(default_factory=list)
+    """Those of `callers` that renew a lease."""
 
 
 class Barrier:
@@ -96,6 +100,7 @@ class Barrier:
         self._loop = asyncio.get_running_loop()
         self.copies = Copies()
         self._callers: list[asyncio.Future[None]] = []
+        self._renewals: list[asyncio.Future[None]] = []
         self._batches: deque[_Batch] = deque()
         self._is_stalled = False
         self._fsync_is_late = False
@@ -117,6 +122,12 @@ class Barrier:
             return StoreDiskFailed() if self._waits_for_disk() else StoreTooFewReplicas()
         return None
 
+    @property
+    def lets_renewals_pass(self) -> bool:
+        """Whether renewals of leases may be confirmed despite a `refusal`."""
+        copies = self.copies
+        return bool(copies.excused) and len(copies.replicas) - len(copies.excused) >= copies.minimum
+
     def probe_fsync(self, *, is_disabled: bool) -> None:
         """Send one write through the barrier, so that `refusal` shows a Redis that never fsyncs even without traffic.
 
@@ -137,6 +148,12 @@ class Barrier:
         future = self._loop.create_future()
         self._callers.append(future)
         self._start_rounds()
+        return future
+
+    def renewal_passed(self) -> "asyncio.Future[None]":
+        """Like `passed`, but without waiting for the excused replicas."""
+        future = self.passed()
+        self._renewals.append(future)
         return future
 
     def _start_rounds(self) -> None:
@@ -185,8 +202,8 @@ class Barrier:
         """Returns the state of the replicas if some callers must wait for another round, which gets it as
         `previous`."""
         if self._callers:
-            self._batches.append(_Batch(self._callers, self._loop.time()))
-            self._callers = []
+            self._batches.append(_Batch(self._callers, self._loop.time(), renewals=self._renewals))
+            self._callers, self._renewals = [], []
         multiplexer, copies = self._multiplexer or await self._connect(), self.copies
         # After a round that left callers waiting, WAIT must not return at once again.
         count = len(copies.replicas) if previous is None else self._count_after(previous)
@@ -262,14 +279,17 @@ class Barrier:
     def _release_confirmed(self, now: Replication) -> None:
         replicas = self.copies.replicas
         if len(replicas) >= self.copies.minimum:
-            self._release_up_to(min((now.copied.get(address, -1) for address in replicas), default=now.offset))
+            self._release_up_to(_confirmed_offset(replicas, now))
+        if self.lets_renewals_pass:
+            offset = _confirmed_offset([address for address in replicas if address not in self.copies.excused], now)
+            for batch in self._batches:
+                if batch.offset <= offset:
+                    _release(batch.renewals)
 
     def _release_up_to(self, offset: float) -> None:
         batches = self._batches
         while batches and batches[0].offset <= offset:
-            for caller in batches.popleft().callers:
-                if not caller.done():
-                    caller.set_result(None)
+            _release(batches.popleft().callers)
             if self._is_stalled:
                 self._is_stalled = False
                 log.info("writes to Redis at %s are confirmed again", self._server().address)
@@ -328,6 +348,16 @@ def _is_synced(fsync_replies: list[Any]) -> bool:
     """Whether the round had a WAITAOF, and Redis confirmed the fsync."""
     reply = fsync_replies[0] if fsync_replies else None
     return isinstance(reply, list) and reply[0] == 1
+
+
+def _confirmed_offset(replicas: Sequence[str], now: Replication) -> int:
+    return min((now.copied.get(address, -1) for address in replicas), default=now.offset)
+
+
+def _release(callers: list["asyncio.Future[None]"]) -> None:
+    for caller in callers:
+        if not caller.done():
+            caller.set_result(None)
 
 
 def _fail(callers: list["asyncio.Future[None]"], reason: str) -> None:

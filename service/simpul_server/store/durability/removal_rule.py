@@ -6,7 +6,7 @@ it: the sentinels, or the primaries of a Redis Cluster. If REDIS_URL names one s
 promoted replica stays until that address has had time to move to it. All times are on the leader's steady clock.
 """
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from math import inf
 from typing import NamedTuple
 
@@ -18,6 +18,9 @@ ADDRESS_MOVE_S = 60.0
 UNREACHABLE_S = 1.9
 """The same for a replica that cannot be asked, and may simply have died. It ends just before the leader's second pass
 after the disconnection was noticed, so that no request outlasts `barrier.PATIENCE_S`."""
+EXCUSED_AFTER_S = 6.0
+"""From this long after a promotion, renewals of leases stop waiting for a replica that stays only because of it. A
+default lease survives an outage of 14 s."""
 CONTACT_AGE_S_MAX = 3.0
 """An elector's contact with the primary counts for this long. A sentinel pings once a second."""
 LIVE_BEFORE_S = 5.0
@@ -79,6 +82,7 @@ class Obstacle(NamedTuple):
     reason: str
     is_objection: bool = True
     """False if nobody objects, but too few electors have confirmed the primary."""
+    excuses_renewals: bool = False
 
 
 def removal_obstacle(
@@ -94,8 +98,22 @@ def removal_obstacle(
     reports = {address: report for address, report in electors.items() if report and report.at_s > now_s - PROMOTED_S}
     if objection := _objection(reports):
         return Obstacle(objection)
+    unconfirmed = _obstacle_of_electors(replica, electors, reports, sentinels, in_sync_min=in_sync_min, now_s=now_s)
     if replica.promoted_at_s > now_s - PROMOTED_S:
-        return Obstacle("it has become a primary")
+        is_only_detached = unconfirmed is None and replica.promoted_at_s <= now_s - EXCUSED_AFTER_S
+        return Obstacle("it has become a primary", excuses_renewals=is_only_detached)
+    return unconfirmed
+
+
+def _obstacle_of_electors(
+    replica: MissingReplica,
+    electors: Collection[str],
+    reports: Mapping[str, ElectorReport],
+    sentinels: Mapping[str, SentinelContact],
+    *,
+    in_sync_min: int,
+    now_s: float,
+) -> Obstacle | None:
     if replica.has_exited or replica.is_backup or not in_sync_min:
         return None
 
@@ -113,14 +131,16 @@ def _obstacle_behind_one_address(replica: MissingReplica, now_s: float) -> Obsta
         return Obstacle(
             f"it has become a primary, and the address in REDIS_URL has {ADDRESS_MOVE_S:g} s to move to it. If you "
             "have detached it by hand, stop that server. Next time, set its replica-priority to 0 first, and wait "
-            "until it has left the set"
+            "until it has left the set",
+            excuses_renewals=replica.promoted_at_s <= now_s - EXCUSED_AFTER_S,
         )
     if replica.has_exited:
         return None
     if replica.successor_seen_s > now_s - ADDRESS_MOVE_S:
         return Obstacle(
             f"the address in REDIS_URL leads some nodes to a promoted replica, and has {ADDRESS_MOVE_S:g} s to move "
-            "for the others"
+            "for the others",
+            excuses_renewals=replica.successor_seen_s <= now_s - EXCUSED_AFTER_S,
         )
     if replica.is_disconnected and not replica.was_reachable and replica.silent_since_s > now_s - UNREACHABLE_S:
         return Obstacle("it has just disconnected, and cannot be asked whether it has become a primary")

@@ -13,7 +13,7 @@ from simpul_server.runtime import background
 from simpul_server.runtime.clock import steady_s
 from simpul_server.settings.redis_url import Server
 from simpul_server.store.connection.dial import DialError, Line, dial
-from simpul_server.store.connection.incarnation import fields_of
+from simpul_server.store.connection.incarnation import fields_of, was_promoted
 from simpul_server.store.connection.redis_permissions import Send
 from simpul_server.store.durability.replication import Replication
 
@@ -56,6 +56,8 @@ class Probe(NamedTuple):
     """Why it is unreachable."""
     is_backup: bool = False
     """Whether it reports `replica-priority 0`, so that Sentinel never promotes it. Redis Cluster ignores that."""
+    has_replicas: bool = False
+    """Whether other replicas are chained to it. No response waits for those."""
     response_s: float = 0.0
     """How long it took to connect and verify it."""
 
@@ -122,7 +124,8 @@ class ReplicaProber:
             if _is_caused_by(error, ConnectionRefusedError):
                 return ReplicaState.REFUSES_CONNECTIONS
             raise
-        is_same = info.get("run_id") == run_id if run_id else info.get("master_replid2") == replication_id
+        continues_data = was_promoted(info) and info.get("master_replid2") == replication_id
+        is_same = info.get("run_id") == run_id if run_id else continues_data
         return ReplicaState.PROMOTED if is_same and info.get("role") == "master" else ReplicaState.NOT_PROMOTED
 
     async def _refresh(self, address: str, replication: Replication, replication_id: str) -> None:
@@ -146,17 +149,18 @@ class ReplicaProber:
         if not is_replica or not info.get("run_id") or address in replication.ambiguous:
             return Probe(problem=Problem.WRONG_SERVER)
         is_backup = info.get("slave_priority") == "0" and info.get("cluster_enabled") != "1"
+        has_replicas = any(",state=online," in value for value in info.values())
         if await self._is_clock_ahead(info):
-            return Probe(problem=Problem.CLOCK_AHEAD, is_backup=is_backup)
-        return Probe(info["run_id"], is_backup=is_backup)
+            return Probe(problem=Problem.CLOCK_AHEAD, is_backup=is_backup, has_replicas=has_replicas)
+        return Probe(info["run_id"], is_backup=is_backup, has_replicas=has_replicas)
 
     async def _info(self, address: str) -> dict[str, str]:
-        with closing(await self._dial(address)) as line:
+        with closing(await self.dial(address)) as line:
             async with asyncio.timeout(RESPONSE_S):
                 info = await line.execute("INFO")
         return fields_of(info) if isinstance(info, bytes) else {}
 
-    async def _dial(self, address: str) -> Line:
+    async def dial(self, address: str) -> Line:
         """Tries each name that the certificate may have. The last valid one comes first, because a second handshake
         would delay the report of a promotion."""
         server = self._server_at(address)

@@ -34,6 +34,8 @@ class Script(NamedTuple):
     """Whether this read-only script has keys of several partitions. Any error reply counts as a refusal of that."""
     works_without_leader: bool = False
     """Whether a node without a delegation lets this script run after a jump of the clock. It must grant nothing."""
+    is_renewal: bool = False
+    """Whether it only extends leases that a client already has. Then it does not wait for an excused replica."""
 
 
 class Place(Protocol):

@@ -224,7 +224,9 @@ class Scripts:
                 await link.memory.take_at_limit(len(packed), REFUSED_FROM.get())
         barrier = link.barrier
         if barrier is not None and (commands.writes or script.is_relied_on) and (refused := barrier.refusal):
-            raise refused
+            may_pass = script.is_renewal and barrier.lets_renewals_pass
+            if not may_pass:
+                raise refused
         sent = link.send(packed, script.rank)
         if script.is_sent_at_once:
             link.flush()
@@ -234,7 +236,7 @@ class Scripts:
             reply = [b"ok", reply]  # this is the short form of a script's reply, because an array costs Redis more
         if type(reply) is list and (read := commands.readers.get(reply[0])) is not None:
             if link.barrier is not None and (commands.writes or script.is_relied_on):
-                await link.barrier.passed()
+                await (link.barrier.renewal_passed() if script.is_renewal else link.barrier.passed())
             return read(reply)
         call = _Call(script, place, request, keys, items, arguments, commands, self._cluster, sent_at)
         return await self._recover(call, link, reply)
@@ -347,7 +349,7 @@ class Scripts:
         reply = [b"ok", reply] if type(reply) is int else reply
         must_be_copied = call.script.is_relied_on or call.commands.writes
         if link.barrier is not None and must_be_copied and reply[0] not in _REFUSALS:
-            await link.barrier.passed()
+            await (link.barrier.renewal_passed() if call.script.is_renewal else link.barrier.passed())
         return reply
 
     def _overdraws(self, call: _Call, link: Link) -> bool:

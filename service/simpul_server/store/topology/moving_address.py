@@ -1,4 +1,4 @@
-"""Notices that the only address in REDIS_URL has moved to a promoted replica.
+"""Watches where the only address in REDIS_URL leads, and moves the link if `primary_rule` says so.
 
 A DNS name, a Kubernetes Service or a proxy moves only new connections. The open ones stay with the old primary for as
 long as it runs. So each node connects to the address again from time to time.
@@ -6,59 +6,113 @@ long as it runs. So each node connects to the address again from time to time.
 
 import asyncio
 import logging
-from contextlib import closing
+from collections.abc import Collection
+from typing import NamedTuple
 
 from simpul_server.errors import SimpulError
 from simpul_server.runtime import background
 from simpul_server.runtime.clock import steady_s
-from simpul_server.settings.redis_url import RedisUrl
-from simpul_server.store.connection import incarnation
-from simpul_server.store.connection.dial import DialError, dial
-from simpul_server.store.connection.examination import read_info
+from simpul_server.store.connection.incarnation import Incarnation
 from simpul_server.store.connection.link import VERIFY_EVERY_S, Link
-from simpul_server.store.durability.replica_probe import CONNECT_S
+from simpul_server.store.topology.observer import SURVEY_DIALS, Observer
+from simpul_server.store.topology.primary_rule import Accepted, Observation, Rank, better_primary, rank
 
 log = logging.getLogger("simpul.store")
 
 URGENT_DIAL_EVERY_S = 0.5
-"""How often the address is dialled while an in-sync replica is silent."""
+"""How often the address is dialled while an in-sync replica is silent, or the link waits for its admission."""
 DIAL_EVERY_S = 5.0
 """The same at other times, once the node has seen a replica. One that has left the set can still be promoted."""
+LONE_DIAL_EVERY_S = 15.0
+"""The same without replicas. Then the address can only move to a copy, which causes a warning."""
+_URGENT_DIALS = 2
+"""With a single dial, a node could reach the same one of two alternating primaries every time."""
+_SURVEYS_MAX = 3
+"""A proxy that chooses at random may skip a primary in one survey."""
+
+MOVE_ACTION = (
+    "Do not stop the old primary or restart the nodes. If the other server has only restarted, make it a replica. To "
+    "move to it, first move the address back and make it a replica. Promote it when `simpul status` shows it in sync."
+)
+
+
+class _Move(NamedTuple):
+    """The address leads only to a primary that the node does not follow."""
+
+    connected: Incarnation
+    other: Incarnation
 
 
 class MovingAddress(background.Daemon, work="following the address of Redis"):
-    def __init__(self, redis_url: RedisUrl, link: Link, *, client_name: str) -> None:
-        self._redis_url = redis_url
+    def __init__(self, link: Link, observer: Observer) -> None:
+        self.observer = observer
+        self.accepted = Accepted()
+        """The fence keeps this up to date with the log."""
         self._link = link
-        self._client_name = f"{client_name}-address"
+        self._move: _Move | None = None
+
+    @property
+    def warning(self) -> str:
+        """A sentence if the node writes to a primary that the address has left; otherwise empty."""
+        if self._move is None or self._move.connected != self._link.incarnation:
+            return ""
+        return (
+            f"{self._link.address} now leads to another primary ({self._move.other}), which is no promoted replica. "
+            f"This node still writes to the old one ({self._move.connected}), and the other lacks those writes."
+        )
 
     async def _run(self) -> None:
-        dialled_s = steady_s()
+        link, dialled_s = self._link, steady_s()
         while True:
-            every_s = URGENT_DIAL_EVERY_S if self._in_sync_replicas() else VERIFY_EVERY_S
-            await asyncio.sleep(background.until_beat_s(every_s))
-            contacts = self._link.replica_contacts
-            is_urgent = any(contacts.is_silent(address) for address in self._in_sync_replicas())
-            if is_urgent or (contacts.has_seen_replica and steady_s() - dialled_s >= DIAL_EVERY_S):
+            contacts = link.replica_contacts
+            tick_s = URGENT_DIAL_EVERY_S if self._in_sync_replicas() else VERIFY_EVERY_S
+            await asyncio.sleep(background.until_beat_s(tick_s))
+            is_urgent = not link.is_up or any(contacts.is_silent(address) for address in self._in_sync_replicas())
+            every_s = DIAL_EVERY_S if contacts.has_seen_replica else LONE_DIAL_EVERY_S
+            is_due = is_urgent or steady_s() - dialled_s >= every_s
+            if is_due and link.incarnation is not None and self.accepted.run_id:
                 dialled_s = steady_s()
                 try:
-                    await self._follow_successor()
-                except (DialError, SimpulError, TimeoutError) as error:
-                    log.debug("no new connection to %s: %s", self._link.address, error)
+                    await self._check(link.incarnation, _URGENT_DIALS if is_urgent else 1)
+                except SimpulError as error:
+                    log.debug("could not compare the servers at %s: %s", link.address, error)
 
     def _in_sync_replicas(self) -> tuple[str, ...]:
         return self._link.barrier.copies.replicas if self._link.barrier else ()
 
-    async def _follow_successor(self) -> None:
-        """Only a primary that continues the data of the connected one counts, so this never leads back."""
-        link, connected = self._link, self._link.incarnation
-        # The incarnation may have an earlier id: a primary gets a new one when its first replica connects.
-        replication_id = link.offers.info.get("master_replid") if link.offers else None
-        if connected is None or not replication_id:
+    async def _check(self, connected: Incarnation, dials: int) -> None:
+        found = await self._primaries_at_address(dials)
+        if not found:
             return
-        server = self._redis_url.server(link.address)
-        with closing(await dial(server, client_name=self._client_name, timeout_s=CONNECT_S)) as line:
-            found = incarnation.parse(await read_info(line, CONNECT_S))
-        is_successor = found.is_writable_primary and found.earlier_replication_id == replication_id
-        if is_successor and link.incarnation is connected:
-            link.reconnect("its address now leads to a promoted replica")
+        if all(_is_same(server, connected) for server in found):
+            self._move = None
+            return
+        for _ in range(_SURVEYS_MAX):
+            if not self._is_conclusive(found):
+                found += await self._primaries_at_address(SURVEY_DIALS)
+        # An admitted server is the accepted one, and may hang: it is not asked.
+        own = self._as_accepted(connected) if self._link.is_up else await self.observer.connected()
+        if self._link.incarnation is not connected:
+            return
+        if better := better_primary(own, found, self.accepted):
+            self._link.move_to(better.identity.run_id, "its address leads to a more recent primary")
+        elif any(_is_same(server, connected) for server in found):
+            self._move = None
+        elif self._link.is_up and self._move != (connected, found[0].identity):
+            self._move = _Move(connected, found[0].identity)
+            log.warning("%s %s", self.warning, MOVE_ACTION)
+
+    def _as_accepted(self, connected: Incarnation) -> Observation:
+        return Observation(connected, False, self.accepted.cluster_id, self.accepted.generation)
+
+    def _is_conclusive(self, found: Collection[Observation]) -> bool:
+        """Whether further dials are needless. It takes many to show that the address has left a server."""
+        is_known_move = self._move is not None and all(server.identity == self._move.other for server in found)
+        return is_known_move or any(rank(server, self.accepted) >= Rank.ACCEPTED for server in found)
+
+    async def _primaries_at_address(self, dials: int) -> list[Observation]:
+        return [server for server in await self.observer.at_address(dials) if server.identity.is_writable_primary]
+
+
+def _is_same(server: Observation, connected: Incarnation) -> bool:
+    return server.identity.is_same(connected.run_id, connected.replication_id)

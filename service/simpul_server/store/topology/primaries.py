@@ -18,6 +18,7 @@ from simpul_server.store.connection.redis_permissions import Rights
 from simpul_server.store.connection.subscriber import Subscriber
 from simpul_server.store.topology.cluster import Cluster, Redirection
 from simpul_server.store.topology.moving_address import MovingAddress
+from simpul_server.store.topology.observer import Observer
 from simpul_server.store.topology.routes import Routes
 from simpul_server.store.topology.sentinel import Sentinels
 
@@ -35,6 +36,8 @@ class Primaries(Routes):
     def __init__(self, redis_url: RedisUrl, keys: Keys, placeholder: Link, create_link: Callable[[str], Link]) -> None:
         super().__init__(keys.partitions, placeholder, create_link)
         self.finder: Finder | None = None
+        self.moving_address: MovingAddress | None = None
+        """The finder, if REDIS_URL names one server."""
         self._redis_url = redis_url
         self._all_were_up = False
         self._subscribers: list[Subscriber] = []
@@ -98,7 +101,7 @@ class Primaries(Routes):
             raise DialError("it is no longer a primary of this cluster")
         known, connects = link.incarnation, link.connects
         if incarnation.parse(await read_info(line, timeout_s)).run_id != known.run_id:
-            if link.connects == connects:
+            if link.connects == connects and not self.has_one_address:  # there, `primary_rule` decides
                 link.reconnect("its address now resolves to another server")
             raise DialError("it is not the server that the link is connected to")
 
@@ -172,7 +175,8 @@ def primaries_of(redis_url: str, keys: Keys, settings: LinkSettings) -> Primarie
         primaries.finder = sentinels
         sentinels.on_switch = link.follow
     else:
-        primaries.finder = MovingAddress(url, link, client_name=settings.client_name)
+        observer = Observer(link, url.server, keys.partitions[0], client_name=f"{settings.client_name}-address")
+        primaries.finder = primaries.moving_address = MovingAddress(link, observer)
     return primaries
 
 

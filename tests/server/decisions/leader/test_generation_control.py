@@ -45,7 +45,9 @@ class Leader:
         """Begin a term as another node would, with a fresh GenerationControl."""
         parts: Any = (self.log.machine, self.log, self.redis, self.redis.keys, self.redis.scripts)
         earlier: Any = self
-        no_replicas: Any = SimpleNamespace(is_supported_by_all=False, has_all_writes=lambda _: False)
+        no_replicas: Any = SimpleNamespace(
+            is_supported_by_all=False, has_all_writes=lambda _: False, lacks_only_renewals=lambda _: False
+        )
         clocks = ClockControl(parts[0], parts[2], TrustedTime(), is_on=lambda: False)
         self.control = GenerationControl(
             *parts, tokens=self.tokens, earlier_leases=earlier, in_sync=no_replicas, clocks=clocks

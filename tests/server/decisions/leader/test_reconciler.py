@@ -45,7 +45,7 @@ class Redis:
         self.tokens = HighestTokens()
         self.clocks = SimpleNamespace(time=TrustedTime(), warnings=tuple)
         self.failures = PrimaryFailures()
-        self.replaced_primaries = SimpleNamespace(record_report=lambda *_: None)
+        self.primary_guard = SimpleNamespace(record_report=lambda *_: None)
         self.trouble: Exception | None = None
         self.is_reached = True
         self.takes_s = 0.0

@@ -126,3 +126,22 @@ def test_learned_sentinels_count_once_and_only_if_they_were_live(
     contacts = {f"s{number}": contact for number, (contact, _) in enumerate(sentinels)}
     reports = {f"s{number}": report for number, (_, report) in enumerate(sentinels)}
     assert (removal_obstacle(replica, reports, contacts, 1, NOW_S) is None) == leaves
+
+
+@pytest.mark.parametrize(
+    ("reports", "promoted_for_s", "is_excused"),
+    [
+        ([], 5.9, False),
+        ([], 6, True),
+        (MAJORITY, 5.9, False),
+        (MAJORITY, 6, True),
+        ([*MAJORITY, FAILING_OVER], 6, False),
+        ([CONFIRMS, None, None], 6, False),
+    ],
+)
+def test_renewals_pass_a_promoted_replica_after_6_s_unless_electors_may_be_failing_over(
+    reports, promoted_for_s, is_excused
+):
+    replica = HUNG._replace(promoted_at_s=NOW_S - promoted_for_s)
+    electors = {f"s{number}": report for number, report in enumerate(reports)}
+    assert removal_obstacle(replica, electors, {}, 1, NOW_S).excuses_renewals == is_excused
