@@ -18,6 +18,7 @@ from simpul_server.keys import Keys
 from simpul_server.store.connection.incarnation import describes
 from simpul_server.store.connection.redis_permissions import OF_SENTINEL, Rights
 from simpul_server.tls import private_authority
+from tests.chaos.second_faults import haproxy
 from tests.chaos.second_faults.network import MOVING_NAME, Network
 from tests.cluster.raft_cluster import complete_replicas, leader_of, others
 from tests.harness.redis_servers import SERVICE, ask
@@ -57,6 +58,8 @@ class Setup:
     """The sentinels in REDIS_URL, if it does not list all."""
     has_one_address: bool = False
     """Whether REDIS_URL has only MOVING_NAME. That is also the only name in the certificate of Redis."""
+    balance: str = ""
+    """If it is set, the one address is that of an HAProxy with this algorithm."""
     has_tls: bool = True
     are_replicas_hidden: bool = False
     """Whether replicas announce an address at which the nodes get no response, as at a provider."""
@@ -73,6 +76,7 @@ class Deployment:
         self.setup = setup
         self.servers: dict[str, ConfiguredServer] = {}
         self.nodes: dict[str, NodeProcess] = {}
+        self.hosts: dict[str, str] = {}
         self.data_servers = ("primary", "candidate", "replica")[: setup.replicas + 1]
         self.combines_puts = not (setup.is_cluster or setup.has_old_followers or release)
         """Whether the nodes must offer combined puts. Earlier releases may lack them."""
@@ -81,7 +85,7 @@ class Deployment:
         self._env_by_host: dict[str, dict[str, str]] = {}
         url = self._start_cluster() if setup.is_cluster else self._start_sentinels()
         self.nodes = dict(zip(NODES, self._start_nodes(url, release), strict=True))
-        self.hosts = {name: server.host for name, server in self.servers.items()}
+        self.hosts |= {name: server.host for name, server in self.servers.items()}
         self.hosts |= {name: node.env["SIMPUL_HOST"] for name, node in self.nodes.items()}
         self.url = ",".join(node.url for node in self.nodes.values())
 
@@ -149,7 +153,13 @@ class Deployment:
 
     def _url_with_one_address(self) -> str:
         user = "" if self.setup.is_as_shipped else "simpul"
-        server = f"{user}:secret@{MOVING_NAME}:{_PORT}"
+        host = MOVING_NAME
+        if self.setup.balance:
+            host, env = self.network.add_machine()
+            self.hosts["proxy"] = host
+            servers = [self.servers[name].host for name in self.data_servers]
+            haproxy.start(self._folder, host, env, servers, self.setup.balance)
+        server = f"{user}:secret@{host}:{_PORT}"
         return f"rediss://{server}?ssl_ca_certs={self._folder}/ca.pem" if self.setup.has_tls else f"redis://{server}"
 
     def _start_cluster_member(self, name: str) -> ConfiguredServer:

@@ -7,13 +7,17 @@ from typing import NamedTuple
 from tests.chaos.second_faults.deployment import ELECTORS, NODES, Setup
 from tests.chaos.second_faults.steps import (
     STAGES,
+    Command,
     Continue,
     Cut,
+    Detach,
     DropConnections,
+    HealCuts,
     Kill,
     MoveAddress,
     PromoteByHand,
     RequestFailover,
+    Restart,
     Skew,
     Stall,
     Step,
@@ -34,6 +38,8 @@ class Scenario(NamedTuple):
     fails_no_request: bool = False
     """Whether even a client that never retries must see no error."""
     serves_before_repair: bool = False
+    keeps_locks: bool = False
+    """Whether the holders of default leases must keep them."""
 
 
 SHIPPED = Setup(is_as_shipped=True)
@@ -119,7 +125,12 @@ NAMED = {
     "one-address-by-hand-minimum-1": Scenario(
         [PromoteByHand(), MoveAddress()], replace(BY_HAND, has_tls=True, minimum=1), serves_before_repair=True
     ),
-    "one-address-late": Scenario([PromoteByHand(), Continue(30), MoveAddress()], BY_HAND, serves_before_repair=True),
+    "one-address-late": Scenario(
+        [PromoteByHand(), Continue(40), MoveAddress()], BY_HAND, serves_before_repair=True, keeps_locks=True
+    ),
+    "one-address-late-old-followers": Scenario(
+        [PromoteByHand(), Continue(40), MoveAddress()], replace(BY_HAND, has_old_followers=True)
+    ),
     "one-address-late-leader": Scenario(
         [PromoteByHand(), MoveAddress(nodes=NODES[1:]), Continue(20), MoveAddress()], BY_HAND, serves_before_repair=True
     ),
@@ -145,6 +156,53 @@ NAMED = {
     "promoter-cut-off": Scenario(_CUT_OFF_PROMOTER, known_loss=PROMOTER_CUT_OFF),
     "promoter-cut-off-minimum-2": Scenario(_CUT_OFF_PROMOTER, Setup(in_sync_min="2")),
 }
+
+
+def _behind_haproxy(balance: str) -> dict[str, Scenario]:
+    """The minimum is 0 unless a scenario says otherwise, so that Redis itself protects nothing."""
+    setup = replace(ONE_ADDRESS, balance=balance, has_tls=False, minimum=0)
+    by_hand = replace(setup, sentinels=0)
+    reaches_all = balance == "roundrobin"
+    in_sync, save = Until("in sync"), Command("primary", "SAVE")
+    crash = [save, Kill(("primary",)), Until("promoted")]
+    restarts = [
+        *_PLANNED,
+        in_sync,
+        save,
+        Restart("primary", "rdb"),
+        in_sync,
+        Restart("replica", "nothing", keeps_role=True),
+        in_sync,
+        Restart("candidate", keeps_role=True),
+        in_sync,
+    ]
+    scenarios = {
+        "restarts": Scenario(restarts, replace(setup, minimum=1), keeps_locks=reaches_all),
+        "detach": Scenario([Detach(40)], replace(by_hand, minimum=1), keeps_locks=True),
+        "detach-backup": Scenario(
+            [Command("candidate", "CONFIG SET replica-priority 0"), Until("removed"), Detach(20)],
+            by_hand,
+            fails_no_request=True,
+        ),
+    }
+    for data in ("rdb", "aof", "nothing"):
+        scenarios[f"replica-restarts-from-{data}"] = Scenario(
+            [*crash, Until("accepted"), Restart("primary"), in_sync, save, Restart("primary", data), in_sync],
+            setup,
+            keeps_locks=True,
+        )
+        # The proxy sees the restart before the promotion.
+        returns = [Cut(("proxy",), CANDIDATE), *crash, Restart("primary", data), Continue(1.5), HealCuts(), in_sync]
+        scenarios[f"primary-returns-from-{data}"] = Scenario(returns, setup, keeps_locks=reaches_all)
+    if reaches_all:
+        scenarios["by-hand"] = Scenario([PromoteByHand()], by_hand, serves_before_repair=True, keeps_locks=True)
+        scenarios["old-followers"] = Scenario(
+            [*crash, Restart("primary", "rdb"), in_sync], replace(setup, has_old_followers=True)
+        )
+    return {f"haproxy-{balance}-{name}": scenario for name, scenario in scenarios.items()}
+
+
+NAMED |= _behind_haproxy("roundrobin") | _behind_haproxy("first")
 
 _FAILOVERS: list[tuple[Step, int]] = [
     (RequestFailover(), 4),

@@ -1,10 +1,13 @@
 """The steps of a scenario. A step that has `for_s` ends its fault after that time; other faults last to the end."""
 
+import re
+import shutil
 import time
 from collections.abc import Callable
 from dataclasses import dataclass
 
 from tests.chaos.second_faults.deployment import NODES, Deployment
+from tests.cluster.raft_cluster import complete_replicas
 from tests.harness.redis_servers import SERVICE, ask
 
 Step = Callable[[Deployment], None]
@@ -27,6 +30,51 @@ class PromoteByHand:
     def __call__(self, site: Deployment) -> None:
         ask(site.servers["candidate"], "REPLICAOF", "NO", "ONE")
         site.replicate(*site.data_servers[2:])
+
+
+@dataclass
+class Detach:
+    """The candidate is a primary for a while, and no other server follows it."""
+
+    for_s: float
+
+    def __call__(self, site: Deployment) -> None:
+        candidate, primary = site.servers["candidate"], site.servers["primary"]
+        ask(candidate, "REPLICAOF", "NO", "ONE")
+        time.sleep(self.for_s)
+        ask(candidate, "REPLICAOF", primary.host, primary.port)
+
+
+@dataclass
+class Command:
+    name: str
+    line: str
+
+    def __call__(self, site: Deployment) -> None:
+        ask(site.servers[self.name], *self.line.split())
+
+
+@dataclass
+class Restart:
+    """Kill a server if it runs, and start it at once, without the start script of `simpul init`."""
+
+    name: str
+    data: str = "aof"
+    """What it starts from: "aof", "rdb" (the file of its last SAVE) or "nothing"."""
+    keeps_role: bool = False
+
+    def __call__(self, site: Deployment) -> None:
+        server = site.servers[self.name]
+        if server.process:
+            server.kill()
+        if not self.keeps_role:
+            server.conf.write_text(re.sub(r"(?m)^replicaof .*\n", "", server.conf.read_text()))
+        if self.data == "nothing":
+            shutil.rmtree(server.folder / "appendonlydir", ignore_errors=True)
+            for file in ("appendonly.aof", "dump.rdb"):
+                (server.folder / file).unlink(missing_ok=True)
+        server.start_command = [server.binary, str(server.conf)]
+        server.start("--appendonly", "no" if self.data == "rdb" else "yes")
 
 
 @dataclass
@@ -102,6 +150,12 @@ class Cut:
 
 
 @dataclass
+class HealCuts:
+    def __call__(self, site: Deployment) -> None:
+        site.network.heal(*site.network.cuts)
+
+
+@dataclass
 class Skew:
     name: str
     ahead_s: float
@@ -140,6 +194,12 @@ def _is_removed(site: Deployment) -> bool:
     return any(site.servers["candidate"].address not in view["in_sync"] for view in site.accepted("follower1").values())
 
 
+def _is_in_sync(site: Deployment) -> bool:
+    primary = site.sole_primary()
+    is_in_use = primary is not None and all(primary.address in site.accepted(node) for node in NODES)
+    return is_in_use and complete_replicas(site.nodes["leader"]) == site.setup.replicas
+
+
 STAGES: dict[str, Callable[[Deployment], bool]] = {
     "begun": lambda _: True,
     "promoted": _is_promoted,
@@ -147,12 +207,12 @@ STAGES: dict[str, Callable[[Deployment], bool]] = {
     "accepted": _is_accepted,
 }
 """The stages of a failover, in order."""
-_CONDITIONS = STAGES | {"unverified": _is_unverified, "removed": _is_removed}
+_CONDITIONS = STAGES | {"unverified": _is_unverified, "removed": _is_removed, "in sync": _is_in_sync}
 
 
 @dataclass
 class Until:
-    """Wait for a stage, or until the candidate is `unverified` or `removed` from the in-sync set."""
+    """Wait for a stage, until the candidate is `unverified` or `removed` from the set, or until all are `in sync`."""
 
     condition: str
 

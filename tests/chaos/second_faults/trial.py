@@ -94,12 +94,15 @@ def _run_here(scenario: Scenario, site: Deployment, workload: Workload) -> Resul
         violations.append("puts were combined on a Redis Cluster")
     if site.combines_puts and not writer.combined_stored:
         violations.append("no puts were combined")
+    locks_lost = workload.lost_locks()
+    if scenario.keeps_locks and locks_lost:
+        violations.append(f"{locks_lost} held locks were lost")
     # A grant that was in flight at the last step does not count.
     granted_s = [at_s for at_s, _ in workload.grants if at_s > ended_s][1]
     return Result(
         violations,
         granted_s - ended_s,
-        workload.lost_locks(),
+        locks_lost,
         publishes.acknowledged,
         len(publishes.lost),
         is_reported,
