@@ -1,6 +1,7 @@
 # BASE needs Python 3.11 or later with venv, as `python3`; both stages use it, so that the environment built in the
 # first one runs in the second.
-ARG BASE=python:3.11-slim
+# The release of Debian decides the version of Redis, and an older Redis cannot read the files of a newer one.
+ARG BASE=python:3.11-slim-trixie
 
 FROM ${BASE} AS build
 WORKDIR /src
@@ -36,7 +37,8 @@ COPY --chown=simpul docker/healthcheck.py /opt/simpul/
 RUN /opt/simpul/bin/python -I -c 'import socket, ssl, simpul_server.node'
 ENV PATH=/opt/simpul/bin:$PATH PYTHONDONTWRITEBYTECODE=1 \
     SIMPUL_HOST=0.0.0.0 SIMPUL_DATA=/data HTTP_PORT=8001 METRICS_PORT=9001
-USER simpul
+# A number, because Kubernetes cannot check `runAsNonRoot` against a name.
+USER 10001
 WORKDIR /data
 VOLUME /data
 # 18001 is for the other nodes.

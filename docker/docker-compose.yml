@@ -58,7 +58,7 @@ services:
       context: ..
       dockerfile: docker/Dockerfile
       args:
-        BASE: ${BASE:-python:3.11-slim}
+        BASE: ${BASE:-python:3.11-slim-trixie}
     environment:
       <<: *settings
       NODE_ID: n1
