@@ -7,7 +7,7 @@ import re
 import shutil
 import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from datetime import UTC, datetime
 from pathlib import Path
@@ -88,12 +88,9 @@ def back_up(machine: Machine, folder: Path, keep: int | None) -> None:
     """Makes one backup, and records the result for the node's monitoring. Without `keep` it deletes none, because the
     operator may have given the timer a larger number than any default."""
     data_folder = _data_folder(machine)
+    copy_snapshot = _copy_snapshot if machine.has_redis else None
     try:
-        with _exclusive(folder):
-            made, shortfall = _write_backup(machine, folder)
-            older = sorted(path for path in folder.iterdir() if _NAME.fullmatch(path.name) and path != made)
-            for path in older[: max(0, len(older) + 1 - keep)] if keep else ():
-                shutil.rmtree(path)
+        made, shortfall = add_backup(folder, keep, machine.settings.known_urls, copy_snapshot)
         backup_status.write(data_folder, BackupStatus(time.time(), shortfall))
     except (Failure, OSError) as error:
         before = backup_status.read(data_folder)
@@ -105,6 +102,18 @@ def back_up(machine: Machine, folder: Path, keep: int | None) -> None:
     if shortfall:
         note(f"this backup is incomplete: {shortfall}")
     click.echo(made)
+
+
+def add_backup(
+    folder: Path, keep: int | None, urls: Sequence[str], copy_snapshot: Callable[[Path], None] | None
+) -> tuple[Path, str]:
+    """Returns the new backup, and what monitoring should report about it. Raises Failure or OSError."""
+    with _exclusive(folder):
+        made, shortfall = _write_backup(folder, urls, copy_snapshot)
+        older = sorted(path for path in folder.iterdir() if _NAME.fullmatch(path.name) and path != made)
+        for path in older[: max(0, len(older) + 1 - keep)] if keep else ():
+            shutil.rmtree(path)
+    return made, shortfall
 
 
 def _data_folder(machine: Machine) -> Path:
@@ -122,15 +131,15 @@ def _exclusive(folder: Path) -> Iterator[None]:
         os.close(descriptor)
 
 
-def _write_backup(machine: Machine, folder: Path) -> tuple[Path, str]:
-    """Returns the backup, and what monitoring should report about it."""
+def _write_backup(folder: Path, urls: Sequence[str], copy_snapshot: Callable[[Path], None] | None) -> tuple[Path, str]:
     scratch = folder / ".incomplete"
     shutil.rmtree(scratch, ignore_errors=True)
     scratch.mkdir(mode=0o700)
     try:
-        shortfall = _write_export(machine, scratch / "cluster.json", folder / "latest/cluster.json")
-        if machine.has_redis:
-            _copy_snapshot(scratch / "redis.rdb")
+        previous = folder / "latest/cluster.json"
+        shortfall = _write_export(urls, scratch / "cluster.json", previous, has_redis=copy_snapshot is not None)
+        if copy_snapshot:
+            copy_snapshot(scratch / "redis.rdb")
         for path in (*scratch.iterdir(), scratch):
             _flush(path)
         now = datetime.now(UTC)
@@ -145,10 +154,10 @@ def _write_backup(machine: Machine, folder: Path) -> tuple[Path, str]:
     return made, shortfall
 
 
-def _write_export(machine: Machine, target: Path, previous: Path) -> str:
+def _write_export(urls: Sequence[str], target: Path, previous: Path, *, has_redis: bool) -> str:
     """Without a node, the previous export is carried over, so that `--keep` never deletes the last one."""
     failures = []
-    for url in dict.fromkeys(machine.settings.known_urls):
+    for url in dict.fromkeys(urls):
         try:
             target.write_text(json.dumps(fetch_export(Node(url)), indent=2) + "\n", encoding="utf-8")
         except Failure as failure:
@@ -156,7 +165,7 @@ def _write_export(machine: Machine, target: Path, previous: Path) -> str:
         else:
             return ""
     first = failures[0]
-    if not machine.has_redis:
+    if not has_redis:
         raise first
     if previous.exists():
         shutil.copy2(previous, target)

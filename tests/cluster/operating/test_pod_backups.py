@@ -1,0 +1,72 @@
+"""The backup and the restore of the Helm chart, with a real Redis. `make pods-test` runs them in pods."""
+
+import io
+import os
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from simpul_server.cli.common import Failure
+from simpul_server.cli.host import backups, pod_backups
+from tests.harness.redis_servers import ask
+from tests.harness.support import RedisServer, free_port, redis_server, wait_until
+
+pytestmark = [pytest.mark.slow, pytest.mark.needs_server("redis-8")]
+
+SYNC_AT_ONCE = ("--repl-diskless-sync-delay", "0")
+
+
+@pytest.fixture
+def primary(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[RedisServer]:
+    monkeypatch.setattr(backups, "SYNC_WAIT_S", 0)
+    with redis_server(tmp_path / "primary", "redis-8", *SYNC_AT_ONCE) as started:
+        monkeypatch.setenv("PATH", str(Path(started.binary).parent), prepend=os.pathsep)
+        ask(started, "SET", "saved", "1")
+        yield started
+
+
+def back_up_without_a_node(folder: Path, *servers: RedisServer) -> str:
+    """Returns why the Job fails."""
+    options = [f"--node=http://127.0.0.1:{free_port()}", *(f"--redis=127.0.0.1:{server.port}" for server in servers)]
+    with pytest.raises(Failure) as raised:
+        pod_backups.back_up([str(folder), "--keep=1", *options], standalone_mode=False)
+    return raised.value.message
+
+
+def test_snapshot_comes_only_from_a_replica_in_sync_and_a_missing_export_fails_the_job(
+    primary: RedisServer, tmp_path: Path
+) -> None:
+    folder, role = tmp_path / "backups", ("--replicaof", "127.0.0.1", str(primary.port))
+    with redis_server(tmp_path / "replica", "redis-8", *SYNC_AT_ONCE, *role) as replica, replica.client() as client:
+        wait_until(lambda: client.info()["master_link_status"] == "up", "the replica to be in sync")
+        incomplete = back_up_without_a_node(folder, primary, replica)
+        assert "it has Redis, but no cluster.json" in incomplete
+        assert client.info()["sync_full"] == 1
+    before = sorted(folder.iterdir())
+    failed = back_up_without_a_node(folder, primary, replica)
+    assert "is not a replica in sync" in failed
+    assert sorted(folder.iterdir()) == before
+
+
+@pytest.mark.parametrize("appendonly", ["yes", "no"])
+def test_restore_replaces_the_data_only_by_a_whole_snapshot(
+    primary: RedisServer, tmp_path: Path, appendonly: str
+) -> None:
+    back_up_without_a_node(tmp_path / "backups", primary)
+    snapshot, volume = (tmp_path / "backups/latest/redis.rdb").read_bytes(), tmp_path / "volume"
+    with redis_server(volume, "redis-8", "--appendonly", appendonly) as server:
+        ask(server, "SET", "later", "1")
+        ask(server, "SAVE")
+    (volume / "redis.conf").write_text(f"appendonly {appendonly}\n")
+
+    before = sorted(volume.rglob("*"))
+    for damaged in (b"", snapshot[:-12], b'{"format": 1}'):
+        with pytest.raises(Failure, match="redis-check-rdb"):
+            pod_backups.replace_data(volume, io.BytesIO(damaged))
+        assert sorted(volume.rglob("*")) == before
+
+    previous = pod_backups.replace_data(volume, io.BytesIO(snapshot))
+    assert (previous / "dump.rdb").exists()
+    with redis_server(volume, "redis-8", "--appendonly", appendonly) as server:
+        assert (ask(server, "EXISTS", "saved"), ask(server, "EXISTS", "later")) == (1, 0)
