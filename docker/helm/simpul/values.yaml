@@ -10,6 +10,28 @@ imagePullSecrets: []
 # For all pods.
 tolerations: []
 nodeSelector: {}
+priorityClassName: ""
+# Added to the chart's rule that keeps voters, and Redis servers, on different machines.
+affinity: {}
+podLabels: {}
+podAnnotations: {}
+# False leaves out runAsUser and fsGroup, for a platform that assigns them, such as OpenShift.
+fixedUser: true
+# Fields that add to or replace those of the chart, for example {runAsUser: 2000, fsGroup: 2000}.
+podSecurityContext: {}
+# No pod mounts its token.
+serviceAccount:
+  create: false
+  name: ""
+  annotations: {}
+
+# For all objects and pods, but not for selectors and volume claims.
+commonLabels: {}
+commonAnnotations: {}
+
+# Names begin with RELEASE-simpul. These replace `simpul`, or all of that. Another name is another cluster, without the data.
+nameOverride: ""
+fullnameOverride: ""
 
 # One voter and one Redis server, for one machine. It has no failover, and cannot be changed after the install.
 small: false
@@ -26,12 +48,32 @@ tls:
 # Further names by which clients reach the nodes, such as that of a load balancer.
 hosts: []
 clusterDomain: cluster.local
+# IPv4 or IPv6. In a cluster with both, the one that comes first.
+ipFamily: IPv4
+
+# The Service for clients.
+service:
+  type: ClusterIP
+  annotations: {}
+  loadBalancerSourceRanges: []
+
+ingress:
+  enabled: false
+  className: ""
+  annotations: {}
+  # For example [simpul.example.org]. They are added to `hosts`.
+  hosts: []
+  # For example [{secretName: simpul-public, hosts: [simpul.example.org]}].
+  tls: []
 
 nodes:
   # Nodes without a vote, for more load.
   learners: 0
   # From docs/reference/configuration.md, for example {SIMPUL_IN_SYNC_MIN: 2}.
   settings: {}
+  # As `env` and `envFrom` of a container, for example [{secretRef: {name: tracing}}] for the second.
+  extraEnv: []
+  extraEnvFrom: []
   resources:
     requests:
       cpu: 250m
@@ -68,6 +110,13 @@ redis:
   storage:
     className: ""
     size: 5Gi
+
+backup:
+  # A PersistentVolumeClaim of yours. Without it, there are no backups.
+  claim: ""
+  # In UTC.
+  schedule: "0 3 * * *"
+  keep: 7
 
 networkPolicies: true
 

@@ -1,8 +1,20 @@
+{{/* `helm upgrade --reuse-values` ignores values.yaml. So templates must work without each value that 0.11.0 lacks. */}}
+
 {{/* The name of the Service for clients, and the prefix of all other names. */}}
 {{- define "simpul.name" -}}
-{{- if gt (len .Release.Name) 39 }}{{ fail "The release's name is too long for the names of its pods. Use at most 39 characters" }}{{ end -}}
-{{- if eq .Release.Name "simpul" }}simpul{{ else }}{{ .Release.Name }}-simpul{{ end -}}
+{{- $suffix := .Values.nameOverride | default "simpul" -}}
+{{- $derived := ternary $suffix (printf "%s-%s" .Release.Name $suffix) (eq .Release.Name $suffix) -}}
+{{- $name := .Values.fullnameOverride | default $derived -}}
+{{- if gt (len $name) 46 -}}
+{{- fail (printf "The name %s is too long for the names of its pods. Shorten the release's name, or set fullnameOverride to at most 46 characters" $name) -}}
+{{- end -}}
+{{- $name -}}
 {{- end }}
+
+{{/* The name of a CronJob may have 52 characters. */}}
+{{- define "simpul.backupName" }}{{ printf "%s-backup" (include "simpul.name" .) | trunc 52 }}{{ end }}
+
+{{- define "simpul.isIPv6" }}{{ if eq (toString .Values.ipFamily | lower) "ipv6" }}true{{ end }}{{ end }}
 
 {{/* The number of voters, and of Redis servers. */}}
 {{- define "simpul.replicas" }}{{ ternary 1 3 .Values.small }}{{ end }}
@@ -24,7 +36,19 @@
 {{- $name := include "simpul.name" . -}}
 {{- $qualified := printf "%s.%s" $name .Release.Namespace -}}
 {{- $own := list $name $qualified (printf "%s.svc" $qualified) (printf "%s.svc.%s" $qualified .Values.clusterDomain) -}}
-{{- concat $own .Values.hosts | join "," -}}
+{{- $hosts := concat $own .Values.hosts -}}
+{{- if (.Values.ingress).enabled -}}
+{{- range .Values.ingress.hosts -}}
+{{- $host := include "simpul.ingressHost" . -}}
+{{- if not (has $host $hosts) }}{{ $hosts = append $hosts $host }}{{ end -}}
+{{- end -}}
+{{- end -}}
+{{- join "," $hosts -}}
+{{- end }}
+
+{{/* Takes an item of ingress.hosts. */}}
+{{- define "simpul.ingressHost" -}}
+{{- if kindIs "string" . }}{{ lower . }}{{ else }}{{ lower .host }}{{ end -}}
 {{- end }}
 
 {{- define "simpul.voterHosts" -}}
@@ -38,53 +62,6 @@
 {{- range $number := until (include "simpul.replicas" . | int) -}}
 {{- if $number }},{{ end }}{{ include "simpul.name" $ }}-redis-{{ $number }}
 {{- end -}}
-{{- end }}
-
-{{- define "simpul.labels" -}}
-app.kubernetes.io/name: simpul
-app.kubernetes.io/instance: {{ .Release.Name | quote }}
-{{- end }}
-
-{{/* What all pods have in common. */}}
-{{- define "simpul.pod" -}}
-# Otherwise Kubernetes adds variables that begin with SIMPUL_.
-enableServiceLinks: false
-automountServiceAccountToken: false
-securityContext:
-  runAsNonRoot: true
-  runAsUser: 10001
-  fsGroup: 10001
-  seccompProfile:
-    type: RuntimeDefault
-{{- range $field, $value := pick .Values "imagePullSecrets" "tolerations" "nodeSelector" }}
-{{- if $value }}
-{{ $field }}: {{- toYaml $value | nindent 2 }}
-{{- end }}
-{{- end }}
-{{- end }}
-
-{{- define "simpul.containerSecurity" -}}
-securityContext:
-  allowPrivilegeEscalation: false
-  readOnlyRootFilesystem: true
-  capabilities:
-    drop: [ALL]
-{{- end }}
-
-{{/* Takes the labels of the pods. One stays Pending rather than share a machine, whose loss would take the majority. */}}
-{{- define "simpul.spread" -}}
-affinity:
-  podAntiAffinity:
-    requiredDuringSchedulingIgnoredDuringExecution:
-      - topologyKey: kubernetes.io/hostname
-        labelSelector:
-          matchLabels: {{ toJson . }}
-topologySpreadConstraints:
-  - maxSkew: 1
-    topologyKey: topology.kubernetes.io/zone
-    whenUnsatisfiable: ScheduleAnyway
-    labelSelector:
-      matchLabels: {{ toJson . }}
 {{- end }}
 
 {{/* Takes the value `storage`. */}}
@@ -111,7 +88,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ $.name }}-{{ $number }}
-  labels: {{- include "simpul.labels" $.root | nindent 4 }}
+  {{- include "simpul.metadata" (dict "root" $.root) | nindent 2 }}
 spec:
   # A member is ready only once it has found the others. And a Service without endpoints makes it look dead.
   publishNotReadyAddresses: true
@@ -121,6 +98,8 @@ spec:
     {{- range $name, $port := $.ports }}
     - name: {{ $name }}
       port: {{ $port }}
+      # A service mesh would take the port's name for its protocol.
+      appProtocol: {{ ternary "https" "tls" (eq $name "http") }}
     {{- end }}
 {{- end }}
 {{- if not .root.Values.small }}
@@ -129,7 +108,7 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: {{ .name }}
-  labels: {{- include "simpul.labels" .root | nindent 4 }}
+  {{- include "simpul.metadata" (dict "root" .root) | nindent 2 }}
 spec:
   maxUnavailable: 1
   selector:

@@ -2,7 +2,7 @@
 
 {{- define "simpul.nodeSettings" -}}
 {{- $settings := dict
-  "SIMPUL_HOST" "0.0.0.0"
+  "SIMPUL_HOST" (ternary "0.0.0.0" "::" (empty (include "simpul.isIPv6" .)))
   "HTTP_PORT" "8001"
   "METRICS_PORT" "9001"
   "SIMPUL_DATA" "/data/simpul"
@@ -11,10 +11,13 @@
   "SIMPUL_TLS_KEY" "/tls/tls.key"
   "SIMPUL_TLS_NODES_CA" "/tls/ca.crt"
 -}}
-{{- range $name, $value := .Values.nodes.settings }}
-{{- if or (hasKey $settings $name) (has $name (list "NODE_ID" "SELF_URL" "PEERS" "SIMPUL_JOIN" "REDIS_URL" "SIMPUL_CLUSTER_SECRET")) }}
-{{- fail (printf "The chart sets %s itself. Remove it from nodes.settings; values.yaml has hosts, tls, existingSecret and redis.urlSecret" $name) }}
+{{- $reserved := concat (keys $settings) (list "NODE_ID" "SELF_URL" "PEERS" "SIMPUL_JOIN" "REDIS_URL" "SIMPUL_CLUSTER_SECRET") }}
+{{- $refusal := "The chart sets %s itself. Remove it from %s; values.yaml has hosts, ipFamily, tls, existingSecret and redis.urlSecret" }}
+{{- range .Values.nodes.extraEnv }}
+{{- if has .name $reserved }}{{ fail (printf $refusal .name "nodes.extraEnv") }}{{ end }}
 {{- end }}
+{{- range $name, $value := .Values.nodes.settings }}
+{{- if has $name $reserved }}{{ fail (printf $refusal $name "nodes.settings") }}{{ end }}
 {{- $_ := set $settings $name (include "simpul.text" $value) }}
 {{- end }}
 {{- toYaml $settings }}
@@ -61,25 +64,21 @@
 {{- $isVoter := eq $part "voter" -}}
 {{- with .root -}}
 {{- $name := include "simpul.name" . -}}
-metadata:
-  labels:
-    app: {{ $name }}
-    part: {{ $part }}
-    {{- include "simpul.labels" . | nindent 4 }}
-  annotations:
-    # A change of the settings replaces the pods.
-    simpul-settings: {{ include "simpul.nodeSettings" . | sha256sum | quote }}
+{{- $labels := dict "app" $name "part" $part -}}
+{{- /* A change of the settings replaces the pods. */ -}}
+{{- $annotations := dict "simpul-settings" (include "simpul.nodeSettings" . | sha256sum) -}}
+metadata: {{- include "simpul.podMetadata" (dict "root" . "labels" $labels "annotations" $annotations) | nindent 2 }}
 spec:
-  {{- include "simpul.pod" . | nindent 2 }}
+  {{- include "simpul.pod" (dict "root" . "spread" (and $isVoter $labels)) | nindent 2 }}
   terminationGracePeriodSeconds: 30
-  {{- if $isVoter }}
-  {{- include "simpul.spread" (dict "app" $name "part" $part) | nindent 2 }}
-  {{- end }}
   containers:
     - name: node
       image: {{ include "simpul.image" . | quote }}
       imagePullPolicy: {{ .Values.image.pullPolicy }}
       envFrom:
+        {{- with .Values.nodes.extraEnvFrom }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
         - configMapRef:
             name: {{ $name }}
       env:
@@ -101,7 +100,7 @@ spec:
             fieldRef:
               fieldPath: status.podIP
         - name: SELF_URL
-          value: https://$(POD_IP):8001
+          value: https://{{ if include "simpul.isIPv6" . }}[$(POD_IP)]{{ else }}$(POD_IP){{ end }}:8001
         - name: SIMPUL_JOIN
           value: https://{{ $name }}:8001
         - name: SIMPUL_LEAVE
@@ -111,6 +110,14 @@ spec:
         {{- end }}
         {{- include "simpul.clusterSecretVariable" . | nindent 8 }}
         {{- include "simpul.redisUrlVariables" . | nindent 8 }}
+        {{- range .Values.nodes.extraEnv }}
+        - name: {{ quote .name }}
+          {{- if .valueFrom }}
+          valueFrom: {{- toYaml .valueFrom | nindent 12 }}
+          {{- else }}
+          value: {{ include "simpul.text" (get . "value") | quote }}
+          {{- end }}
+        {{- end }}
       ports:
         - name: http
           containerPort: 8001
@@ -122,12 +129,13 @@ spec:
       # Rollouts and drains go on only when this voter has rejoined. Later it stays ready without a leader, because
       # queues and caches need none.
       startupProbe:
-        httpGet:
-          path: /readyz?part=locks
-          port: http
-          scheme: HTTPS
+        exec:
+          command:
+            - python3
+            - -ISc
+            - | {{- .Files.Get "files/voter_started.py" | trim | nindent 14 }}
         periodSeconds: 1
-        timeoutSeconds: 2
+        timeoutSeconds: 10
         failureThreshold: 1800
       {{- end }}
       readinessProbe:

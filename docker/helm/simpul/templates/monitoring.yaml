@@ -1,13 +1,17 @@
 {{- $name := include "simpul.name" . }}
 {{- $release := printf "%s/%s" .Release.Namespace .Release.Name }}
-{{- $labels := merge (include "simpul.labels" . | fromYaml) .Values.monitoring.labels }}
+{{- if or .Values.nameOverride .Values.fullnameOverride }}
+{{- /* One release can then have several clusters. */}}
+{{- $release = printf "%s/%s" .Release.Namespace $name }}
+{{- end }}
+{{- $metadata := include "simpul.metadata" (dict "root" . "labels" .Values.monitoring.labels) }}
 {{- if .Values.monitoring.podMonitor }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
   name: {{ $name }}
-  labels: {{- toYaml $labels | nindent 4 }}
+  {{- $metadata | nindent 2 }}
 spec:
   # The alerts and the dashboard expect job="simpul", which is the value of this label of the pods.
   jobLabel: app.kubernetes.io/name
@@ -44,6 +48,36 @@ apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
   name: {{ $name }}
-  labels: {{- toYaml $labels | nindent 4 }}
+  {{- $metadata | nindent 2 }}
 spec: {{- .Files.Get "files/alerts.yaml" | replace "RELEASE" $release | nindent 2 }}
+{{- if (.Values.backup).claim }}
+{{- $cronJob := printf "{namespace=%q,cronjob=%q}" .Release.Namespace (include "simpul.backupName" .) }}
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: {{ $name }}-backup
+  {{- $metadata | nindent 2 }}
+spec:
+  groups:
+    - name: simpul-backup
+      rules:
+        # The last run has ended without success, or the next one is overdue, or none is known to be planned.
+        - alert: SimpulBackupFailed
+          expr: |
+            (
+              max(kube_cronjob_status_last_schedule_time{{ $cronJob }})
+                > (max(kube_cronjob_status_last_successful_time{{ $cronJob }}) or vector(0))
+              unless max(kube_cronjob_status_active{{ $cronJob }}) > 0
+            )
+            or time() - max(kube_cronjob_next_schedule_time{{ $cronJob }}) > 7200
+            or absent(max(kube_cronjob_next_schedule_time{{ $cronJob }}))
+          for: 10m
+          labels:
+            simpul_release: {{ $release }}
+            severity: ticket
+          annotations:
+            summary: The last backup of {{ $release }} failed or did not start, or kube-state-metrics does not report it
+            page: docs/operate/runbook.md#simpulbackupfailed
+{{- end }}
 {{- end }}

@@ -5,7 +5,7 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: {{ $name }}
-  labels: {{- include "simpul.labels" . | nindent 4 }}
+  {{- include "simpul.metadata" (dict "root" .) | nindent 2 }}
 spec:
   podSelector:
     matchLabels:
@@ -28,7 +28,7 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: {{ $name }}-redis
-  labels: {{- include "simpul.labels" . | nindent 4 }}
+  {{- include "simpul.metadata" (dict "root" .) | nindent 2 }}
 spec:
   podSelector:
     matchLabels:
@@ -45,5 +45,13 @@ spec:
       ports:
         - port: 6379
         - port: 26379
+    {{- if (.Values.backup).claim }}
+    - from:
+        - podSelector:
+            matchLabels:
+              app: {{ $name }}-backup
+      ports:
+        - port: 6379
+    {{- end }}
 {{- end }}
 {{- end }}

@@ -2,7 +2,17 @@
 {{- $voters := dict "app" $name "part" "voter" }}
 {{- $installed := lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
 {{- if and $installed (ne (dig "metadata" "annotations" "simpul-small" "" $installed) (toString .Values.small)) }}
-{{- fail (printf "The StatefulSet %s exists, with another value of `small` or from the kustomize files. Its voters cannot be changed: install a release with another name" $name) }}
+{{- fail (printf "The StatefulSet %s exists, with another value of `small` or from the kustomize files. Its voters cannot be changed: install a release with another name, and restore a backup into it: docs/operate/kubernetes-backup.md#restore-into-a-new-release" $name) }}
+{{- end }}
+{{- if not (or $installed .Values.small) }}
+{{- $claims := list }}
+{{- range $number := until 3 }}
+{{- $claim := lookup "v1" "PersistentVolumeClaim" $.Release.Namespace (printf "data-%s-%d" $name $number) }}
+{{- if $claim }}{{ $claims = append $claims $number }}{{ end }}
+{{- end }}
+{{- if deepEqual $claims (list 0) }}
+{{- fail (printf "Only the first voter has a volume, data-%s-0, as after a release with small=true. Three voters cannot start from it. Install with small=true, or delete the release's volumes if you do not need their data. To grow, restore a backup into a release with another name: docs/operate/kubernetes-backup.md#restore-into-a-new-release" $name) }}
+{{- end }}
 {{- end }}
 {{- $redis := ternary "chart" "own" (empty .Values.redis.urlSecret) }}
 {{- $installedRedis := dig "metadata" "annotations" "simpul-redis" $redis $installed }}
@@ -15,31 +25,23 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ $name }}
-  labels: {{- include "simpul.labels" . | nindent 4 }}
+  {{- include "simpul.metadata" (dict "root" .) | nindent 2 }}
 data: {{- include "simpul.nodeSettings" . | nindent 2 }}
+{{- if (.Values.serviceAccount).create }}
 ---
-# For clients. Every node serves the whole API.
 apiVersion: v1
-kind: Service
+kind: ServiceAccount
 metadata:
-  name: {{ $name }}
-  labels: {{- include "simpul.labels" . | nindent 4 }}
-spec:
-  selector:
-    app: {{ $name }}
-  ports:
-    - name: http
-      port: 8001
+  name: {{ include "simpul.serviceAccount" . | quote }}
+  {{- include "simpul.metadata" (dict "root" . "annotations" .Values.serviceAccount.annotations) | nindent 2 }}
+{{- end }}
 {{- include "simpul.members" (dict "root" . "name" $name "selector" $voters "ports" (dict "http" 8001 "nodes" 18001)) }}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ $name }}
-  labels: {{- include "simpul.labels" . | nindent 4 }}
-  annotations:
-    simpul-small: {{ quote .Values.small }}
-    simpul-redis: {{ $redis }}
+  {{- include "simpul.metadata" (dict "root" . "annotations" (dict "simpul-small" .Values.small "simpul-redis" $redis)) | nindent 2 }}
 spec:
   replicas: {{ include "simpul.replicas" . }}
   # No such Service exists, because each pod has its own. Kubernetes before 1.33 requires the field.
@@ -56,7 +58,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: {{ $name }}-learners
-  labels: {{- include "simpul.labels" . | nindent 4 }}
+  {{- include "simpul.metadata" (dict "root" .) | nindent 2 }}
 spec:
   replicas: {{ .Values.nodes.learners }}
   selector:

@@ -12,6 +12,11 @@ env:
     value: {{ include "simpul.redisHosts" . }}
   - name: REDIS_SETTINGS
     value: {{ merge (dict "maxmemory" .Values.redis.maxmemory) .Values.redis.settings | toJson | quote }}
+  {{- if include "simpul.isIPv6" . }}
+  # The probes and the handover use 127.0.0.1, which every pod has.
+  - name: REDIS_BIND
+    value: "0.0.0.0 ::"
+  {{- end }}
   {{- include "simpul.redisPasswordVariable" . | nindent 2 }}
 {{ include "simpul.containerSecurity" . }}
 volumeMounts:
@@ -36,7 +41,7 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ $name }}
-  labels: {{- include "simpul.labels" . | nindent 4 }}
+  {{- include "simpul.metadata" (dict "root" .) | nindent 2 }}
 data:
   redis-cli: | {{- .Files.Get "files/redis-cli.sh" | trim | nindent 4 }}
   redis-ready: | {{- .Files.Get "files/redis-ready.sh" | trim | nindent 4 }}
@@ -47,7 +52,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ $name }}
-  labels: {{- include "simpul.labels" . | nindent 4 }}
+  {{- include "simpul.metadata" (dict "root" .) | nindent 2 }}
 spec:
   replicas: {{ include "simpul.replicas" . }}
   serviceName: {{ $name }}
@@ -56,20 +61,20 @@ spec:
   selector:
     matchLabels: {{ toJson $selector }}
   template:
-    metadata:
-      labels:
-        app: {{ $name }}
-        {{- include "simpul.labels" . | nindent 8 }}
+    metadata: {{- include "simpul.podMetadata" (dict "root" . "labels" $selector) | nindent 6 }}
     spec:
-      {{- include "simpul.pod" . | nindent 6 }}
+      {{- include "simpul.pod" (dict "root" . "spread" $selector) | nindent 6 }}
       # The handover, and the time for Redis to write its files.
       terminationGracePeriodSeconds: 60
       # As process 1, the start script would ignore SIGTERM while it waits.
       shareProcessNamespace: true
-      {{- include "simpul.spread" $selector | nindent 6 }}
       containers:
         - name: redis
+          {{- with include "simpul.memoryWarning" . }}
+          command: [sh, -c, 'echo "$0" >&2; exec {{ $program }} server', {{ quote . }}]
+          {{- else }}
           command: {{ printf "%s server" $program | splitList " " | toJson }}
+          {{- end }}
           {{- include "simpul.redisContainer" . | nindent 10 }}
           ports:
             - name: redis

@@ -7,9 +7,7 @@ apiVersion: v1
 kind: Secret
 metadata:
   name: {{ $name }}
-  labels: {{- include "simpul.labels" . | nindent 4 }}
-  annotations:
-    helm.sh/resource-policy: keep
+  {{- include "simpul.metadata" (dict "root" . "annotations" (dict "helm.sh/resource-policy" "keep")) | nindent 2 }}
 data:
   {{- range list "SIMPUL_CLUSTER_SECRET" "REDIS_PASSWORD" }}
   {{ . }}: {{ get $saved . | default (randAlphaNum 48 | b64enc) | quote }}
@@ -45,9 +43,7 @@ kind: Secret
 type: kubernetes.io/tls
 metadata:
   name: {{ $name }}-ca
-  labels: {{- include "simpul.labels" . | nindent 4 }}
-  annotations:
-    helm.sh/resource-policy: keep
+  {{- include "simpul.metadata" (dict "root" . "annotations" (dict "helm.sh/resource-policy" "keep")) | nindent 2 }}
 data:
   tls.crt: {{ b64enc $ca.Cert }}
   tls.key: {{ b64enc $ca.Key }}
@@ -57,9 +53,6 @@ kind: Secret
 type: kubernetes.io/tls
 metadata:
   name: {{ $name }}-tls
-  labels: {{- include "simpul.labels" . | nindent 4 }}
-  annotations:
-    helm.sh/resource-policy: keep
-    simpul-issued-for: {{ quote $issuedFor }}
+  {{- include "simpul.metadata" (dict "root" . "annotations" (dict "helm.sh/resource-policy" "keep" "simpul-issued-for" $issuedFor)) | nindent 2 }}
 data: {{- toYaml $files | nindent 2 }}
 {{- end }}

@@ -33,18 +33,19 @@ SETTLE_S = 3.0
 """Replicas that are stopped together with the primary are gone by then, and so cannot be promoted while they stop."""
 HANDOVER_MAX_S = 30.0
 """The chart's termination grace period is longer."""
-_ALL_ADDRESSES = {"bind": "0.0.0.0"}  # noqa: S104
+_ALL_IPV4_ADDRESSES = "0.0.0.0"  # noqa: S104
 _SENTINEL_EPOCHS = re.compile(r"(?m)^sentinel (?:current-epoch|config-epoch|leader-epoch) .*\n")
 
 
 class Pod:
     """The Redis server and the sentinel of one pod, which share a volume."""
 
-    def __init__(self, setup: RedisSetup, host: str, overrides: Mapping[str, str]) -> None:
+    def __init__(self, setup: RedisSetup, host: str, overrides: Mapping[str, str], bind: str) -> None:
         self.setup = setup
         self.server = next(server for server in setup.servers if server.host == host)
         self.folder = Path(self.server.folder)
         self._overrides = overrides
+        self._bind = bind
 
     @property
     def sentinel(self) -> Instance:
@@ -52,7 +53,7 @@ class Pod:
 
     def redis_conf(self, primary: str | None) -> str:
         """`primary` is the address to replicate from."""
-        settings = self.setup.redis_settings(self.server) | _ALL_ADDRESSES
+        settings = self.setup.redis_settings(self.server) | {"bind": self._bind}
         settings.pop("replicaof", None)
         if len(self.setup.servers) == 1:
             settings["min-replicas-to-write"] = "0"
@@ -68,7 +69,7 @@ class Pod:
             "sentinel resolve-hostnames": "yes",
             "sentinel announce-hostnames": "yes",
             **setup.sentinel_settings(self.sentinel),
-            **_ALL_ADDRESSES,
+            "bind": self._bind,
         }
         for replica in by_role[1:]:
             settings[f"sentinel known-replica {SERVICE} {replica.host}"] = str(replica.port)
@@ -253,7 +254,7 @@ def pod_of(environment: Mapping[str, str]) -> Pod:
         script=START_SCRIPT,
     )
     overrides = {name: str(value) or '""' for name, value in json.loads(environment["REDIS_SETTINGS"]).items()}
-    return Pod(setup, environment["POD_NAME"], overrides)
+    return Pod(setup, environment["POD_NAME"], overrides, environment.get("REDIS_BIND", _ALL_IPV4_ADDRESSES))
 
 
 def main() -> None:

@@ -4,17 +4,16 @@ apiVersion: v1
 kind: Pod
 metadata:
   name: {{ $name }}-test
-  labels: {{- include "simpul.labels" . | nindent 4 }}
-  annotations:
-    helm.sh/hook: test
-    helm.sh/hook-delete-policy: before-hook-creation
+  {{- include "simpul.podMetadata" (dict "root" . "annotations" (dict "helm.sh/hook" "test" "helm.sh/hook-delete-policy" "before-hook-creation")) | nindent 2 }}
 spec:
-  {{- include "simpul.pod" . | nindent 2 }}
+  {{- include "simpul.pod" (dict "root" .) | nindent 2 }}
   restartPolicy: Never
   containers:
     - name: test
       image: {{ include "simpul.image" . | quote }}
       imagePullPolicy: {{ .Values.image.pullPolicy }}
+      # Only the image's own user may enter its working directory.
+      workingDir: /
       command:
         - sh
         - -ec
