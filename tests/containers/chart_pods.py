@@ -35,7 +35,7 @@ def image_values(image: str) -> str:
 def install(namespace: Namespace, image: str, options: str = "", release: str = "shop") -> None:
     command = namespace.manual("helm install shop docker/helm/simpul -n team").strip()
     command = command.replace("-n team", f"-n {namespace.name}").replace("install shop", f"install {release}")
-    namespace.run(f"{command} {image_values(image)} --timeout 10m {options}")
+    namespace.run(f"{command} {image_values(image)} --set ipFamily={namespace.ip_family} --timeout 10m {options}")
 
 
 def upgrade(namespace: Namespace, options: str) -> None:
@@ -105,6 +105,8 @@ class TestChart:
         run = f"env SIMPUL_KEY=$KEY timeout 120 python3 -uc {shlex.quote(program)}"
         with shop.start(f"{first_key}kubectl exec deployment/shop-worker -- {run}") as process:
             assert process.stdout.readline().startswith("writing the report of 2031-05-01"), process.communicate()
+        settings = f"{first_key}kubectl exec $NAME-0 -- env SIMPUL_KEY=$KEY simpul queue settings shop/reports"
+        assert re.search(r"max.deliveries\W+10\b", shop.run(settings))
 
     @pytest.mark.parametrize("fault", PRIMARY_FAULTS)
     @pytest.mark.parametrize("server", SERVERS)

@@ -31,6 +31,7 @@ class Namespace(Checkout):
             kubectl create namespace {self.name}
             kubectl label namespace {self.name} pod-security.kubernetes.io/enforce=restricted
         """)
+        self.ip_family = self.run("kubectl get service kubernetes -n default -o 'jsonpath={.spec.ipFamilies[0]}'")
 
     def delete(self) -> None:
         try:
@@ -78,6 +79,8 @@ class Namespace(Checkout):
         """Runs one worker as `page` says. Simpul's image and a mounted module stand in for the user's image."""
         file = self.folder / "docker/kubernetes/worker.yaml"
         worker = yaml.safe_load(file.read_text())
+        if self.ip_family == "IPv6":
+            worker = json.loads(json.dumps(worker).replace("0.0.0.0:", "[::]:"))
         worker["spec"]["replicas"] = 1
         pod = worker["spec"]["template"]["spec"]
         pod.setdefault("volumes", []).append({"name": "shop", "configMap": {"name": "shop"}})
@@ -85,7 +88,8 @@ class Namespace(Checkout):
         container.update(image=image, workingDir="/shop", resources={})
         container.setdefault("volumeMounts", []).append({"name": "shop", "mountPath": "/shop"})
         file.write_text(yaml.safe_dump(worker))
-        scopes = ("queue:publish", "queue:consume", "queue:read", "lock:use", "cache:read", "cache:write")
+        scopes = ("queue:publish", "queue:consume", "queue:read", "queue:manage")
+        scopes += ("lock:use", "cache:read", "cache:write")
         allowed = " ".join(f"--allow {scope}:shop/" for scope in scopes)
         self.run(f"""
             kubectl create configmap shop --from-file={SHOP}
