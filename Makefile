@@ -156,7 +156,7 @@ kubernetes-test: $(VENV)/.test build/kubernetes  ## Apply the manifests to a kub
 	@PATH="$(CURDIR)/build/kubernetes/bin:$$PATH" $(BIN)/python -m pytest -q -p no:cacheprovider tests/containers/kubernetes.py $(ARGS)
 
 pods-test: $(VENV)/.test  ## The manual with real pods; needs helm, KUBECONFIG and ARGS="--kube-context=NAME --image=NEW --previous-image=OLD"
-	@$(BIN)/python -m pytest -q -x -rfEP -p no:cacheprovider tests/containers/chart_pods.py tests/containers/pods.py $(ARGS)
+	@$(BIN)/python -m pytest -q -x -rfEP -p no:cacheprovider tests/containers/chart_pods.py tests/containers/chart_recovery_pods.py tests/containers/pods.py $(ARGS)
 
 build/kubernetes:
 	@micromamba create -y -q -p $(CURDIR)/$@ --override-channels -c conda-forge etcd kubernetes-server kubernetes-client || { rm -rf $@; exit 1; }
