@@ -17,6 +17,7 @@ from simpul.cache import cache_calls
 from simpul.cache.cache_calls import Entry
 from simpul.cache.class_methods import possible_arguments
 from simpul.cache.filling import require_compute
+from simpul.cache.misreading import misreading
 from simpul.cache.reader import CacheReader
 from simpul.cache.writer import CacheWriter
 from simpul.common.clock import steady_s
@@ -24,7 +25,7 @@ from simpul.common.function_checks import innermost, signature_of
 from simpul.common.name_template import NameTemplate
 from simpul.common.orm_rows import LOAD_ADVICE, describe_unloaded, rows_in
 from simpul.common.seconds import Seconds, require_seconds, to_ms
-from simpul.common.value_changes import misreading, warn_of_change
+from simpul.common.value_changes import warn_of_change
 from simpul.error import NoAnswer, SimpulError
 from simpul.errors import FillSuperseded, VersionMismatch
 from simpul.transport.call import Call, Flow, Reply
@@ -36,7 +37,6 @@ _MARGIN = 2.0
 """If a function took longer than its lease, the next lease is this many times as long as the function took."""
 _UNSTORED_S = 1.0
 """For how long callers compute a value in parallel after two results in a row were not to be stored."""
-_MISREAD_ADVICE = "Results are stored as JSON, so annotate a return type that restores them unambiguously"
 _log = logging.getLogger("simpul")
 
 
@@ -188,7 +188,7 @@ class CachedFunction:
         )
         raw = cast(msgspec.Raw, request.value)
         if problem := misreading(value, raw, self._kind):
-            return self._skip(key, found.fill_token, min(ttl_s, found.lease_s), f"{problem}. {_MISREAD_ADVICE}")
+            return self._skip(key, found.fill_token, min(ttl_s, found.lease_s), problem)
         if not self._has_warned:
             self._has_warned = warn_of_change(self._label, value, raw, self._kind or object)
         return self._write(request)

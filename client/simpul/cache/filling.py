@@ -21,7 +21,8 @@ from simpul.error import SimpulError
 from simpul.errors import VersionMismatch
 from simpul.transport.call import Flow
 
-_CHANGED = "get_or_put(%r): for later callers, %s. It is stored as JSON, so pass the type that it has as `type`."
+_CHANGED = "get_or_put(%r): for later callers, %s."
+_TYPE_ADVICE = "It is stored as JSON, so pass the type that it has as `type`"
 
 
 def require_compute(seconds: float) -> None:
@@ -61,9 +62,9 @@ def _warn_of_change(key: str, value: Any, raw: msgspec.Raw, kind: Any, make: obj
     if has_warned(subject, _CHANGED):
         return
     try:
-        change = first_change(value, decode(raw, kind), "the value")
+        change = first_change(value, decode(raw, kind), "the value", kind, _TYPE_ADVICE)
     except Exception:
-        change = "the value would raise an error"
+        change = f"the value would raise an error. {_TYPE_ADVICE}"
     if change:
         warn_once(subject, _CHANGED, key, change)
 

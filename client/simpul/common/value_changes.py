@@ -5,24 +5,24 @@ from __future__ import annotations
 import dataclasses
 import logging
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from datetime import datetime, time
-from functools import cache, partial
-from typing import Any, NamedTuple
+from typing import Any
 
 import msgspec
 
 from simpul.common.orm_rows import is_table_model, unloaded_columns, written_fields
-from simpul.common.payload import decode, encode, to_json
-from simpul.common.payload.declarations import KEYS, Step, declaration_at
+from simpul.common.payload import decode, to_json
+from simpul.common.payload.declarations import KEYS, Declaration, Step
 
 _SCALARS = (str, int, float, type(None))
 _CLOCK_TIME = re.compile(rb"\d:\d\d:\d")
+_ANNOTATE = "It is stored as JSON and converted to the function's return type, so annotate the type that it returns"
 _log = logging.getLogger("simpul")
 
 
-class _Difference(NamedTuple):
+class Difference(msgspec.Struct):
     text: str
     lost_type: type | None
     """The type of the given part, if its copy has another."""
@@ -30,87 +30,52 @@ class _Difference(NamedTuple):
     """Where the part is in the whole value."""
     given: Any
     arrived: Any
+    path: str
 
-
-def misreading(value: Any, raw: bytes | msgspec.Raw, kind: Any) -> str | None:
-    """Describes how the copy of a result would be wrong: it has other contents, or is another member of a union.
-
-    Conversions that come from a missing or inexact annotation, such as a tuple to a list, do not count. Nor do changes
-    by a serializer that the program's model declares.
-    """
-    if isinstance(value, bytes) and kind is None:
-        return "the result would arrive as str instead of bytes"
-    with suppress(Exception):  # a result that does not fit its type is computed again where it is read
-        if not kind:
+    def serializer_advice(self, declared: Declaration) -> str | None:
+        """Names the serializer that causes this difference, if one does, and says what to do."""
+        if declared.serializer is None or _have_same_plain_json(self.given, self.arrived):
             return None
-        copy = decode(raw, kind)
-        differences = list(_differences(value, copy, "the result"))
-        if not differences:
-            return None
-        # Even two copies differ where `==` does not compare contents, as for an array of NumPy or a NaN.
-        inconclusive = _texts_of_differences(copy, decode(raw, kind))
-        unstable = cache(partial(_changes_of_next_copy, copy, kind))
-        for difference in differences:
-            if difference.text not in inconclusive and not _is_intended(difference, kind, unstable):
-                return difference.text
-    return None
+        function = getattr(declared.serializer, "func", declared.serializer)  # it may be a partial
+        name = getattr(function, "__qualname__", type(function).__qualname__)
+        return (
+            f"It is stored as JSON by the serializer {name}, and validation does not restore it. To keep the value, "
+            "use a model without that serializer here"
+        )
 
-
-def _is_intended(difference: _Difference, kind: Any, unstable: Callable[[], set[str] | None]) -> bool:
-    """Whether a difference is a conversion, or the work of a serializer."""
-    declared = declaration_at(kind, difference.steps)
-    if difference.lost_type is not None and declared.union_members.isdisjoint(difference.lost_type.__mro__):
-        return True
-    if not declared.has_serializer or _have_same_plain_json(difference.given, difference.arrived):
-        return False
-    if not declared.has_validator:
-        return True
-    changing_again = unstable()
-    return changing_again is not None and difference.text not in changing_again
+    def of_parts(self) -> Iterator[Difference]:
+        """The differences within two sequences of one length, or two records, whose classes differ."""
+        for part, its_copy, path, selector in _parts(self.given, self.arrived, self.path):
+            yield from differences(part, its_copy, path, (*self.steps, (type(self.arrived), selector)))
 
 
 def _have_same_plain_json(given: Any, arrived: Any) -> bool:
     """If so, they would also differ without a serializer, as a SecretStr and its mask do."""
-    from pydantic_core import to_json as plain_json  # noqa: PLC0415 - only Pydantic has serializers
+    from pydantic_core import to_jsonable_python  # noqa: PLC0415 - only Pydantic has serializers
 
     try:
-        return plain_json(given) == plain_json(arrived)
-    except ValueError:  # only the serializer gives it a form in JSON
+        return bool(to_jsonable_python(given) == to_jsonable_python(arrived))
+    except (TypeError, ValueError):  # only the serializer gives it a form in JSON
         return False
-
-
-def _changes_of_next_copy(copy: Any, kind: Any) -> set[str] | None:
-    """What changes in every round trip, as it does with a validator that is not idempotent. None if that one fails."""
-    try:
-        return _texts_of_differences(copy, decode(encode(copy), kind))
-    except Exception:  # a validator of the program may raise anything
-        return None
-
-
-def _texts_of_differences(given: Any, arrived: Any) -> set[str]:
-    return {difference.text for difference in _differences(given, arrived, "the result")}
 
 
 def warn_of_change(function: str, value: Any, raw: bytes | msgspec.Raw, kind: Any) -> bool:
     """Logs and returns whether the stored result of a function differs from `value` as a value of its return type."""
-    if change := change_of_result(value, raw, kind):
-        _log.warning(
-            "%s(): %s. It is stored as JSON and converted to the function's return type, so annotate the type that it "
-            "returns. This is logged once.",
-            *(function, change),
-        )
+    if change := change_of_result(value, raw, kind, _ANNOTATE):
+        _log.warning("%s(): %s. This is logged once.", function, change)
     return bool(change)
 
 
-def change_of_result(value: Any, raw: bytes | msgspec.Raw, kind: Any) -> str | None:
+def change_of_result(value: Any, raw: bytes | msgspec.Raw, kind: Any, advice: str) -> str | None:
     """Without a type, all readers get plain JSON. Then only changed keys count, because lookups miss them silently.
     With the type `object`, every change counts.
     """
     with suppress(Exception):  # a result that does not fit its type raises an error where it is read
         if kind not in (None, Any):
-            return first_change(value, decode(raw, kind), "the result")
-        if not isinstance(value, _SCALARS) and not _is_equal(value, decode(raw)):
-            return next(_changed_keys(value, "the result"), None)
+            return first_change(value, decode(raw, kind), "the result", kind, advice)
+        if not isinstance(value, _SCALARS) and not is_equal(value, decode(raw)):
+            change = next(_changed_keys(value, "the result"), None)
+            return change and f"{change}. {advice}"
     return None
 
 
@@ -129,42 +94,70 @@ def _key_change(key: object, path: str) -> str:
     return f"{path} has a key of type {type(key).__name__} that would arrive changed"
 
 
-def first_change(given: Any, arrived: Any, path: str) -> str | None:
-    """Describes the first difference between a value and its copy. It names types, because values may be secret."""
-    difference = next(_differences(given, arrived, path), None)
-    return difference.text if difference else _first_lost_zone(given, arrived, path)
+def first_change(given: Any, arrived: Any, path: str, kind: Any, advice: str) -> str | None:
+    """Describes the first difference between a value and its copy. It names types, because values may be secret.
+
+    `advice` says what to do about a change that no serializer of `kind` causes.
+    """
+    difference = next(differences(given, arrived, path), None)
+    if difference is None:
+        return _first_lost_zone(given, arrived, path)
+    with suppress(Exception):  # an annotation that cannot be inspected must not fail the call
+        advice = difference.serializer_advice(Declaration([kind]).at(difference.steps)) or advice
+    return f"{difference.text}. {advice}"
 
 
-def _differences(given: Any, arrived: Any, path: str) -> Iterator[_Difference]:
-    pending: list[tuple[Any, Any, str, tuple[Step, ...]]] = [(given, arrived, path, ())]
+def differences(given: Any, arrived: Any, path: str, steps: tuple[Step, ...] = ()) -> Iterator[Difference]:
+    pending = [(given, arrived, path, steps)]
     while pending:
         given, arrived, path, steps = pending.pop()
-        if _is_equal(given, arrived):
+        if is_equal(given, arrived):
             continue
         container = type(arrived)
         parts = []
         if isinstance(given, Mapping) and isinstance(arrived, Mapping):
-            for key in given:
-                if key not in arrived:
-                    to_keys = (*steps, Step(container, KEYS))
-                    yield _Difference(_key_change(key, path), type(key), to_keys, given, arrived)
+            lost_keys = {type(key): key for key in given if key not in arrived}
+            for lost_type, key in lost_keys.items():
+                to_keys = (*steps, (container, KEYS))
+                yield Difference(
+                    _key_change(key, path), lost_type, to_keys, dict.fromkeys(given), dict.fromkeys(arrived), path
+                )
             parts = [(given[key], arrived[key], f"{path}[{key!r}]", key) for key in given if key in arrived]
         elif type(given) is not container:
             text = f"{path} would arrive as {container.__name__} instead of {type(given).__name__}"
-            yield _Difference(text, type(given), steps, given, arrived)
-        elif isinstance(given, (list, tuple)) and len(given) == len(arrived):
-            parts = [(item, arrived[index], f"{path}[{index}]", index) for index, item in enumerate(given)]
-        elif _is_record(given):
-            names = fields_of(given)
-            if is_table_model(container):  # the encoder has warned of the columns that it left out
-                names = [name for name in names if name in arrived.model_fields_set]
-            parts = [(getattr(given, name), getattr(arrived, name, None), f"{path}.{name}", name) for name in names]
+            yield Difference(text, type(given), steps, given, arrived, path)
+        elif (isinstance(given, (list, tuple)) and len(given) == len(arrived)) or is_record(given):
+            parts = _parts(given, arrived, path)
         else:
             if isinstance(given, (set, frozenset)):
-                steps = (*steps, Step(container, 0))
-            yield _Difference(f"{path} would arrive with another value", None, steps, given, arrived)
+                steps = (*steps, (container, 0))
+            yield Difference(f"{path} would arrive with another value", None, steps, given, arrived, path)
         for part, its_copy, its_path, selector in reversed(parts):
-            pending.append((part, its_copy, its_path, (*steps, Step(container, selector))))
+            pending.append((part, its_copy, its_path, (*steps, (container, selector))))
+
+
+def _parts(given: Any, arrived: Any, path: str) -> list[tuple[Any, Any, str, Any]]:
+    """Each item or field with its copy, its path and its selector."""
+    if isinstance(given, (list, tuple)):
+        return [(item, arrived[index], f"{path}[{index}]", index) for index, item in enumerate(given)]
+    names = fields_of(given)
+    if is_table_model(type(arrived)):  # the encoder has warned of the columns that it left out
+        names = [name for name in names if name in arrived.model_fields_set]
+    elif type(given) is not type(arrived):
+        names = [name for name in names if hasattr(arrived, name)]
+    return [(getattr(given, name), getattr(arrived, name, None), f"{path}.{name}", name) for name in names]
+
+
+def part_at(value: Any, steps: Iterable[Step]) -> Any:
+    """The part of a copy that a Difference with these steps has as `arrived`."""
+    for _, selector in steps:
+        if selector is KEYS:
+            value = dict.fromkeys(value)
+        elif isinstance(value, (Mapping, list, tuple)):
+            value = value[selector]
+        elif not isinstance(value, (set, frozenset)):
+            value = getattr(value, selector)
+    return value
 
 
 def _first_lost_zone(given: Any, arrived: Any, path: str) -> str | None:
@@ -195,12 +188,12 @@ def _zoned_times(value: Any, path: str) -> Iterator[tuple[str, datetime | time]]
     elif isinstance(value, (list, tuple, set, frozenset)):
         for index, part in enumerate(value):
             yield from _zoned_times(part, f"{path}[{index}]")
-    elif _is_record(value):
+    elif is_record(value):
         for name in fields_of(value):
             yield from _zoned_times(getattr(value, name, None), f"{path}.{name}")
 
 
-def _is_equal(given: Any, arrived: Any) -> bool:
+def is_equal(given: Any, arrived: Any) -> bool:
     if type(given) is type(arrived) is datetime and given.isoformat() == arrived.isoformat():
         return True  # `==` denies it in the hour in which the clocks change
     try:
@@ -209,7 +202,7 @@ def _is_equal(given: Any, arrived: Any) -> bool:
         return False  # a class may expect only its own instances in `__eq__`
 
 
-def _is_record(value: Any) -> bool:
+def is_record(value: Any) -> bool:
     """Records are also compared by their fields, because they need not define equality."""
     return hasattr(value, "model_fields_set") or dataclasses.is_dataclass(value) or isinstance(value, msgspec.Struct)
 

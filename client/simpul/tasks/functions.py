@@ -65,6 +65,7 @@ class _NullableCall(msgspec.Struct):
 
 
 _decode_nullable_call = msgspec.json.Decoder(_NullableCall).decode
+_ANNOTATE = "Values are sent as JSON and converted to their annotated types, so annotate the type that you pass"
 _log = logging.getLogger("simpul")
 
 
@@ -184,7 +185,8 @@ class TaskFunction:
             raise TypeError(f"{self.name}(): {error}") from None
         for name, value in given.items():
             if name not in self._warned:
-                self._warn_of_change(name, first_change(value, arrived[name], f"the argument {name}"))
+                change = first_change(value, arrived[name], f"the argument {name}", self._types[name], _ANNOTATE)
+                self._warn_of_change(name, change)
         if args and args[0] is not None and self._own_object_name:
             warn_once(
                 self,
@@ -207,17 +209,13 @@ class TaskFunction:
         raw = result_of(self.name, value)
         if raw is not None and "return" not in self._warned:
             with suppress(Exception):  # an invalid annotation raises its error where the result is read
-                self._warn_of_change("return", change_of_result(value, raw, self.result_type))
+                self._warn_of_change("return", change_of_result(value, raw, self.result_type, _ANNOTATE))
         return raw
 
     def _warn_of_change(self, name: str, change: str | None) -> None:
         if change:
             self._warned.add(name)
-            _log.warning(
-                "%s(): %s. Values are sent as JSON and converted to their annotated types, so annotate the type that "
-                "you pass. This is logged once.",
-                *(self.name, change),
-            )
+            _log.warning("%s(): %s. This is logged once.", self.name, change)
 
     def _refuse_losses(self, given: Mapping[str, Any], arrived: Mapping[str, Any]) -> None:
         for name, value in given.items():

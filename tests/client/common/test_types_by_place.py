@@ -369,17 +369,17 @@ MISREAD = [
     (PriceWithOldValidator, PriceWithOldValidator(amount=5)),
     (PriceWithRootValidator, PriceWithRootValidator(amount=5)),
     (Reading, Reading()),
-    (Cents, Cents(amount=1, doubled=1)),
-    (Account, Account(name="ada", password="secret")),
-    (Account, Account(name="ada", avatar="abcd")),
+    (Cents, Cents(rates={1.25}, doubled=1)),
+    (Account, Account(name="ada")),
+    (Account, Account(name="ADA", password="secret")),
+    (Account, Account(name="ADA", avatar="abcd")),
 ]
 CHANGED_AS_DECLARED = [
     (Price, Price(amount=1.234, discounts=[0.125])),
     (dict[str, list[Price]] | None, {"a": [Price(amount=1.234)]}),
     (Page[Price], Page([Price(amount=1.234)])),
     (CheckedPrice, CheckedPrice(amount=-1.234)),
-    (Cents, Cents(amount=1, rates={1.25})),
-    (Account, Account(name="ada")),
+    (Cents, Cents(rates={1.25})),
     (Reading, Reading(values=[1.25], unit="km")),
     (Report, Report(id=1, counts={1: 2})),
     (Summary, Summary(1, {1: 2})),
@@ -415,11 +415,11 @@ def test_result_whose_copy_is_unequal_but_not_misread_is_still_cached(sp, name, 
 
 
 @pytest.mark.parametrize(("kind", "value"), CHANGED_AS_DECLARED)
-def test_result_changed_by_its_serializer_or_outside_a_union_is_cached_with_a_warning(sp, name, kind, value, caplog):
+def test_result_rounded_by_its_serializer_or_outside_a_union_is_cached_with_a_warning(sp, name, kind, value, caplog):
     key = name()
     sp.cached(key, ttl=600)(returning(sp, name, kind, value))()
     assert sp.entry(key)
-    assert ["It is stored as JSON" in text for text in caplog.messages] == [True]
+    assert ["stored as JSON" in text for text in caplog.messages] == [True]
 
 
 def test_misread_result_does_not_keep_other_results_from_being_cached(sp, name, caplog):

@@ -1,4 +1,4 @@
-"""Finds what a type declares for one part of a value: its annotation, and the Pydantic hooks that apply to it."""
+"""Finds what a type declares for one part of a value: its annotation, and its Pydantic serializer."""
 
 from __future__ import annotations
 
@@ -6,82 +6,93 @@ from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from functools import lru_cache
 from types import NoneType, UnionType
-from typing import Annotated, Any, Final, NamedTuple, NotRequired, Required, Union, get_args, get_origin, get_type_hints
+from typing import Annotated, Any, Final, NotRequired, Required, Union, get_args, get_origin, get_type_hints
 
 from simpul.common.payload.unions import alias_target, bound_variables, is_record_type, substituted
 
 KEYS = object()
 """Selects the keys of a mapping."""
 
-
-class Step(NamedTuple):
-    """Leads from a container to one of its parts."""
-
-    container: type
-    selector: Any
-    """A key, an index, the name of a field, or KEYS."""
+Step = tuple[type, Any]
+"""Leads from a container to one of its parts: the container's class, and a key, an index, a field's name or KEYS."""
 
 
-class Declaration(NamedTuple):
-    union_members: set[type]
-    """The classes between which a decoder must choose. `X | None` is no such choice."""
-    has_serializer: bool
-    """Whether the program declares one for this part, or for a part that contains it."""
-    has_validator: bool
-    """The same for code that may change it when it is read: a validator, or a hook of a constructor."""
+class Declaration:
+    """What is declared for a value or one part. It caches the declarations of its parts; list items share one."""
+
+    def __init__(self, hints: Iterable[Any], serializer: Any = None, encoders: Mapping[Any, Any] | None = None) -> None:
+        """`encoders`: the `json_encoders` of the enclosing model, which are serializers in the form of Pydantic 1."""
+        serializers = [serializer]
+        choices = [choice for hint in hints for choice in _choices(hint, serializers)]
+        for kind, encoder in (encoders or {}).items():
+            if any(_derives_from(choice, kind) for choice in choices):
+                serializers.append(encoder)
+        is_union = any(choice != choices[0] for choice in choices)
+        classes = (get_origin(choice) or choice for choice in choices if is_union)
+        self.union_members = {member for member in classes if isinstance(member, type) and member is not object}
+        """The classes between which a decoder must choose. `X | None` is no such choice."""
+        self.serializer = serializers[-1]
+        """The innermost function that the program declares for this part, or for a part that contains it."""
+        self._choices = choices
+        self._encoders = encoders
+        self._has_fields = any(map(_has_fields, choices))
+        self._parts: dict[Step, Declaration] = {}
+
+    def at(self, steps: Iterable[Step]) -> Declaration:
+        declared = self
+        for container, selector in steps:
+            is_item = container in (list, dict, tuple) and not declared._has_fields and selector is not KEYS
+            step = (container, 0 if is_item else selector)
+            part = declared._parts.get(step)
+            if part is None:
+                part = declared._parts[step] = declared._of_part(*step)
+            declared = part
+        return declared
+
+    def _of_part(self, container: type, selector: Any) -> Declaration:
+        hints = [hint for choice in self._choices for hint in _hints_of_part(choice, container, selector)]
+        decorators = getattr(container, "__pydantic_decorators__", None)
+        if decorators is None:
+            return Declaration(hints, self.serializer, self._encoders)
+        encoders = getattr(container, "model_config", {}).get("json_encoders")
+        return Declaration(hints, _serializer_of_field(decorators, selector) or self.serializer, encoders)
 
 
-def declaration_at(kind: Any, steps: Iterable[Step]) -> Declaration:
-    hooks: list[str] = []
-    choices = list(_choices(kind, hooks))
-    encoded_types: Iterable[Any] = ()
-    for step in steps:
-        hooks += _hooks_of_field(step)
-        if _has_constructor_hook(step.container):
-            hooks.append("AfterValidator")
-        if hasattr(step.container, "__pydantic_decorators__"):
-            encoded_types = getattr(step.container, "model_config", {}).get("json_encoders") or ()
-        hints = [hint for choice in choices for hint in _hints_of_part(choice, step)]
-        choices = [choice for hint in hints for choice in _choices(hint, hooks)]
-        if any(_is_among(choice, encoded_types) for choice in choices):
-            hooks.append("PlainSerializer")  # the same in the form of Pydantic 1
-    is_union = any(choice != choices[0] for choice in choices)
-    classes = (get_origin(choice) or choice for choice in choices if is_union)
-    return Declaration(
-        union_members={member for member in classes if isinstance(member, type) and member is not object},
-        has_serializer=any("Serializer" in hook for hook in hooks),
-        has_validator=any("Validator" in hook for hook in hooks),
-    )
+def _has_fields(hint: Any) -> bool:
+    """Whether each part of such a container has its own annotation."""
+    origin = get_origin(hint) or hint
+    return ... not in get_args(hint) if origin is tuple else is_record_type(origin)
 
 
-def _choices(hint: Any, hooks: list[str]) -> Iterator[Any]:
-    """The types that an annotation allows, except None. Adds the class names of its Pydantic hooks to `hooks`."""
+def _choices(hint: Any, serializers: list[Any]) -> Iterator[Any]:
+    """The types that an annotation allows, except None. Adds the functions of its serializers to `serializers`."""
     origin, arguments = get_origin(hint) or hint, get_args(hint)
     if origin in (Union, UnionType):
         for member in arguments:
-            yield from _choices(member, hooks)
+            yield from _choices(member, serializers)
     elif origin in (Annotated, Required, NotRequired, Final) and arguments:
-        hooks += [type(item).__name__ for item in arguments[1:] if hasattr(item, "func")]
-        yield from _choices(arguments[0], hooks)
+        hooks = [item for item in arguments[1:] if hasattr(item, "func")]
+        serializers += [hook.func for hook in hooks if "Serializer" in type(hook).__name__]
+        yield from _choices(arguments[0], serializers)
     elif target := alias_target(origin):
-        yield from _choices(substituted(target, bound_variables(hint)), hooks)
+        yield from _choices(substituted(target, bound_variables(hint)), serializers)
     elif hint is not NoneType:
         yield hint
 
 
-def _hints_of_part(hint: Any, step: Step) -> list[Any]:
+def _hints_of_part(hint: Any, container: type, selector: Any) -> list[Any]:
     """The annotation of a part, if `hint` describes its container and has one."""
     origin, arguments = get_origin(hint) or hint, get_args(hint)
-    if not isinstance(origin, type) or not _describes(origin, step.container):
+    if not isinstance(origin, type) or not _describes(origin, container):
         return []
     if hasattr(origin, "model_fields") or is_record_type(origin):
         hints = _field_hints(origin)
-        name = origin._fields[step.selector] if hasattr(origin, "_fields") else step.selector
+        name = origin._fields[selector] if hasattr(origin, "_fields") else selector
         return [substituted(hints[name], bound_variables(hint))] if name in hints else []
-    if issubclass(step.container, Mapping):
-        at = 0 if step.selector is KEYS else 1
+    if issubclass(container, Mapping):
+        at = 0 if selector is KEYS else 1
     else:
-        at = step.selector if origin is tuple and ... not in arguments else 0
+        at = selector if origin is tuple and ... not in arguments else 0
     return list(arguments[at : at + 1])
 
 
@@ -103,29 +114,12 @@ def _field_hints(record: Any) -> dict[str, Any]:
     return {}
 
 
-def _hooks_of_field(step: Step) -> list[str]:
-    """The class names of the decorators of a Pydantic model that apply to one of its fields."""
-    decorators = getattr(step.container, "__pydantic_decorators__", None)
-    if decorators is None:
-        return []
-    of_model = (decorators.model_serializers, decorators.model_validators, decorators.root_validators)
-    of_fields = (decorators.field_serializers, decorators.field_validators, decorators.validators)
-    hooks = [hook for group in of_model for hook in group.values()]
-    for group in of_fields:
-        hooks += [hook for hook in group.values() if {step.selector, "*"}.intersection(hook.info.fields)]
-    return [type(hook.info).__name__ for hook in hooks]
+def _serializer_of_field(decorators: Any, name: str) -> Any:
+    """The decorated method of a Pydantic model that serializes one of its fields, or None."""
+    hooks = list(decorators.model_serializers.values())
+    hooks += [hook for hook in decorators.field_serializers.values() if {name, "*"}.intersection(hook.info.fields)]
+    return hooks[-1].func if hooks else None
 
 
-def _has_constructor_hook(record: Any) -> bool:
-    """Whether code of the program runs when a decoder creates this model, dataclass or Struct."""
-    if hasattr(record, "__post_init__") or getattr(record, "__pydantic_custom_init__", False):
-        return True
-    # For private attributes, Pydantic sets a function of its own, which has another name.
-    has_post_init = bool(getattr(record, "__pydantic_post_init__", None))
-    return has_post_init and record.model_post_init.__name__ == "model_post_init"
-
-
-def _is_among(hint: Any, kinds: Iterable[Any]) -> bool:
-    """Whether an annotation is one of these types, or derives from one."""
-    bases = getattr(get_origin(hint) or hint, "__mro__", ())
-    return any(kind == hint or kind in bases for kind in kinds)
+def _derives_from(hint: Any, kind: Any) -> bool:
+    return kind == hint or kind in getattr(get_origin(hint) or hint, "__mro__", ())

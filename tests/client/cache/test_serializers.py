@@ -1,0 +1,144 @@
+"""A result that its Pydantic serializer changes is cached only if it merely loses precision."""
+
+from collections.abc import Callable, Sequence
+from datetime import UTC, date, datetime, timedelta
+from decimal import Decimal
+from functools import partial
+from pathlib import Path
+from typing import Annotated, Any
+from unittest.mock import Mock
+from zoneinfo import ZoneInfo
+
+import pydantic
+import pytest
+from simpul import Simpul
+from simpul.common.payload import declarations
+from simpul.tasks.functions import TaskFunction
+
+Name = Callable[[], str]
+MOMENT = datetime(2031, 5, 1, 12, 30, 15, 1999, tzinfo=ZoneInfo("Europe/Berlin"))
+
+
+def model_with(kind: Any, value: Any, serialize: Callable[[Any], Any]) -> pydantic.BaseModel:
+    class Model(pydantic.BaseModel):
+        field: kind = value
+        labels: set[int] = {0, 8, 16, 24}
+
+        @pydantic.field_serializer("field")
+        def write_field(self, value):
+            return serialize(value)
+
+        @pydantic.computed_field
+        def text(self) -> str:
+            return str(self.field)
+
+    return Model()
+
+
+def returning(kind: Any, value: Any) -> Callable[[], Any]:
+    def compute() -> kind:
+        return value
+
+    return compute
+
+
+def cents(price: Any) -> int:
+    return round(price * 100)
+
+
+CHANGED = {
+    "cents": (Decimal, Decimal("19.99"), cents),
+    "cents of an int in a float field": (float, 1999, cents),
+    "cents in a set": (set[float], {19.99}, lambda prices: set(map(cents, prices))),
+    "cents in a tuple": (Sequence[float], (19.99,), lambda prices: list(map(cents, prices))),
+    "milliseconds": (timedelta, timedelta(seconds=2), lambda time: time.total_seconds() * 1000),
+    "path with a prefix": (Path, Path("1999.png"), lambda path: f"media/{path}"),
+    "keys with a prefix": (dict[str, int], {"a": 1}, lambda counts: {f"x-{key}": 1 for key in counts}),
+    "masked": (str, "token-1999", lambda _: "***"),
+    "hidden": (str | None, "token-1999", lambda _: None),
+    "flag": (bool, True, lambda _: False),
+    "time zone dropped": (datetime, MOMENT, lambda at: at.replace(tzinfo=None)),
+    "time zone added": (datetime, MOMENT.replace(tzinfo=None), lambda at: at.replace(tzinfo=UTC)),
+    "time zone replaced": (datetime, MOMENT, lambda at: at.replace(tzinfo=UTC)),
+}
+ROUNDED = {
+    "float": (float, 19.991, partial(round, ndigits=2)),
+    "float to int": (int | float, 19.99, round),
+    "decimal": (Decimal, Decimal("19.991"), "{:.2f}".format),
+    "set": (set[float], {19.99, 19.98}, lambda prices: set(map(round, prices))),
+    "tuple": (Sequence[float], (19.99,), lambda prices: list(map(round, prices))),
+    "keys": (dict[float, int], {19.99: 1}, lambda counts: {round(key): 1 for key in counts}),
+    "datetime": (datetime, MOMENT, lambda at: at.isoformat(timespec="seconds")),
+    "timedelta": (timedelta, timedelta(seconds=19.99), lambda time: time.seconds),
+}
+
+
+@pytest.mark.parametrize("case", CHANGED | ROUNDED)
+def test_changed_field_is_cached_only_if_rounded_and_the_warning_names_the_serializer(sp, name, caplog, case) -> None:
+    key, model = name(), model_with(*(CHANGED | ROUNDED)[case])
+    compute = sp.cached(key, ttl=600)(returning(type(model), model))
+    assert compute() is model
+    assert (compute() is model) == (case in CHANGED)
+    (warning,) = caplog.messages
+    assert "Model.write_field" in warning
+    assert ("is not cached" in warning) == (case in CHANGED)
+    assert "annotate" not in warning
+    assert "99" not in warning
+
+
+class Product(pydantic.BaseModel):
+    price: Annotated[float, pydantic.PlainSerializer(cents)] = 19.99
+
+
+class Book(Product):
+    pages: int = 1
+
+
+@pytest.mark.parametrize(
+    ("kind", "value"),
+    [(Product, Book()), (Sequence[Product], (Product(),)), (list[Product], [Product(price=0), Product()])],
+)
+def test_changed_field_is_found_in_a_subclass_or_collection(sp, name, caplog, kind, value) -> None:
+    compute = sp.cached(name(), ttl=600)(returning(kind, value))
+    assert compute() is compute()
+    assert "serializer cents" in caplog.text
+
+
+@pytest.mark.parametrize("value", [{"day": date(2031, 5, 1)}, {1: (2, Decimal(3))}])
+def test_conversion_that_the_serializer_does_not_cause_is_cached(sp, name, caplog, value) -> None:
+    model = model_with(dict, value, dict)
+    compute = sp.cached(name(), ttl=600)(returning(type(model), model))
+    assert compute() is not compute()
+    assert "serializer " not in caplog.text
+
+
+def test_serializer_that_a_validator_reverses_is_cached_without_a_warning(sp, name, caplog) -> None:
+    from_cents = pydantic.AfterValidator(lambda price, info: price / 100 if info.mode == "json" else price)
+    model = model_with(Annotated[Decimal, from_cents], Decimal("19.99"), cents)
+    compute = sp.cached(name(), ttl=600)(returning(type(model), model))
+    assert compute() is not compute()
+    assert (compute().field, caplog.messages) == (model.field, [])
+
+
+def test_warnings_of_tasks_and_get_or_put_name_the_serializer(sp, name, caplog) -> None:
+    def echo(product: Product) -> Product:
+        return product
+
+    task = TaskFunction(echo, "echo", None)
+    task.call([Product()], {})
+    task.encode_result(Product())
+    sp.get_or_put(name(), returning(Product, Product()), type=Product)
+    assert ["serializer cents" in text and "the type" not in text for text in caplog.messages] == [True] * 3
+
+
+@pytest.mark.parametrize("kind", [list[dict[str, Any]], dict[int, dict[str, Any]]], ids=str)
+def test_annotations_are_not_inspected_for_each_row(sp: Simpul, name: Name, monkeypatch, kind: Any) -> None:
+    def inspections(count: int) -> int:
+        rows = [{"day": date(2031, 5, 1), "price": Decimal(1)}] * count
+        spy.reset_mock()
+        sp.cached(name(), ttl=600)(returning(kind, rows if kind.__origin__ is list else dict(enumerate(rows))))()
+        return spy.call_count
+
+    spy = Mock(wraps=declarations._hints_of_part)
+    monkeypatch.setattr(declarations, "_hints_of_part", spy)
+    assert inspections(1) == inspections(50) > 0
