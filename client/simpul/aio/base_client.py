@@ -218,7 +218,7 @@ class AsyncBaseClient:
             _watch_later(ref(self), state)
         if exchange is None:
             if state.puts.unsent_groups:
-                await state.puts.flush()
+                await state.puts.flush_before(self, call, headers, timeout_s)
             exchange = Exchange(self._nodes, call, timeout_s, fail_fast=self._fail_fast)
         headers = exchange.headers_with(headers)
         lanes = state.lanes

@@ -2,6 +2,7 @@
 
 A put is sent at once if no other is pending. Concurrent ones ask the node whether it combines puts, and are combined
 from then on. If a request is refused, each of its puts is sent alone, and so gets its own retries and errors.
+Those puts then arrive behind later calls, so a put that looks invalid joins no group.
 `combined-puts.ts` has the same rules, and "Combined puts" in docs/internals.md has the protocol.
 """
 
@@ -11,11 +12,14 @@ import asyncio
 import copy
 from collections.abc import Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
+from dataclasses import dataclass
 from functools import partial
-from typing import NamedTuple, Protocol
+from typing import Protocol
 
 import msgspec
 
+from simpul.aio.shutdown import ShutdownGuard
+from simpul.cache.put_validity import looks_valid
 from simpul.common.clock import steady_s
 from simpul.error import NoAnswer
 from simpul.transport import tracing
@@ -46,7 +50,8 @@ class _Client(Protocol):
     ) -> Reply: ...
 
 
-class _Put(NamedTuple):
+@dataclass(slots=True)
+class _Put:
     call: Call
     headers: Mapping[str, str]
     outcome: asyncio.Future[Reply | NothingStored]
@@ -80,12 +85,20 @@ class _Group:
     def waiting(self) -> list[_Put]:
         return [put for put in self.puts if not put.outcome.done()]
 
+    async def reply_to(self, put: _Put) -> Reply:
+        outcome = await put.outcome
+        if isinstance(outcome, Reply):
+            return outcome
+        call = msgspec.structs.replace(put.call, spent_s=outcome.spent_s)
+        return await self.client._send(call, put.headers, self.timeout_s)
+
     async def send(self, exchange: Exchange, headers: Mapping[str, str]) -> Reply:
         """Sends the request. If this task is cancelled while a caller still waits, it retries with the same id."""
         while True:
             try:
                 return await self.client._send(exchange.call, headers, self.timeout_s, exchange)
             except asyncio.CancelledError:
+                await asyncio.sleep(0)  # at a shutdown, the cancelled callers begin to wait again
                 if not self.waiting:
                     raise
                 self.task.uncancel()
@@ -97,35 +110,62 @@ class CombinedPuts:
         self.unsent_groups: list[_Group] = []
         """They are sent in the next iteration. Only the last one takes further puts."""
         self._loop = asyncio.get_running_loop()
-        self._pending = 0
+        self._guard = ShutdownGuard()
         self._is_offered = False
         self._paused_until = 0.0
 
     async def send(self, client: _Client, call: Call, headers: Mapping[str, str], timeout_s: float) -> Reply:
-        self._pending += 1
+        guard = self._guard
+        guard.enter()
         try:
-            if self._pending == 1 or call.is_in_step or len(call.body) > BYTES_MAX // 2:
-                return await client._send(call, headers, timeout_s)
-            if not self._is_offered:
-                return self._note_offer(await client._send(call, {**headers, **_HEADER}, timeout_s))
-            put = _Put(call, headers, self._loop.create_future())
-            group = self._join(client, put, timeout_s)
+            may_join = guard.pending > 1 and not call.is_in_step and len(call.body) <= BYTES_MAX // 2
+            if may_join and self._is_offered and looks_valid(call.body):
+                return await self._send_in_group(client, call, headers, timeout_s)
             try:
-                outcome = await put.outcome
+                if may_join and not self._is_offered:
+                    return self._note_offer(await client._send(call, {**headers, **_HEADER}, timeout_s))
+                return await client._send(call, headers, timeout_s)
             except asyncio.CancelledError:
-                if not group.waiting:
-                    group.task.cancel()
+                if guard.is_shutting_down():
+                    await guard.finish(call, client._send(call, headers, timeout_s))
                 raise
-            if isinstance(outcome, Reply):
-                return outcome
-            return await client._send(msgspec.structs.replace(call, spent_s=outcome.spent_s), headers, timeout_s)
         finally:
-            self._pending -= 1
+            guard.leave()
 
     async def flush(self) -> None:
         """Waits until `unsent_groups` are sent, so that requests leave in the order of their calls."""
-        self.unsent_groups[-1].room_bytes = 0  # a later put must not overtake the caller
-        await asyncio.sleep(0)
+        last = self.unsent_groups[-1]
+        last.room_bytes = 0  # a later put must not overtake the caller
+        while last in self.unsent_groups:  # noqa: ASYNC110 - one iteration, unless its task must be started again
+            await asyncio.sleep(0)
+
+    async def flush_before(self, client: _Client, call: Call, headers: Mapping[str, str], timeout_s: float) -> None:
+        """Flushes before another request, which a shutdown in that iteration must not drop."""
+        try:
+            await self.flush()
+        except asyncio.CancelledError:
+            # `send` finishes a put, and nobody needs the response to a long poll.
+            if self._guard.is_shutting_down() and not (call.may_combine or call.waits_s):
+                await self._guard.finish(call, client._send(call, headers, timeout_s))
+            raise
+
+    async def _send_in_group(self, client: _Client, call: Call, headers: Mapping[str, str], timeout_s: float) -> Reply:
+        put = _Put(call, headers, self._loop.create_future())
+        group = self._join(client, put, timeout_s)
+        try:
+            return await group.reply_to(put)
+        except asyncio.CancelledError:
+            if self._guard.is_shutting_down():
+                if put.outcome.cancelled():
+                    put.outcome = self._loop.create_future()
+                await self._guard.finish(call, group.reply_to(put))
+            if not group.waiting:
+                group.task.cancel()
+            raise
+        except GeneratorExit:
+            if not put.outcome.done():
+                self._guard.warn_of_loss(call, "its task was destroyed")
+            raise
 
     def _note_offer(self, reply: Reply) -> Reply:
         self._is_offered = _OFFER in reply.body and steady_s() >= self._paused_until
@@ -136,12 +176,15 @@ class CombinedPuts:
         if group is None or not group.takes(client, put.call, timeout_s) or group.task.cancelling():
             group = _Group(client, timeout_s)
             self.unsent_groups.append(group)
-            # Not `create_task`, because an eager task factory would send the group before others can join.
-            group.task = asyncio.Task(self._send_group(group), loop=self._loop, name="simpul puts")
-            group.task.add_done_callback(partial(self._on_task_done, group))
+            self._start(group)
         group.puts.append(put)
         group.room_bytes -= len(put.call.body)
         return group
+
+    def _start(self, group: _Group) -> None:
+        # Not `create_task`, because an eager task factory would send the group before others can join.
+        group.task = asyncio.Task(self._send_group(group), loop=self._loop, name="simpul puts")
+        group.task.add_done_callback(partial(self._on_task_done, group))
 
     async def _send_group(self, group: _Group) -> None:
         self.unsent_groups.remove(group)
@@ -187,9 +230,10 @@ class CombinedPuts:
     def _on_task_done(self, group: _Group, task: asyncio.Task[None]) -> None:
         """No caller waits forever, however the task has ended."""
         if group in self.unsent_groups:  # it was cancelled before it began
+            if group.waiting:
+                self._start(group)
+                return
             self.unsent_groups.remove(group)
-            for put in group.waiting:
-                put.outcome.set_result(NothingStored(spent_s=0.0))
         for put in group.waiting:
             error = NoAnswer(f"The task that sent POST {put.call.path} has ended.", "It may have been executed.")
             error.__cause__ = None if task.cancelled() else task.exception()

@@ -112,6 +112,27 @@ async def test_puts_with_options_are_not_combined(sp, server) -> None:
     assert sent(server) == list("01234567")
 
 
+INVALID_PUTS = {
+    "long key": {"key": "k" * 600},
+    "key with many bytes": {"key": "é" * 300},
+    "empty key": {"key": ""},
+    "control character": {"key": "a\x85"},
+    "number as key": {"key": 7},
+    "no lifetime": {"ttl": 0},
+    "long lifetime": {"ttl": 366 * 24 * 3600},
+    "deep value": {"value": msgspec.json.decode("[" * 129 + "]" * 129)},
+    "huge number": {"value": 10**309},
+}
+
+
+@pytest.mark.parametrize("case", INVALID_PUTS)
+async def test_invalid_put_joins_no_group(sp, server, case: str) -> None:
+    invalid = {"key": "k", "value": 1} | INVALID_PUTS[case]
+    valid = [sp.put(key, 1, ttl=365 * 24 * 3600) for key in ("b", "é" * 256)]
+    await asyncio.gather(sp.put("a", 1), sp.put(**invalid), *valid, return_exceptions=True)
+    assert [keys for keys in sent(server) if isinstance(keys, list)] == [["b", "é" * 256]]
+
+
 async def test_combined_requests_are_bounded_in_puts_and_bytes(sp, server) -> None:
     await put_all(sp, ["k"] * (2 * combined_puts.PUTS_MAX + 3))
     assert sorted(map(len, sent(server))) == [1, 2, combined_puts.PUTS_MAX, combined_puts.PUTS_MAX]
@@ -253,8 +274,8 @@ async def test_puts_succeed_if_the_program_cancels_all_other_tasks_before_they_a
     before = asyncio.all_tasks()
     puts = [asyncio.create_task(sp.put(key, 1)) for key in keys]
     await asyncio.sleep(0)
-    (sender,) = asyncio.all_tasks().difference(before, puts)
-    sender.cancel()
+    for task in asyncio.all_tasks().difference(before, puts):
+        task.cancel()
     assert await asyncio.gather(*puts) == [1] * len(keys)
 
 
@@ -270,8 +291,8 @@ async def test_request_in_flight_is_retried_whole_if_the_program_cancels_all_oth
     server.script = script
     puts = [asyncio.create_task(sp.put(key, 1)) for key in keys]
     await eventually(lambda: len(server.requests) == 2, "both requests")
-    (sender,) = asyncio.all_tasks().difference(before, puts)
-    sender.cancel()
+    for task in asyncio.all_tasks().difference(before, puts):
+        task.cancel()
     may_respond.set()
     assert await asyncio.gather(*puts) == [1] * len(keys)
     assert len({request.body for request in server.requests}) == 2

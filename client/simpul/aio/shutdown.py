@@ -1,0 +1,78 @@
+"""Lets pending requests finish when a program cancels all its tasks, as `asyncio.run` does at its end.
+
+A call cannot see who has cancelled it. So a sentinel task exists while several calls are pending. No caller knows that
+task, so it is cancelled only together with all others.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import Awaitable
+from contextvars import Context
+
+from simpul.common.cancellation import shielded
+from simpul.transport.call import Call
+
+GRACE_S = 1.0
+"""For how many seconds all pending requests together may delay the shutdown."""
+_log = logging.getLogger("simpul")
+
+
+class ShutdownGuard:
+    def __init__(self) -> None:
+        self.pending = 0
+        """How many calls are between `enter` and `leave`."""
+        self._loop = asyncio.get_running_loop()
+        self._sentinel: asyncio.Task[object] | None = None
+        self._idle = asyncio.Event()
+        self._deadline: float | None = None
+        """The end of the grace period, while it lasts."""
+        self._has_warned = False
+
+    def enter(self) -> None:
+        self.pending += 1
+        if self.pending > 1 and self._sentinel is None and self._deadline is None:
+            self._idle = asyncio.Event()
+            self._sentinel = asyncio.Task(self._idle.wait(), loop=self._loop, name="simpul shutdown", context=Context())
+            self._sentinel.add_done_callback(lambda _: self._check_sentinel())
+
+    def leave(self) -> None:
+        self.pending -= 1
+        if self.pending == 0:
+            if self._sentinel is not None and not self._loop.is_closed():
+                self._idle.set()
+            self._sentinel = self._deadline = None
+
+    def is_shutting_down(self) -> bool:
+        self._check_sentinel()
+        return self._deadline is not None
+
+    async def finish(self, call: Call, sending: Awaitable[object]) -> None:
+        """Sends the request of a cancelled caller, which then raises its CancelledError. A failure is logged."""
+        try:
+            with shielded():
+                async with asyncio.timeout_at(self._deadline):
+                    await sending
+        except (Exception, asyncio.CancelledError) as error:
+            self.warn_of_loss(call, type(error).__name__)
+
+    def warn_of_loss(self, call: Call, reason: str) -> None:
+        if not self._has_warned:
+            self._has_warned = True
+            _log.warning(
+                "The event loop was shut down before a node confirmed %s %s (%s). This call and other pending ones may "
+                "be lost. Await them before the loop ends.",
+                call.method,
+                call.path,
+                reason,
+            )
+
+    def _check_sentinel(self) -> None:
+        if self._sentinel is not None and self._sentinel.cancelling():
+            self._sentinel = None
+            self._deadline = self._loop.time() + GRACE_S
+            self._loop.call_at(self._deadline, self._end_grace_period)  # the program may keep running
+
+    def _end_grace_period(self) -> None:
+        self._deadline = None
