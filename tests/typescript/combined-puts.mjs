@@ -7,6 +7,10 @@ import { SimpulError } from "simpul";
 
 import { client, HANG_MS, internals, mockNode, NEVER, output, range, shorten, until } from "./helpers.mjs";
 
+// Otherwise the groups would depend on the speed of the machine.
+const { AGE_MS_MAX } = internals("cache/combined-puts");
+internals("cache/combined-puts").AGE_MS_MAX = Infinity;
+
 const refusal = (status, code, retry = "no") => [status, { code, detail: code, retry }];
 const UNKNOWN_OUTCOME = refusal(503, "store_timeout", "same-id");
 const keysOf = ({ body }) => String(body.puts?.map(({ key }) => key) ?? body.key ?? body.keys);
@@ -87,6 +91,40 @@ test("combined puts are sent after earlier reads of their keys, and before later
     sp.call("/x", { key: "g" }),
   ]);
   assert.deepEqual(sent(), ["a", "b", "c", "c", "d", "e,f", "g"]);
+});
+
+const INVALID_PUTS = {
+  "a long key": ["k".repeat(600), 1],
+  "a key of many bytes": ["é".repeat(300), 1],
+  "an empty key": ["", 1],
+  "a control character": ["a\x85", 1],
+  "a number as its key": [7, 1],
+  "no lifetime": ["k", 1, { ttlMs: 0 }],
+  "a lifetime above a year": ["k", 1, { ttlMs: 366 * 86_400_000 }],
+  "a deep value": ["k", JSON.parse("[".repeat(129) + "]".repeat(129))],
+};
+for (const [name, put] of Object.entries(INVALID_PUTS)) {
+  test(`a put with ${name} joins no group`, async (t) => {
+    const { cache, putAll, combined } = await offered(t);
+    await Promise.all([putAll("a"), cache.put(...put), putAll("bc")]);
+    assert.deepEqual(combined().map(keysOf), ["b,c"]);
+  });
+}
+
+test("a put that finds an old group sends it without waiting for the event loop", async (t) => {
+  const { sp, putAll, combined } = await offered(t);
+  shorten(t, "cache/combined-puts", "AGE_MS_MAX", AGE_MS_MAX);
+  const clock = internals("common/clock");
+  let time = clock.now();
+  t.mock.method(clock, "now", () => time);
+  const posts = t.mock.method(sp.context.transport, "postJson").mock;
+  const puts = [..."abcdef"].map((key) => {
+    time += 4;
+    return putAll(key);
+  });
+  const sentAtOnce = posts.callCount();
+  await Promise.all(puts);
+  assert.deepEqual([sentAtOnce, combined().map(keysOf).sort()], [2, ["b,c,d", "e,f"]]);
 });
 
 const NOTHING_STORED = {

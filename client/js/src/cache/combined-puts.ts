@@ -3,6 +3,7 @@
  *
  * A put is sent at once if no other is pending. Concurrent ones ask the node whether it combines puts, and are combined
  * from then on. If a request is refused, each of its puts is sent alone, and so gets its own retries and errors.
+ * Those puts then arrive behind later calls, so a put that looks invalid joins no group.
  * `combined_puts.py` has the same rules, and "Combined puts" in docs/internals.md has the protocol.
  */
 
@@ -14,11 +15,14 @@ import { isInStep } from "../common/scope";
 import { shared } from "../common/shared";
 import { CombinedExchange, NothingStored } from "../transport/combined-exchange";
 import type { DeferredCalls, SendOptions, Transport } from "../transport/transport";
+import { looksValid, type PutFields } from "./put-validity";
 
 /** Small, so that the client can prepare one request while the node handles another. */
 export const PUTS_MAX = 16;
 /** For the puts of one request. Some firewalls refuse bodies above 8 kB, and nginx buffers them in files. */
 const BYTES_MAX = 7_500;
+/** A put that joins an older group sends it, because synchronous work may block the event loop for long. */
+export const AGE_MS_MAX = 5;
 /** For how long no puts are combined after a combined request has failed. */
 export const PAUSE_MS = 10_000;
 
@@ -45,6 +49,7 @@ export class CombinedPuts implements DeferredCalls {
   /** The puts that are not sent yet. */
   private group: Put[] = [];
   private roomBytes = BYTES_MAX;
+  private openedAt = 0;
   private readonly inFlight = new Set<Promise<unknown>>();
   private pending = 0;
   private isOffered = false;
@@ -55,17 +60,18 @@ export class CombinedPuts implements DeferredCalls {
   }
 
   /** Stores a put without a condition or options, and returns its version. `item` is its request, without an id. */
-  send(item: string): Promise<number> {
+  send(fields: PutFields, item: string): Promise<number> {
     if (this.pending === 0 || isInStep()) return this.sendSingle(item);
     const bytes = Buffer.byteLength(item) + 1; // with its comma
-    if (bytes > BYTES_MAX / 2) return this.sendSingle(item);
+    if (bytes > BYTES_MAX / 2 || !looksValid(fields, item)) return this.sendSingle(item);
     if (!this.isOffered) return this.sendSingle(item, ASKING);
     if (bytes > this.roomBytes) this.flush();
+    const isOverdue = this.group.length > 0 && now() - this.openedAt > AGE_MS_MAX;
     if (this.group.length === 0 && !this.openGroup()) return this.sendSingle(item);
     return new Promise((resolve, reject) => {
       this.pending++;
       this.roomBytes -= bytes;
-      if (this.group.push({ item, resolve, reject }) >= PUTS_MAX) this.flush();
+      if (this.group.push({ item, resolve, reject }) >= PUTS_MAX || isOverdue) this.flush();
     });
   }
 
@@ -91,6 +97,7 @@ export class CombinedPuts implements DeferredCalls {
     const { unsent, isExiting } = exitFlusher();
     if (isExiting) return false;
     unsent.add(this);
+    this.openedAt = now();
     // A microtask would be too early: each request to a web server arrives in a callback of its own.
     setImmediate(() => this.group === group && this.flush());
     return true;

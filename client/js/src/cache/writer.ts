@@ -50,8 +50,9 @@ export class CacheWriter {
 
   /** A put without a condition, tags or `evictable`. It may share its request with concurrent ones. */
   putPlain(key: string, json: string, ttlMs: number | undefined): Promise<number> {
-    const item = this.withValue({ key, ttl_ms: wholeMs(ttlMs) }, json);
-    return this.change([key], () => this.combined.send(item));
+    const fields = { key, ttl_ms: wholeMs(ttlMs) };
+    const item = this.withValue(fields, json);
+    return this.change([key], () => this.combined.send(fields, item));
   }
 
   async put(

@@ -31,13 +31,19 @@ function uniqueBytes(length: number): Buffer {
   return bytes;
 }
 
+/** Whether it is a string that nodes accept as a name or a key. */
+export function isValidName(name: unknown): boolean {
+  if (typeof name !== "string" || name === "") return false;
+  return Buffer.byteLength(name) <= NAME_BYTES_MAX && name.search(CONTROL) < 0;
+}
+
 /**
  * The name itself if nodes accept it. One that is empty, too long or has control characters keeps its beginning, and
  * ends with a hash of the whole. It must equal the key of the Python client's `rate_limit`.
  */
 export function fitted(name: string): string {
   if (typeof name !== "string") return name; // it may have a toJSON
-  if (name && Buffer.byteLength(name) <= NAME_BYTES_MAX && name.search(CONTROL) < 0) return name;
+  if (isValidName(name)) return name;
   const kept = new StringDecoder().write(Buffer.from(name.replace(CONTROL, "?")).subarray(0, KEPT_BYTES));
   return `${kept}%#${createHash("sha256").update(name).digest("hex")}`;
 }
