@@ -127,7 +127,7 @@ class CacheClient(BaseClient):
         key: str,
         make: Callable[[], Any],
         *,
-        ttl: Seconds | None = None,
+        ttl: Seconds | Callable[[Any], Seconds] | None = None,
         compute: Seconds = 10.0,
         type: _Type[Data] = None,
         strong: bool = False,
@@ -139,7 +139,7 @@ class CacheClient(BaseClient):
         key: str,
         make: Callable[[], Any],
         *,
-        ttl: Seconds | None = None,
+        ttl: Seconds | Callable[[Any], Seconds] | None = None,
         compute: Seconds = 10.0,
         type: Any = None,
         strong: bool = False,
@@ -150,7 +150,7 @@ class CacheClient(BaseClient):
         key: str,
         make: Callable[[], Any],
         *,
-        ttl: Seconds | None = None,
+        ttl: Seconds | Callable[[Any], Seconds] | None = None,
         compute: Seconds = 10.0,
         type: Any = None,
         strong: bool = False,
@@ -160,13 +160,20 @@ class CacheClient(BaseClient):
         seconds. The others wait for up to `compute` seconds (at most 60), and then call `make` themselves.
 
         Unlike `cached`, it never replaces a value, and raises the errors of the cache. `evictable` is as for `put`.
+        `ttl` may be a function of the value, as for `cached`.
         """
         require_ttl(ttl, evictable=evictable)
-        read = self._run(filling.value_or_lease(self._cache_reader, key, to_seconds(compute), strong=strong))
+        lookup = filling.value_or_lease(self._cache_reader, key, to_seconds(compute), strong=strong)
+        read, has_waited = self._run(lookup)
         if read.found:
             return decode(read.value, type)
         try:
             value = make()
+            if callable(ttl):
+                ttl = filling.ttl_of(key, value, ttl)
+                if ttl <= 0:
+                    self._run(filling.leave_unstored(self._cache_writer, key, read, has_waited=has_waited))
+                    return value
             storing = filling.put_unless_there(
                 self._cache_writer, key, value, ttl, type, evictable=evictable, make=make
             )
@@ -287,6 +294,7 @@ class CacheClient(BaseClient):
 
         `ttl` may be a plain function of the result, such as `lambda token: token.expires_in`. If that returns 0 or
         less, the result is returned but not cached. The same happens if it raises an error, which is logged.
+        An old value then stays until `stale` has passed. To replace that value, return a short time instead of 0.
 
         `key` has a field for each argument: "price:{sku}". Name arguments that do not change the result, such as a
         connection, in `ignore`. The `self` of a method is an argument, too: "price:{self.shop}:{sku}".
@@ -306,8 +314,8 @@ class CacheClient(BaseClient):
         Values are stored as JSON. A value from the cache is converted to the function's annotated return type. Without
         an annotation, a date comes back as a string, and a tuple as a list; one warning says so. A result that would
         come back with other contents, or as another member of a union such as `bytes | str`, is returned but not
-        cached. A change by a serializer of your Pydantic model only gets the warning. Results are evicted when Redis
-        runs short of memory.
+        cached. That includes a field that a Pydantic serializer changes, unless it only rounds a number or a time and
+        keeps the time zone. Results are evicted when Redis runs short of memory.
 
         If the function raises an error, the old value is returned if there is one; otherwise the error is raised, and
         the next caller computes the value. If no node responds, the function runs without the cache. A result that the

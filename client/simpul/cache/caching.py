@@ -16,7 +16,7 @@ from simpul.api_types import FILL_S_MAX, PutRequest
 from simpul.cache import cache_calls
 from simpul.cache.cache_calls import Entry
 from simpul.cache.class_methods import possible_arguments
-from simpul.cache.filling import require_compute
+from simpul.cache.filling import UNSTORED_S, free_waiters, require_compute
 from simpul.cache.misreading import misreading
 from simpul.cache.reader import CacheReader
 from simpul.cache.writer import CacheWriter
@@ -35,8 +35,6 @@ BYPASS_S = 5.0
 a node that hangs takes seconds."""
 _MARGIN = 2.0
 """If a function took longer than its lease, the next lease is this many times as long as the function took."""
-_UNSTORED_S = 1.0
-"""For how long callers compute a value in parallel after two results in a row were not to be stored."""
 _log = logging.getLogger("simpul")
 
 
@@ -103,6 +101,7 @@ class CachedFunction:
         self._has_warned_of_skip = False
         self._has_warned_of_unfit = False
         self._has_warned_of_ttl = False
+        self._has_warned_of_kept_value = False
         self._bypass_until = 0.0
         self._log_muted_until = 0.0
         """Until when errors of the cache are not logged again."""
@@ -179,8 +178,10 @@ class CachedFunction:
         if found.fill_token is None:
             return None
         ttl_s = self._ttl_of(value)
-        if ttl_s <= 0:
-            return self._free_waiters(key, found.fill_token, has_waited=found.has_waited)
+        if ttl_s is None or ttl_s <= 0:
+            if ttl_s is not None and found.entry is not None and self._caching.stale:
+                self._warn_of_kept_value()
+            return free_waiters(self._writer, key, found.fill_token, has_waited=found.has_waited)
         if problem := next(filter(None, map(describe_unloaded, rows_in(value))), None):
             return self._skip(key, found.fill_token, min(ttl_s, found.lease_s), f"{problem}. {LOAD_ADVICE}")
         request = cache_calls.put_request(
@@ -193,8 +194,8 @@ class CachedFunction:
             self._has_warned = warn_of_change(self._label, value, raw, self._kind or object)
         return self._write(request)
 
-    def _ttl_of(self, value: Any) -> float:
-        """For how many seconds to store a result; 0 if the program's function for that fails."""
+    def _ttl_of(self, value: Any) -> float | None:
+        """For how many seconds to store a result; None if the program's function for that fails."""
         ttl = self._caching.ttl
         if not callable(ttl):
             return ttl
@@ -205,13 +206,19 @@ class CachedFunction:
                 self._has_warned_of_ttl = True
                 text = "%s(): the result is not cached: its `ttl` function failed. This is logged once."
                 _log.warning(text, self._label, exc_info=True)
-            return 0
+            return None
 
-    def _free_waiters(self, key: str, fill_token: str, *, has_waited: bool) -> Flow[Reply]:
-        """Ends a lease without a value. If that happens twice in a row, the remaining callers compute in parallel."""
-        if has_waited:
-            return self._write(cache_calls.put_absence(key, _UNSTORED_S, fill_token))
-        return _send_optional(cache_calls.release_lease(key, fill_token))
+    def _warn_of_kept_value(self) -> None:
+        """The old value is not removed, because programs also return 0 for a failure, and then want that value."""
+        if not self._has_warned_of_kept_value:
+            self._has_warned_of_kept_value = True
+            _log.warning(
+                "%s(): its `ttl` function returned 0 or less, so the result is not cached, and other callers get the "
+                "old value until stale=%g has passed. If this result should replace the old value, return a short ttl, "
+                "such as 1. This is logged once.",
+                self._label,
+                self._caching.stale,
+            )
 
     def _skip(self, key: str, fill_token: str, seconds: float, reason: str) -> Flow[Reply]:
         """Stores that there is no value, so that callers compute it without waiting for each other. That lasts for
@@ -261,7 +268,7 @@ class CachedFunction:
         with suppress(SimpulError):
             if will_be_refused_again:
                 # Then every caller computes it, and none waits for another.
-                ttl_s = _UNSTORED_S if callable(self._caching.ttl) else self._caching.ttl
+                ttl_s = UNSTORED_S if callable(self._caching.ttl) else self._caching.ttl
                 yield from self._write(cache_calls.put_absence(key, ttl_s, fill_token))
             else:
                 yield _optional(cache_calls.release_lease(key, fill_token))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 import math
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
 import msgspec
 
@@ -22,7 +22,7 @@ SKIPS_LOGGED_EVERY_S = 60.0
 _log = logging.getLogger("simpul")
 
 
-def require_ttl(ttl: Seconds | None, *, evictable: bool) -> None:
+def require_ttl(ttl: Seconds | Callable[..., Seconds] | None, *, evictable: bool) -> None:
     if evictable and ttl is None:
         raise ValueError("evictable: needs a ttl, because a value without one is never evicted")
 

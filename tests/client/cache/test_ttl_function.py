@@ -1,11 +1,50 @@
-"""The result of a cached function decides for how long it is stored."""
+"""The result of `cached` or `get_or_put` decides for how long it is stored."""
 
 import asyncio
 from datetime import timedelta
+from functools import partial
 
 import pytest
+from simpul.common import warn_once
 
 from tests.client.either_client import done, for_client
+from tests.harness.support import eventually
+
+
+@pytest.fixture(params=["cached", "get_or_put"])
+def caching(request, monkeypatch):
+    """Wraps a function so that its result is kept under a key."""
+
+    def wrap(client, key, function, **options):
+        if request.param == "cached":
+            return client.cached(key, **options)(function)
+        return partial(client.get_or_put, key, function, **options)
+
+    monkeypatch.setattr(warn_once, "_subjects", {})
+    return wrap
+
+
+async def test_get_or_put_stores_a_value_for_the_time_that_it_names(client, name):
+    key, make = name(), for_client(client, lambda: 5)
+    assert await done(client.get_or_put(key, make, ttl=lambda hours: timedelta(hours=hours), evictable=True)) == 5
+    assert round(await done(client.ttl(key)) / 3600) == 5
+
+
+@pytest.mark.parametrize(("ttl_of_empty", "kept", "warnings"), [(0, ["row"], 1), (600, [], 0)])
+async def test_ttl_of_zero_keeps_the_stale_value_with_one_warning(asp, name, caplog, *, ttl_of_empty, kept, warnings):
+    results = [["row"], [], []]
+
+    @asp.cached(name(), ttl=lambda rows: 0.001 if rows else ttl_of_empty, stale=600)
+    async def load() -> list[str]:
+        return results.pop(0)
+
+    async def is_empty() -> bool:
+        return await load() == []
+
+    for _ in range(2):
+        await eventually(is_empty, "a refresh")
+    assert await load() == kept  # without a further result, the function fails
+    assert caplog.text.count("return a short ttl") == warnings
 
 
 async def test_result_is_stored_for_the_time_that_it_names(client, name):
@@ -22,24 +61,23 @@ async def test_result_is_stored_for_the_time_that_it_names(client, name):
 
 @pytest.mark.parametrize(("result", "warnings"), [({"ttl": 0}, 0), ({"ttl": 0.0004}, 0), ({}, 1), ({"ttl": None}, 1)])
 async def test_result_without_a_positive_ttl_is_returned_and_the_next_one_is_stored(
-    client, name, caplog, result, warnings
+    client, name, caplog, *, caching, result, warnings
 ):
     results = [result, result, {"ttl": 600}]
-    fetch = client.cached(name(), ttl=lambda result: result["ttl"], compute=60)(
-        for_client(client, lambda: results.pop(0))
-    )
+    function = for_client(client, lambda: results.pop(0))
+    fetch = caching(client, name(), function, ttl=lambda result: result["ttl"], compute=60)
     assert [await done(fetch()) for _ in range(4)] == [result, result, {"ttl": 600}, {"ttl": 600}]
     assert ["`ttl` function failed" in text for text in caplog.messages] == [True] * warnings
 
 
 @pytest.mark.slow
-async def test_waiters_compute_in_parallel_after_results_that_are_not_stored(asp, name, monkeypatch):
-    monkeypatch.setattr("simpul.cache.caching._UNSTORED_S", 60)
+async def test_waiters_compute_in_parallel_after_results_that_are_not_stored(asp, name, monkeypatch, caching):
+    monkeypatch.setattr("simpul.cache.filling.UNSTORED_S", 60)
     read, all_wait, together = asp._cache_reader.read, asyncio.Event(), asyncio.Barrier(3)
     waits, calls = [], []
 
     def counting_read(key, **options):
-        if options["wait"]:
+        if options.get("wait"):
             waits.append(key)
         if len(waits) == 4:
             all_wait.set()
@@ -47,11 +85,11 @@ async def test_waiters_compute_in_parallel_after_results_that_are_not_stored(asp
 
     monkeypatch.setattr(asp._cache_reader, "read", counting_read)
 
-    @asp.cached(name(), ttl=lambda _: -1, compute=60)
-    async def fetch() -> int:
+    async def compute() -> int:
         calls.append(1)
         await (all_wait.wait() if len(calls) <= 2 else together.wait())
         return 7
 
+    fetch = caching(asp, name(), compute, ttl=lambda _: -1, compute=60)
     async with asyncio.timeout(50):
         assert await asyncio.gather(*(fetch() for _ in range(5))) == [7] * 5
