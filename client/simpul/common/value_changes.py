@@ -45,7 +45,7 @@ class Difference(msgspec.Struct):
 
     def of_parts(self) -> Iterator[Difference]:
         """The differences within two sequences of one length, or two records, whose classes differ."""
-        for part, its_copy, path, selector in _parts(self.given, self.arrived, self.path):
+        for part, its_copy, path, selector in _changed_parts(self.given, self.arrived, self.path):
             yield from differences(part, its_copy, path, (*self.steps, (type(self.arrived), selector)))
 
 
@@ -108,26 +108,28 @@ def first_change(given: Any, arrived: Any, path: str, kind: Any, advice: str) ->
 
 
 def differences(given: Any, arrived: Any, path: str, steps: tuple[Step, ...] = ()) -> Iterator[Difference]:
-    pending = [(given, arrived, path, steps)]
+    pending = [] if is_equal(given, arrived) else [(given, arrived, path, steps)]
     while pending:
         given, arrived, path, steps = pending.pop()
-        if is_equal(given, arrived):
-            continue
         container = type(arrived)
         parts = []
         if isinstance(given, Mapping) and isinstance(arrived, Mapping):
-            lost_keys = {type(key): key for key in given if key not in arrived}
+            lost_keys = {}
+            for key, part in given.items():
+                if key not in arrived:
+                    lost_keys[type(key)] = key
+                elif not is_equal(part, arrived[key]):
+                    parts.append((part, arrived[key], f"{path}[{key!r}]", key))
             for lost_type, key in lost_keys.items():
                 to_keys = (*steps, (container, KEYS))
                 yield Difference(
                     _key_change(key, path), lost_type, to_keys, dict.fromkeys(given), dict.fromkeys(arrived), path
                 )
-            parts = [(given[key], arrived[key], f"{path}[{key!r}]", key) for key in given if key in arrived]
         elif type(given) is not container:
             text = f"{path} would arrive as {container.__name__} instead of {type(given).__name__}"
             yield Difference(text, type(given), steps, given, arrived, path)
         elif (isinstance(given, (list, tuple)) and len(given) == len(arrived)) or is_record(given):
-            parts = _parts(given, arrived, path)
+            parts = _changed_parts(given, arrived, path)
         else:
             if isinstance(given, (set, frozenset)):
                 steps = (*steps, (container, 0))
@@ -136,16 +138,18 @@ def differences(given: Any, arrived: Any, path: str, steps: tuple[Step, ...] = (
             pending.append((part, its_copy, its_path, (*steps, (container, selector))))
 
 
-def _parts(given: Any, arrived: Any, path: str) -> list[tuple[Any, Any, str, Any]]:
-    """Each item or field with its copy, its path and its selector."""
+def _changed_parts(given: Any, arrived: Any, path: str) -> list[tuple[Any, Any, str, Any]]:
+    """Each item or field that differs from its copy, with that copy, its path and its selector."""
     if isinstance(given, (list, tuple)):
-        return [(item, arrived[index], f"{path}[{index}]", index) for index, item in enumerate(given)]
+        items = enumerate(zip(given, arrived, strict=True))
+        return [(item, copy, f"{path}[{index}]", index) for index, (item, copy) in items if not is_equal(item, copy)]
     names = fields_of(given)
     if is_table_model(type(arrived)):  # the encoder has warned of the columns that it left out
         names = [name for name in names if name in arrived.model_fields_set]
     elif type(given) is not type(arrived):
         names = [name for name in names if hasattr(arrived, name)]
-    return [(getattr(given, name), getattr(arrived, name, None), f"{path}.{name}", name) for name in names]
+    fields = ((name, getattr(given, name), getattr(arrived, name, None)) for name in names)
+    return [(field, copy, f"{path}.{name}", name) for name, field, copy in fields if not is_equal(field, copy)]
 
 
 def part_at(value: Any, steps: Iterable[Step]) -> Any:
