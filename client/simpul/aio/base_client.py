@@ -29,6 +29,7 @@ from simpul.queue import declarations
 from simpul.queue.declarations import Declarations
 from simpul.queue.message import Source
 from simpul.queue.publishing import publisher_of
+from simpul.queue.settings_gate import GateKey, SettingsGate
 from simpul.transport import tracing
 from simpul.transport.api_key import find_key
 from simpul.transport.call import LIST_NODES, Call, Reply
@@ -52,7 +53,7 @@ class _LoopState:
         self.connections = Connections(headers, tls, max_connections)
         self.publishers: dict[bool, dict[str, Publisher]] = {False: {}, True: {}}
         """By `fail_fast` and topic: a call that fails fast must not share a request with one that retries."""
-        self.sending_settings = asyncio.Lock()
+        self.settings_gates: dict[GateKey, SettingsGate[asyncio.Lock]] = {}
         self.tasks: set[asyncio.Task[None]] = set()
         self.start = partial(_start, self.tasks)
         self.reads = SharedReads(self.start)
@@ -181,8 +182,11 @@ class AsyncBaseClient:
             # With `async_to_sync`, no loop lives long enough to check in the background.
             await self._run(self._declared.watch())
         if (source.name, source.subscription) in self._declared.unsent:
-            async with self._loop_state().sending_settings:
-                await self._run(self._declared.send(source))
+            key = source.name, source.subscription, self._fail_fast
+            gate = self._loop_state().settings_gates.setdefault(key, SettingsGate(asyncio.Lock()))
+            attempt = gate.join(self._declared.send(source))
+            async with gate.lock:
+                await self._run(attempt)
 
     async def _read(self, key: str, *, strong: bool) -> Read:
         """Read one value. Concurrent reads share a request."""

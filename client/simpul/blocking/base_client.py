@@ -27,6 +27,7 @@ from simpul.queue import declarations
 from simpul.queue.declarations import Declarations
 from simpul.queue.message import Source
 from simpul.queue.publishing import publisher_of
+from simpul.queue.settings_gate import GateKey, SettingsGate
 from simpul.transport import tracing
 from simpul.transport.api_key import find_key
 from simpul.transport.call import LIST_NODES, Call, Reply
@@ -58,7 +59,7 @@ class _ProcessState:
         self.senders = CallThreads("simpul-publishes")
         self.publishers: dict[bool, dict[str, Publisher]] = {False: {}, True: {}}
         """By `fail_fast` and topic: a call that fails fast must not share a request with one that retries."""
-        self.sending_settings = threading.Lock()
+        self.settings_gates: dict[GateKey, SettingsGate[threading.Lock]] = {}
         self.watching: threading.Event | None = None
         """Ends the thread that watches the declarations, if there is one."""
         self.starting = threading.Lock()
@@ -175,8 +176,11 @@ class BaseClient:
     def _send_settings(self, source: Source) -> None:
         """Send the declared settings of a topic before its first message is published or consumed."""
         if (source.name, source.subscription) in self._declared.unsent:
-            with self._state.sending_settings:
-                self._run(self._declared.send(source))
+            key = source.name, source.subscription, self._fail_fast
+            gate = self._state.settings_gates.setdefault(key, SettingsGate(threading.Lock()))
+            attempt = gate.join(self._declared.send(source))
+            with gate.lock:
+                self._run(attempt)
 
     def _read(self, key: str, *, strong: bool) -> Read:
         return self._run(self._cache_reader.read(key, strong=strong))
