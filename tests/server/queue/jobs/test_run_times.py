@@ -2,7 +2,7 @@
 
 from simpul_server.limits import DELAY_MS_MAX, JOURNAL_BYTES_MAX, STEPS_MAX
 from tests.harness.direct_node import DirectNode
-from tests.server.queue.jobs.test_steps import find, start
+from tests.server.queue.jobs.test_steps import deliver, find, start
 
 
 async def test_run_times_are_found_as_run_ms_and_exported_as_until_ms(node: DirectNode) -> None:
@@ -21,6 +21,16 @@ async def test_run_times_are_found_as_run_ms_and_exported_as_until_ms(node: Dire
     assert "run_ms" not in str(exported)
     await node.ask("/queue/import", topic="copy", messages=[exported])
     assert (await find(node, "copy"))["journal"] == journal
+
+
+async def test_run_time_of_children_is_the_wait_for_them_and_outlasts_an_export(node: DirectNode) -> None:
+    request = {**await start(node), "name": "c", "children_topic": "c", "count": 1}
+    opened = (await node.ask("/queue/children", **request, messages=[{"data": 1}]))["step"]
+    await node.ask("/queue/bury", **await deliver(node, "c"))
+    ended = (await node.ask("/queue/children", **request))["step"]
+    assert ended["run_ms"] == max(ended["at_ms"] - opened["at_ms"], 1)
+    await node.ask("/queue/import", topic="copy", messages=(await node.ask("/queue/export", topic="t"))["messages"])
+    assert (await find(node, "copy"))["journal"]["steps"] == [ended]
 
 
 async def test_run_times_do_not_count_towards_the_size_of_a_journal(node: DirectNode) -> None:
