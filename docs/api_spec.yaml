@@ -4493,6 +4493,147 @@ paths:
           pattern: ^[!-~]+$
       tags:
       - Queues
+  /queue/rerun:
+    post:
+      operationId: rerunJobs
+      summary: Remove a step and all later ones from durable jobs, and let the jobs continue there.
+      description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
+
+
+        Needs the scope `queue:manage` for `topic`.'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/RerunRequest'
+            examples:
+              '1':
+                value:
+                  topic: t
+                  ids:
+                  - order-17
+                  step: price
+                  drop_signals:
+                  - approved
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Rerun'
+              examples:
+                '1':
+                  value:
+                    jobs:
+                    - id: order-17
+                      reason: null
+                      detail: null
+                      step_count: 2
+                      steps:
+                      - price
+                      - approved
+                      signals:
+                      - approved
+        '400':
+          description: 'Refused: `request_malformed`, `body_not_json`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '401':
+          description: 'Refused: `key_missing`, `key_unknown`, `key_expired`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '403':
+          description: 'Refused: `origin_foreign`, `scope_missing`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '404':
+          description: 'Refused: `subscription_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '408':
+          description: 'Refused: `request_timeout`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '413':
+          description: 'Refused: `body_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '415':
+          description: 'Refused: `encoding_unsupported`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '421':
+          description: 'Refused: `host_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '422':
+          description: 'Refused: `field_invalid`, `field_missing`, `field_unknown`, `request_id_reused`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '429':
+          description: 'Refused: `quota_exceeded`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '431':
+          description: 'Refused: `head_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '500':
+          description: 'Refused: `internal_error`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '503':
+          description: 'Refused: `store_nearly_full`, `connections_full`, `buffers_full`, `keys_unconfirmed`, `store_unavailable`,
+            `store_busy`, `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`, `store_disk_failed`,
+            `store_unsettled`, `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`,
+            `script_absent`, `clock_ahead`, `fence_missing`, `fence_stale`, `generation_delayed`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '504':
+          description: 'Refused: `outcome_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      parameters:
+      - name: Idempotency-Key
+        in: header
+        description: 'Replaces `request_id`: a repeat of the request gets the result of the first one.'
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 512
+          pattern: ^[!-~]+$
+      tags:
+      - Queues
   /queue/run-schedule:
     post:
       operationId: runSchedule
@@ -14468,7 +14609,8 @@ components:
           minimum: 0
           maximum: 1000000000
           format: int64
-          description: Number of the attempt. It starts again at 1 after a redrive.
+          description: Number of the attempt. It starts again at 1 after a redrive. A rerun is listed as attempt 0, with the
+            error `rerun from step NAME`.
         at_ms:
           type: integer
           minimum: 1
@@ -15003,6 +15145,76 @@ components:
         restart:
           type: boolean
           description: Whether durable jobs forget their journals and run from the beginning. Otherwise they resume.
+      additionalProperties: false
+    RerunRequest:
+      type: object
+      description: Which jobs to run again, and from which step.
+      properties:
+        ids:
+          type: array
+          items:
+            pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+            type: string
+            maxLength: 512
+            minLength: 1
+          maxItems: 100
+          description: Ids of the jobs.
+        step:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: This step and all that were stored after it run again.
+        topic:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'Name of the topic. Default: `"default"`.'
+        subscription:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'Subscription of the topic. Without it: the topic''s own queue.'
+        stored_before_ms:
+          type: integer
+          minimum: 1
+          maximum: 100000000000000
+          format: int64
+          description: Skips the jobs that have stored the step at this time or later, in milliseconds since 1970.
+        keep_signals:
+          type: array
+          items:
+            pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+            type: string
+            maxLength: 512
+            minLength: 1
+          maxItems: 100
+          description: 'Signals that the new run gets. Each signal that no kept wait has received must be here or in `drop_signals`.
+            Default: `[]`.'
+        drop_signals:
+          type: array
+          items:
+            pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+            type: string
+            maxLength: 512
+            minLength: 1
+          maxItems: 100
+          description: 'Signals that must be sent again. In both lists, `item` also stands for `item #1`, `item #2` and so
+            on. Default: `[]`.'
+        dry_run:
+          type: boolean
+          description: 'Whether to respond without changing anything. Default: `false`.'
+        request_id:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Makes it safe to repeat the request. A repeat with the same id gets the result of the first request.
+      required:
+      - ids
+      - step
       additionalProperties: false
     RunScheduleRequest:
       type: object
@@ -18013,7 +18225,8 @@ components:
           minimum: 0
           maximum: 1000000000
           format: int64
-          description: Number of the attempt. It starts again at 1 after a redrive.
+          description: Number of the attempt. It starts again at 1 after a redrive. A rerun is listed as attempt 0, with the
+            error `rerun from step NAME`.
         at_ms:
           type: integer
           minimum: 1
@@ -18781,6 +18994,55 @@ components:
       - id
       - reason
       - detail
+    Rerun:
+      type: object
+      description: The outcome for each job.
+      properties:
+        jobs:
+          type: array
+          items:
+            $ref: '#/components/schemas/RerunJob'
+          description: In the order of `ids`, each once.
+      required:
+      - jobs
+    RerunJob:
+      type: object
+      description: What the request has done with one job.
+      properties:
+        id:
+          type: string
+          description: Id of the job.
+        reason:
+          type:
+          - string
+          - 'null'
+          description: Why it is skipped, such as `running` or `has_signals`. Null if it runs again.
+        detail:
+          type:
+          - string
+          - 'null'
+          description: The reason and what to do, for people.
+        step_count:
+          type: integer
+          format: int64
+          description: How many steps, sleeps and waits a rerun removes. 0 with any other reason than `has_signals`.
+        steps:
+          type: array
+          items:
+            type: string
+          description: The first 100 of them.
+        signals:
+          type: array
+          items:
+            type: string
+          description: The signals that no kept wait has received, as `keep_signals` and `drop_signals` name them.
+      required:
+      - id
+      - reason
+      - detail
+      - step_count
+      - steps
+      - signals
     ScheduleRun:
       type: object
       description: The message of the schedule is stored.

@@ -60,6 +60,7 @@ MUTATIONS: dict[str, Once] = {
         "queue.suspend", "topic", name="s", state="sleeping", duration_ms=9_000, **bare("m1"), request_id=rid
     ),
     "queue.signal": lambda run, rid: run.call("queue.signal", "topic", id="m1", name="s", data="1", request_id=rid),
+    "queue.rerun": lambda run, rid: run.call("queue.rerun", "topic", id="m1", name="s", request_id=rid),
     "queue.batch": lambda run, rid: batch(run, "new", request_id=rid),
     "queue.kick": lambda run, rid: run.kick("delayed", request_id=rid),
     "queue.purge": lambda run, rid: run.purge("ready", request_id=rid),
@@ -274,6 +275,8 @@ def prepare(run: Runner, name: str = "", ordering_key: str = "") -> None:
     run.publish(*(Message(id_, key=ordering_key) for id_ in ("m1", "m2", "m3")), Message("m4", delay_ms=60_000))
     run.consume(1)
     run.put("k")
+    if name == "queue.rerun":
+        MUTATIONS["queue.suspend"](run, "")
     if name in ("queue.fan_out", "queue.unsubscribe", "queue.expire_subscription"):
         fan.subscribe(run, "s")
 

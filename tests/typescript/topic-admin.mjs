@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { client, range, shorten, until } from "./helpers.mjs";
+import { client, durable, range, shorten, until } from "./helpers.mjs";
 
 test("search yields the matches of all pages, reports progress and can be aborted", async (t) => {
   const topic = client(t).sp.topic("searched");
@@ -25,6 +25,27 @@ test("redrive says why it skips a job, and restart takes it", async (t) => {
   const { skipped, skippedJobs } = await topic.redrive();
   assert.deepEqual([skipped, skippedJobs[0].id, skippedJobs[0].reason], [1, "saga", "cleanup_released"]);
   assert.deepEqual(await topic.redrive({ restart: true }), { redriven: 1, left: 0, skipped: 0, skippedJobs: [] });
+});
+
+test("rerun repeats a step with its run time, keeps earlier ones, and reports skipped jobs", async (t) => {
+  let calls = 0;
+  const { job, tasks } = await durable(t, async ({ step, waitFor }) => [
+    await step("extract", () => ++calls),
+    await step("price", () => ++calls),
+    await waitFor("paid"),
+  ]);
+  await job.signal("paid", "card");
+  assert.deepEqual(await job.result(), [1, 2, "card"]);
+  const rerun = (options, ids = [job.id]) => tasks.topic.rerun(ids, { step: "price", ...options });
+  await assert.rejects(rerun({}, job.id), /ids: give a list/);
+  await assert.rejects(rerun({ storedBefore: new Date("soon") }), /not a valid Date/);
+  assert.equal((await rerun({ storedBefore: new Date(2020, 0) }))[0].reason, "step_newer");
+  assert.deepEqual((await rerun({ dropSignals: ["paid"], dryRun: true }))[0].steps, ["price", "paid"]);
+  const outcomes = await rerun({ keepSignals: ["paid"] }, new Set([...range(100).map(String), job.id]));
+  const reasons = outcomes.map(({ reason }) => reason);
+  assert.deepEqual(reasons, [...Array(100).fill("unknown"), null]);
+  assert.deepEqual(await job.result(), [1, 3, "card"]);
+  assert.ok((await job.status()).journal.steps[1].run_ms >= 1);
 });
 
 test("pause stops both sides or one, until resume", async (t) => {

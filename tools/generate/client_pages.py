@@ -19,6 +19,7 @@ from simpul.queue.failure import Reject, Retry, UnknownTask
 from simpul.queue.publish_options import JobOptions, PublishOptions
 from simpul.queue.publishing import Published
 from simpul.queue.redrive import Skipped, SkippedJob
+from simpul.queue.rerun import RerunJob
 from simpul.queue.schedules import Schedule
 from simpul.queue.topic_admin import DeadGroup, DeadGroups, Found, ListedTopic, ListedWorker, Peeked, RunningMessage
 from simpul.queue.topic_settings import TopicSettings
@@ -71,6 +72,7 @@ _CLASSES: tuple[type[Any], ...] = (
     DeadGroup,
     Skipped,
     SkippedJob,
+    RerunJob,
     ListedTopic,
     ListedWorker,
     RunningMessage,

@@ -21,6 +21,7 @@ export type { LockOptions } from "./lock/acquire";
 export type { AcquiredLock, Held, HeldLocks } from "./lock/hold";
 export type { TopicsOptions } from "./queue/listings";
 export type { Published, PublishOptions } from "./queue/outgoing";
+export type { RerunJob, RerunOptions } from "./queue/rerun";
 export type { ScheduleOptions } from "./queue/schedules";
 export type { AroundJob, BeforePublish } from "./tasks/hooks";
 export {

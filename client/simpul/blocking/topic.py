@@ -28,6 +28,7 @@ from simpul.queue.message import Delivered, cancelled, fetching
 from simpul.queue.publish_options import PublishOptions, checked, outgoing, takes_publish_options
 from simpul.queue.publishing import Published, publish_all
 from simpul.queue.redrive import Redrive, Skipped
+from simpul.queue.rerun import RerunJob, rerunning
 from simpul.queue.schedules import Missed, Schedule
 from simpul.queue.search import searching
 from simpul.queue.settling import send, settle
@@ -376,6 +377,35 @@ class Topic(Generic[Data]):
         that cannot resume are skipped. `on_skipped` gets them with the reasons; by default a warning is logged.
         """
         return self._client._run(Redrive(self, to, restart).run(max, ids, reason, group, on_skipped))
+
+    def rerun(
+        self,
+        ids: Iterable[str],
+        *,
+        step: str,
+        keep_signals: Iterable[str] = (),
+        drop_signals: Iterable[str] = (),
+        stored_before: datetime | float | None = None,
+        dry_run: bool = False,
+    ) -> list[RerunJob]:
+        """Run durable jobs again from `step`, which is removed with all later steps. Returns the outcome for each job.
+
+        A job that cannot be rerun safely is skipped with a `reason`, and a warning is logged. Each signal that no kept
+        wait has received must be in `keep_signals` or `drop_signals`.
+
+        With `stored_before`, such as the time of the fix, only jobs that stored the step earlier are rerun, so a repeat
+        is harmless. `dry_run` changes nothing.
+        """
+        requests = rerunning(
+            self,
+            ids,
+            step=step,
+            keep_signals=keep_signals,
+            drop_signals=drop_signals,
+            stored_before=stored_before,
+            dry_run=dry_run,
+        )
+        return self._client._run(requests)
 
     def purge(
         self, state: RestingState = "ready", *, ids: Sequence[str] | None = None, group: str | None = None

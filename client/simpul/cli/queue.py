@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 import click
 
-from simpul.cli import queue_dead_letters, queue_jobs, queue_settings, queue_transfer
+from simpul.cli import queue_dead_letters, queue_jobs, queue_rerun, queue_settings, queue_transfer
 from simpul.cli.data_input import argument_value, line_values
 from simpul.cli.main import Commands
 from simpul.cli.options import Seconds, client, json_option, url_option
@@ -40,6 +40,7 @@ def queue() -> None:
 for _command in (
     *queue_dead_letters.COMMANDS,
     *queue_jobs.COMMANDS,
+    queue_rerun.rerun,
     *queue_settings.COMMANDS,
     *queue_transfer.COMMANDS,
 ):

@@ -36,7 +36,7 @@ EXIT_PENDING = 3
 def find(
     topic: str, message_id: str, wait: float | None, subscription: str | None, url: str | None, as_json: bool
 ) -> None:
-    """Show one message: its state, attempts, what it awaits, progress, result, error and traceback.
+    """Show one message: its state, attempts, what it awaits, run times of steps, progress, result, error and traceback.
 
     With --wait, the exit code is 0 if it is done, 1 if it has ended in another way, and 3 if it has not ended.
 
@@ -53,8 +53,11 @@ def find(
     state, ahead, message = found(response, msgspec.Raw)
     signals = _awaited_signals(response) if state == "delayed" else []
     awaited = list(map(_describe_wait, _open_steps(response))) if state == "delayed" else []
+    run_ms = {step.name: step.run_ms for step in _steps(response) if step.run_ms}
+    run_times = [f"{compact(name)}: {ms / 1000:.3f} s" for name, ms in run_ms.items()]
     if as_json:
-        echo(compact({"state": state, "ahead": ahead, **message._asdict(), "awaited_signals": signals}))
+        of_steps = {"awaited_signals": signals, "run_ms": run_ms}
+        echo(compact({"state": state, "ahead": ahead, **message._asdict(), **of_steps}))
     else:
         facts = {
             "state": f"{state}, cancelling" if message.is_cancelling else state,
@@ -67,6 +70,7 @@ def find(
             "worker": message.consumer,
             "started": message.delivered_at and in_utc(message.delivered_at),
             "ended": (ended_at := message.finished_at or message.died_at) and in_utc(ended_at),
+            "run times": ("\n" + " " * _LABEL_WIDTH).join(run_times) or None,
             "data": compact(message.data),
             "progress": None if message.progress is None else compact(message.progress),
             "result": None if message.result is None else compact(message.result),
@@ -82,11 +86,15 @@ def find(
         sys.exit(1 if state in _ENDED else EXIT_PENDING)
 
 
-def _open_steps(response: bytes) -> list[Step]:
+def _steps(response: bytes) -> list[Step]:
     from simpul.api_types import Found  # noqa: PLC0415
 
     journal = msgspec.json.decode(response, type=Found).journal
-    return [step for step in journal.steps if step.state in ("sleeping", "waiting")] if journal else []
+    return journal.steps if journal else []
+
+
+def _open_steps(response: bytes) -> list[Step]:
+    return [step for step in _steps(response) if step.state in ("sleeping", "waiting")]
 
 
 def _awaited_signals(response: bytes) -> list[str]:

@@ -150,6 +150,11 @@ class Rounds:
                 queue("cancel", id=job)
                 for _ in range(2):
                     queue("ack", receipt=consume())
+        receipt = self._deliver(topic, id=(job := self.name()))
+        queue("step", receipt=receipt, name="price", result="a page " * 2000)
+        queue("suspend", receipt=receipt, name="go", kind="wait")
+        queue("rerun", ids=[job], step="price")
+        queue("ack", receipt=consume())
         self._deliver(topic, id=(job := self.name()))
         queue("cancel", id=job)
         queue("find-batch", batch=queue("batch", messages=[{"data": 1}], then={"data": 2})["batch"])

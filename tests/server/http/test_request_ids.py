@@ -23,6 +23,7 @@ ON_TOPICS: dict[str, Bodies] = {
     "publish": ({"data": 1}, {"data": 2}),
     "purge": ({"state": "dead"}, {"state": "ready"}),
     "redrive": ({"max": 1}, {"max": 2}),
+    "rerun": ({"ids": ["a"], "step": "s"}, {"ids": ["a"], "step": "t"}),
     "run-schedule": ({"name": "s"}, {"name": "t"}),
     "schedule": ({"name": "s", "data": 1, "every_ms": 600_000}, {"name": "s", "data": 2, "every_ms": 600_000}),
     "settings": ({"max_length": 5}, {"max_length": 6}),

@@ -6,6 +6,7 @@ import { newRequestId } from "../common/names";
 import { checkOptions, isCollection } from "../common/options";
 import { listSchedules } from "../queue/listings";
 import { encodeMessage, type Published, type PublishOptions } from "../queue/outgoing";
+import { rerun, type RerunJob, type RerunOptions } from "../queue/rerun";
 import type { ScheduleOptions } from "../queue/schedules";
 import { configure, readTopic, type Settings } from "../queue/settings";
 import type { Source } from "../queue/source";
@@ -206,6 +207,14 @@ export class Topic<Data = unknown> {
     const request = { ...this.source, ...options, restart: options.restart || undefined, request_id: newRequestId() };
     const { redriven, left, skipped, skipped_jobs } = await this.context.transport.post("/queue/redrive", request);
     return { redriven, left, skipped: skipped ?? 0, skippedJobs: skipped_jobs ?? [] };
+  }
+
+  /**
+   * Runs durable jobs again from a step, which is removed with all later steps. Returns the outcome for each job. One
+   * that cannot be rerun safely is skipped with a `reason`, and a warning is logged.
+   */
+  rerun(ids: Ids, options: RerunOptions): Promise<RerunJob[]> {
+    return rerun(this.context.transport, this.source, ids, options);
   }
 
   /**

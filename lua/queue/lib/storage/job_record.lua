@@ -13,6 +13,7 @@
 --   own_keep_ms           a child's keep_ms, which applies once its parent has released it
 -- Sagas (see queue/lib/jobs/cleanup and queue/lib/jobs/wind_down):
 --   has_cleanups          its journal may hold cleanups
+--   had_cleanups          it had cleanups before a restart, so queue.rerun skips it
 --   in_saga               its parent was in a saga. A job that has cleanups is in one without this mark
 --   cleanup_of            of a released cleanup: the id of its job
 --   is_awaited            of a released cleanup: its job's parent waits for it
@@ -96,12 +97,20 @@ function JobRecord.mark_finished(messages, id, job, state, now_ms, result)
   redis.call("HSET", messages, Record.job_field .. id, cmsgpack.pack(job), Record.result_field .. id, result)
 end
 
+-- Deletes the result. `is_counted` stays, so that its batch counts the job once.
+function JobRecord.mark_unfinished(messages, id, job)
+  job.state, job.finished_ms, job.is_cancelled = nil, nil, false -- an empty table would be packed as an array
+  save_job(messages, id, job)
+  redis.call("HDEL", messages, Record.result_field .. id)
+end
+
 function JobRecord.mark_journal_dropped(messages, id, job)
   job.is_journal_dropped = true
   save_job(messages, id, job)
 end
 
 function JobRecord.mark_restarted(messages, id, job)
+  job.had_cleanups = job.has_cleanups or job.had_cleanups
   job.children, job.has_cleanups, job.lent_to = nil, false, nil -- an empty table would be packed as an array
   save_job(messages, id, job)
 end
@@ -111,6 +120,13 @@ end
 function JobRecord.set_children_open(messages, id, job, check, is_open)
   job.children = job.children or {}
   job.children[check] = is_open or nil
+  save_job(messages, id, job)
+end
+
+function JobRecord.forget_children(messages, id, job, checks)
+  for _, check in ipairs(checks) do
+    job.children[check] = nil
+  end
   save_job(messages, id, job)
 end
 

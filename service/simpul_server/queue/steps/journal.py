@@ -96,7 +96,8 @@ class FailedAttempt(msgspec.Struct):
     """An attempt that was nacked with an error, or that timed out."""
 
     attempt: Annotated[int, Meta(ge=0, le=10**9)]
-    """Number of the attempt. It starts again at 1 after a redrive."""
+    """Number of the attempt. It starts again at 1 after a redrive. A rerun is listed as attempt 0, with the error
+    `rerun from step NAME`."""
     at_ms: _TimeMs
     """When it failed, in milliseconds since 1970."""
     error: Annotated[str, Meta(max_length=JOURNAL_ERROR_BYTES_MAX)]
@@ -158,16 +159,7 @@ def decode_journal(stored: bytes) -> Journal:
         name, _, rest = entry[1:].partition(b"\1")
         state, at_ms, until_ms, value = rest.split(b" ", 3)
         if entry.startswith((_STEP, _OPEN_CALL)):
-            step = Step(name.decode(), cast(StepState, state.decode()), int(at_ms), int(until_ms) or None)
-            step.nested = at_ms.startswith(_NESTED) or UNSET
-            if step.state in _TIMED_STATES:
-                step.run_ms, step.until_ms = step.until_ms or UNSET, None
-            if step.state == "done":
-                step.result = msgspec.Raw(value)
-            elif step.state in _ATTEMPT_STATES or step.state in _CHILDREN_STATES:
-                _decode_parts(step, value)
-            elif value:
-                step.signals = [awaited.decode() for awaited in value.split(_BETWEEN_SIGNALS)[1:-1]]
+            step = _decode_step(name, state, at_ms, until_ms, value)
             (journal.steps if entry.startswith(_STEP) else open_calls).append(step)
         elif entry.startswith(_SIGNAL):
             journal.signals.append(Signal(name.decode(), int(at_ms), msgspec.Raw(value)))
@@ -198,6 +190,20 @@ def decode_for_export(stored: bytes) -> Journal:
 def wake_times(stored: bytes) -> dict[str, int]:
     """For each step that waits for children: when the job was woken for them, or 0."""
     return {name.decode(): int(woken_ms) for name, woken_ms in _OPEN_CHILDREN.findall(stored)}
+
+
+def _decode_step(name: bytes, state: bytes, at_ms: bytes, until_ms: bytes, value: bytes) -> Step:
+    step = Step(name.decode(), cast(StepState, state.decode()), int(at_ms), int(until_ms) or None)
+    step.nested = at_ms.startswith(_NESTED) or UNSET
+    if step.state in _TIMED_STATES:
+        step.run_ms, step.until_ms = step.until_ms or UNSET, None
+    if step.state == "done":
+        step.result = msgspec.Raw(value)
+    elif step.state in _ATTEMPT_STATES or step.state in _CHILDREN_STATES:
+        _decode_parts(step, value)
+    elif value:
+        step.signals = [awaited.decode() for awaited in value.split(_BETWEEN_SIGNALS)[1:-1]]
+    return step
 
 
 def _decode_parts(step: Step, value: bytes) -> None:

@@ -1,0 +1,80 @@
+/** Runs durable jobs again from one of their steps. */
+
+import { types } from "node:util";
+
+import type { Schemas } from "../common/api";
+import { explainOldNodes } from "../common/errors";
+import { newRequestId } from "../common/names";
+import { checkOptions, isCollection } from "../common/options";
+import type { Transport } from "../transport/transport";
+import type { Source } from "./source";
+
+const IDS_MAX = 100;
+
+/** An array, a Set or another collection of names. */
+type Names = Iterable<string> & object;
+
+export interface RerunOptions {
+  /** This step and all that were stored after it run again. */
+  step: string;
+  /** Signals that the new run gets. Each signal that no kept wait has received must be here or in `dropSignals`. */
+  keepSignals?: Names;
+  /** Signals that must be sent again. */
+  dropSignals?: Names;
+  /** Only jobs that stored the step before this time, such as that of the fix. A repeat is then harmless. */
+  storedBefore?: Date;
+  /** Returns the outcomes without changing anything. */
+  dryRun?: boolean;
+}
+
+/** What a rerun has done with one job. Its `reason` is null unless it was skipped. */
+export type RerunJob = Schemas["RerunJob"];
+
+export async function rerun(
+  transport: Transport,
+  source: Source,
+  ids: Names,
+  options: RerunOptions,
+): Promise<RerunJob[]> {
+  if (typeof options?.step !== "string") throw new TypeError('rerun needs a step: rerun(ids, { step: "price" })');
+  checkOptions(options, ["step", "keepSignals", "dropSignals", "storedBefore", "dryRun"]);
+  const distinctIds = distinct("ids", ids);
+  const request = {
+    ...source,
+    step: options.step,
+    keep_signals: distinct("keepSignals", options.keepSignals ?? []),
+    drop_signals: distinct("dropSignals", options.dropSignals ?? []),
+    stored_before_ms: storedBeforeMs(options),
+    dry_run: options.dryRun,
+  };
+  const jobs: RerunJob[] = [];
+  for (let start = 0; start < distinctIds.length; start += IDS_MAX) {
+    const page = { ...request, ids: distinctIds.slice(start, start + IDS_MAX), request_id: newRequestId() };
+    const response = await transport.post("/queue/rerun", page).catch(explainOldNodes("topic.rerun()", "0.12.0"));
+    jobs.push(...response.jobs);
+  }
+  const skipped = options.dryRun ? [] : needingAttention(jobs);
+  if (skipped[0]) {
+    const { id, detail } = skipped[0];
+    transport.log.warn(`Rerun in "${source.topic}" skipped ${skipped.length} job(s). The first is "${id}": ${detail}`);
+  }
+  return jobs;
+}
+
+/** The skipped jobs that may still have the old result. If no job has the step, its name may be wrong. */
+function needingAttention(jobs: RerunJob[]): RerunJob[] {
+  if (jobs.every(({ reason }) => reason === "step_missing")) return jobs;
+  return jobs.filter(({ reason }) => reason && reason !== "step_missing" && reason !== "step_newer");
+}
+
+function distinct(argument: string, names: Names): string[] {
+  if (!isCollection(names)) throw new TypeError(`${argument}: give a list, as [${JSON.stringify(names)}]`);
+  return [...new Set<string>(names)];
+}
+
+/** An invalid date would be sent as null, which selects every job. */
+function storedBeforeMs({ storedBefore }: RerunOptions): number | undefined {
+  if (storedBefore === undefined) return undefined;
+  if (types.isDate(storedBefore) && !Number.isNaN(storedBefore.getTime())) return storedBefore.getTime();
+  throw new TypeError(`storedBefore: ${String(storedBefore)} is not a valid Date`);
+}

@@ -1,0 +1,91 @@
+"""Runs durable jobs again from one of their steps."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable, Iterable
+from datetime import datetime
+from typing import NamedTuple
+
+import msgspec
+
+from simpul.api_types import Rerun, RerunRequest
+from simpul.common.moment import moment
+from simpul.common.require_list import require_list
+from simpul.error import SimpulError
+from simpul.errors import NotFound
+from simpul.queue.message import Source
+from simpul.transport.call import Flow, call
+from simpul.transport.request_id import new_request_id
+
+_log = logging.getLogger("simpul")
+_IDS_MAX = 100
+
+
+class RerunJob(NamedTuple):
+    """What `Topic.rerun` has done with one job."""
+
+    id: str
+    reason: str | None
+    """Why it is skipped, such as `running` or `has_signals`. None if it runs again."""
+    detail: str | None
+    """The reason and what to do, for people."""
+    step_count: int
+    """How many steps, sleeps and waits a rerun removes. 0 with any other reason than `has_signals`."""
+    steps: list[str]
+    """The first 100 of them."""
+    signals: list[str]
+    """The signals that no kept wait has received, as `keep_signals` and `drop_signals` name them."""
+
+
+def rerunning(
+    source: Source,
+    ids: Iterable[str],
+    *,
+    step: str,
+    keep_signals: Iterable[str],
+    drop_signals: Iterable[str],
+    stored_before: datetime | float | None,
+    dry_run: bool,
+    on_job: Callable[[RerunJob], object] | None = None,
+) -> Flow[list[RerunJob]]:
+    """`on_job` gets each outcome as it arrives. Without it, skipped jobs are logged."""
+    distinct_ids = list(dict.fromkeys(require_list("ids", ids)))
+    before_ms = None if stored_before is None else round(moment("stored_before", stored_before).timestamp() * 1000)
+    request = RerunRequest(
+        ids=[],
+        step=step,
+        topic=source.name,
+        subscription=source.subscription,
+        stored_before_ms=before_ms,
+        keep_signals=require_list("keep_signals", keep_signals),
+        drop_signals=require_list("drop_signals", drop_signals),
+        dry_run=dry_run,
+    )
+    jobs = list[RerunJob]()
+    for start in range(0, len(distinct_ids), _IDS_MAX):
+        page = msgspec.structs.replace(request, ids=distinct_ids[start : start + _IDS_MAX], request_id=new_request_id())
+        for job in (yield from _send(page)):
+            jobs.append(job)
+            if on_job:
+                on_job(job)
+    if not on_job and not dry_run and (skipped := needing_attention(jobs)):
+        text = "Rerun in %r skipped %d job(s). The first is %r: %s"
+        _log.warning(text, source.name, len(skipped), skipped[0].id, skipped[0].detail)
+    return jobs
+
+
+def needing_attention(jobs: list[RerunJob]) -> list[RerunJob]:
+    """The skipped jobs that may still have the old result. If no job has the step, its name may be wrong."""
+    if all(job.reason == "step_missing" for job in jobs):
+        return jobs
+    return [job for job in jobs if job.reason not in (None, "step_missing", "step_newer")]
+
+
+def _send(request: RerunRequest) -> Flow[list[RerunJob]]:
+    try:
+        reply = yield call(request)
+    except NotFound as error:
+        SimpulError.__init__(error, "A rerun needs release 0.12.0 on all nodes.", "Upgrade them.", error.fields)
+        raise
+    return [RerunJob(**msgspec.structs.asdict(job)) for job in msgspec.json.decode(reply.body, type=Rerun).jobs]

@@ -1,0 +1,137 @@
+"""Run durable jobs again from one of their steps."""
+
+import re
+from typing import Annotated
+
+import msgspec
+from msgspec import Meta
+
+from simpul_server.api.memory_classes import NEW_WORK
+from simpul_server.api.names import Name, RequestId, encode_name, encode_names
+from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import CHANGED
+from simpul_server.api.scope import Need
+from simpul_server.error_registry import FieldInvalid, StoreNearlyFull, SubscriptionUnknown
+from simpul_server.limits import SIGNALS_MAX
+from simpul_server.queue.call_identities import CallIdentities
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.fields import TOPIC_DEFAULT
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.multi_call_requests import Changes
+from simpul_server.store.scripts.script_call import Script
+
+RERUN = Script("queue.rerun", needs_memory=True, rank=Rank.BEGINNING)
+_IDS_MAX = 100
+_NUMBERED = re.compile(r"(.+) #[0-9]+")
+_SignalNames = Annotated[list[Name], Meta(max_length=SIGNALS_MAX)]
+_RESTART = "If it is a dead letter, redrive it with restart."
+_DETAILS = {
+    "unknown": "There is no such job. Check the id and the topic; a job that has ended is known only while it is kept.",
+    "step_missing": "It has not stored this step. Check the name in the job's history.",
+    "step_newer": "It has stored this step since the given time.",
+    "running": "A worker is running it. Try again when it waits or has ended.",
+    "cancelled": "It was cancelled. Enqueue a new job.",
+    "expired": "It has expired. Enqueue a new job.",
+    "moved": "It was moved to a dead-letter topic. Pause its own topic, redrive the job, and rerun it there.",
+    "finished_child": "It is a finished child, whose parent may have used its result. Rerun the parent.",
+    "journal_dropped": "Its steps were deleted, because Redis was nearly full. Enqueue a new job.",
+    "continued_after_failure": f"It ran further steps after a failure, which may have undone its work. {_RESTART}",
+    "has_cleanups": f"It has or had cleanups, which could undo the wrong run. {_RESTART}",
+    "in_saga": "It is a child or a cleanup in a saga. Redrive it, or restart the saga's first job.",
+    "has_signals": "It has signals that no kept wait has received. Choose for each whether to keep or drop it.",
+}
+
+
+class RerunRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """Which jobs to run again, and from which step."""
+
+    ids: Annotated[list[Name], Meta(max_length=_IDS_MAX)]
+    """Ids of the jobs."""
+    step: Name
+    """This step and all that were stored after it run again."""
+    topic: Name = TOPIC_DEFAULT
+    subscription: Name | None = None
+    stored_before_ms: Annotated[int, Meta(ge=1, le=10**14)] | None = None
+    """Skips the jobs that have stored the step at this time or later, in milliseconds since 1970."""
+    keep_signals: _SignalNames = []
+    """Signals that the new run gets. Each signal that no kept wait has received must be here or in `drop_signals`."""
+    drop_signals: _SignalNames = []
+    """Signals that must be sent again. In both lists, `item` also stands for `item #1`, `item #2` and so on."""
+    dry_run: bool = False
+    """Whether to respond without changing anything."""
+    request_id: RequestId | None = None
+
+
+class RerunJob(msgspec.Struct):
+    """What the request has done with one job."""
+
+    id: str
+    """Id of the job."""
+    reason: str | None
+    """Why it is skipped, such as `running` or `has_signals`. Null if it runs again."""
+    detail: str | None
+    """The reason and what to do, for people."""
+    step_count: int
+    """How many steps, sleeps and waits a rerun removes. 0 with any other reason than `has_signals`."""
+    steps: list[str]
+    """The first 100 of them."""
+    signals: list[str]
+    """The signals that no kept wait has received, as `keep_signals` and `drop_signals` name them."""
+
+
+class Rerun(msgspec.Struct):
+    """The outcome for each job."""
+
+    jobs: list[RerunJob]
+    """In the order of `ids`, each once."""
+
+
+@operation(
+    CHANGED,
+    name="rerunJobs",
+    memory=NEW_WORK,
+    needs=(Need("queue:manage", "topic"),),
+    errors=(StoreNearlyFull, SubscriptionUnknown),
+    examples=(
+        Example(
+            {"topic": "t", "ids": ["order-17"], "step": "price", "drop_signals": ["approved"]},
+            Rerun([RerunJob("order-17", None, None, 2, ["price", "approved"], ["approved"])]),
+        ),
+    ),
+)
+async def rerun(queues: QueueContext, request: RerunRequest) -> Rerun:
+    """Remove a step and all later ones from durable jobs, and let the jobs continue there.
+
+    Each job is changed atomically, or skipped with a reason.
+    """
+    encode_names("ids", request.ids)
+    arguments = {
+        "name": encode_name("step", request.step),
+        "stored_before_ms": request.stored_before_ms or b"",
+        "signals": _pack_signal_choices(request),
+        "dry_run": b"1" if request.dry_run else b"",
+    }
+    identities, jobs = CallIdentities("queue.rerun", request, request.request_id), list[RerunJob]()
+    with Changes() as changes:
+        for job_id in dict.fromkeys(request.ids):
+            reply = await queues.call(RERUN, request, identities.next(), id=job_id, **arguments)
+            if not reply.reason and not request.dry_run:
+                changes.note()
+            steps = [name.decode() for name in reply.steps or ()]
+            signals = [name.decode() for name in reply.signals or ()]
+            detail = _DETAILS.get(reply.reason)
+            jobs.append(RerunJob(job_id, reply.reason or None, detail, reply.step_count, steps, signals))
+    return Rerun(jobs)
+
+
+def _pack_signal_choices(request: RerunRequest) -> bytes:
+    """Raises FieldInvalid if the two lists contradict each other."""
+    keep, drop = request.keep_signals, request.drop_signals
+    for field, names, others in (("keep_signals", keep, drop), ("drop_signals", drop, keep)):
+        encode_names(field, names)
+        for position, name in enumerate(names):
+            numbered = _NUMBERED.fullmatch(name)
+            if name in others or (numbered and numbered[1] in others):
+                reason = "is to be both kept and dropped; numbered signals go together, by their base name"
+                raise FieldInvalid(field=f"{field}[{position}]", reason=reason)
+    return msgspec.msgpack.encode(dict.fromkeys(keep, "keep") | dict.fromkeys(drop, "drop"))
