@@ -22,13 +22,15 @@ def deliver(node: NodeProcess, topic: str) -> dict[str, str]:
     return {"topic": topic, "receipt": delivered["receipt"]}
 
 
-def test_events_of_all_kinds_are_in_time_order_with_gaps_and_coloured_states(page: Page, node: NodeProcess) -> None:
+def test_events_of_all_kinds_are_in_time_order_with_durations_and_coloured_states(
+    page: Page, node: NodeProcess
+) -> None:
     now_ms = node.ok("/queue/peek", topic="shop")["now_ms"]
     began = now_ms - HOUR_MS
     children = {"topic": "parts", "stem": "child-" + "0" * 20, "count": 2, "published": 2, "digest": ""}
     children["failures"] = [{"index": 1, "state": "dead", "error": "no box"}]
     steps = [
-        {"name": "charge", "state": "done", "at_ms": began + 40, "result": "payment-1", "failed_attempts": 2},
+        {"name": "charge", "state": "done", "at_ms": began + 40, "run_ms": 25, "result": "p-1", "failed_attempts": 2},
         {"name": "cool-off", "state": "slept", "at_ms": began + 5040, "until_ms": began + 65_040},
         {"name": "approved", "state": "received", "at_ms": began + 65_040},
         {"name": "pack", "state": "done", "at_ms": began + 700_040, "children": children, "result": [1, None]},
@@ -46,16 +48,16 @@ def test_events_of_all_kinds_are_in_time_order_with_gaps_and_coloured_states(pag
     open_page(page, "topics", "shop", "job", "order")
     expected = [
         ("published", "Job", ""),
-        ("stored", "Cleanup refund", "+10 ms"),
-        ("done", "Step charge", "+30 ms"),
-        ("failed", "Attempt 1", "+2.0 s"),
-        ("slept", "Sleep cool-off", "+3.0 s"),
-        ("received", "Wait approved", "+1 min"),
-        ("sent", "Signal approved", "+10 min"),
-        ("failed", "Children pack", "+35 s"),
-        ("waiting", "Wait returned", "+10 ms"),
+        ("stored", "Cleanup refund", ""),
+        ("done", "Step charge", "25 ms"),
+        ("failed", "Attempt 1", ""),
+        ("slept", "Sleep cool-off", "1 min"),
+        ("received", "Wait approved", "10 min"),
+        ("sent", "Signal approved", ""),
+        ("failed", "Children pack", ""),
+        ("waiting", "Wait returned", re.compile(r"\d\d\smin")),
     ]
-    for column, texts in zip(("state", "subject", "gap"), zip(*expected, strict=True), strict=True):
+    for column, texts in zip(("state", "subject", "length"), zip(*expected, strict=True), strict=True):
         expect(page.locator(f".history li > .{column}")).to_have_text(list(texts))
     colours = page.locator(".state").evaluate_all("states => states.map(state => getComputedStyle(state).color)")
     assert len(set(colours)) == 4

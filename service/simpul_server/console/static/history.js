@@ -1,14 +1,17 @@
 // The history of a durable job: its steps, waits, children, failed attempts and cleanups in time order.
 //
-// An event has a `kind`, and perhaps a `name`, a `state`, `details` and its time `atMs`.
+// An event has a `kind`, and perhaps a `name`, a `state`, `details` and its time `atMs`. That of a `step` may have its `lengthMs`.
 
 import { html, useState } from "./vendor/htm-preact.js";
 import { JobLink, Json, Link, Problem, Whole, count, duration, moment, pathOf, plural, preciseDuration, useLive } from "./parts.js";
 import { CHILDREN_SHOWN, childId, loadChildren, loadCleanups, originOf } from "./relatives.js";
+import { Rerun } from "./rerun.js";
+import { endOf, spanOfJob, spanOfStep } from "./timeline.js";
 import { anyOf, childCount, errorOfStep, isOpen } from "./waits.js";
 
 export const UNFINISHED = ["ready", "delayed", "waiting", "inflight"];
 const RELATIVES_EVERY_MS = 5000;
+const RERUN_NOTE = "rerun from step ";
 // Other states are grey.
 const TONES = {
   success: ["done", "succeeded", "slept", "received"],
@@ -77,7 +80,14 @@ function describeStep(step, hasEnded) {
 function stepEvent(step, hasEnded, children) {
   const described = step.children ? describeChildren(step, children) : describeStep(step, hasEnded);
   const state = hasEnded && isOpen(step) ? "interrupted" : described.state;
-  return { ...described, state, name: step.name, atMs: step.at_ms };
+  return { ...described, state, name: step.name, atMs: step.at_ms, step };
+}
+
+function attemptEvent({ attempt, at_ms, error }) {
+  if (attempt === 0 && error.startsWith(RERUN_NOTE)) {
+    return { kind: "Job", state: "rerun", atMs: at_ms, details: [`from the step “${error.slice(RERUN_NOTE.length)}”`] };
+  }
+  return { kind: `Attempt ${attempt}`, state: "failed", atMs: at_ms, details: [code(error)] };
 }
 
 function storedCleanupEvent({ name, at_ms, released }, hasEnded) {
@@ -91,8 +101,6 @@ function explainGoneCleanup({ id, deadLetterTopic: topic }) {
   if (!topic) return `It has probably succeeded, because there is no dead letter. A cleanup that was cancelled or removed looks the same. ${advice}`;
   return html`It is not kept. If it failed, it was <${Link} to=${pathOf({ topic }, "search", id)}>sent to ${topic}<//>. ${advice}`;
 }
-
-const endOf = ({ state, finished_ms, until_ms }) => finished_ms ?? (state === "dead" ? until_ms : undefined);
 
 /** `message`: from loadCleanups. */
 function releasedCleanupEvent({ name, id }, queue, message = { state: "released" }) {
@@ -120,35 +128,38 @@ function eventsOf(job, queue, children, cleanupMessages) {
   const hasEnded = isMoved || !UNFINISHED.includes(job.state);
   const released = cleanups.filter((cleanup) => cleanup.released).toReversed();
   const end = isMoved ? { state: "dead" } : { state: job.state, atMs: endOf(job) };
+  const { toMs } = spanOfJob(job);
   const events = [
     { kind: "Job", state: "published", atMs: Math.round(job.message.ts * 1000) },
     !hasEnded && job.state === "inflight" && { kind: `Attempt ${job.attempts}`, state: "running", atMs: job.delivered_ms },
     ...cleanups.map((cleanup) => storedCleanupEvent(cleanup, hasEnded)),
-    ...steps.map((step) => stepEvent(step, hasEnded, children)),
+    ...steps.map((step) => ({ ...stepEvent(step, hasEnded, children), ...spanOfStep(step, signals, toMs) })),
     ...signals.map(({ name, at_ms, data }) => ({ kind: "Signal", name, state: "sent", atMs: at_ms, details: [json(data)] })),
-    ...errors.map(({ attempt, at_ms, error }) => ({ kind: `Attempt ${attempt}`, state: "failed", atMs: at_ms, details: [code(error)] })),
+    ...errors.map(attemptEvent),
     hasEnded && { kind: "Job", ...end },
     ...released.map((cleanup) => releasedCleanupEvent(cleanup, queue, cleanupMessages?.get(cleanup.id))),
   ];
   return inTimeOrder(events.filter(Boolean));
 }
 
-function Event({ event: { kind, name, state, atMs, details = [] }, previous }) {
+function Event({ event: { kind, name, state, atMs, lengthMs, details = [] }, action }) {
   return html`<li>
     <${State} state=${state} />
     <span class="subject">${kind} ${name && html`<strong><${Whole}>${name}<//></strong>`}</span>
-    <span class="gap" title="Time since the previous event">${atMs && previous && `+${preciseDuration(atMs - previous.placeMs)}`}</span>
+    <span class="length" title="Duration">${lengthMs !== undefined && preciseDuration(lengthMs)}</span>
     <time>${atMs && moment(atMs)}</time>
     <div class="details">${details.filter(Boolean).map((detail) => html`<div>${detail}</div>`)}</div>
+    ${action && html`<div class="action">${action}</div>`}
   </li>`;
 }
 
-export function History({ about, job }) {
+export function History({ about, job, onDone }) {
   const queue = originOf(about, job);
   const children = useLive(() => loadChildren(job.journal.steps), [], RELATIVES_EVERY_MS, job.state);
   const cleanups = useLive(() => loadCleanups(queue, job.journal.cleanups ?? []), [], RELATIVES_EVERY_MS, job.state);
   const events = eventsOf(job, queue, children.value, cleanups.value);
   const keyOf = ({ kind, name }, position) => (name ? `${kind} ${name}` : position);
+  const actionOf = ({ step }) => step && html`<${Rerun} about=${about} id=${job.id} step=${step} onDone=${onDone} />`;
   return html`<div><${Problem} error=${children.error ?? cleanups.error} />
-    <ol class="history">${events.map((event, position) => html`<${Event} key=${keyOf(event, position)} event=${event} previous=${events[position - 1]} />`)}</ol></div>`;
+    <ol class="history">${events.map((event, position) => html`<${Event} key=${keyOf(event, position)} event=${event} action=${actionOf(event)} />`)}</ol></div>`;
 }

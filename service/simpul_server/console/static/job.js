@@ -5,8 +5,9 @@ import { parse, post, stringify } from "./api.js";
 import { Cancel } from "./cancel.js";
 import { History, UNFINISHED } from "./history.js";
 import { ForSome, RESTART_EFFECT, describe, failureOf, listOf, redrive } from "./messages.js";
-import { Action, Excerpt, JobLink, Json, Link, Name, Problem, Whole, duration, moment, pathOf, plural, titleOf, useLive } from "./parts.js";
+import { Action, Excerpt, JobLink, Json, Link, Name, Problem, Whole, duration, moment, pathOf, plural, preciseDuration, titleOf, useLive } from "./parts.js";
 import { originOf } from "./relatives.js";
+import { Timeline, spanOfJob } from "./timeline.js";
 import { Traceback, errorFirst } from "./traceback.js";
 import { errorOfStep, isOpen, missedSignalOf, retryErrorOf, signalsOf, waitsOf } from "./waits.js";
 
@@ -56,12 +57,14 @@ function Facts({ about, job }) {
   const { value: described } = useLive(() => describe(about, { ids: [job.id] }), [ts], CALL_EVERY_MS);
   const call = described?.messages[0]?.call;
   const parent = { topic: headers["parent-topic"], subscription: headers["parent-subscription"] };
+  const { fromMs, toMs } = spanOfJob(job);
   const facts = [
     ["Call", call && code(call)],
     ["Parent", parent.topic && headers["parent-id"] && html`<${JobLink} topic=${parent} id=${headers["parent-id"]} />`],
     ["Cleanup of", headers["cleanup-of"] && html`<${JobLink} topic=${originOf(about, job)} id=${headers["cleanup-of"]} /> (${headers["cleanup-cause"]})`],
     ["Awaited job", job.awaits && html`<${JobLink} topic=${job.awaits.topic === about.topic ? about : { topic: job.awaits.topic }} id=${job.awaits.id} /> must end before this family goes on. Cancel it if it never will.`],
     ["Published", moment(ts * 1000)],
+    ["Duration", job.journal && `${preciseDuration(toMs - fromMs)}, including all waits and attempts`],
     ["Expires", job.expires_ms && moment(job.expires_ms)],
     ["Ordering key", key && code(key)],
     ["Priority", priority],
@@ -105,14 +108,15 @@ function Actions({ about, job, onDone }) {
 
 const json = (value) => value != null && html`<${Json} value=${value} />`;
 
-function Details({ about, job }) {
+function Details({ about, job, onDone }) {
   const { error, traceback } = failureOf(job);
   const parts = [
     ["Result", job.result_dropped ? html`<p>It was not stored, because Redis was nearly full.</p>` : json(job.result)],
     ["Progress", json(job.progress)],
     ["Last error", error && !errorFirst(traceback ?? "").includes(error) && html`<pre class="json"><${Whole}>${error}<//></pre>`],
     ["Traceback", traceback && html`<${Traceback} text=${traceback} />`],
-    ["History", job.journal_dropped ? html`<p>Its steps and signals were deleted when it finished, because Redis was nearly full.</p>` : job.journal && html`<${History} about=${about} job=${job} />`],
+    ["Timeline", job.journal?.steps.length > 0 && html`<${Timeline} job=${job} />`],
+    ["History", job.journal_dropped ? html`<p>Its steps and signals were deleted when it finished, because Redis was nearly full.</p>` : job.journal && html`<${History} about=${about} job=${job} onDone=${onDone} />`],
     ["Data", html`<${Json} value=${job.message.data} />`],
     ["Headers", json(job.message.headers)],
   ];
@@ -128,5 +132,5 @@ export function Job({ about, id }) {
     ${job && html`<${Status} job=${job} />
       <${Actions} about=${about} job=${job} onDone=${reload} />
       <${Facts} about=${about} job=${job} />
-      <${Details} about=${about} job=${job} />`}</div>`;
+      <${Details} about=${about} job=${job} onDone=${reload} />`}</div>`;
 }

@@ -146,7 +146,7 @@ function ignoreHeldEnter(event) {
 
 /** A button with a confirmation dialog. `fields` are names and labels of required inputs, and `children` are other inputs; `run` gets
  * their values and returns a sentence. */
-export function Action({ label, question, fields = [], children, danger = false, disabled = false, run, onDone }) {
+export function Action({ label, question, fields = [], children, danger = false, disabled = false, canConfirm = true, run, onDone }) {
   const dialog = useRef();
   const [state, setState] = useState(null);
   useEffect(() => {
@@ -179,7 +179,7 @@ export function Action({ label, question, fields = [], children, danger = false,
           <${Problem} error=${state.error} />
           ${state.done && html`<div role="status">${state.done}</div>`}
           <menu>
-            ${!state.done && html`<button class=${danger ? "danger" : "first"} disabled=${state.isBusy}>${label}</button>`}
+            ${!state.done && html`<button class=${danger ? "danger" : "first"} disabled=${state.isBusy || !canConfirm}>${label}</button>`}
             <button type="button" class="back" onClick=${() => dialog.current.close()}>${state.done || state.isBusy ? "Close" : "Back"}</button>
           </menu>
         </footer>

@@ -1,0 +1,60 @@
+// The dialog that runs a job again from one of its steps. It first shows what will run again.
+
+import { html, useEffect, useState } from "./vendor/htm-preact.js";
+import { post } from "./api.js";
+import { Action, Problem, Whole, count, plural } from "./parts.js";
+
+/** Precedes the name of a signal in that of its input, which could otherwise hide a property of the form. */
+const SIGNAL_INPUT = "signal:";
+
+const send = async (request) => (await post("/queue/rerun", request)).jobs[0];
+const isPossible = (outcome) => outcome && (!outcome.reason || outcome.reason === "has_signals");
+
+function SignalChoice({ name }) {
+  return html`<label>Signal “${name}”
+    <select name=${SIGNAL_INPUT + name} required>
+      <option value="">Choose…</option>
+      <option value="keep">Keep: the new run receives it</option>
+      <option value="drop">Drop: it must be sent again</option>
+    </select></label>`;
+}
+
+/** Makes the dry run when the dialog opens. */
+function Preview({ request, preview: { outcome, error }, onPreview }) {
+  useEffect(() => {
+    let isShown = true;
+    const show = (preview) => isShown && onPreview(preview);
+    send({ ...request, dry_run: true }).then((found) => show({ outcome: found }), (refusal) => show({ error: refusal }));
+    return () => {
+      isShown = false;
+      onPreview({});
+    };
+  }, []);
+  if (error) return html`<${Problem} error=${error} />`;
+  if (!outcome) return html`<p class="quiet">Checking what would run again…</p>`;
+  if (!isPossible(outcome)) return html`<p class="notice">This job cannot be rerun. ${explain(outcome)}</p>`;
+  const { steps, step_count, signals } = outcome;
+  return html`<p><strong>${plural(step_count, "step")} will run again.</strong> Earlier effects are not undone, and unfinished children of these steps are cancelled.</p>
+    <ul class="rerun-steps" tabindex="0" aria-label="Steps that will run again">
+      ${steps.map((name) => html`<li><${Whole}>${name}<//></li>`)}
+      ${step_count > steps.length && html`<li>and ${count(step_count - steps.length)} more</li>`}
+    </ul>
+    ${signals.map((name) => html`<${SignalChoice} key=${name} name=${name} />`)}`;
+}
+
+function explain({ reason, detail }) {
+  return ["step_missing", "step_newer", "has_signals"].includes(reason) ? "It has changed meanwhile. Check its history again." : detail;
+}
+
+export function Rerun({ about, id, step, onDone }) {
+  const [preview, setPreview] = useState({});
+  // If somebody else reruns the job meanwhile, this request skips it.
+  const request = { ...about, ids: [id], step: step.name, stored_before_ms: step.at_ms + 1 };
+  const rerun = async (inputs) => {
+    const chosen = (choice) => preview.outcome.signals.filter((name) => inputs[SIGNAL_INPUT + name] === choice);
+    const outcome = await send({ ...request, keep_signals: chosen("keep"), drop_signals: chosen("drop") });
+    return outcome.reason ? `The job was not rerun. ${explain(outcome)}` : `The job runs ${plural(outcome.step_count, "step")} again.`;
+  };
+  return html`<${Action} danger label="Rerun" question=${`Run ${id} again from “${step.name}”?`} canConfirm=${isPossible(preview.outcome) ?? false} run=${rerun} onDone=${onDone}>
+    <div><${Preview} request=${request} preview=${preview} onPreview=${setPreview} /></div><//>`;
+}
