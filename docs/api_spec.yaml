@@ -19016,7 +19016,9 @@ components:
           type:
           - string
           - 'null'
-          description: Why it is skipped, such as `running` or `has_signals`. Null if it runs again.
+          description: 'Null if it runs again. Otherwise why it is skipped: `unknown`, `step_missing`, `step_newer`, `has_signals`,
+            `running`, `cancelled`, `expired`, `moved`, `finished_child`, `journal_dropped`, `continued_after_failure`, `has_cleanups`
+            or `in_saga`.'
         detail:
           type:
           - string
