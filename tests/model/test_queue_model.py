@@ -57,6 +57,7 @@ class QueueMachine(TopicMachine):
 
     # What would make the topic more than a list.
     configure = move = fail = publish_elsewhere = purge = publish_one = None  # type: ignore[assignment]
+    back_off_in_a_busy_key = None  # type: ignore[assignment]
 
     def mark(self) -> None:
         """The topic has no settings."""
