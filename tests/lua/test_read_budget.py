@@ -86,8 +86,9 @@ def publish_small_before_large(run: Runner, **options: Any) -> None:
     publish_large(run, with_keys=True)
 
 
-def process_all_due(run: Runner, after_ms: int) -> None:
-    run.pass_time(after_ms)
+def process_all_due(run: Runner, after_ms: int = 0) -> None:
+    if after_ms:
+        run.pass_time(after_ms)
     while run.process_due().fields[1] == 0:
         pass
 
@@ -159,14 +160,14 @@ def free_key_slots(run: Runner) -> None:
     for delivery in run.consume(1_000):
         run.nack(delivery.receipt, 600_000)
     run.configure(key_hold="while_running")
-    process_all_due(run, 1)
+    process_all_due(run)
     assert run.counted()["ready"] == len(IDS)
 
 
 def fill_key_slots(run: Runner) -> None:
     publish_small_before_large(run)
     run.configure(key_hold="while_running", key_concurrency=2)
-    process_all_due(run, 1)
+    process_all_due(run)
     assert run.counted()["ready"] == 2 * len(IDS)
 
 
