@@ -26,7 +26,7 @@ export const DEFAULTS: Values = {
 } satisfies Partial<Schemas["TopicSettings"]>;
 
 /** The settings that are skipped with a warning if the cluster is older than their release. */
-const ADDED_IN = new Map<unknown, string>([
+const ADDED_IN = new Map([
   ["saga_wait", "0.9.0"],
   ["key_hold", "0.12.0"],
 ]);
@@ -60,7 +60,7 @@ async function apply(
   } catch (error) {
     const { code, fields } = asSimpulError(error);
     if (code !== "field_unknown" && code !== "script_absent") throw error;
-    const unknown = fields.field ?? fields.argument;
+    const unknown = String(fields.field ?? fields.argument);
     const release = ADDED_IN.get(unknown);
     if (release === undefined) throw error;
     transport.log.warn(
