@@ -11,6 +11,7 @@ from tests.chaos.checkers.cache import no_own_write_is_missed
 from tests.chaos.checkers.holds import LOST_CODES, OPERATIONS, holds, no_two_holders
 from tests.chaos.checkers.lease import lease_end_ms
 from tests.chaos.history import NEMESIS, Event, Violation, by_target, conflict, has_ended_leases, losses, select
+from tests.simulator.clients.key_slots import only_running_jobs_hold_key_slots
 from tests.simulator.cluster import NODES
 from tests.simulator.faults import (
     UNNOTICED_S,
@@ -35,6 +36,7 @@ def check_history(history: Sequence[Event]) -> list[Violation]:
         *violations(history),
         *lost_leases_keep_others_out(history),
         *every_job_is_done(history),
+        *only_running_jobs_hold_key_slots(history),
         *deadlock_victims_hold_a_lock(history),
         *lost_locks_have_a_reason(history),
         *invalidated_results_stay_gone(history),

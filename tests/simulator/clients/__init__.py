@@ -11,6 +11,7 @@ from tests.chaos.clients.dead_letter_clients import DEAD_LETTER_CLIENTS
 from tests.chaos.workload import ClientFunction
 from tests.simulator.clients import programs
 from tests.simulator.clients.concurrent_puts import CONCURRENT_PUTS
+from tests.simulator.clients.key_slots import KEY_SLOTS
 from tests.simulator.clients.lease_holders import LEASE_HOLDERS
 from tests.simulator.clients.status_probes import STATUS_PROBES
 
@@ -37,4 +38,5 @@ WORKLOADS: tuple[tuple[ClientFunction, ...], ...] = (
     step_clients.DURABLE_JOBS,
     COALESCING,
     CONCURRENT_PUTS,
+    KEY_SLOTS,
 )
