@@ -43,7 +43,7 @@ class Lease:
             return
         try:
             topic = self._client.topic(source.name, subscription=source.subscription)
-            visibility = topic.status().settings.get("visibility", visibility)
+            visibility = topic.status().settings.get("visibility") or visibility
             while not self._ended.wait(visibility * _EXTEND_AFTER) and not message.is_settled:
                 self._client._call(settling.extend(message, visibility))
         except SimpulError as error:
