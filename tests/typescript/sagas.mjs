@@ -6,6 +6,7 @@ import { test } from "node:test";
 import { currentJob, JobFailed, Reject, Retry, StepFailed } from "simpul";
 
 import { client, durable, gate, KEEP, mockWorker, NEVER, range, shorten, until } from "./helpers.mjs";
+import "./signals-and-timeouts.mjs";
 
 const HOUR_MS = 3_600_000;
 const AT_ONCE = { backoffMs: 0 };

@@ -6,6 +6,7 @@ import asyncio
 import inspect
 import logging
 import random
+import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, NamedTuple, NoReturn, cast
@@ -29,6 +30,8 @@ from simpul.transport.call import Flow
 
 LONG_BACKOFF_S = 1.0
 """A shorter backoff is not worth a suspension and a replay."""
+_BLOCKED_S = 0.1
+"""A timer is this late only if the event loop was blocked."""
 _DOUBLINGS_MAX = 64
 _TYPE_CHARS_MAX = 200
 _ERROR_CHARS_MAX = 2000
@@ -101,15 +104,24 @@ class TimedStepCall(NamedTuple):
         timeout = asyncio.timeout(self.seconds)
         try:
             async with timeout:
-                result = await self._call()
+                result = await self._call(timeout)
         except Exception as error:
             return None, self._timed_out(error) if timeout.expired() else error
         return (None, self._timed_out(None)) if timeout.expired() else (result, None)
 
-    async def _call(self) -> Any:
+    async def _call(self, timer: asyncio.Timeout) -> Any:
+        overdue_at = time.monotonic() + max(self.seconds, 0) + _BLOCKED_S
         called = self.call.function(*self.call.args, **self.call.kwargs)
         if inspect.isawaitable(called):
-            return await called
+            try:
+                return await called
+            finally:
+                if time.monotonic() > overdue_at and not timer.expired():
+                    self.attempt.warn_once(
+                        "has exceeded the timeout of its step %r, which could not fire because the event loop was "
+                        "blocked. Use async calls in place of blocking ones.",
+                        self.name,
+                    )
         self.attempt.warn_once(
             "has a timeout for its step %r, but nothing can stop a blocking function. Pass an async function.",
             self.name,

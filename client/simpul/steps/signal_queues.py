@@ -5,16 +5,23 @@ from __future__ import annotations
 import logging
 import re
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from itertools import count
 
 from simpul.queue.message import Attempt
+from simpul.steps.activities import WAIT_FOR_ANY
+from simpul.steps.entries import kind_of
 from simpul.steps.journal import Journal
+from simpul.tasks.signal_names import queue_name
 
-_NAME_BYTES_MAX = 480
+_NAME_BYTES_MAX = 512
 _FIRST = " #1"
 _NUMBERED = re.compile(r"(.+) #\d+")
-_NAME_OF_RECEIVE = re.compile(r".+ \(receive \d+\)")
+_NAME_OF_RECEIVE = re.compile(r"(.+) \(receive \d+\)")
+_OTHER_FORM = (
+    "has timed out waiting for %r, although Job.%s() has sent a signal of that name, which only job.%s() gets. "
+    "To reach this wait, use Job.%s()."
+)
 _log = logging.getLogger("simpul")
 
 
@@ -25,16 +32,31 @@ class SignalQueues:
         self._calls = Counter[str]()
         self._taken: dict[str, object] = {}
         self._awaited_directly: set[str] = set()
+        self._former_names: dict[str, str] = {}
+        """0.11.0 named the steps for a member of a `(str, Enum)` after the member, instead of its value."""
+
+    @property
+    def is_used(self) -> bool:
+        return bool(self._calls)
 
     def next_wait(self, name: str) -> tuple[str, list[str]]:
         """The step name and the signals of the next call. All clients derive them in this way."""
         if not isinstance(name, str):
             raise TypeError(f"{name!r} is not the name of a signal: pass a string, as in job.receive('item')")
         if not 0 < len(name.encode()) <= _NAME_BYTES_MAX:
-            raise ValueError(f"{name!r}: the name of a numbered signal has 1 to {_NAME_BYTES_MAX} bytes")
-        self._calls[name] += 1
-        signals = (f"{name} #{number}" for number in count(1))
-        return f"{name} (receive {self._calls[name]})", [next(filter(self._is_unread, signals))]
+            raise ValueError(f"{name!r}: the name of a signal has 1 to {_NAME_BYTES_MAX} bytes")
+        queue = queue_name(name)
+        self._calls[queue] += 1
+        suffix = f" (receive {self._calls[queue]})"
+        if format(name) != name:
+            self._former_names[queue + suffix] = format(name) + suffix
+        signals = (f"{queue} #{number}" for number in count(1))
+        return queue + suffix, [next(filter(self._is_unread, signals))]
+
+    def former_name(self, step_name: str, journal: Journal) -> str | None:
+        """The name under which an older worker has stored this call."""
+        former = self._former_names.get(step_name)
+        return former if former in journal.earlier_steps else None
 
     def take(self, signal: str) -> bool:
         """Returns False if a concurrent call has taken it."""
@@ -45,15 +67,33 @@ class SignalQueues:
         if not is_receive(name):
             self._awaited_directly.update(signals or [name])
 
-    def warn_of_unread(self, attempt: Attempt, journal: Journal) -> None:
-        names = [signal.removesuffix(_FIRST) for signal in journal.signals if signal.endswith(_FIRST)]
+    def warn_of_other_form(self, attempt: Attempt, journal: Journal, wait: str, signals: list[str]) -> None:
+        """Call this when a wait has timed out."""
+        if queue := queue_of(wait):
+            if self._is_overlooked(queue, journal):
+                attempt.warn_once(_OTHER_FORM, queue, "signal", "wait_for", "send")
+            return
+        for name in signals:
+            queue = queue_name(name)
+            if queue not in self._calls and self._is_overlooked(queue + _FIRST, journal):
+                attempt.warn_once(_OTHER_FORM, name, "send", "receive", "signal")
+
+    def _is_overlooked(self, signal: str, journal: Journal) -> bool:
+        """Whether the job has this signal, and no run has waited for it."""
+        if signal not in journal.signals or signal in self._awaited_directly:
+            return False
+        waits = (step for step in journal.earlier_steps.values() if kind_of(step) in ("wait", WAIT_FOR_ANY))
+        return all(signal not in (wait.signals or [wait.name]) for wait in waits)
+
+    def warn_of_unread(self, attempt: Attempt, journal: Journal, signals: Collection[str]) -> None:
+        names = [signal.removesuffix(_FIRST) for signal in signals if signal.endswith(_FIRST)]
         for step in journal.earlier_steps.values() if names else ():
             self.on_wait(step.name, step.signals)
         numbered_by_program = {match[1] for match in map(_NUMBERED.fullmatch, self._awaited_directly.copy()) if match}
         for name in names:
             if name in numbered_by_program:
                 continue
-            numbered = (signal for signal in journal.signals if re.fullmatch(rf"{re.escape(name)} #\d+", signal))
+            numbered = (signal for signal in signals if re.fullmatch(rf"{re.escape(name)} #\d+", signal))
             if unread := sum(map(self._is_unread, numbered)):
                 _log.warning(
                     "%s has returned without receiving %d of its signals %r. They are lost. Receive until the sender's "
@@ -65,5 +105,11 @@ class SignalQueues:
         return signal not in self._taken
 
 
+def queue_of(step_name: str) -> str | None:
+    """The queue that a step reads, if it is a `receive`."""
+    match = _NAME_OF_RECEIVE.fullmatch(step_name)
+    return match[1] if match else None
+
+
 def is_receive(step_name: str) -> bool:
-    return _NAME_OF_RECEIVE.fullmatch(step_name) is not None
+    return queue_of(step_name) is not None

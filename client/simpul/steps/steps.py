@@ -54,7 +54,11 @@ class Steps:
         pause.duration_ms = None if seconds is None and pause.kind != "sleep" else _duration_ms(seconds)
         pause.signals = signals
         yield from self._prepare(pause)
-        self.signal_queues.on_wait(pause.name, signals)
+        if former_name := self.signal_queues.former_name(pause.name, self.journal):
+            pause.name = former_name
+            self.replay_check.on_call(former_name, in_other_thread=False)
+        if pause.kind != "sleep":
+            self.signal_queues.on_wait(pause.name, signals)
         if self._names.is_repeated_beside_wait(pause):
             self.run.pitfalls.on_repeated_sleep(pause.name)
             yield from self.open_calls.until_none_is_open(pause)  # then its name is refused
@@ -65,6 +69,7 @@ class Steps:
         yield from self._in_order(pause)
         self._names.on_return(pause)
         if outcome.state == "timed_out":
+            self.signal_queues.warn_of_other_form(self.run.attempt, self.journal, pause.name, signals or [pause.name])
             names = " or ".join(map(repr, signals or [pause.name]))
             raise TimeoutError(f"The job received no signal {names} before its timeout.")
         if outcome.state != "received":
@@ -196,7 +201,7 @@ class Steps:
         if self._suspender.has_concurrent_waits:
             earlier = [step for step in earlier if not is_open_pause(step)]
         self.replay_check.warn_of_unasked(self.run.attempt, earlier)
-        self.signal_queues.warn_of_unread(self.run.attempt, self.journal)
+        self.signal_queues.warn_of_unread(self.run.attempt, self.journal, self.journal.signals)
 
     # -- the beginning and the end of every call
 

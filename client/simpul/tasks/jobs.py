@@ -28,6 +28,7 @@ from simpul.queue.message import Source
 from simpul.queue.publishing import Published, in_requests
 from simpul.queue.topic_admin import batch_state, cancel_state
 from simpul.tasks.functions import decode_task_call
+from simpul.tasks.signal_names import queue_name
 from simpul.tasks.worker_check import WorkerCheck
 from simpul.transport.call import Call, Flow, call
 from simpul.transport.earlier_attempts import allow_for_published_part
@@ -186,7 +187,7 @@ def signal(source: Source, job_id: str, name: str, data: Any, *, numbered: bool 
         topic=source.name,
         subscription=source.subscription,
         id=job_id,
-        name=name,
+        name=queue_name(name) if numbered and isinstance(name, str) else name,
         data=msgspec.Raw(encode(data)),
         request_id=new_request_id(),
         numbered=numbered or None,

@@ -6,6 +6,7 @@ import { clientClosed, explainOldNodes, JobFailed, SimpulError } from "../common
 import { newRequestId } from "../common/names";
 import { checkOptions } from "../common/options";
 import { noteSend } from "../common/scope";
+import { queueName } from "../steps/signal-queues";
 import { jobStorage } from "../tasks/message";
 import { CHECK_EVERY_MS, ResultWait } from "../tasks/result-waits";
 import type { Context } from "./context";
@@ -69,7 +70,14 @@ export class Job<Result = unknown> {
    */
   async send(name: string, data: unknown = null): Promise<boolean> {
     noteSend(name);
-    const request = { topic: this.topic, id: this.id, name, data, numbered: true, request_id: newRequestId() };
+    const request = {
+      topic: this.topic,
+      id: this.id,
+      name: queueName(name),
+      data,
+      numbered: true,
+      request_id: newRequestId(),
+    };
     const response = this.#context.transport.post("/queue/signal", request);
     return (await response.catch(explainOldNodes("Job.send()", "0.11.0"))).outcome === "stored";
   }

@@ -36,6 +36,7 @@ const STEP_BYTES_MAX = 256 * 1024;
 const BATCH_STEPS_MAX = 101;
 const BATCH_BYTES_MAX = 256 * 1024;
 const RETRY_DELAY_MS = 500;
+const LAST_READ_MS = 5_000;
 const KIND_OF_STATE: Record<Step["state"], StepKind> = {
   done: "step",
   sleeping: "sleep",
@@ -94,6 +95,10 @@ export class Journal {
     return [...this.steps.values()].filter((step) => !(this.concurrentWaits && isOpenPause(step)));
   }
 
+  get earlierWaits(): Step[] {
+    return [...this.steps.values()].filter((step) => ["wait", "wait for any"].includes(kindOf(step)));
+  }
+
   /** Whether an earlier run has started this sleep, or the timeout of this wait. */
   hasStartedTimer(name: string): boolean {
     return Boolean(this.steps.get(name.toWellFormed())?.until_ms);
@@ -138,6 +143,13 @@ export class Journal {
 
   get signalNames(): string[] {
     return [...this.signals.keys()];
+  }
+
+  /** Includes the signals that have come during this run. */
+  async readSignalNames(): Promise<string[]> {
+    const options = { timeoutMs: LAST_READ_MS, failFast: true };
+    const { signals } = await this.requests.post("/queue/steps", { receipt: this.owner.message.receipt }, options);
+    return signals.map(({ name }) => name);
   }
 
   signalData(name: string): unknown {

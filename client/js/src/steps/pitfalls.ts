@@ -64,6 +64,20 @@ export class Pitfalls {
     );
   }
 
+  onOtherForm({ name, isNumbered }: { name: string; isNumbered: boolean }): void {
+    const [sender, reader, advised] = isNumbered ? ["send", "receive", "signal"] : ["signal", "waitFor", "send"];
+    this.warn(
+      "other form",
+      `has timed out waiting for "${name}", although ${sender}() has sent a signal of that name, which only ` +
+        `${reader}() gets. To reach this wait, use ${advised}().`,
+    );
+  }
+
+  onSignalCheckFailed(error: SimpulError): void {
+    // After a final refusal, the job has settled its delivery itself, or the ack reports the loss.
+    if (error.retry !== "no") this.warn("signal check", `could not check for unreceived signals: ${error.message}`);
+  }
+
   onTimeoutMissed(name: string): void {
     this.warn(
       "missed timeout",

@@ -47,7 +47,8 @@ export interface RunOwner {
   hasStoredCleanup(): Promise<boolean>;
   /** Sets `misfit` of the run if the job must wait for a worker that has its task. */
   onUnknownTask(error: Error): Promise<void>;
-  onReturned(): void;
+  /** Warns of what the job has left unread. */
+  onReturned(): Promise<void> | undefined;
   /** Whether the journal has said that the job, or one of its ancestors, holds a cleanup. */
   isInSaga: boolean;
   /** Whether a cleanup may wait for the job's end. For a child without steps, this asks the cluster. */
@@ -153,13 +154,14 @@ export class Run {
     const runHandler = (scope: Scope) => this.runPhase((this.handlerScope = scope), () => handler(message));
     // Hooks see the end of the function only after its steps have ended, and may have steps of their own.
     const runHooks = () => hooks.runJob(message, () => runHandler(new Scope("phase", "", this.callerScope)));
+    let hasReturned = false;
     try {
       const result = await (hooks.aroundJob.size > 0 ? this.runPhase(this.root, runHooks) : runHandler(this.root));
       if (this.owner.hasNoticedCancel || this.pitfalls?.cancellation) {
         // The function may have skipped work, and an ack would discard its cleanups.
         if (this.pitfalls?.hasCleanup || (await this.owner.hasStoredCleanup())) throw this.owner.interruption!;
       }
-      if (!this.owner.interruption) this.owner.onReturned();
+      hasReturned = !this.owner.interruption;
       return result;
     } catch (error) {
       this.pitfalls?.onJobError(error);
@@ -177,6 +179,8 @@ export class Run {
       // Unless the run is suspended, a function under a lock that is not blocked continues, and releases it by itself.
       this.releaseLocks([...this.root.open].filter(({ isBlocked }) => isBlocked || this.suspension));
       if (this.lockReleases.length > 0) await Promise.all(this.lockReleases);
+      const checking = hasReturned && this.owner.onReturned();
+      if (checking) await checking;
     }
   }
 

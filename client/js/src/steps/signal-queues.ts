@@ -1,9 +1,13 @@
 /** Reads numbered signals as a queue. Each `receive` is a wait for the next number, with a step name of its own. */
 
+import { createHash } from "node:crypto";
+
 import type { Logger } from "../common/log";
 import type { Journal } from "./journal";
 
-const NAME_BYTES_MAX = 480;
+const NAME_BYTES_MAX = 512;
+const NUMBERED_BYTES_MAX = 480;
+const NAME_OF_RECEIVE = /^(.+) \(receive \d+\)$/s;
 const NUMBERED = /^(.+) #\d+$/s;
 
 /** A signal is taken only when its call returns, and calls return in the same order in every run. */
@@ -12,12 +16,16 @@ export class SignalQueues {
   private readonly taken = new Set<string>();
   private readonly awaitedDirectly = new Set<string>();
 
+  get isUsed(): boolean {
+    return this.calls.size > 0;
+  }
+
   /** The step name and the signal of the next call. All clients derive them in this way. */
   nextWait(given: string): { step: string; signal: string } {
     if (typeof given !== "string" || !given || Buffer.byteLength(given) > NAME_BYTES_MAX) {
-      throw new TypeError(`The name of a numbered signal is a string of 1 to ${NAME_BYTES_MAX} bytes.`);
+      throw new TypeError(`The name of a signal is a string of 1 to ${NAME_BYTES_MAX} bytes.`);
     }
-    const name = given.toWellFormed(); // as a node stores it
+    const name = queueName(given);
     const call = (this.calls.get(name) ?? 0) + 1;
     this.calls.set(name, call);
     let number = 1;
@@ -37,8 +45,23 @@ export class SignalQueues {
     if (!isReceive(name)) for (const signal of signals) this.awaitedDirectly.add(signal);
   }
 
-  warnOfUnread(log: Logger, label: string, journal: Journal): void {
-    const loaded = journal.signalNames;
+  /** For a wait that has timed out: a signal that it has missed, because only one of the two is numbered. */
+  otherForm(journal: Journal, wait: string, signals = [wait]): { name: string; isNumbered: boolean } | undefined {
+    const queue = NAME_OF_RECEIVE.exec(wait)?.[1];
+    if (queue) return this.isOverlooked(queue, journal) ? { name: queue, isNumbered: false } : undefined;
+    const name = signals
+      .map(queueName)
+      .find((name) => !this.calls.has(name) && this.isOverlooked(`${name} #1`, journal));
+    return name ? { name, isNumbered: true } : undefined;
+  }
+
+  /** Whether the job has this signal, and no run has waited for it. */
+  private isOverlooked(signal: string, journal: Journal): boolean {
+    if (!journal.signalNames.includes(signal) || this.awaitedDirectly.has(signal)) return false;
+    return journal.earlierWaits.every(({ name, signals = [name] }) => !signals.includes(signal));
+  }
+
+  warnOfUnread(log: Logger, label: string, journal: Journal, loaded: string[]): void {
     const unread = new Map<string, number>();
     for (const signal of loaded) {
       const name = NUMBERED.exec(signal)?.[1];
@@ -57,5 +80,13 @@ export class SignalQueues {
 }
 
 export function isReceive(stepName: string): boolean {
-  return /. \(receive \d+\)$/s.test(stepName);
+  return NAME_OF_RECEIVE.test(stepName);
+}
+
+/** The name as a node stores it, or its hash if it leaves no room for a number. All clients derive it in this way. */
+export function queueName(name: string): string {
+  if (typeof name !== "string") return name; // it may have a toJSON
+  const bytes = Buffer.byteLength(name);
+  const isLong = bytes > NUMBERED_BYTES_MAX && bytes <= NAME_BYTES_MAX;
+  return isLong ? createHash("sha256").update(name).digest("hex") : name.toWellFormed();
 }

@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 
 import { now, sleep } from "../common/clock";
 import { traceLines } from "../common/error-text";
-import { Reject, SimpulError, StepFailed } from "../common/errors";
+import { asSimpulError, Reject, SimpulError, StepFailed } from "../common/errors";
 import type { Logger } from "../common/log";
 import { checkOptions, checkOptionsWithTimeout } from "../common/options";
 import type { Scope } from "../common/scope";
@@ -57,6 +57,8 @@ export class Steps {
   private readonly openCalls: OpenCalls;
   /** The waits that have not returned, by name and signals. A loop of races calls such a wait again. */
   private readonly pendingWaits = new Map<string, Promise<Step>>();
+  /** The name in each call of `receive` that has not ended. */
+  private readonly openReceives: string[] = [];
   /** For each signal, the first wait of this run that returned it. */
   private readonly receivedBy = new Map<string, string>();
 
@@ -148,17 +150,31 @@ export class Steps {
           "would be received twice. Receive it before the step.",
       );
     }
-    for (;;) {
-      const { step, signal } = this.signalQueues.nextWait(name);
-      const received = await this.awaitSignal(step, [signal], options.timeoutMs);
-      if (this.signalQueues.take(received.name)) return received.data as Signal;
-      this.pitfalls.onSecondReader(name);
+    if (this.openReceives.includes(name)) this.pitfalls.onSecondReader(name);
+    this.openReceives.push(name);
+    try {
+      for (;;) {
+        const { step, signal } = this.signalQueues.nextWait(name);
+        const received = await this.awaitSignal(step, [signal], options.timeoutMs);
+        if (this.signalQueues.take(received.name)) return received.data as Signal;
+      }
+    } finally {
+      this.openReceives.splice(this.openReceives.indexOf(name), 1);
     }
   }
 
-  onJobReturned(): void {
-    this.signalQueues.warnOfUnread(this.log, this.run.owner.label, this.journal);
-    this.replayCheck.warnOfUnasked(this.log, this.run.owner.label, this.journal.earlierSteps);
+  /** Only a job that receives signals pays a request for those that have come during its last run. */
+  async onJobReturned(): Promise<void> {
+    const { journal, log, signalQueues } = this;
+    const { label } = this.run.owner;
+    this.replayCheck.warnOfUnasked(log, label, journal.earlierSteps);
+    let { signalNames } = journal;
+    try {
+      if (signalQueues.isUsed) signalNames = await journal.readSignalNames();
+    } catch (error) {
+      this.pitfalls.onSignalCheckFailed(asSimpulError(error));
+    }
+    signalQueues.warnOfUnread(log, label, journal, signalNames);
   }
 
   /** Resolves if the step may begin its work. */
@@ -262,6 +278,8 @@ export class Steps {
       if (!isReceive(name)) this.warnIfReceivedBefore(name, signal);
       return { name: signal, data: this.journal.signalData(signal) };
     }
+    const missed = this.signalQueues.otherForm(this.journal, name, signals);
+    if (missed) this.pitfalls.onOtherForm(missed);
     const expected = (signals ?? [name]).map((signal) => `"${signal}"`).join(" or ");
     throw new SimpulError("signal_timeout", `The job received no signal ${expected} before its timeout.`, "");
   }

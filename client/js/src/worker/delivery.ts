@@ -107,8 +107,8 @@ export class Delivery {
     return this.steps.misfits.onUnknownTask(error);
   }
 
-  onReturned(): void {
-    this.startedSteps?.onJobReturned();
+  onReturned(): Promise<void> | undefined {
+    return this.startedSteps?.onJobReturned();
   }
 
   async mayPrecedeCleanup(): Promise<boolean> {

@@ -1,16 +1,24 @@
 """`job.retrying(timeout=...)` limits each attempt of an async step."""
 
 import asyncio
-from contextlib import suppress
+import json
+import threading
+import time
+from collections.abc import AsyncIterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import asynccontextmanager, suppress
 from datetime import timedelta
 from typing import Any
 
 import pytest
 from simpul import AsyncSimpul, RunningJob, StepFailed
+from simpul.api_types import FindRequest
 from simpul.testing import SimpulFixture
+from simpul.transport.call import call
 
 from tests.client.worker import drained
 from tests.client.worker.sagas.test_sagas_and_children import start
+from tests.harness.support import DEADLINE_S, wait_until
 
 pytestmark = pytest.mark.slow
 movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp
@@ -107,3 +115,72 @@ def test_timeout_of_a_blocking_function_in_astep_warns(
     sp.drain()
     assert job.result() == "ROAD"
     assert "nothing can stop a blocking function" in caplog.text
+
+
+def test_async_step_that_blocks_beyond_its_timeout_keeps_its_result_and_warns(
+    sp: SimpulFixture, asp: AsyncSimpul, caplog: pytest.LogCaptureFixture
+) -> None:
+    async def road() -> str:
+        time.sleep(0.2)  # noqa: ASYNC251 - the mistake
+        return "road"
+
+    job = start(sp, lambda job: job.retrying(timeout=0.001).astep("ship", road), asp)
+    sp.drain()
+    assert job.result() == "road"
+    assert "exceeded the timeout of its step 'ship'" in caplog.text
+
+
+@asynccontextmanager
+async def full_thread_pool() -> AsyncIterator[None]:
+    """As after steps that have timed out in `asyncio.to_thread`."""
+    loop, released = asyncio.get_running_loop(), threading.Event()
+    loop.set_default_executor(ThreadPoolExecutor(1))
+    hung = loop.run_in_executor(None, released.wait, DEADLINE_S)
+    try:
+        yield
+    finally:
+        released.set()
+    assert await hung, "something has waited for the pool"
+
+
+def test_host_name_is_resolved_while_the_thread_pool_is_full(movable_url: str) -> None:
+    async def get() -> Any:
+        async with full_thread_pool(), AsyncSimpul(movable_url.replace("127.0.0.1", "localhost")) as client:
+            return await client.get("absent")
+
+    assert asyncio.run(get()) is None
+
+
+def test_blocking_client_stores_async_steps_while_the_thread_pool_is_full(sp: SimpulFixture) -> None:
+    async def ship(job: RunningJob) -> str:
+        async with full_thread_pool():
+            return await job.astep("ship", asyncio.sleep, 0, "road")
+
+    async def drain() -> None:
+        async with full_thread_pool():
+            await sp.adrain()
+
+    job = start(sp, lambda job: asyncio.run(ship(job)))
+    asyncio.run(drain())
+    assert job.result() == "road"
+
+
+@pytest.mark.parametrize("is_async", [False, True])
+def test_drain_extends_the_delivery_of_a_job_that_outlasts_its_visibility(
+    sp: SimpulFixture, asp: AsyncSimpul, monkeypatch: pytest.MonkeyPatch, is_async: bool
+) -> None:
+    def expiry_ms(job: RunningJob) -> int:
+        return int(json.loads(sp._call(call(FindRequest(topic=job.topic, id=job.id))).body)["until_ms"])
+
+    def work(job: RunningJob) -> int:
+        first_ms = expiry_ms(job)
+        sp.advance(2000)
+        wait_until(lambda: expiry_ms(job) > first_ms + 1_000_000, "an extension")
+        sp.advance(2000)
+        return job.attempt
+
+    monkeypatch.setattr("simpul.testing.leases._EXTEND_AFTER", 1e-5)
+    sp.topic("jobs").configure(visibility=3600)
+    job = start(sp, lambda job: asyncio.to_thread(work, job), asp) if is_async else start(sp, work)
+    sp.drain()
+    assert job.result(0) == 1

@@ -94,9 +94,9 @@ def test_receive_inside_a_step_is_refused(sp: SimpulFixture) -> None:
 
 
 def test_longest_name_can_be_sent_and_received(sp: SimpulFixture) -> None:
-    name = "ä" * 240
+    name = "ä" * 256
     job = start(sp, lambda job: job.receive(name))
-    with pytest.raises(FieldInvalid, match="480"):
+    with pytest.raises(FieldInvalid, match="512"):
         job.send(name + "a")
     job.send(name, 1)
     sp.drain()

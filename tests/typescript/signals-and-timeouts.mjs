@@ -1,0 +1,166 @@
+// Mistakes with signals, and timeouts of steps beside locks. sagas.mjs imports this.
+import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
+import { once } from "node:events";
+import { test } from "node:test";
+
+import { block, durable, gate, HANG_MS, internals, NEVER, shorten, until } from "./helpers.mjs";
+
+const HOUR_MS = 3_600_000;
+
+test("a checkout that overtakes items of the last run gets a warning", async (t) => {
+  const add = async (item) => {
+    for (const late of ["rice", "salt"]) await job.send("item", late);
+    await job.signal("checkout");
+    return item;
+  };
+  const { job, log } = await durable(t, async ({ receive, step, waitFor }) => {
+    const checkout = waitFor("checkout");
+    const items = [];
+    for (;;) {
+      const item = await Promise.race([receive("item"), checkout]);
+      if (!item) return items;
+      items.push(await step(`add ${items.length}`, () => add(item)));
+    }
+  });
+  await job.send("item", "tea");
+  assert.deepEqual(await job.result(), ["tea"]);
+  assert.match(log.warnings.join(), /without receiving 2 of its signals "item"/);
+});
+
+test("a loop that races receive against a sleep gets a warning before a signal is sent", async (t) => {
+  const { job, log } = await durable(t, async ({ receive, sleep }) => {
+    for (const round of [1, 2]) await Promise.race([receive("item"), sleep(`tick ${round}`, 1)]);
+  });
+  await job.result();
+  assert.match(log.warnings.join(), /receives "item" in two calls at once.*timeoutMs/);
+});
+
+for (const place of ["before a wait", "in a step", "after the last wait"]) {
+  test(`a send ${place} gets a warning only if a replay repeats it`, async (t) => {
+    const { job, log, stopsAt } = await durable(t, async ({ step, waitFor }) => {
+      if (place === "before a wait") await job.send("item");
+      if (place === "in a step") await step("add", () => job.send("item"));
+      await waitFor("go");
+      if (place === "after the last wait") await job.send("item");
+    });
+    await stopsAt("go");
+    await job.signal("go");
+    await job.result();
+    assert.equal(/sent "item" outside a step/.test(log.warnings.join()), place === "before a wait");
+  });
+}
+
+for (const [sender, right, wrong] of [
+  ["signal", "waitFor", "receive"],
+  ["send", "receive", "waitFor"],
+]) {
+  for (const isRead of [false, true]) {
+    test(`a timeout of ${wrong} beside ${isRead ? "a read" : "an unread"} ${sender} warns: ${!isRead}`, async (t) => {
+      const { job, log, stopsAt } = await durable(t, async (running) => {
+        await running.waitFor("go");
+        if (isRead) await running[right]("item");
+        return await running[wrong]("item", { timeoutMs: 1 }).catch(({ code }) => code);
+      });
+      await stopsAt("go");
+      await job[sender]("item");
+      await job.signal("go");
+      assert.equal(await job.result(), "signal_timeout");
+      assert.equal(log.warnings.join().includes(`waiting for "item", although ${sender}() has sent`), !isRead);
+    });
+  }
+}
+
+test("the longest name of a signal can be sent and received, under the name that Python derives", async (t) => {
+  const name = "ä".repeat(256);
+  const { job } = await durable(t, async ({ receive }) => [await receive(name), await receive(name)]);
+  await job.send(name, 1);
+  await job.send(createHash("sha256").update(name).digest("hex"), 2);
+  assert.deepEqual(await job.result(), [1, 2]);
+});
+
+test("a step that blocks the event loop beyond its timeout keeps its result, with a warning", async (t) => {
+  const { job, log } = await durable(t, ({ retrying }) =>
+    retrying({ timeoutMs: 1 }).step("ship", async () => (block(200), "road")),
+  );
+  assert.equal(await job.result(), "road");
+  assert.match(log.warnings.join(), /exceeded the timeout of its step "ship"/);
+});
+
+/** Returns a function that fires the latest timeout of an hour. */
+function manualTimeout(t) {
+  const { after } = internals("common/clock");
+  let expire;
+  shorten(t, "common/clock", "after", (ms, callback) => {
+    if (ms === HOUR_MS) expire = callback;
+    return after(ms, callback);
+  });
+  return () => expire();
+}
+
+for (const ending of ["done", "delayed"]) {
+  test(`a timeout aborts held.signal, and the function keeps its lock while the job is ${ending}`, async (t) => {
+    shorten(t, "steps/run", "UNWIND_MS", HANG_MS);
+    const [timeOut, mayEnd, name] = [manualTimeout(t), gate(), `account ${ending}`];
+    let locked, hold;
+    const charge = async (held) => {
+      hold = held;
+      timeOut();
+      await mayEnd.opened;
+      held.check();
+      return "not lost";
+    };
+    const { sp, job } = await durable(t, async ({ retrying, waitFor }) => {
+      const steps = retrying({ attempts: 1, timeoutMs: HOUR_MS });
+      await assert.rejects(steps.step("charge", () => (locked = sp.withLock(name, { ttlMs: 600_000 }, charge))));
+      if (ending === "delayed") await waitFor("go");
+    });
+    try {
+      await until(async () => (await job.status()).state === ending);
+      assert.equal(hold.signal.reason?.name, "TimeoutError");
+      await assert.rejects(sp.withLock(name, { waitMs: 0 }, assert.fail), { code: "lock_held" });
+    } finally {
+      mayEnd.open();
+    }
+    assert.equal(await locked, "not lost");
+    assert.equal(await sp.withLock(name, { waitMs: 0 }, () => "free"), "free");
+  });
+}
+
+test("a retry gets the lock of the attempt that timed out, and a lock around the step is not aborted", async (t) => {
+  const timeOut = manualTimeout(t);
+  const { sp, job, events } = await durable(t, ({ retrying }) => {
+    const charge = async ({ signal }) => {
+      if (events.push("charge") === 1) await Promise.all([once(signal, "abort"), timeOut()]);
+      return signal.aborted;
+    };
+    const steps = retrying({ attempts: 2, backoffMs: 0, timeoutMs: HOUR_MS });
+    return sp.withLock("outer", async ({ signal }) => [
+      await steps.step("charge", () => sp.withLock("inner", { waitMs: HANG_MS }, charge)),
+      signal.aborted,
+    ]);
+  });
+  assert.deepEqual(await job.result(), [false, false]);
+});
+
+test("a lock that is granted after the timeout has an aborted signal", async (t) => {
+  const [timeOut, granted] = [manualTimeout(t), gate()];
+  const { sp } = await durable(t, ({ retrying }) =>
+    retrying({ attempts: 1, timeoutMs: HOUR_MS }).step("charge", () =>
+      Promise.all([sp.withLock("late", granted.open), timeOut()]),
+    ),
+  );
+  assert.equal((await granted.opened).signal.reason?.name, "TimeoutError");
+});
+
+test("a suspension releases the lock of a timed-out function that ignores its signal", async (t) => {
+  shorten(t, "steps/run", "UNWIND_MS", 1);
+  const timeOut = manualTimeout(t);
+  const { sp, stopsAt } = await durable(t, async ({ retrying, waitFor }) => {
+    const steps = retrying({ attempts: 1, timeoutMs: HOUR_MS });
+    await assert.rejects(steps.step("charge", () => sp.withLock("ignored", () => (timeOut(), NEVER))));
+    await waitFor("go");
+  });
+  await stopsAt("go");
+  assert.equal(await sp.withLock("ignored", { waitMs: HANG_MS }, () => "free"), "free");
+});
