@@ -6309,6 +6309,8 @@ paths:
                     longest_delivery_ms: 350
                     ready_age_ms: 1200
                     finished: 0
+                    rate_held: null
+                    child_check: null
         '400':
           description: 'Refused: `path_escaped`, `path_not_unicode`, `request_malformed`.'
           content:
@@ -20462,6 +20464,22 @@ components:
           type: integer
           format: int64
           description: Finished jobs that are still kept.
+        rate_held:
+          type:
+          - boolean
+          - 'null'
+          description: Whether some `delayed` messages are due, and only wait for `key_rate`. It may stay true for a minute
+            after their removal. null until the scripts of 0.12.0 are active.
+        child_check:
+          type:
+          - string
+          - 'null'
+          enum:
+          - due
+          - none
+          - soon
+          description: 'Whether a node is about to check child jobs, which may make a parent or a cleanup ready. `soon`: a
+            check is running, or follows within 10 s. null until the scripts of 0.12.0 are active.'
       required:
       - topic
       - ready
@@ -20483,6 +20501,8 @@ components:
       - longest_delivery_ms
       - ready_age_ms
       - finished
+      - rate_held
+      - child_check
     SubscriptionCounts:
       type: object
       description: How many messages a subscription has.

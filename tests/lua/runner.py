@@ -79,7 +79,7 @@ for _, key in ipairs(redis.call("KEYS", "*")) do
   for _, field in ipairs(string.find(key, "}:flow:") and redis.call("HKEYS", key) or {}) do
     if field == "rate_log" or string.byte(field) == 1 then
       redis.call("HSET", key, field, earlier_log(redis.call("HGET", key, field)))
-    elseif string.byte(field) == 2 then
+    elseif field == "held_until" or string.byte(field) == 2 then
       redis.call("HSET", key, field, redis.call("HGET", key, field) - ms)
     end
   end

@@ -3,14 +3,17 @@
 -- KEYS: fence messages ready delayed inflight settings urgent ordering_queue removed waiting_consumers dead flow expiring
 -- Replies:
 --   OK ready delayed inflight oldest_age_ms dead waiting waiting_consumers expired dropped settings:bytes errors:bytes
---     longest_delivery_ms? ready_after_ms? finished?: the values described in queue/lib/delivery/count; expired and dropped count
---     the messages removed for these reasons since the topic was first used; errors as described in queue/lib/storage/last_errors,
---     empty if there are none
+--     longest_delivery_ms? ready_after_ms? finished? rate_held? child_check?:text: the values described in
+--     queue/lib/delivery/count; expired and dropped count the messages removed for these reasons since the topic was first used;
+--     errors as described in queue/lib/storage/last_errors, empty if there are none; rate_held is 1 if key_rate holds messages
+--     back; child_check is the result of ChildChecks.urgency
 -- Complexity: O(log m) with m delayed or in flight
 -- Retry: read-only
 local Clock = require("lib.clock")
 local Count = require("queue.lib.delivery.count")
+local ChildChecks = require("queue.lib.steps.child_checks")
 local Flow = require("queue.lib.storage.flow")
+local Rate = require("queue.lib.storage.rate")
 
 local queue, now_ms = KEYS.queue, Clock.now_ms()
 local reply, _, after_ms = Count.messages(queue, now_ms)
@@ -23,4 +26,6 @@ reply[#reply + 1] = errors or ""
 reply[#reply + 1] = (Count.longest_delivery(queue, now_ms))
 reply[#reply + 1] = after_ms
 reply[#reply + 1] = Count.finished(KEYS.expiring)
+reply[#reply + 1] = Rate.holds_back_after(KEYS.flow, now_ms) and 1 or 0
+reply[#reply + 1] = ChildChecks.urgency(KEYS.expiring, now_ms)
 return reply

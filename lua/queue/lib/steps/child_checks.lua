@@ -16,6 +16,8 @@ local ChildChecks = {}
 ChildChecks.stem_bytes = 26
 local children_prefix = "\0"
 local checks_at_once_max, check_claim_ms = 20, 2000
+-- The longest pause between the checks of a wind-down (see queue.advance_wind_down).
+local soon_ms = 10000
 
 function ChildChecks.check_of(stem, topic)
   return children_prefix .. stem .. topic
@@ -68,6 +70,16 @@ function ChildChecks.claim(queue)
     claimed[number] = { check, at, ReadBudget.count_read(queue, redis.call("HGET", queue.messages, field)) }
   end
   return claimed
+end
+
+-- When the next check of a queue is: "due", "soon", or "none" if it is later. A claimed check counts as soon.
+function ChildChecks.urgency(expiring, now_ms)
+  local now_score = Scores.check_band + now_ms
+  local first = redis.call("ZRANGEBYSCORE", expiring, Scores.check_band, now_score + soon_ms, "WITHSCORES", "LIMIT", 0, 1)[2]
+  if not first then
+    return "none"
+  end
+  return tonumber(first) <= now_score and "due" or "soon"
 end
 
 -- False if the check was asked for again since its claim, so that it must stay due.

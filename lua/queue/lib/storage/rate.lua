@@ -14,6 +14,8 @@ local Rate = {}
 -- Fields of an ordering key: its log, and when the message that was held back last returns. Under the name of the first, the set
 -- `seen` has the time at which both are removed.
 local key_log_field, key_held_field = "\1", "\2"
+-- When the last of the held messages of all keys returns.
+local held_until_field = "held_until"
 
 -- A message is held back for this long at a time, so that a change of the rate reaches it.
 local held_ms_max = 60000
@@ -54,12 +56,20 @@ function Rate.use(queue, count)
   end
 end
 
+-- Whether `key_rate` has held a message back beyond this time. That message may have been removed since.
+function Rate.holds_back_after(flow, at_ms)
+  return tonumber(redis.call("HGET", flow, held_until_field) or 0) > at_ms
+end
+
 -- Delays a message with a claim (see queue.claim), so that it keeps its key slot and returns to the head. Those of one key return
 -- together, the last one first, which restores their order.
 local function hold_back(queue, id, key, until_ms)
   local last = tonumber(redis.call("HGET", queue.flow, key_held_field .. key) or 0)
   local due_at = (last > queue.now_ms and last or math.min(until_ms, queue.now_ms + held_ms_max)) - 1 / Scores.due_positions_per_ms
   redis.call("HSET", queue.flow, key_held_field .. key, due_at)
+  if not Rate.holds_back_after(queue.flow, due_at) then
+    redis.call("HSET", queue.flow, held_until_field, math.ceil(due_at))
+  end
   redis.call("HSET", queue.messages, Record.reason_field .. id, Record.with_claim("", math.ceil(due_at)))
   redis.call("ZADD", queue.delayed, due_at, id)
   Due.wake_owner_by(queue, math.ceil(due_at))
@@ -87,6 +97,9 @@ function Rate.delete_key_logs(queue, members)
     if string.sub(member, 1, 1) == key_log_field then
       redis.call("HDEL", queue.flow, member, key_held_field .. string.sub(member, 2))
     end
+  end
+  if not Rate.holds_back_after(queue.flow, queue.now_ms) then
+    redis.call("HDEL", queue.flow, held_until_field)
   end
 end
 

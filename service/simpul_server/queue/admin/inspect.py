@@ -1,7 +1,7 @@
 """State of a topic: its message counts and settings."""
 
 import asyncio
-from typing import Annotated
+from typing import Annotated, Literal
 
 import msgspec
 from msgspec import Meta
@@ -99,6 +99,12 @@ class TopicState(msgspec.Struct):
     delays, sleeps, earlier deliveries, and the wait for an ordering key or a batch."""
     finished: int = 0
     """Finished jobs that are still kept."""
+    rate_held: bool | None = None
+    """Whether some `delayed` messages are due, and only wait for `key_rate`. It may stay true for a minute after their
+    removal. null until the scripts of 0.12.0 are active."""
+    child_check: Literal["due", "soon", "none"] | None = None
+    """Whether a node is about to check child jobs, which may make a parent or a cleanup ready. `soon`: a check is
+    running, or follows within 10 s. null until the scripts of 0.12.0 are active."""
 
 
 @read(
@@ -179,6 +185,8 @@ async def _read_state(queues: QueueContext, topic: Topic) -> tuple[TopicState, b
         longest_delivery_ms=reply.longest_delivery_ms if reply.inflight else None,
         ready_age_ms=ready_age_of(reply) if reply.oldest_age_ms >= 0 else None,
         finished=reply.finished,
+        rate_held=bool(reply.rate_held and reply.delayed) if reply.child_check else None,
+        child_check=reply.child_check or None,
         partition=topic.partition.number,
         owner=queues.owner_of(topic.partition),
         dead=reply.dead,

@@ -6,7 +6,7 @@ from tests.lua.runner import Message, Runner, now_ms
 
 
 def test_an_unknown_topic_is_empty_and_has_no_age(run: Runner) -> None:
-    assert run.call("queue.inspect", "topic") == ("ok", [0, 0, 0, -1, 0, 0, 0, 0, 0, b"", b"", -1, 0, 0])
+    assert run.call("queue.inspect", "topic") == ("ok", [0, 0, 0, -1, 0, 0, 0, 0, 0, b"", b"", -1, 0, 0, 0, b"none"])
 
 
 def test_the_age_is_that_of_the_next_ready_message(run: Runner) -> None:
@@ -64,5 +64,12 @@ def test_returned_delivery_does_not_hide_the_ready_age_of_the_backlog(
     else:
         run.advance_clock(60_001)
         run.process_due()
-    *_, ready_after_ms, _ = run.call("queue.inspect", "topic").fields
+    ready_after_ms = run.call("queue.inspect", "topic").fields[12]
     assert 100_000 <= ready_after_ms < 600_000
+
+
+@pytest.mark.parametrize(("in_ms", "expected"), [(-1, b"due"), (9_000, b"soon"), (600_000, b"none")])
+def test_child_check_shows_when_the_next_check_is(run: Runner, in_ms: int, expected: bytes) -> None:
+    check_band = 3 * 2**48
+    run.redis.zadd(run.key("expiring", "topic"), {"check": check_band + now_ms(run) + in_ms})
+    assert run.call("queue.inspect", "topic").fields[15] == expected
