@@ -92,6 +92,7 @@ def test_the_suite_in_javascript_passes(suite: str, folder: Path, env: dict[str,
         "testing.mjs",
         "topic-admin.mjs",
         "worker-health.mjs",
+        "burst.mjs",
         "task-reports.mjs",
     ],
 )

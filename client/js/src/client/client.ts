@@ -28,6 +28,7 @@ import type { AnyFunctions, Functions, MethodsOf } from "../tasks/functions";
 import type { AroundJob, BeforePublish } from "../tasks/hooks";
 import { findAddresses, findCertificateAuthority, findKey, type Urls } from "../transport/settings";
 import { Transport } from "../transport/transport";
+import { Burst } from "../worker/burst";
 import { Context } from "./context";
 import { Job } from "./job";
 import { Tasks } from "./tasks";
@@ -181,20 +182,33 @@ export class Simpul {
     return writesValues(path) ? this.cacheContext.writer.change("any", send) : send();
   }
 
-  /** Waits for SIGTERM, Ctrl-C or `close()`, and then until the workers have stopped. A second signal exits at once. */
-  async runWorkers(options?: StopOptions): Promise<void> {
-    if (this.context.workers.size === 0) throw new Error("There are no workers to run: start one first.");
-    const timeoutMs = stopTimeout(options, this.context.log);
-    await new Promise<void>((resolve) => {
-      const stop = () => {
-        STOP_SIGNALS.forEach((signal) => process.off(signal, stop));
-        this.onClose.delete(stop);
-        resolve();
-      };
-      STOP_SIGNALS.forEach((signal) => process.on(signal, stop));
-      this.onClose.add(stop);
-    });
-    await this.close({ timeoutMs });
+  /**
+   * Waits for SIGTERM, Ctrl-C or `close()`, and then until the workers have stopped. A second signal exits at once.
+   * With `burst`, the workers also stop when no job is due or running, and an outage of a minute is thrown.
+   */
+  async runWorkers(options?: StopOptions & { burst?: boolean }): Promise<void> {
+    const { workers, dispatchers, transport, log } = this.context;
+    if (workers.size === 0) throw new Error("There are no workers to run: start one first.");
+    const timeoutMs = stopTimeout(options, log, ["burst"]);
+    const stopping = new AbortController();
+    const stop = () => {
+      STOP_SIGNALS.forEach((signal) => process.off(signal, stop));
+      this.onClose.delete(stop);
+      stopping.abort();
+    };
+    STOP_SIGNALS.forEach((signal) => process.on(signal, stop));
+    this.onClose.add(stop);
+    const ends = [new Promise<unknown>((resolve) => stopping.signal.addEventListener("abort", resolve))];
+    if (options?.burst) {
+      const activities = () => Array.from(dispatchers, (dispatcher) => dispatcher.activity());
+      ends.push(new Burst(transport, activities, stopping.signal).run());
+    }
+    try {
+      await Promise.race(ends);
+    } finally {
+      stop();
+      await this.close({ timeoutMs });
+    }
   }
 
   /**

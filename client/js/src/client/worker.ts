@@ -70,9 +70,11 @@ export class Worker extends EventEmitter<WorkerEvents> {
     });
     this.unregisterTasks = functions && registerTasks({ cluster, topic: source.topic, functions }, log);
     workers.add(this);
+    context.dispatchers.add(this.dispatcher);
     const finished = new AbortController();
     this.stopped = this.dispatcher.run().finally(() => {
       workers.delete(this);
+      context.dispatchers.delete(this.dispatcher);
       finished.abort();
     });
     if (options.visibilityMs === undefined) void startChecks.compareVisibility(source, finished.signal);
@@ -112,10 +114,14 @@ export class Worker extends EventEmitter<WorkerEvents> {
  * @internal A shutdown is never refused, so invalid options only get a warning. What a signal or a test hook passes to
  * a bound method is ignored.
  */
-export function stopTimeout(options: StopOptions | undefined, log: Logger): number | undefined {
+export function stopTimeout(
+  options: StopOptions | undefined,
+  log: Logger,
+  alsoKnown: string[] = [],
+): number | undefined {
   if (typeof options !== "number" && options?.constructor?.name !== "Object") return undefined;
   try {
-    checkOptions(options, ["timeoutMs"]);
+    checkOptions(options as Record<string, unknown>, ["timeoutMs", ...alsoKnown]);
     return options.timeoutMs;
   } catch (error) {
     log.warn(`Stopping without a time limit: ${errorSummary(error)}`);

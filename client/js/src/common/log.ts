@@ -5,9 +5,12 @@ export interface Log {
   warn(message: string): void;
   /** Receives one entry for each dead letter. Without this method, `warn` does. */
   error?(message: string): void;
+  /** Receives the summary of a burst. */
+  info?(message: string): void;
 }
 
 export const consoleLog: Log = {
+  info: (message) => console.info(`simpul: ${message}`),
   warn: (message) => console.warn(`simpul: ${message}`),
   error: (message) => console.error(`simpul: ${message}`),
 };
@@ -29,6 +32,10 @@ export class Logger {
 
   constructor(log: Log) {
     this.#log = log;
+  }
+
+  info(message: string): void {
+    this.#log.info?.(printable(message));
   }
 
   warn(message: string, traceLines: string[] = []): void {

@@ -13,6 +13,7 @@ import type { RunSettings } from "../steps/run";
 import { jobStorage } from "../tasks/message";
 import { workerSlots } from "../tasks/result-waits";
 import { CLEANUP_TIMEOUT_MS } from "../transport/transport";
+import type { WorkerActivity } from "./burst";
 import { Delivery } from "./delivery";
 import { type Fetched, Fetcher } from "./fetcher";
 import { Health } from "./health";
@@ -56,6 +57,7 @@ export class Dispatcher {
   /** The last delivery that was fetched with `mustRunAlone`. */
   private alone: Delivery | undefined;
   private lastFinishedAt = 0;
+  private fetchedCount = 0;
 
   constructor(
     private readonly requests: WorkerRequests,
@@ -117,6 +119,16 @@ export class Dispatcher {
     after(CLEANUP_TIMEOUT_MS, () => this.requests.abort()).unref();
   }
 
+  activity(): WorkerActivity {
+    return {
+      name: this.settings.name,
+      source: this.requests.source,
+      fetched: this.fetchedCount,
+      isIdle: this.leases.size === 0 && this.health.isOk("fetcher"),
+      fetchError: this.room > 0 ? this.fetcher.error : undefined,
+    };
+  }
+
   private get isStopping(): boolean {
     return this.stopping.signal.aborted;
   }
@@ -154,6 +166,7 @@ export class Dispatcher {
 
   private receive(fetched: Fetched | undefined): void {
     if (!fetched) return;
+    this.fetchedCount += fetched.deliveries.length;
     if (!fetched.isFull) this.prefetch.reset();
     const time = now();
     for (const delivered of fetched.deliveries) {

@@ -2,7 +2,7 @@
 
 import type { Schemas } from "../common/api";
 import { after, leaseNow, sleep } from "../common/clock";
-import { asSimpulError } from "../common/errors";
+import { asSimpulError, type SimpulError } from "../common/errors";
 import { newRequestId } from "../common/names";
 import type { WorkerRequests } from "../queue/worker-requests";
 import { CLEANUP_TIMEOUT_MS, type SendOptions } from "../transport/transport";
@@ -29,7 +29,8 @@ export class Fetcher {
   /** The request whose response has not arrived. A repeat of it returns the same messages. */
   private pending: { max: number; request_id: string; requestedAt: number } | undefined;
   private readonly abandoned = new AbortController();
-  private lastErrorCode = "";
+  /** That of the last request. */
+  error: SimpulError | undefined;
 
   constructor(
     private readonly requests: WorkerRequests,
@@ -47,7 +48,7 @@ export class Fetcher {
       const waitMs = this.health.isOk("fetcher") ? WAIT_MS : FIRST_WAIT_MS;
       const fetched = await this.send(waitMs, { signal: this.abandoned.signal, lane: "unlimited" });
       this.health.onSuccess("fetcher");
-      this.lastErrorCode = "";
+      this.error = undefined;
       return fetched;
     } catch (thrown) {
       if (this.abandoned.signal.aborted) return undefined;
@@ -56,10 +57,10 @@ export class Fetcher {
       const { code, message, retry, isRepeat } = error;
       if (retry === "no" || (retry === "later" && !isRepeat)) this.pending = undefined;
       // That no node responds is logged once for all requests.
-      if (code !== this.lastErrorCode && code !== "no_answer") {
+      if (code !== this.error?.code && code !== "no_answer") {
         this.requests.log.warn(`Cannot fetch messages of ${this.requests.source.topic}: ${message}`);
       }
-      this.lastErrorCode = code;
+      this.error = error;
       await sleep(RETRY_DELAY_MS, this.stopping);
       return undefined;
     }

@@ -1,0 +1,140 @@
+/** Decides when the workers of a burst have no work left. `burst.py` has the same rules. */
+
+import type { Schemas } from "../common/api";
+import { now, sleep } from "../common/clock";
+import { asSimpulError, type SimpulError } from "../common/errors";
+import type { Source } from "../queue/source";
+import type { SendOptions, Transport } from "../transport/transport";
+
+export const OUTAGE_MS = 60_000;
+export const REQUEST_TIMEOUT_MS = 5_000;
+const POLL_MS = 250;
+/**
+ * How long idle workers wait for background work of the nodes that may bring a job. Nodes repeat it within 10 s, and
+ * for as long as a saga awaits the job of another worker.
+ */
+const BACKGROUND_WORK_MS = 12_000;
+const PEEK_MAX = 100;
+
+type TopicState = Schemas["TopicState"];
+
+/** What a worker is doing at one moment. */
+export interface WorkerActivity {
+  name: string;
+  source: Source;
+  /** How many messages it has fetched so far. */
+  fetched: number;
+  /** Whether its fetches succeed, and it holds no delivery. */
+  isIdle: boolean;
+  /** Why it gets no messages, although it has room for some. */
+  fetchError: SimpulError | undefined;
+}
+
+/**
+ * The topics are read one after the other, while jobs may move between them. So the workers are idle only if two
+ * successive checks find no work, and no message was fetched since the first began.
+ */
+export class Burst {
+  private fetched = 0;
+  private quietSince = now();
+  private readonly sendOptions: SendOptions;
+
+  constructor(
+    private readonly transport: Transport,
+    private readonly workers: () => WorkerActivity[],
+    private readonly stopping: AbortSignal,
+  ) {
+    this.sendOptions = { signal: stopping, timeoutMs: REQUEST_TIMEOUT_MS };
+  }
+
+  /** Resolves when no work is left. Throws the error for a missing scope, and any other that lasts a minute. */
+  async run(): Promise<void> {
+    let givesUpAt: number | undefined;
+    let wasIdle = false;
+    while (!this.stopping.aborted) {
+      try {
+        const states = await this.statesIfIdle();
+        if (states && wasIdle) return this.report(states);
+        wasIdle = states !== undefined;
+        givesUpAt = undefined;
+      } catch (error) {
+        if (this.stopping.aborted) return;
+        wasIdle = false;
+        this.quietSince = now();
+        givesUpAt ??= now() + OUTAGE_MS;
+        if (asSimpulError(error).code === "scope_missing" || now() >= givesUpAt) throw error;
+      }
+      await sleep(POLL_MS, this.stopping);
+    }
+  }
+
+  private async statesIfIdle(): Promise<TopicState[] | undefined> {
+    const workers = this.workers();
+    const states: TopicState[] = [];
+    for (const { source, fetchError } of workers) {
+      if (fetchError) throw fetchError;
+      const path = `/queue/${encodeURIComponent(source.topic)}`;
+      states.push(await this.transport.get<TopicState>(path, { subscription: source.subscription }, this.sendOptions));
+    }
+    if (this.isOrWasBusy() || states.some(hasDueWork) || this.awaitsBackgroundWork(states)) return undefined;
+    for (const [index, worker] of workers.entries()) {
+      if (states[index]!.inflight > 0 && (await this.hasOwnDelivery(worker))) return undefined;
+    }
+    return this.isOrWasBusy() ? undefined : states;
+  }
+
+  /** Whether a worker has held a delivery since the last call. */
+  private isOrWasBusy(): boolean {
+    const workers = this.workers();
+    const fetched = workers.reduce((sum, worker) => sum + worker.fetched, 0);
+    if (fetched === this.fetched && workers.every(({ isIdle }) => isIdle)) return false;
+    this.fetched = fetched;
+    this.quietSince = now();
+    return true;
+  }
+
+  private awaitsBackgroundWork(states: TopicState[]): boolean {
+    const topics = new Set<unknown>(states.map(({ topic }) => topic));
+    const checksChildren = states.some(({ child_check }) => child_check === "soon");
+    const movesDeadLetters = states.some(({ dead, settings }) => dead > 0 && topics.has(settings.dead_letter_topic));
+    return (checksChildren || movesDeadLetters) && now() < this.quietSince + BACKGROUND_WORK_MS;
+  }
+
+  /** Only the nodes know of a delivery whose response is in flight, or whose ack or nack has failed. */
+  private async hasOwnDelivery({ name, source }: WorkerActivity): Promise<boolean> {
+    let offset: number | null = 0;
+    while (offset !== null) {
+      const page: Schemas["PeekedPage"] = await this.transport.post(
+        "/queue/peek",
+        { ...source, state: "inflight", offset, max: PEEK_MAX },
+        this.sendOptions,
+      );
+      if (page.messages.some(({ consumer }) => consumer === name)) return true;
+      offset = page.next;
+    }
+    return false;
+  }
+
+  private report(states: TopicState[]): void {
+    const { log } = this.transport;
+    if (states.some(({ child_check, delayed, waiting }) => !child_check && delayed + waiting > 0)) {
+      log.warn(
+        "Nodes before 0.12.0 do not report due parents, cleanups, or jobs that key_rate holds back, so this burst " +
+          "may leave some. Upgrade the nodes, and activate their scripts.",
+      );
+    }
+    const byQueue = new Map(states.map((state) => [JSON.stringify([state.topic, state.subscription]), state]));
+    const total = (count: "ready" | "delayed" | "inflight" | "waiting") =>
+      [...byQueue.values()].reduce((sum, state) => sum + state[count], 0);
+    log.info(
+      `No job is due, so the burst ends. Left: ${total("ready")} in paused topics, ` +
+        `${total("delayed")} delayed or suspended, ${total("inflight")} with other workers, ` +
+        `${total("waiting")} behind other jobs.`,
+    );
+  }
+}
+
+function hasDueWork({ ready, rate_held, child_check, settings }: TopicState): boolean {
+  const hasDueJobs = (ready > 0 || rate_held === true) && !settings.paused_out;
+  return hasDueJobs || child_check === "due";
+}

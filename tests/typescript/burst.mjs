@@ -1,0 +1,61 @@
+// Workers that stop when no job is due. test_package.py runs this beside the installed package.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { currentJob, Reject } from "simpul";
+
+import { client, closedAddress, gate, KEEP, mockNode, recordingLog, shorten } from "./helpers.mjs";
+
+test("a burst runs children, parents, cleanups and jobs behind key_rate, and counts what it leaves", async (t) => {
+  const [ledger, summaries] = [[], []];
+  const log = { ...recordingLog(), info: (line) => summaries.push(line) };
+  const { sp } = client(t, { log });
+  const [orders, mails, paused] = ["orders", "mails", "paused"].map((name) => sp.tasks(`burst ${name}`, KEEP));
+  const note = (effect) => void ledger.push(effect);
+  async function saga() {
+    await currentJob().onFailure("undo", orders.call("note", ["cleanup"]));
+    await currentJob().child("child", mails.call("note", ["child"]));
+    throw new Reject("no stock");
+  }
+  await mails.topic.configure({ key_rate: 1, per_ms: 2_000 });
+  for (const effect of ["a", "b"]) await mails.enqueue("note", [effect], { key: "customer" });
+  await orders.enqueue("saga", []);
+  await orders.enqueue("note", ["later"], { delayMs: 600_000 });
+  await paused.enqueue("note", ["paused"]);
+  await paused.topic.pause();
+  for (const tasks of [orders, mails, paused]) tasks.worker({ note, saga });
+  await sp.runWorkers({ burst: true, timeoutMs: 60_000 });
+  assert.deepEqual(ledger.sort(), ["a", "b", "child", "cleanup"]);
+  assert.match(summaries.join(), /1 in paused topics, 1 delayed or suspended, 0 with other workers/);
+  assert.deepEqual(log.warnings, []);
+});
+
+test("a burst leaves the message of another worker", async (t) => {
+  const { open, opened } = gate();
+  const busy = client(t).sp.topic("burst shared");
+  await busy.publish(1);
+  await new Promise((begun) => busy.worker(() => Promise.all([begun(), opened])));
+  const { sp } = client(t);
+  sp.topic("burst shared").worker(assert.fail);
+  await sp.runWorkers({ burst: true });
+  assert.equal((await busy.status()).inflight, 1);
+  open();
+});
+
+test("a burst throws after a long outage", async (t) => {
+  shorten(t, "worker/burst", "OUTAGE_MS", 100);
+  shorten(t, "worker/burst", "REQUEST_TIMEOUT_MS", 100);
+  shorten(t, "transport/transport", "CLEANUP_TIMEOUT_MS", 100);
+  const { sp } = client(t, { urls: await closedAddress() });
+  const worker = sp.topic("t").worker(assert.fail);
+  await assert.rejects(sp.runWorkers({ burst: true }), { code: "no_answer" });
+  assert.deepEqual(worker.health().problems, ["stopped"]);
+});
+
+test("a burst throws at once for a missing scope", async (t) => {
+  shorten(t, "worker/burst", "OUTAGE_MS", Infinity);
+  const { address } = await mockNode(t, () => [403, { code: "scope_missing", detail: "no scope", retry: "no" }]);
+  const { sp } = client(t, { urls: address });
+  sp.topic("t").worker(assert.fail);
+  await assert.rejects(sp.runWorkers({ burst: true }), { code: "scope_missing" });
+});
