@@ -36,6 +36,9 @@ spec:
                 secretKeyRef:
                   name: shop-worker
                   key: key
+            # --stop-timeout, just below the grace period. Workers before 0.12.0 ignore the variable, but refuse the flag.
+            - name: SIMPUL_WORKER_STOP_TIMEOUT
+              value: "320"
           ports:
             - name: health
               containerPort: 8080

@@ -163,7 +163,8 @@ def test_production_has_tls_separate_voters_and_no_redis(checkout: Checkout) -> 
 )
 def test_worker_needs_no_config_map_of_the_nodes(checkout: Checkout, page: str, expected: dict[str, str]) -> None:
     checkout.run(f"WORKER_KEY=simpul_key\n{example(page, 'secret generic shop-worker')}")
-    assert environment(checkout, create_pods(checkout)["shop-worker-0"]) == {"SIMPUL_KEY": "simpul_key", **expected}
+    common = {"SIMPUL_KEY": "simpul_key", "SIMPUL_WORKER_STOP_TIMEOUT": "320"}
+    assert environment(checkout, create_pods(checkout)["shop-worker-0"]) == common | expected
 
 
 def test_example_overlay_sets_a_storage_class_a_pull_secret_and_tolerations(checkout: Checkout) -> None:

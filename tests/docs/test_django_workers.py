@@ -75,8 +75,8 @@ def test_a_project_that_follows_both_guides_runs_its_django_and_celery_tasks(tmp
         assert shell(project, nodes, SEND_BOTH) == ["7", "7"]
     with Simpul(nodes) as sp:
         (receipt,) = sp.topic("shop:default").peek()
-        with worker(project, nodes, *DJANGO_WORKER):
-            assert sp.job("shop:default", receipt.id).result(START_MOST_S) == "a mail about order 17"
+        manage(project, *DJANGO_WORKER[1:], "--burst", "--stop-timeout", "25s", SIMPUL_URL=nodes)
+        assert sp.job("shop:default", receipt.id).result(wait=0) == "a mail about order 17"
 
 
 ENQUEUE = """

@@ -322,14 +322,18 @@ class AsyncSimpul(AsyncCacheClient):
     def _topic_of(self, topic: str | AsyncTopic[Any]) -> AsyncTopic[Any]:
         return topic if isinstance(topic, AsyncTopic) else self.topic(require_topic_name(topic))
 
-    async def run_workers(self) -> None:
+    async def run_workers(self, *, stop_timeout: Seconds | None = None, burst: bool = False) -> None:
         """Run the tasks and the functions of `topic.worker` until SIGTERM, Ctrl-C, or a cancel of this task.
 
         The workers then finish the messages that they are handling, and requeue those that they have only prefetched.
+        Jobs that still run `stop_timeout` seconds later are requeued without using an attempt. If one of them cannot be
+        stopped, such as a busy thread, this ends the process instead of returning.
+
+        With `burst`, this also returns when no job is due or running. It raises the error of an outage after a minute.
         """
         from simpul.aio.workers import run_workers  # noqa: PLC0415 - most programs have no workers
 
-        await run_workers(self, self._workers)
+        await run_workers(self, self._workers, stop_timeout, burst)
 
     # blocking only: def running_workers(self) -> AbstractContextManager[None]:
     def running_workers(self) -> AbstractAsyncContextManager[None]:  # async only

@@ -9,15 +9,22 @@ from contextlib import asynccontextmanager
 
 from simpul.aio.base_client import AsyncBaseClient
 from simpul.common.cancellation import shielded
+from simpul.common.seconds import Seconds
 from simpul.worker.crew import Crew, run_crews
 from simpul.worker.handler_pool import MakePool, Tasks
 from simpul.worker.registration import RegisteredWorker
+from simpul.worker.stop_options import StopOptions
 
 _log = logging.getLogger("simpul")
 
 
-async def run_workers(client: AsyncBaseClient, workers: Sequence[RegisteredWorker]) -> None:
-    await run_crews([Crew(client, workers, Tasks)])
+async def run_workers(
+    client: AsyncBaseClient,
+    workers: Sequence[RegisteredWorker],
+    stop_timeout: Seconds | None = None,
+    burst: bool = False,
+) -> None:
+    await run_crews([Crew(client, workers, Tasks)], options=StopOptions.checked(stop_timeout, burst))
 
 
 @asynccontextmanager

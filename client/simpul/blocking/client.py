@@ -317,14 +317,18 @@ class Simpul(CacheClient):
     def _topic_of(self, topic: str | Topic[Any]) -> Topic[Any]:
         return topic if isinstance(topic, Topic) else self.topic(require_topic_name(topic))
 
-    def run_workers(self) -> None:
+    def run_workers(self, *, stop_timeout: Seconds | None = None, burst: bool = False) -> None:
         """Run the tasks and the functions of `topic.worker` until SIGTERM or Ctrl-C.
 
         The workers then finish the messages that they are handling, and requeue those that they have only prefetched.
+        Jobs that still run `stop_timeout` seconds later are requeued without using an attempt. If one of them cannot be
+        stopped, such as a busy thread, this ends the process instead of returning.
+
+        With `burst`, this also returns when no job is due or running. It raises the error of an outage after a minute.
         """
         from simpul.blocking.workers import run_workers  # noqa: PLC0415 - most programs have no workers
 
-        run_workers(self, self._workers)
+        run_workers(self, self._workers, stop_timeout, burst)
 
     def running_workers(self) -> AbstractContextManager[None]:
         """Run the workers in the background until the end of the `with` block, for example in a web server.

@@ -14,14 +14,18 @@ from simpul.aio import AsyncSimpul
 from simpul.aio import workers as async_workers
 from simpul.blocking.base_client import BaseClient
 from simpul.common.process import current_process, start_thread
+from simpul.common.seconds import Seconds
 from simpul.worker.crew import Crew, run_crews
 from simpul.worker.handler_pool import Threads
 from simpul.worker.registration import RegisteredWorker
+from simpul.worker.stop_options import StopOptions
 
 
-def run_workers(client: BaseClient, workers: list[RegisteredWorker]) -> None:
+def run_workers(
+    client: BaseClient, workers: list[RegisteredWorker], stop_timeout: Seconds | None = None, burst: bool = False
+) -> None:
     _require_no_event_loop()
-    asyncio.run(_run(client, workers))
+    asyncio.run(_run(client, workers, StopOptions.checked(stop_timeout, burst)))
 
 
 def _require_no_event_loop() -> None:
@@ -36,9 +40,9 @@ def _require_no_event_loop() -> None:
     )
 
 
-async def _run(client: BaseClient, workers: list[RegisteredWorker]) -> None:
+async def _run(client: BaseClient, workers: list[RegisteredWorker], options: StopOptions) -> None:
     async with async_twin(client) as twin:
-        await run_crews([Crew(twin, workers, Threads)])
+        await run_crews([Crew(twin, workers, Threads)], options=options)
 
 
 def async_twin(client: BaseClient) -> AsyncSimpul:

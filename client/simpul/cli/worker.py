@@ -8,7 +8,7 @@ import sys
 import click
 from click.core import ParameterSource
 
-from simpul.cli.options import url_option
+from simpul.cli.options import Seconds, url_option
 
 
 @click.command()
@@ -40,6 +40,14 @@ from simpul.cli.options import url_option
     metavar="[HOST:]PORT",
     help="Serve /livez and /readyz for probes at this address. The default host is 127.0.0.1.",
 )
+@click.option(
+    "--stop-timeout",
+    type=Seconds(),
+    envvar="SIMPUL_WORKER_STOP_TIMEOUT",
+    help="This long after SIGTERM, requeue the running jobs without using an attempt, and exit. Default: "
+    "SIMPUL_WORKER_STOP_TIMEOUT, else no limit.",
+)
+@click.option("--burst", is_flag=True, help="Exit when no job is due or running. The key also needs queue:read.")
 @url_option
 @click.argument("module")
 def worker(
@@ -50,6 +58,8 @@ def worker(
     topics: tuple[str, ...],
     log_level: str,
     health: str | None,
+    stop_timeout: float | None,
+    burst: bool,
     url: str | None,
 ) -> None:
     """Run the tasks and workers of the Python module MODULE.
@@ -71,6 +81,7 @@ def worker(
     if concurrency is not None and processes is not None:
         raise click.UsageError("Each process runs one job at a time: give --processes or --concurrency")
     from simpul.worker.health import HealthEndpointError  # noqa: PLC0415
+    from simpul.worker.stop_options import StopOptions  # noqa: PLC0415
     from simpul.worker_program.loading import NoWorkers, Program  # noqa: PLC0415
     from simpul.worker_program.program import run_program  # noqa: PLC0415
 
@@ -81,7 +92,14 @@ def worker(
     is_terminal = sys.stderr is not None and sys.stderr.isatty()
     program = Program(module, topics=topics, log_level=log_level.upper(), logs_jobs=has_default_level and is_terminal)
     try:
-        run_program(program, processes=processes, max_jobs=max_jobs, concurrency=concurrency, health=health)
+        run_program(
+            program,
+            StopOptions(stop_timeout, burst),
+            processes=processes,
+            max_jobs=max_jobs,
+            concurrency=concurrency,
+            health=health,
+        )
     except NoWorkers as error:
         raise click.UsageError(str(error)) from None
     except (ChildProcessError, HealthEndpointError) as error:

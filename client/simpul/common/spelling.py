@@ -10,7 +10,7 @@ from itertools import zip_longest
 _CHARS_MAX = 80
 """Longer texts are not compared, because that takes too long."""
 _TYPO_WORD_CHARS_MIN = 4
-_OF_CLIENTS = ("SIMPUL_URL", "SIMPUL_KEY", "SIMPUL_KEY_FILE", "SIMPUL_TEST_URL")
+_OF_CLIENTS = ("SIMPUL_URL", "SIMPUL_KEY", "SIMPUL_KEY_FILE", "SIMPUL_TEST_URL", "SIMPUL_WORKER_STOP_TIMEOUT")
 _OF_KUBERNETES = re.compile(r"SIMPUL_(\w+_)?(SERVICE_(HOST|PORT\w*)|PORT_\d+_\w+)|SIMPUL_PORT")
 """Kubernetes sets these for a service whose name begins with simpul."""
 _UNIT = re.compile(r"(?:[_-](?i:ms|millis|milliseconds|s|secs?|seconds)|(?<=[a-z])(?:Ms|Millis|Secs?|Seconds))$")

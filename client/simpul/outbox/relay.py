@@ -168,6 +168,9 @@ class Relay:
             self._runs.pop(loop, None)
             await run.stop()
 
+    async def sweep_all(self, topic: str) -> None:
+        await self._runs[asyncio.get_running_loop()].sweep_all(topic)
+
     def on_ended(self, topic: str, ids: Collection[str], ended_at: float) -> None:
         if run := self._runs.get(asyncio.get_running_loop()):
             run.on_ended(topic, ids, ended_at)
@@ -209,6 +212,11 @@ class _Run:
     def on_ended(self, topic: str, ids: Iterable[str], ended_at: float) -> None:
         self._ended += ((topic, (id, ended_at)) for id in ids)
         self._wake_deleter.set()
+
+    async def sweep_all(self, topic: str) -> None:
+        ids = (await self._sweeper.due([topic], None)).get(topic, [])
+        if refusal := await self._sweeper.sweep(topic, ids, None):
+            raise refusal
 
     async def stop(self) -> None:
         """Deletes the last rows first: the cluster may have forgotten their jobs when a relay next runs."""

@@ -212,6 +212,15 @@ def cancelled(message: Delivered) -> JobCancelled:
     return error
 
 
+class WorkerStopped(BaseException):
+    """Unwinds the function of a job that outlasts its worker's stop timeout. This is no `Exception`, so that the
+    function's error handling does not take it for a failure, and undo the job's work.
+    """
+
+
+Interruption = JobCancelled | TimeLimitExceeded | WorkerStopped
+
+
 class Attempt:
     """A delivery to a worker: the state that the worker shares with the function that handles the message."""
 
@@ -221,8 +230,10 @@ class Attempt:
     is_extending = False
     awaits_slot = False
     """Whether the function waits for the result of a job that needs a slot of the same pool."""
-    interruption: JobCancelled | TimeLimitExceeded | None = None
+    interruption: Interruption | None = None
     """Why the function must stop."""
+    is_past_stop_timeout = False
+    """Whether its worker is about to requeue it. An async function is interrupted when no thread may work for it."""
     time_limit_s: float | None = None
     is_in_saga = False
     """Whether its run has learned that the job, or one of its ancestors, holds a cleanup."""
@@ -254,7 +265,7 @@ class Attempt:
             _warned.add(key)
             _log.warning(f"%s {text} This is logged once.", self, *values)
 
-    def poll_interruption(self) -> JobCancelled | TimeLimitExceeded | None:
+    def poll_interruption(self) -> Interruption | None:
         """Called by the function. A child process asks its parent here."""
         return self.interruption
 

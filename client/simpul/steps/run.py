@@ -14,7 +14,7 @@ from simpul.common.clock import steady_s
 from simpul.error import SimpulError
 from simpul.lock.lock_calls import LockCalls
 from simpul.queue.failure import Reject
-from simpul.queue.message import Attempt
+from simpul.queue.message import Attempt, WorkerStopped
 from simpul.steps.activities import CHILDREN, Activity, RunningSteps, resumed_scope
 from simpul.steps.delivery import DeliveryState
 from simpul.steps.effects import Waiters
@@ -146,6 +146,8 @@ class Run:
 
     def on_store_error(self, error: SimpulError) -> None:
         self.delivery.require_open()
+        if self.attempt.is_past_stop_timeout:
+            raise WorkerStopped from error
         if self.phase is not Phase.ENDED:
             self.delivery.store_error = error
 

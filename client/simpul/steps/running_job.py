@@ -305,6 +305,8 @@ class RunningJob:
 
     async def _start_async(self, name: str, kind: str) -> Activity:
         self._check_before(name, kind)
+        if self._attempt.is_past_stop_timeout and kind != "cleanup":
+            await asyncio.Future()  # until the worker cancels the job, or ends its process
         try:
             return self._start_activity(name, kind, asyncio.current_task())
         except RunEnded:

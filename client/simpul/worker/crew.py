@@ -14,11 +14,14 @@ from simpul.common.cancellation import shielded
 from simpul.common.decorator_order import warn_of_bypassed_decorators
 from simpul.common.owner import new_process_name
 from simpul.worker import start_checks, task_schedules
+from simpul.worker.burst import Burst, require_readable_topics
 from simpul.worker.handler_pool import MakePool
 from simpul.worker.health import Health
 from simpul.worker.heartbeat import Heartbeat, heartbeats_for
 from simpul.worker.registration import RegisteredWorker
 from simpul.worker.sender import Sender
+from simpul.worker.stop_options import UNTIL_STOPPED, StopOptions
+from simpul.worker.stop_timeout import end_running_jobs
 from simpul.worker.worker import Worker
 
 _log = logging.getLogger("simpul")
@@ -74,7 +77,12 @@ def _is_reimport_by_multiprocessing() -> bool:
     return multiprocessing is not None and getattr(multiprocessing.current_process(), "_inheriting", False)
 
 
-async def run_crews(crews: Sequence[Crew], health: Health | None = None, stop: asyncio.Event | None = None) -> None:
+async def run_crews(
+    crews: Sequence[Crew],
+    health: Health | None = None,
+    stop: asyncio.Event | None = None,
+    options: StopOptions = UNTIL_STOPPED,
+) -> None:
     """Runs all workers until `stop` is set, or this task is cancelled. Then they finish the jobs that they have begun.
 
     Without `stop`, SIGTERM or Ctrl-C stops them, and a second signal ends the program at once.
@@ -98,7 +106,7 @@ async def run_crews(crews: Sequence[Crew], health: Health | None = None, stop: a
     with _stopped_by_signal() if stop is None else nullcontext(stop) as stopping:
         _log.info("waiting for messages of %s", ", ".join(topics))
         # In a task of its own, the clean-up is outside of the caller's cancel scopes.
-        running = asyncio.create_task(_run(crews, health or Health(), stopping))
+        running = asyncio.create_task(_run(crews, health or Health(), stopping, options))
         try:
             await asyncio.wait([running])
         except asyncio.CancelledError:
@@ -125,23 +133,52 @@ def _stopped_by_signal() -> Iterator[asyncio.Event]:
         restore_signal_handlers()
 
 
-async def _run(crews: Sequence[Crew], health: Health, stop: asyncio.Event) -> None:
+async def _run(crews: Sequence[Crew], health: Health, stop: asyncio.Event, options: StopOptions) -> None:
+    if options.burst:
+        health.on_start(options)
+        for crew in crews:
+            await require_readable_topics(crew.client, crew.workers, stop)
+        health.on_success(options)
+        if stop.is_set():
+            return
     async with AsyncExitStack() as stack:
         workers = list[Worker]()
         for crew in crews:
             await stack.enter_async_context(running_services(crew.client, crew.workers))
             for heartbeat in heartbeats_for(crew.client, crew.workers, health):
                 workers += await _workers_of(crew, heartbeat, health, stop, stack)
-        tasks = [asyncio.create_task(worker.run(stop)) for worker in workers]
-        try:
-            for task in (await asyncio.wait(tasks, return_when=asyncio.FIRST_EXCEPTION))[0]:
-                task.result()
-        except asyncio.CancelledError:
-            # A second cancellation does not wait for the jobs.
-            for task in tasks:
-                task.cancel()
-            raise
-        finally:
-            # If a worker has failed, all others finish the messages that they are handling.
-            stop.set()
-            await asyncio.gather(*tasks, return_exceptions=True)
+        await _run_workers(workers, health, stop, options, stack)
+
+
+async def _run_workers(
+    workers: Sequence[Worker], health: Health, stop: asyncio.Event, options: StopOptions, services: AsyncExitStack
+) -> None:
+    tasks = [asyncio.create_task(worker.run(stop)) for worker in workers]
+    by_task = dict(zip(tasks, workers, strict=True))
+    if options.burst:
+        tasks.append(asyncio.create_task(Burst(workers, health).run(stop)))
+    errors: list[BaseException] = []
+
+    def on_done(task: asyncio.Task[None]) -> None:
+        # If a worker has failed, all others finish the messages that they are handling.
+        stop.set()
+        if not task.cancelled() and (error := task.exception()) is not None:
+            errors.append(error)
+
+    for task in tasks:
+        task.add_done_callback(on_done)
+    try:
+        await stop.wait()
+        _, late = await asyncio.wait(by_task, timeout=options.timeout_s)
+        if late:
+            await end_running_jobs([by_task[task] for task in late], services.aclose, next(iter(errors), None))
+    except asyncio.CancelledError:
+        # A second cancellation does not wait for the jobs.
+        for task in tasks:
+            task.cancel()
+        raise
+    finally:
+        stop.set()
+        await asyncio.gather(*tasks, return_exceptions=True)
+    if errors:
+        raise errors[0]

@@ -52,6 +52,10 @@ class Dispatcher:
         """How many messages run, or wait for a slot."""
         return self._deliveries.counts["dispatched"]
 
+    @property
+    def wants_messages(self) -> bool:
+        return self._fetch_count() > 0
+
     def _fetch_count(self) -> int:
         """How many messages to fetch now: a few more than can be handled at once if the function is fast."""
         concurrency = self.handlers.concurrency
@@ -104,10 +108,23 @@ class Dispatcher:
         self._settler.requeue(list(self.handlers.withdraw_waiting()))
         self.wake()
 
+    def stop_running(self) -> None:
+        """Interrupts the running functions for the stop timeout. An earlier interruption still decides the outcome."""
+        self.stop()
+        deliveries = [delivery for delivery in self.handlers.running() if delivery.interruption is None]
+        for delivery in deliveries:
+            delivery.is_past_stop_timeout, delivery.time_limit_s = True, None
+        self._deliveries.spawn(self.handlers.stop(deliveries))
+
+    async def until_none_is_dispatched(self) -> None:
+        await self._deliveries.until(lambda: not self.dispatched)
+
     def wake(self) -> None:
         self._deliveries.changed.set()
 
     def handled(self, delivery: Delivery, outcome: Outcome, ended_at: float) -> None:
+        if delivery.is_past_stop_timeout and delivery.state != "dispatched":
+            return  # it was requeued while it ran, and the process is exiting
         self._last_activity_at = ended_at
         delivery.run_s = run_s = ended_at - delivery.began_at
         self._pace.add(run_s)

@@ -20,12 +20,13 @@ from simpul.common.tracebacks import free_locals
 from simpul.error import JobCancelled
 from simpul.lock.signal_exits import is_caused_by_any_signal
 from simpul.queue.failure import Failure, MisfitRetry, Reject, Retry, UnknownTask, decision_of, failure_of, why_to_retry
-from simpul.queue.message import Attempt, in_job_context
+from simpul.queue.message import Attempt, WorkerStopped, in_job_context
 from simpul.steps.delivery import EARLY_ENDS
 from simpul.steps.run import Run
 from simpul.steps.run_states import Suspended
 from simpul.steps.running_job import RunningJob, make_current
 from simpul.tasks.functions import Invocation
+from simpul.tasks.runtime_client import is_async_client
 from simpul.transport import tracing
 from simpul.transport.flow_driver import run_flow, run_flow_async
 from simpul.worker.flask_context import warn_of_shared_flask_context
@@ -34,7 +35,7 @@ from simpul.worker.registration import RegisteredWorker
 
 Outcome = bytes | Failure | None
 """How an attempt has ended: with a task's result as JSON, with a failure, or successfully without a result."""
-Returned = bytes | Retry | Reject | JobCancelled | SystemExit | None
+Returned = bytes | Retry | Reject | JobCancelled | WorkerStopped | SystemExit | None
 """What the asyncio task of an attempt returns. If it raised these errors, Sentry would report them as unhandled, and an
 exit would stop the event loop."""
 
@@ -99,6 +100,7 @@ def _call(worker: RegisteredWorker, job: RunningJob) -> bytes | None:
                     job._on_call_error(error)
                 raise
             if run.attempt.interruption is not None:
+                _raise_caught_stop(run.attempt, is_async=False)
                 run_flow(run.client, run.delivery.raise_caught_cancel(is_async=False))
             return encode_result(result)
     except* Suspended as suspension:
@@ -126,7 +128,7 @@ async def _run_task(worker: RegisteredWorker, attempt: Attempt) -> Returned:
             with logging_attempt(attempt):
                 return await _run_async(worker, attempt)
         return await _run_async(worker, attempt)
-    except (Retry, Reject, JobCancelled) as decision:
+    except (Retry, Reject, JobCancelled, WorkerStopped) as decision:
         return decision
     except SystemExit as error:
         if os.getpid() != pid or is_caused_by_any_signal(error):  # a process that the job has forked must end
@@ -179,11 +181,19 @@ async def _call_async(worker: RegisteredWorker, job: RunningJob) -> bytes | None
                     await run_flow_async(run.client, job._steps.on_call_error(error))
                 raise
             if run.attempt.interruption is not None:
+                _raise_caught_stop(run.attempt, is_async=True)
                 await run_flow_async(run.client, run.delivery.raise_caught_cancel(is_async=True))
             return encode_result(result)
     except* Suspended as suspension:  # a task group wraps it
         run.delivery.on_early_end(suspension)
     return None
+
+
+def _raise_caught_stop(attempt: Attempt, *, is_async: bool) -> None:
+    """A function that has noticed the stop timeout may have skipped work, so it is requeued even if it returns."""
+    stop = attempt.interruption
+    if isinstance(stop, WorkerStopped) and not attempt.message.is_settled and (is_async or stop.__traceback__):
+        raise stop
 
 
 def _raise_decision_of_group(error: BaseException) -> None:
@@ -214,6 +224,8 @@ def _conclude(job: RunningJob) -> None:
     """Completes a run that has returned or was suspended, after the hooks have exited."""
     run = job._run
     run.delivery.raise_if_misfit()
+    if run.attempt.interruption is not None:  # a hook may have caught it, or it has cancelled leftover steps
+        _raise_caught_stop(run.attempt, is_async=is_async_client(run.client))
     if run.function_error is None and run.attempt.ending == "done" and run.attempt.interruption is None:
         in_job_context(job.message, job._on_returned)
 
@@ -240,7 +252,16 @@ def logged_failure(attempt: Attempt, error: BaseException) -> Failure:
     return failure
 
 
+def logged_stop(attempt: Attempt, delay_s: float = 0) -> Failure:
+    """Logs and returns the outcome of a job that the stop timeout has ended."""
+    if not attempt.message.is_settled:
+        _log.warning("%s was still running at the stop timeout, and is requeued without using an attempt", attempt)
+    return Failure("", delay=delay_s, count_attempt=False)
+
+
 def _logged_failure(attempt: Attempt, error: BaseException) -> Failure:
+    if attempt.is_past_stop_timeout and not isinstance(error, Reject):
+        return logged_stop(attempt)
     failure = failure_of(error)
     number = attempt.message.attempt
     if isinstance(attempt.interruption, JobCancelled):

@@ -42,6 +42,8 @@ class Fetcher:
         self._health = health
         self._pending: _PendingFetch | None = None
         self._had_messages = True
+        self.error: SimpulError | None = None
+        """That of the last request."""
         health.on_start(self)
 
     async def fetch(self, max_messages: int) -> list[Delivery]:
@@ -51,10 +53,12 @@ class Fetcher:
             self._pending = self._pending or _PendingFetch(max_messages, new_request_id(), steady_s())
             fetched = await self._request(self._pending, WAIT_S if self._health.is_ok(self) else _FIRST_WAIT_S)
         except SimpulError as error:
+            self.error = error
             self._health.on_error(self, error)
             self._deliveries.report(_NO_MESSAGES, error)
             await asyncio.sleep(RETRY_PAUSE_S)
             return []
+        self.error = None
         self._health.on_success(self)
         self._deliveries.report(_NO_MESSAGES, None)
         if not fetched and self._had_messages and self._topic.subscription is None:

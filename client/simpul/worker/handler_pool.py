@@ -22,7 +22,8 @@ from simpul.common.process import start_thread
 from simpul.common.tracebacks import free_locals
 from simpul.error import TimeLimitExceeded
 from simpul.queue.failure import Failure, described, encodable
-from simpul.queue.message import in_job_context
+from simpul.queue.message import WorkerStopped, in_job_context
+from simpul.worker.busy_threads import until_thread_pools_are_idle
 from simpul.worker.delivery import Delivery
 from simpul.worker.execution import (
     Outcome,
@@ -79,6 +80,17 @@ class HandlerPool(ABC):
     def interrupt(self, delivery: Delivery) -> None:
         """Stop the function of a message for its `interruption`, as far as that is possible."""
 
+    async def stop(self, deliveries: list[Delivery]) -> None:
+        """Interrupt these functions for the stop timeout."""
+        for delivery in deliveries:
+            if delivery.interruption is None and delivery in self._running:
+                delivery.interruption = WorkerStopped("The worker's stop timeout has expired.")
+                self.interrupt(delivery)
+
+    def kill_running(self) -> bool:
+        """End all functions by force. Returns False if this pool cannot do that."""
+        return False
+
     @abstractmethod
     def withdraw_waiting(self) -> Iterator[Delivery]:
         """Remove and return the deliveries whose handling has not started."""
@@ -113,6 +125,10 @@ class Tasks(HandlerPool):
     def interrupt(self, delivery: Delivery) -> None:
         if delivery in self._running:
             self._running[delivery].cancel(str(delivery.interruption))
+
+    async def stop(self, deliveries: list[Delivery]) -> None:
+        await until_thread_pools_are_idle(unless=lambda: not self._running)
+        await super().stop(deliveries)
 
     def withdraw_waiting(self) -> Iterator[Delivery]:
         while self._waiting:

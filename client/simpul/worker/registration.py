@@ -85,6 +85,9 @@ class OutboxRelay(Protocol):
     def running(self, sender: Sender, topics: Sequence[str]) -> AbstractAsyncContextManager[None]:
         """Runs the relay beside the workers of these topics."""
 
+    async def sweep_all(self, topic: str) -> None:
+        """Checks all rows of a topic now, while the relay is running. Raises what keeps a job from being published."""
+
     def on_ended(self, topic: str, ids: Collection[str], ended_at: float) -> None:
         """Notes that the cluster has confirmed the end of these jobs. It must not block."""
 

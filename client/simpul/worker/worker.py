@@ -6,8 +6,11 @@ import asyncio
 import logging
 from contextlib import suppress
 
+from simpul.common.clock import steady_s
+from simpul.error import JobCancelled
 from simpul.worker.delivery import Deliveries
 from simpul.worker.dispatcher import FETCHED_AHEAD_S, STUCK_S, Dispatcher  # noqa: F401 - were here in 0.6.0
+from simpul.worker.execution import logged_stop
 from simpul.worker.fetcher import WAIT_S, Fetcher  # noqa: F401
 from simpul.worker.handler_pool import MakePool
 from simpul.worker.health import Health
@@ -40,19 +43,20 @@ class Worker:
         self.name = name
         """Its name as a consumer."""
         self.deliveries = Deliveries(client, registered, reports)
-        self._fetcher = Fetcher(self.deliveries, name, health)
+        self.fetcher = Fetcher(self.deliveries, name, health)
         self._settler = Settler(self.deliveries)
-        self._dispatcher = Dispatcher(self.deliveries, self._settler, pool)
-        self.leases = Leases(self.deliveries, self._dispatcher.cancel)
+        self.dispatcher = Dispatcher(self.deliveries, self._settler, pool)
+        self.leases = Leases(self.deliveries, self.dispatcher.cancel)
+        self._is_abandoned = False
 
     async def run(self, stop: asyncio.Event) -> None:
         """Works until `stop` is set. Then finishes the messages that are being handled, and requeues the others."""
-        dispatching = asyncio.create_task(self._dispatcher.dispatch(self._fetcher))
+        dispatching = asyncio.create_task(self.dispatcher.dispatch(self.fetcher))
         tasks: list[asyncio.Task[object]] = [
             dispatching,
-            asyncio.create_task(self._dispatcher.watch_running(self.leases)),
-            asyncio.create_task(self._dispatcher.requeue_stuck()),
-            asyncio.create_task(self._settler.acknowledge(self._dispatcher.ack_delay_s)),
+            asyncio.create_task(self.dispatcher.watch_running(self.leases)),
+            asyncio.create_task(self.dispatcher.requeue_stuck()),
+            asyncio.create_task(self._settler.acknowledge(self.dispatcher.ack_delay_s)),
             asyncio.create_task(self.leases.renew()),
             asyncio.create_task(stop.wait()),
         ]
@@ -64,20 +68,21 @@ class Worker:
             await self._stop(dispatching)
         finally:
             del running[self]
-            self._dispatcher.handlers.end()
+            if not self._is_abandoned:  # a cancelled task would release its locks while its thread runs
+                self.dispatcher.handlers.end()
             tasks += self.deliveries.tasks
             for task in tasks:
                 task.cancel()
             await asyncio.gather(*tasks, return_exceptions=True)
 
     async def _stop(self, dispatching: asyncio.Task[object]) -> None:
-        deliveries, dispatcher = self.deliveries, self._dispatcher
+        deliveries, dispatcher = self.deliveries, self.dispatcher
         dispatcher.stop()
         await asyncio.wait([dispatching], timeout=_LAST_RESPONSE_S)
         dispatching.cancel()
         await asyncio.wait([dispatching])
         recovering = deliveries.spawn(self._requeue_if_response_lost())
-        handling = deliveries.spawn(deliveries.until(lambda: not dispatcher.dispatched))
+        handling = deliveries.spawn(dispatcher.until_none_is_dispatched())
         _, pending = await asyncio.wait([handling], timeout=_LOG_STOPPING_AFTER_S)
         if pending:
             _log.warning("Stopping, but still handling: %s", ", ".join(map(str, dispatcher.handlers.running())))
@@ -89,5 +94,22 @@ class Worker:
         if deliveries.held:
             self._settler.warn_of_redelivery(len(deliveries.held), "no node confirmed their outcome in time")
 
+    async def abandon(self, delay_s: float, timeout_s: float) -> None:
+        """Requeues the jobs that still run. The process must end within `delay_s`.
+
+        A job that is cancelled or past its time limit is left to its visibility timeout, because a nack could start its
+        cleanups at once.
+        """
+        self._is_abandoned = True
+        deliveries = self.deliveries
+        for delivery in self.dispatcher.handlers.running():
+            if delivery.is_past_stop_timeout and not isinstance(delivery.interruption, JobCancelled):
+                self.dispatcher.handled(delivery, logged_stop(delivery, delay_s), steady_s())
+        with suppress(TimeoutError):
+            async with asyncio.timeout(timeout_s):
+                await deliveries.until(lambda: not deliveries.counts["settling"])
+        if deliveries.held:
+            self._settler.warn_of_redelivery(len(deliveries.held), "the stop timeout has expired")
+
     async def _requeue_if_response_lost(self) -> None:
-        self._settler.requeue(await self._fetcher.recover_lost_response())
+        self._settler.requeue(await self.fetcher.recover_lost_response())

@@ -17,10 +17,10 @@ from contextlib import suppress
 import msgspec
 
 from simpul.common import stop_signals
-from simpul.error import JobCancelled, TimeLimitExceeded
 from simpul.queue import settling
 from simpul.queue.failure import Failure
-from simpul.queue.message import Attempt, Delivered, cancelled
+from simpul.queue.message import Attempt, Delivered, Interruption, WorkerStopped, cancelled
+from simpul.worker.busy_threads import until_thread_pools_are_idle
 from simpul.worker.execution import Outcome, Returned, logged_failure, release, result_or_raise, run, start_async
 from simpul.worker.registration import RegisteredWorker
 from simpul.worker_program import frames
@@ -60,9 +60,10 @@ class _Parent:
 class _AttemptInChild(Attempt):
     """Receives a cancellation only when the function polls for it. A listening thread would slow down every job."""
 
-    def __init__(self, message: Delivered, worker_name: str, parent: _Parent) -> None:
+    def __init__(self, message: Delivered, worker_name: str, parent: _Parent, *, is_async: bool) -> None:
         super().__init__(message, worker_name)
         self._parent = parent
+        self._is_async = is_async
         self._pid = os.getpid()
         self._is_over = False
         self._lock = threading.Lock()
@@ -77,11 +78,16 @@ class _AttemptInChild(Attempt):
         with self._lock:
             self._is_over = True
 
-    def poll_interruption(self) -> JobCancelled | TimeLimitExceeded | None:
+    def poll_interruption(self) -> Interruption | None:
         if not self.is_forked:
             with self._lock:
-                if not self._is_over and isinstance(self._parent.receive(wait=False), frames.Cancel):
+                frame = None if self._is_over else self._parent.receive(wait=False)
+                if isinstance(frame, frames.Cancel):
                     cancelled(self.message)
+                elif isinstance(frame, frames.Stop):
+                    self.is_past_stop_timeout = True
+                    if not self._is_async:
+                        self.interruption = WorkerStopped()
         return self.interruption
 
     def report_progress(self, progress: bytes) -> None:
@@ -134,7 +140,7 @@ def _handle(
     worker: RegisteredWorker, work: Work, parent: _Parent, loop: asyncio.Runner | None, *, reports: bool
 ) -> Ended:
     """With `reports`, this process reports a failure to the cluster. Otherwise the parent does."""
-    attempt = _AttemptInChild(worker.message_of(work.delivery), work.consumer, parent)
+    attempt = _AttemptInChild(worker.message_of(work.delivery), work.consumer, parent, is_async=loop is not None)
     attempt.time_limit_s = worker.time_limit_of(attempt)
     outcome: Outcome
     try:
@@ -165,7 +171,11 @@ def _handle(
 async def _until_cancelled(worker: RegisteredWorker, attempt: Attempt) -> Returned:
     task = start_async(worker, attempt)
     while not task.done() and attempt.poll_interruption() is None:
-        await asyncio.wait([task], timeout=_POLL_EVERY_S)
+        if attempt.is_past_stop_timeout:
+            await until_thread_pools_are_idle(unless=task.done)
+            attempt.interruption = WorkerStopped()
+        else:
+            await asyncio.wait([task], timeout=_POLL_EVERY_S)
     task.cancel()
     return await task
 

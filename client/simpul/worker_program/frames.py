@@ -56,6 +56,10 @@ class Cancel(Frame):
     """The child's message is cancelled. This may cross the child's `Ended`."""
 
 
+class Stop(Frame):
+    """The stop timeout of the worker has expired. This may cross the child's `Ended`, too."""
+
+
 class Progress(Frame):
     value: msgspec.Raw
 
@@ -99,7 +103,7 @@ class Ended(Frame):
 
 
 _decode = msgspec.json.Decoder(
-    Load | Ready | Work | Cancel | Progress | AwaitsSlot | ExtendTimeLimit | Reporting | Ended
+    Load | Ready | Work | Cancel | Stop | Progress | AwaitsSlot | ExtendTimeLimit | Reporting | Ended
 ).decode
 
 

@@ -19,9 +19,10 @@ from typing import NamedTuple, cast
 from simpul.common.clock import steady_s
 from simpul.error import JobCancelled
 from simpul.queue.failure import Failure
+from simpul.queue.message import WorkerStopped
 from simpul.worker.delivery import Delivery
 from simpul.worker.dispatcher import STUCK_S
-from simpul.worker.execution import Outcome, log_failed
+from simpul.worker.execution import Outcome, log_failed, logged_stop
 from simpul.worker.handler_pool import HandlerPool, Owner
 from simpul.worker.registration import RegisteredWorker
 from simpul.worker_program import guardian
@@ -37,6 +38,7 @@ from simpul.worker_program.frames import (
     Reader,
     Ready,
     Reporting,
+    Stop,
     Work,
 )
 from simpul.worker_program.loading import Program
@@ -142,11 +144,13 @@ class _Child(asyncio.BufferedProtocol):
     def interrupt(self, attempt: Delivery) -> None:
         if isinstance(attempt.interruption, JobCancelled):
             self._transport.write(Cancel().encoded())
-            asyncio.get_running_loop().call_later(CANCELLED_WITHIN_S, self._kill_for, attempt)
+            asyncio.get_running_loop().call_later(CANCELLED_WITHIN_S, self.kill_for, attempt)
+        elif isinstance(attempt.interruption, WorkerStopped):
+            self._transport.write(Stop().encoded())
         else:
-            self._kill_for(attempt)
+            self.kill_for(attempt)
 
-    def _kill_for(self, attempt: Delivery) -> None:
+    def kill_for(self, attempt: Delivery) -> None:
         if self.job is not None and self.job.attempt is attempt and not self.gone.is_set():
             self._pool.forget(self)
             guardian.kill(self.process.pid)
@@ -209,6 +213,11 @@ class Share(HandlerPool):
     def interrupt(self, attempt: Delivery) -> None:
         if attempt in self._running:
             self._running[attempt].interrupt(attempt)
+
+    def kill_running(self) -> bool:
+        for attempt, child in self._running.items():
+            child.kill_for(attempt)
+        return True
 
     def withdraw_waiting(self) -> Iterator[Delivery]:
         waiting = self._pool.waiting
@@ -390,6 +399,8 @@ def serve_if_rerun() -> None:
 
 def _failure_of(attempt: Delivery, code: int) -> Failure:
     """Logs and returns the failure of a job whose process has ended."""
+    if isinstance(attempt.interruption, WorkerStopped):
+        return logged_stop(attempt)
     if attempt.interruption is None:
         text = f"ProcessDied: the process of this job {_end_of(code)}"
     else:

@@ -10,10 +10,12 @@ from typing import Any
 
 from simpul.blocking.workers import async_twin
 from simpul.common.require_list import require_list
+from simpul.common.seconds import Seconds
 from simpul.worker.crew import Crew, run_crews
 from simpul.worker.handler_pool import MakePool, Tasks, Threads
 from simpul.worker.health import UNAUTHENTICATED_EXIT_S, Health, parse_address
 from simpul.worker.registration import RegisteredWorker
+from simpul.worker.stop_options import StopOptions
 from simpul.worker_program.event_loop import program_runner
 from simpul.worker_program.job_exits import run_despite_job_exits
 from simpul.worker_program.loading import NoWorkers, Program, is_async
@@ -30,6 +32,8 @@ def run_worker(
     log_level: str | None = None,
     rerun: bool = False,
     health: str | None = None,
+    stop_timeout: Seconds | None = None,
+    burst: bool = False,
 ) -> None:
     """Run the tasks and workers of a program until SIGTERM or Ctrl-C, as `simpul worker` does.
 
@@ -44,7 +48,7 @@ def run_worker(
     So it has what the program prepares. Raises ChildProcessError if no child ever starts.
 
     `health` is an address for probes of /livez and /readyz, such as "8080" or "0.0.0.0:8080". If the key was never
-    accepted, the error of the nodes is raised after 30 s.
+    accepted, the error of the nodes is raised after 30 s. `stop_timeout` and `burst` are those of `run_workers`.
     """
     if rerun:
         serve_if_rerun()
@@ -58,11 +62,20 @@ def run_worker(
     if not all(isinstance(argument, str) for argument in arguments):
         raise TypeError(f"arguments: {arguments!r} are not all strings. Name the options, as in processes=4")
     program = Program(target, arguments, tuple(require_list("topics", topics)), log_level)
-    run_program(program, processes=processes, max_jobs=max_jobs, concurrency=concurrency, health=health, rerun=rerun)
+    run_program(
+        program,
+        StopOptions.checked(stop_timeout, burst),
+        processes=processes,
+        max_jobs=max_jobs,
+        concurrency=concurrency,
+        health=health,
+        rerun=rerun,
+    )
 
 
 def run_program(
     program: Program,
+    stop_options: StopOptions,
     *,
     processes: int | None,
     max_jobs: int | None,
@@ -79,7 +92,7 @@ def run_program(
         _require_distinct(workers)
     children = None if processes is None else Processes(program, processes, max_jobs, rerun=rerun)
     with program_runner() as runner:
-        run_despite_job_exits(runner, _run(workers, children, address))
+        run_despite_job_exits(runner, _run(workers, children, address, stop_options))
 
 
 def _require_distinct(workers: list[RegisteredWorker]) -> None:
@@ -90,7 +103,10 @@ def _require_distinct(workers: list[RegisteredWorker]) -> None:
 
 
 async def _run(
-    workers: list[RegisteredWorker], processes: Processes | None, health_address: tuple[str, int] | None
+    workers: list[RegisteredWorker],
+    processes: Processes | None,
+    health_address: tuple[str, int] | None,
+    stop_options: StopOptions,
 ) -> None:
     by_client: dict[Any, list[RegisteredWorker]] = {}
     for worker in workers:
@@ -110,4 +126,4 @@ async def _run(
             )
         if processes is not None:
             await stack.enter_async_context(processes.running())
-        await run_crews(crews, health)
+        await run_crews(crews, health, options=stop_options)

@@ -100,6 +100,20 @@ def test_job_is_published_at_commit_and_its_row_stays_until_it_ends(sp: Simpul, 
     assert sp.job(note.topic, job_id).result(wait=0) == value  # kept, although the task has no `keep`
 
 
+@once
+@pytest.mark.slow
+def test_burst_waits_until_the_relay_has_checked_its_rows(
+    sp: Simpul, orm: Orm, note: Any, ran: list, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(relay._Run, "_sweep", lambda _: asyncio.Event().wait())  # the periodic sweeps are late
+    with orm.transaction():
+        job_id = orm.enqueue(note.call("lost"))
+    sp.topic(note.topic).purge(ids=[job_id])
+    assert state_of(sp, note.topic, job_id) is None
+    sp.run_workers(burst=True)
+    assert (ran, orm.ids()) == (["lost"], [])
+
+
 @in_every_setup
 def test_rollback_drops_the_jobs_of_its_transaction_or_savepoint(sp: Simpul, orm: Orm, note: Any, ran: list) -> None:
     with rolled_back(orm.transaction):

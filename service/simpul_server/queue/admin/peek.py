@@ -30,6 +30,9 @@ PEEK = Script("queue.peek", rank=Rank.BEGINNING)
 FINISH_TIMES = Script("queue.finish_times", rank=Rank.BEGINNING)
 _SORTED_MAX = 10_000
 _TIMES_PER_CALL = 1_000
+_VANISHED = "the worker vanished or took too long: it did not answer before the visibility timeout"
+"""Scripts compare stored errors with this text (lua/queue/lib/delivery/poison_messages.lua), so it has no advice."""
+_VANISHED_ADVICE = "If a deploy killed the worker, set --stop-timeout (TypeScript: timeoutMs) below its grace period"
 
 MessageState = Literal["ready", "delayed", "inflight", "waiting", "dead", "finished"]
 """State of a message. `waiting`: another message of its ordering key, or its batch, comes first. `finished`: it has
@@ -213,7 +216,7 @@ def stored_fields(message_id: str, found: Record | Reply) -> dict[str, Any]:
         "consumer": last.consumer,
         "until_ms": found.at_ms or None,
         "reason": found.reason,
-        "error": last.error,
+        "error": f"{_VANISHED}. {_VANISHED_ADVICE}" if last.error == _VANISHED else last.error,
         "delivered_ms": last.at_ms,
         "traceback": found.traceback,
         "cancelling": job.is_cancelled,

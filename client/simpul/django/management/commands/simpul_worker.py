@@ -10,6 +10,7 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandError
 
 from simpul import SimpulError, run_worker
+from simpul.common.seconds import duration_s
 from simpul.django.task_api import default_api
 from simpul.django.tasks import SimpulBackend
 
@@ -33,6 +34,14 @@ class Command(BaseCommand):
         how.add_argument("--concurrency", type=_count, help="Run them in this many threads for each queue. Default: 1.")
         parser.add_argument("--max-jobs", type=_count, help="Replace a child process after this many tasks.")
         parser.add_argument("--health", metavar="[HOST:]PORT", help="Serve /livez and /readyz there.")
+        parser.add_argument(
+            "--stop-timeout",
+            type=_seconds,
+            metavar="SECONDS",
+            default=os.environ.get("SIMPUL_WORKER_STOP_TIMEOUT") or None,
+            help="This long after SIGTERM, requeue the running tasks without using an attempt, and exit.",
+        )
+        parser.add_argument("--burst", action="store_true", help="Exit when no task is due or running.")
 
     def execute(self, *args: Any, **options: Any) -> Any:
         if _is_child():  # the parent has reported all this
@@ -64,6 +73,8 @@ class Command(BaseCommand):
                 *queues,
                 topics=[tasks.topic_of(name) for name in queues],
                 rerun=self._is_whole_program,
+                stop_timeout=options.get("stop_timeout"),
+                burst=options.get("burst", False),
                 **{name: options[name] for name in ("processes", "concurrency", "max_jobs", "health")},
             )
         except (OSError, SimpulError) as error:
@@ -72,6 +83,13 @@ class Command(BaseCommand):
 
 def _is_child() -> bool:
     return "SIMPUL_WORKER_CHILD" in os.environ
+
+
+def _seconds(text: str) -> float:
+    for with_unit in (text, f"{text}s"):
+        if (seconds := duration_s(with_unit)) is not None:
+            return seconds
+    raise ArgumentTypeError(f"{text} is not a time such as 25, 1.5, 30s or 5m")
 
 
 def _count(text: str) -> int:
