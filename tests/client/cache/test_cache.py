@@ -335,7 +335,7 @@ def test_a_result_that_comes_too_late_is_not_cached_but_the_next_one_is(
         begun.append(1)
         if len(begun) == 1:
             time.sleep(0.1)  # the lease expires in Redis
-            client_clock.advance(DEADLINE_S)
+            client_clock.advance(20)  # below the longest lease, so that the next one grows
         return len(begun)
 
     assert slow() == 1
