@@ -27,7 +27,9 @@ class RerunJob(NamedTuple):
 
     id: str
     reason: str | None
-    """Why it is skipped, such as `running` or `has_signals`. None if it runs again."""
+    """None if it runs again. Otherwise why it is skipped: `unknown`, `step_missing`, `step_newer`, `has_signals`,
+    `running`, `cancelled`, `expired`, `moved`, `finished_child`, `journal_dropped`, `continued_after_failure`,
+    `has_cleanups` or `in_saga`."""
     detail: str | None
     """The reason and what to do, for people."""
     step_count: int
