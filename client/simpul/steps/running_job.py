@@ -21,6 +21,7 @@ from simpul.steps.activities import CHILDREN, WAIT_FOR_ANY, Activity, enclosing_
 from simpul.steps.children import ChildCalls
 from simpul.steps.cleanup import store_cleanup
 from simpul.steps.journal import Signal
+from simpul.steps.late_signals import LateSignalCheck
 from simpul.steps.names import name_of_wait, signal_names
 from simpul.steps.retrying import RetryPolicy, StepCall, run_with_retries
 from simpul.steps.run import Run
@@ -274,9 +275,8 @@ class RunningJob:
             if self._steps.take(name, signal):
                 return signal.data
 
-    def _on_returned(self) -> None:
-        if "_steps" in vars(self):
-            self._steps.on_job_returned()
+    def _on_returned(self) -> LateSignalCheck | None:
+        return self._steps.on_job_returned() if "_steps" in vars(self) else None
 
     def _on_call_error(self, error: Exception) -> None:
         run_flow(self._run.client, self._steps.on_call_error(error))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
+from functools import partial
 from typing import Any
 
 from simpul import api_types
@@ -18,6 +19,7 @@ from simpul.steps.busy_locks import BusyLocks
 from simpul.steps.entries import is_open_pause, result_of
 from simpul.steps.idleness import Idleness
 from simpul.steps.journal import Journal, Signal
+from simpul.steps.late_signals import LateSignalCheck
 from simpul.steps.misfits import Misfits, invalid_result_marker
 from simpul.steps.names import Names, require_name
 from simpul.steps.open_calls import OpenCalls
@@ -196,12 +198,17 @@ class Steps:
         """The task is unknown, or its arguments do not fit. Raises Suspended if the job is left for another worker."""
         return self.misfits.on_call_error(error, self._load_once())
 
-    def on_job_returned(self) -> None:
+    def on_job_returned(self) -> LateSignalCheck | None:
+        """Warns of what the job has left unread. For a job that receives signals, the caller performs the rest."""
         earlier = list(self.journal.earlier_steps.values())
         if self._suspender.has_concurrent_waits:
             earlier = [step for step in earlier if not is_open_pause(step)]
         self.replay_check.warn_of_unasked(self.run.attempt, earlier)
-        self.signal_queues.warn_of_unread(self.run.attempt, self.journal, self.journal.signals)
+        warn_of_unread = partial(self.signal_queues.warn_of_unread, self.run.attempt, self.journal)
+        if self.signal_queues.is_used and LateSignalCheck.is_possible(self.run):
+            return LateSignalCheck(self.run, self.journal, warn_of_unread)
+        warn_of_unread(self.journal.signals)
+        return None
 
     # -- the beginning and the end of every call
 

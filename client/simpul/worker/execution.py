@@ -22,6 +22,7 @@ from simpul.lock.signal_exits import is_caused_by_any_signal
 from simpul.queue.failure import Failure, MisfitRetry, Reject, Retry, UnknownTask, decision_of, failure_of, why_to_retry
 from simpul.queue.message import Attempt, WorkerStopped, in_job_context
 from simpul.steps.delivery import EARLY_ENDS
+from simpul.steps.late_signals import LateSignalCheck
 from simpul.steps.run import Run
 from simpul.steps.run_states import Suspended
 from simpul.steps.running_job import RunningJob, make_current
@@ -83,7 +84,8 @@ def _run(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
                 raise
             job._run.delivery.on_early_end(error)
             result = None
-        _conclude(job)
+        if check := _conclude(job):
+            check.perform()
     return result
 
 
@@ -164,7 +166,8 @@ async def _run_async(worker: RegisteredWorker, attempt: Attempt) -> bytes | None
                 raise
             job._run.delivery.on_early_end(error)
             result = None
-        _conclude(job)
+        if check := _conclude(job):
+            await check.perform_async()
     return result
 
 
@@ -220,14 +223,15 @@ def _invocation(worker: RegisteredWorker, attempt: Attempt) -> Invocation:
     return worker.invocation(attempt)
 
 
-def _conclude(job: RunningJob) -> None:
+def _conclude(job: RunningJob) -> LateSignalCheck | None:
     """Completes a run that has returned or was suspended, after the hooks have exited."""
     run = job._run
     run.delivery.raise_if_misfit()
     if run.attempt.interruption is not None:  # a hook may have caught it, or it has cancelled leftover steps
         _raise_caught_stop(run.attempt, is_async=is_async_client(run.client))
     if run.function_error is None and run.attempt.ending == "done" and run.attempt.interruption is None:
-        in_job_context(job.message, job._on_returned)
+        return in_job_context(job.message, job._on_returned)
+    return None
 
 
 def _keep_context(attempt: Attempt) -> None:

@@ -1,0 +1,143 @@
+"""A program that loses or repeats signals keeps its behaviour, and gets a warning."""
+
+import asyncio
+from contextlib import suppress
+from typing import Any
+
+import pytest
+from simpul import AsyncSimpul, RunningJob
+from simpul.error import NoAnswer
+from simpul.queue.message import cancelled
+from simpul.testing import SimpulFixture
+from simpul.transport.call import Call
+
+from tests.client.worker import drained
+from tests.client.worker.sagas.test_sagas_and_children import start
+
+pytestmark = pytest.mark.slow
+Log = pytest.LogCaptureFixture
+movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp
+
+
+def test_checkout_that_overtakes_items_of_the_last_run_warns(sp: SimpulFixture, asp: AsyncSimpul, caplog: Log) -> None:
+    async def add(item: str) -> str:
+        basket.send("item", "rice")
+        basket.send("item", "salt")
+        basket.signal("checkout")
+        return item
+
+    async def fill(job: RunningJob) -> list[str]:
+        items: list[str] = []
+        checkout = asyncio.create_task(job.await_signal("checkout"))
+        while True:
+            item = asyncio.create_task(job.areceive("item"))
+            await asyncio.wait([item, checkout], return_when=asyncio.FIRST_COMPLETED)
+            if item.cancel():
+                return items
+            items.append(await job.astep(f"add {len(items)}", add, item.result()))
+
+    basket = start(sp, fill, asp)
+    basket.send("item", "tea")
+    sp.drain()
+    assert basket.result() == ["tea"]
+    assert "without receiving 2 of its signals 'item'" in caplog.text
+
+
+def test_blocking_job_warns_of_a_signal_of_its_last_run(sp: SimpulFixture, caplog: Log) -> None:
+    basket = start(sp, lambda job: [job.receive("item"), job.step("add", sp.job("jobs", job.id).send, "item")])
+    basket.send("item")
+    sp.drain()
+    assert "without receiving 1 of its signals 'item'" in caplog.text
+
+
+@pytest.mark.parametrize("fault", ["outage", "cancel"])
+def test_fault_during_the_check_for_unread_signals_keeps_the_result(
+    sp: SimpulFixture, asp: AsyncSimpul, monkeypatch: pytest.MonkeyPatch, caplog: Log, fault: str
+) -> None:
+    send = asp._call
+
+    async def receive(job: RunningJob) -> Any:
+        task = asyncio.current_task()
+        assert task
+
+        async def fail_check(call: Call, **options: Any) -> Any:
+            if call.path == "/queue/steps":
+                if fault == "outage":
+                    raise NoAnswer("No node responds.", "")
+                cancelled(job.message)
+                task.cancel()
+            return await send(call, **options)
+
+        item = await job.areceive("item")
+        monkeypatch.setattr(asp, "_call", fail_check)
+        return item
+
+    basket = start(sp, receive, asp)
+    basket.send("item", "tea")
+    sp.drain()
+    assert basket.result(0) == "tea"
+    assert ("could not check for unreceived signals" in caplog.text) == (fault == "outage")
+
+
+def test_second_receive_warns_before_a_signal_is_lost(sp: SimpulFixture, asp: AsyncSimpul, caplog: Log) -> None:
+    start(sp, lambda job: asyncio.gather(job.areceive("item"), job.areceive("item")), asp)
+    sp.drain()
+    assert "receives 'item' in two calls at once" in caplog.text
+
+
+@pytest.mark.parametrize("place", ["before a sleep", "in a step", "after the last sleep"])
+def test_send_warns_only_if_a_replay_repeats_it(sp: SimpulFixture, caplog: Log, place: str) -> None:
+    basket = sp.enqueue("baskets", "fill")
+
+    def shop(job: RunningJob) -> None:
+        basket.signal("opened")
+        if place == "before a sleep":
+            basket.send("item")
+        if place == "in a step":
+            job.step("add", basket.send, "item")
+        job.sleep("pause", 60)
+        if place == "after the last sleep":
+            basket.send("item")
+
+    job = start(sp, shop)
+    sp.drain()
+    sp.advance(61)
+    sp.drain()
+    assert job.status().state == "done"
+    assert ("sent 'item' outside a step" in caplog.text) == (place == "before a sleep")
+
+
+@pytest.mark.parametrize(
+    ("sender", "reader", "names"),
+    [("signal", "receive", "item"), ("send", "wait_for", "item"), ("send", "wait_for_any", ["end", "item"])],
+)
+def test_timeout_beside_an_unread_signal_of_the_other_form_warns(
+    sp: SimpulFixture, caplog: Log, sender: str, reader: str, names: object
+) -> None:
+    job = start(sp, lambda job: getattr(job, reader)(names, 60))
+    sp.drain()
+    assert getattr(job, sender)("item")
+    sp.advance(61)
+    with pytest.raises(TimeoutError):
+        sp.drain()
+    assert f"timed out waiting for 'item', although Job.{sender}() has sent" in caplog.text
+
+
+@pytest.mark.parametrize(
+    ("sender", "reader", "other"), [("signal", "wait_for", "receive"), ("send", "receive", "wait_for")]
+)
+def test_job_that_reads_both_forms_of_a_name_gets_no_warning(
+    sp: SimpulFixture, caplog: Log, sender: str, reader: str, other: str
+) -> None:
+    def read(job: RunningJob) -> Any:
+        with suppress(TimeoutError):
+            getattr(job, other)("item", 0)
+        return getattr(job, reader)("item")
+
+    job = start(sp, read)
+    sp.drain()
+    sp.advance(1)
+    sp.drain()
+    getattr(job, sender)("item", "tea")
+    sp.drain()
+    assert (job.result(0), caplog.messages) == ("tea", [])
