@@ -13,6 +13,7 @@ from simpul.testing.server import server
 
 from tests.job_programs.races.comparison.examples import EXAMPLES
 from tests.job_programs.races.comparison.judge import RELEASE, judging
+from tests.job_programs.races.pitfalls import with_pitfall
 from tests.job_programs.races.program import Program, generate, generate_for_comparison
 from tests.job_programs.races.trial import COMMANDS, Trial
 from tests.upgrade.releases import Release
@@ -41,7 +42,7 @@ def compare_with_memory(options: argparse.Namespace, seeds: range, folder: Path)
         trial = Trial(client, url, folder)
         with trial.worker(options.worker):
             for seed in seeds:
-                program = generate(seed, can_cancel=options.worker == "python")
+                program = with_pitfall(generate(seed, can_cancel=options.worker == "python"), seed)
                 yield verdict_of(f"seed {seed}", partial(check, program), program, trial.log)
 
 

@@ -1,8 +1,11 @@
 /** Interprets a program with the public names of the TypeScript client. interpreter.py explains the arguments. */
 
-export const HOUR_MS = 3_600_000;
+import { once } from "node:events";
 
-export async function interpret(body, { job, Retry, callChild, withLock, effects, report, loseDelivery }) {
+export const HOUR_MS = 3_600_000;
+const BLOCK_MS = 200;
+
+export async function interpret(body, { job, Retry, callChild, withLock, effects, report, loseDelivery, signalSelf }) {
   async function sequence(operations) {
     for (const operation of operations) await interpreter[operation.op](operation);
   }
@@ -25,9 +28,25 @@ export async function interpret(body, { job, Retry, callChild, withLock, effects
       });
       report(name);
     },
-    async hang({ name }) {
-      const steps = job.retrying({ attempts: 2, backoffMs: 0, timeoutMs: 1 });
-      const failure = await steps.step(name, () => new Promise(() => {})).catch((error) => error);
+    async send({ name, numbered, in_step }) {
+      const send = () => signalSelf(name, numbered);
+      await (in_step ? job.step(`send ${name}`, send) : send());
+    },
+    async poll_queue({ name, hours }) {
+      for (const tick of ["first tick", "second tick"]) {
+        await Promise.race([job.receive(name), this.sleep({ name: tick, hours })]);
+      }
+    },
+    async block({ name }) {
+      const blocking = async () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, BLOCK_MS);
+      await job.retrying({ attempts: 1, timeoutMs: 1 }).step(name, blocking);
+      report(name);
+    },
+    async hang({ name, under_lock }) {
+      const untilAborted = ({ signal }) => signal.aborted || once(signal, "abort");
+      const hanging = () => (under_lock ? withLock(name, untilAborted) : new Promise(() => {}));
+      const steps = job.retrying({ attempts: 2, backoffMs: 0, timeoutMs: under_lock ? 50 : 1 });
+      const failure = await steps.step(name, hanging).catch((error) => error);
       if (!failure.errorType) throw failure;
       report(name);
       await this.step({ name: `${name} got ${failure.errorType}` });

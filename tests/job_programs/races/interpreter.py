@@ -1,14 +1,16 @@
 """Interprets a program with the public names of the Python client. interpreter.mjs is its twin."""
 
 import asyncio
-from collections.abc import Callable
-from contextlib import AbstractAsyncContextManager
+import time
+from collections.abc import Awaitable, Callable
+from contextlib import AbstractAsyncContextManager, nullcontext
 from dataclasses import dataclass
 from typing import Any
 
 from simpul import Retry, StepFailed
 
 HOUR_S = 3600
+_BLOCK_S = 0.2
 
 
 @dataclass
@@ -21,6 +23,9 @@ class Interpreter:
     report: Callable[[str], None] = lambda _: None
     """Gets each call that returns, also in a replay."""
     lose_delivery: Callable[[str], None] = lambda _: None
+    signal_self: Callable[[str, bool], Awaitable[object]] = lambda _name, _numbered: asyncio.sleep(0)
+    as_name: Callable[[str], str] = str
+    """Gives the name of a queue another type."""
 
     async def sequence(self, operations: list[dict[str, Any]]) -> None:
         for operation in operations:
@@ -46,9 +51,30 @@ class Interpreter:
         await self.job.retrying(2).astep(name, attempt)
         self.report(name)
 
-    async def hang(self, name: str) -> None:
+    async def send(self, name: str, numbered: bool, in_step: bool) -> None:
+        if in_step:
+            await self.job.astep(f"send {name}", self.signal_self, name, numbered)
+        else:
+            await self.signal_self(name, numbered)
+
+    async def poll_queue(self, name: str, hours: int) -> None:
+        for tick in ("first tick", "second tick"):
+            await first_of([self.job.areceive(name, None), self.sleep(tick, hours)], cancels=False)
+
+    async def block(self, name: str) -> None:
+        async def blocking() -> None:
+            time.sleep(_BLOCK_S)  # noqa: ASYNC251 - the mistake
+
+        await self.job.retrying(1, timeout=0.001).astep(name, blocking)
+        self.report(name)
+
+    async def hang(self, name: str, under_lock: bool) -> None:
+        async def hanging() -> None:
+            async with self.new_lock(name) if under_lock else nullcontext():
+                await asyncio.Event().wait()
+
         try:
-            await self.job.retrying(2, backoff=0, timeout=0.001).astep(name, asyncio.Event().wait)
+            await self.job.retrying(2, backoff=0, timeout=0.05 if under_lock else 0.001).astep(name, hanging)
         except StepFailed as failure:
             self.report(name)
             await self.step(f"{name} got {failure.error_type}")
@@ -56,7 +82,7 @@ class Interpreter:
     async def receive(self, name: str, hours: int | None) -> None:
         for call in (f"{name} first", f"{name} second"):
             try:
-                outcome = await self.job.areceive(name, hours and hours * HOUR_S)
+                outcome = await self.job.areceive(self.as_name(name), hours and hours * HOUR_S)
             except TimeoutError:
                 outcome = "nothing"
             self.report(call)

@@ -5,6 +5,7 @@ wait's timeout starts when the sleeps and waits before it have ended. Outcomes r
 """
 
 import asyncio
+import inspect
 import math
 from collections import Counter
 from collections.abc import AsyncIterator, Callable
@@ -63,17 +64,19 @@ class _Job:
         self._calls.append(_Call(kind, hours, signals or [], asyncio.Future(), self._now))
         return self._calls[-1].outcome
 
-    async def astep(self, name: str, function: Callable[[], None]) -> None:
+    async def astep(self, name: str, function: Callable[..., object], *args: object) -> None:
         try:
-            function()
+            if inspect.iscoroutine(called := function(*args)):
+                called.close()  # it sends or blocks, which decides nothing
         except Retry as retry:
             self._expected.steps[self._effects[-1]] = self._now
             await self._call("retry", retry.delay)
         self._expected.steps[name] = self._now
         await self._call("step")
 
-    def retrying(self, _attempts: int, **options: float) -> Any:
-        return SimpleNamespace(astep=self._time_out) if "timeout" in options else self
+    def retrying(self, attempts: int, **options: float) -> Any:
+        """`hang` has a timeout and several attempts. The timeout of `block` never fires."""
+        return SimpleNamespace(astep=self._time_out) if "timeout" in options and attempts > 1 else self
 
     async def _time_out(self, _name: str, _function: object) -> None:
         await self._call("step")

@@ -15,6 +15,8 @@ class Program:
     """The hour at which each is sent. The others never come."""
     worker_interval: int = 1
     """A worker runs only in the hours that are multiples of this."""
+    warning: str | None = None
+    """A part of a warning that its worker must log."""
 
     def __str__(self) -> str:
         return f"Program({_source_of(self.body)}, {self.signals}, {self.worker_interval})"
@@ -65,9 +67,24 @@ def receive(name: str, hours: int | None) -> Operation:
     return {"op": "receive", "name": name, "hours": hours}
 
 
-def hang(name: str) -> Operation:
-    """A step whose attempts all time out."""
-    return {"op": "hang", "name": name}
+def send(name: str, *, numbered: bool = False, in_step: bool = False) -> Operation:
+    """Sends a signal to the job itself, which no call of the program gets."""
+    return {"op": "send", "name": name, "numbered": numbered, "in_step": in_step}
+
+
+def poll_queue(name: str, hours: int) -> Operation:
+    """Two races of a `receive` against a sleep, whose losers are not cancelled."""
+    return {"op": "poll_queue", "name": name, "hours": hours}
+
+
+def hang(name: str, *, under_lock: bool = False) -> Operation:
+    """A step whose attempts all time out. Under the lock of its name, it stops only when that hold asks it to."""
+    return {"op": "hang", "name": name, "under_lock": under_lock}
+
+
+def block(name: str) -> Operation:
+    """A step that blocks the event loop beyond its timeout."""
+    return {"op": "block", "name": name}
 
 
 def lock(name: str, *body: Operation) -> Operation:

@@ -9,6 +9,7 @@ from simpul import Simpul
 from tests.client.worker import drained
 from tests.harness.support import NodeProcess, RedisServer, running
 from tests.job_programs.races.oracle import expected_of
+from tests.job_programs.races.pitfalls import with_pitfall
 from tests.job_programs.races.program import Program, child, gather, generate, race, sleep, step, wait
 from tests.job_programs.races.trial import COMMANDS, Trial
 from tests.typescript.package import built
@@ -96,7 +97,7 @@ def test_generated_programs_run_as_in_memory_and_keep_their_winners_after_outage
     with trial.worker(kind):
         for seed in range(1, 13):
             print("seed", seed)
-            program = generate(seed, can_cancel=kind == "python")
+            program = with_pitfall(generate(seed, can_cancel=kind == "python"), seed)
             trial.check(program, has_outages=seed % 4 == 0)
 
 

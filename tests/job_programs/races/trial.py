@@ -16,6 +16,7 @@ from simpul.transport.call import Call
 
 from tests.harness.support import DEADLINE_S, ROOT, wait_until
 from tests.job_programs.races.oracle import Expected, expected_of
+from tests.job_programs.races.pitfalls import check_warnings
 from tests.job_programs.races.program import Program, signal_fields
 from tests.upgrade.releases import Release
 
@@ -38,7 +39,8 @@ class Trial:
     @contextmanager
     def worker(self, kind: str, release: Release | None = None) -> Iterator[None]:
         env = os.environ | ({"PYTHONPATH": release.python_path} if release else {})
-        command = [*COMMANDS[kind], self._url, self.topic, str(self._trace)]
+        url = self._url if release else self._url.replace("127.0.0.1", "localhost")  # a lookup needs a thread
+        command = [*COMMANDS[kind], url, self.topic, str(self._trace)]
         with self.log.open("a") as log, subprocess.Popen(command, cwd=ROOT, env=env, stderr=log) as process:
             try:
                 yield
@@ -87,6 +89,7 @@ class Trial:
         """With outages, the job runs only long after its events. Then its runs need only agree with each other."""
         expected = expected_of(program)
         hours = {*program.signals.values(), *range(0, _HOURS_MAX, _OUTAGE_HOURS)}
+        logged_before = len(self.log.read_text())
         self.enqueue(program)
         for hour in sorted(hours if has_outages else hours | set(expected.steps.values())):
             if has_outages:
@@ -106,6 +109,7 @@ class Trial:
         if not has_outages and not expected.is_ambiguous:
             assert stored == expected.steps, f"stored {stored}, expected {expected.steps}"
         self.check_order_of_outcomes()
+        check_warnings(program, self.log.read_text()[logged_before:])
         return expected
 
     def check_order_of_outcomes(self) -> None:

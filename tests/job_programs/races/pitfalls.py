@@ -1,0 +1,54 @@
+"""Adds a pitfall of signals or step timeouts to a generated program, with the warning that it must cause."""
+
+from dataclasses import replace
+from random import Random
+
+from tests.job_programs.races.program import (
+    Operation,
+    Program,
+    block,
+    hang,
+    lock,
+    poll_queue,
+    receive,
+    send,
+    step,
+    wait,
+)
+
+UNREAD = "without receiving"
+SECOND_READER = "in two calls at once"
+UNSTORED_SEND = "outside a step"
+OTHER_FORM = "has timed out waiting"
+BLOCKED_LOOP = "has exceeded the timeout"
+NEVER_BY_CHANCE = (SECOND_READER, UNSTORED_SEND, OTHER_FORM, BLOCKED_LOOP)
+"""No other generated program may cause these. The loser of any race may leave signals unread."""
+
+_ITEM = send("item", numbered=True, in_step=True)
+_PITFALLS: list[tuple[list[Operation], str | None]] = [
+    ([receive("item", 3), _ITEM], UNREAD),
+    ([poll_queue("item", 3)], SECOND_READER),
+    ([send("item", numbered=True)], UNSTORED_SEND),
+    ([send("item", in_step=True), receive("item", 3)], OTHER_FORM),
+    ([_ITEM, wait("item", 3)], OTHER_FORM),
+    ([block("block")], BLOCKED_LOOP),
+    ([hang("account", under_lock=True), lock("account", step("refund"))], None),
+]
+
+
+def with_pitfall(program: Program, seed: int) -> Program:
+    """Consecutive seeds cycle through the pitfalls. Each runs beside the losers of the races before it."""
+    operations, warning = _PITFALLS[seed % len(_PITFALLS)]
+    if warning in (UNREAD, SECOND_READER):
+        position = len(program.body)  # in the last run; and calls that never end would defer later timeouts
+    elif warning in (UNSTORED_SEND, None):
+        position = 0  # beside another branch, timing would decide when a request or a lock call returns
+    else:
+        position = Random(f"pitfall {seed}").randint(0, len(program.body))
+    return replace(program, body=[*program.body[:position], *operations, *program.body[position:]], warning=warning)
+
+
+def check_warnings(program: Program, log: str) -> None:
+    assert program.warning is None or program.warning in log, f"no warning says {program.warning!r}"
+    unexpected = [text for text in NEVER_BY_CHANCE if text in log and text != program.warning]
+    assert not unexpected, f"false warnings: {unexpected}"
