@@ -188,6 +188,26 @@ def test_nodes_warn_while_the_address_of_a_lone_redis_leads_to_a_copy(cluster: T
         assert not node.get("/cluster").json["early_warnings"]
 
 
+@pytest.mark.parametrize("replicas", [0, 1])
+@on_virtual_time
+def test_nodes_that_cannot_subscribe_follow_the_address_to_a_copy_only_from_a_lone_redis(
+    cluster: TimedCluster, replicas: int
+) -> None:
+    with_replicas(cluster, replicas)
+    node = cluster.nodes[0]
+    with cluster.another_redis() as copy:
+        copy.valkey.go_back(cluster.redis.copy())
+        cluster.move_address(copy, cluster.nodes)
+        cluster.refuse_subscriptions()
+        cluster.redis.command("ACL SETUSER default +subscribe")
+        cluster.pass_time(4)
+        if replicas:
+            assert node.logged("now leads to another primary")
+            cluster.move_address(copy, [])
+        node.wait_for("/readyz")
+        assert generation(node) == (1 if replicas else 2)
+
+
 @pytest.mark.needs_server("redis-7")  # Debian's is built with TLS
 def test_nodes_follow_a_proxy_to_a_replica_whose_certificate_has_only_the_name_in_the_url(tmp_path: Path) -> None:
     key, crt = certificate(tmp_path, "DNS:localhost")

@@ -50,6 +50,7 @@ class MovingAddress(background.Daemon, work="following the address of Redis"):
         """The fence keeps this up to date with the log."""
         self._link = link
         self._move: _Move | None = None
+        self._has_misrouted_subscription = False
 
     @property
     def warning(self) -> str:
@@ -61,6 +62,10 @@ class MovingAddress(background.Daemon, work="following the address of Redis"):
             f"This node still writes to the old one ({self._move.connected}), and the other lacks those writes."
         )
 
+    def on_misrouted_subscription(self) -> None:
+        """Note that a new connection for subscriptions has reached another server. The node is not ready meanwhile."""
+        self._has_misrouted_subscription = True
+
     async def _run(self) -> None:
         link, dialled_s = self._link, steady_s()
         while True:
@@ -69,13 +74,17 @@ class MovingAddress(background.Daemon, work="following the address of Redis"):
             await asyncio.sleep(background.until_beat_s(tick_s))
             is_urgent = not link.is_up or any(contacts.is_silent(address) for address in self._in_sync_replicas())
             every_s = DIAL_EVERY_S if contacts.has_seen_replica else LONE_DIAL_EVERY_S
-            is_due = is_urgent or steady_s() - dialled_s >= every_s
+            cannot_subscribe, self._has_misrouted_subscription = self._has_misrouted_subscription, False
+            is_due = is_urgent or cannot_subscribe or steady_s() - dialled_s >= every_s
             if is_due and link.incarnation is not None and self.accepted.run_id:
                 dialled_s = steady_s()
                 try:
                     await self._check(link.incarnation, _URGENT_DIALS if is_urgent else 1)
                 except SimpulError as error:
                     log.debug("could not compare the servers at %s: %s", link.address, error)
+            # With replicas, the other server may be one that has restarted, and the address will come back.
+            if cannot_subscribe and self.warning and not contacts.has_seen_replica:
+                link.reconnect("its address now resolves to another server")
 
     def _in_sync_replicas(self) -> tuple[str, ...]:
         return self._link.barrier.copies.replicas if self._link.barrier else ()

@@ -101,7 +101,9 @@ class Primaries(Routes):
             raise DialError("it is no longer a primary of this cluster")
         known, connects = link.incarnation, link.connects
         if incarnation.parse(await read_info(line, timeout_s)).run_id != known.run_id:
-            if link.connects == connects and not self.has_one_address:  # there, `primary_rule` decides
+            if self.moving_address is not None:
+                self.moving_address.on_misrouted_subscription()
+            elif link.connects == connects:
                 link.reconnect("its address now resolves to another server")
             raise DialError("it is not the server that the link is connected to")
 
