@@ -104,7 +104,7 @@ class _Model(Rules):
     def runs_outlast_their_steps(self) -> Iterator[str]:
         for run in self._runs:
             for settled, late in itertools.product(run.find("settled")[:1], run.find("step", "step_end")):
-                if late.index > settled.index and not run.may_linger:
+                if late.index > settled.index and not run.may_linger and not self._is_requeued_by_stop(run):
                     yield f"{late.name} of {run.label} was running after the {settled.how} of its delivery"
 
     def steps_are_abandoned_only_at_the_time_limit(self) -> Iterator[str]:

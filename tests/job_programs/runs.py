@@ -92,10 +92,15 @@ class Rules:
 
     def _is_hit(self, run: Run) -> bool:
         """Whether a fault may have interrupted its steps."""
-        if run.is_lost or run.is_out_of_time or run.find("lock_lost", "abandoned"):
+        if run.is_lost or run.is_out_of_time or run.find("lock_lost", "abandoned") or self._is_requeued_by_stop(run):
             return True
         faults = self._causes_of_cancel(run.begin.id) + self._faults("kill_child", pid=run.begin.pid)
         return any(fault.index < run.find("settled")[0].index for fault in faults)
+
+    def _is_requeued_by_stop(self, run: Run) -> bool:
+        """Its threads may continue until their process exits, but not until the job's next run."""
+        stops = self._faults("stop_timeout", worker=run.begin.worker) + self._faults("stop", worker=run.begin.worker)
+        return self._scenario.has_fault("stop_timeout") and bool(stops and run.find("settled", how="postpone"))
 
     def _causes_of_cancel(self, job_id: str) -> list[Event]:
         """A child is also cancelled with its parent, and when that is restarted, is deleted, or dies in a saga."""

@@ -57,6 +57,7 @@ FAULTS = {
     "export_import": 2,
     "flush": 2,
     "full": 2,
+    "stop_timeout": 0,  # `generate` adds it to fixed seeds
 }
 """With their weights. Each is a method of `Trial`, except those that the proxy injects: a lost response, a step that
 outlasts its lease, and one that outlasts the time limit."""
@@ -121,7 +122,7 @@ class Scenario:
     @property
     def lease_s(self) -> float:
         """Of deliveries and locks. It is short where the run has to wait for one to expire, or to be extended."""
-        return 1.5 if self.has_fault("kill", "kill_child", "stall", "long_step", "hung_step") else 20.0
+        return 1.5 if self.has_fault("kill", "kill_child", "stop_timeout", "stall", "long_step", "hung_step") else 20.0
 
     @property
     def time_limit_s(self) -> float | None:
@@ -176,6 +177,8 @@ def generate(seed: int, *, on_release: bool = False) -> Scenario:
         for job in jobs:
             _add_queues_and_timeouts(job.program, additions)
     scenario = Scenario(seed, jobs, workers, generator.faults(jobs, workers), outbox, generator.chance(0.3))
+    if not on_release and not is_mixed and seed % 5 == 0:
+        scenario.faults.append(generator.fault("stop_timeout", generator.random.choice(jobs)))
     if scenario.has_fault("export_import"):
         # An import ends a batch and keeps its `then`. A repeat of the batch would be refused for that taken id.
         for *_, then in filter(None, map(batch_of, scenario.operations())):
@@ -261,14 +264,15 @@ class _Generator:
             (kind,) = self.random.choices(list(weights), list(weights.values()))
             if kind in ("flush", "full", "stall", "hung_step"):  # these take long
                 weights[kind] = 0
-            faults.append(self._fault(kind, self.random.choice(jobs)))
+            faults.append(self.fault(kind, self.random.choice(jobs)))
         return faults
 
-    def _fault(self, kind: str, job: Job) -> Fault:
+    def fault(self, kind: str, job: Job) -> Fault:
         paths = {
             "kill_child": (STEP,),
             "long_step": (STEP,),
             "hung_step": (STEP,),
+            "stop_timeout": (STEP, STEP, *_OF_JOB),
             "cancel": (*_OF_JOB, *_SETTLING),
             "full": (STEP, "/queue/consume"),
             "lose_response": ("/queue/steps", "/queue/step", "/queue/step", *_SETTLING, *_OF_WORKER),

@@ -21,7 +21,7 @@ from tests.job_programs import model
 from tests.job_programs.driver import TASK, Driver
 from tests.job_programs.history import Event, History
 from tests.job_programs.proxy import Proxy
-from tests.job_programs.scenario import Fault, Scenario, Worker
+from tests.job_programs.scenario import STEP, Fault, Scenario, Worker
 from tests.typescript.package import built
 from tests.upgrade.releases import Release
 
@@ -171,6 +171,8 @@ class Trial:
         client = (self._servers.release.tree if worker.is_old else ROOT) / "client"
         env = {name: value for name, value in os.environ.items() if not name.startswith(("SIMPUL_", "DJANGO_"))}
         env |= {"JOB_PROGRAMS": json.dumps(settings), "PYTHONPATH": os.pathsep.join((str(client), str(ROOT)))}
+        if self._scenario.has_fault("stop_timeout"):
+            env["SIMPUL_WORKER_STOP_TIMEOUT"] = "0"
         with self._history.path.with_name(f"{worker.kind}-{port}.log").open("wb") as log:
             process = subprocess.Popen(command or COMMANDS[worker.kind], env=env, cwd=ROOT, stdout=log, stderr=log)
         self._workers[port] = worker, process
@@ -214,6 +216,13 @@ class Trial:
         if port not in self._retired:  # a second signal would end it at once
             self._record(fault, run, worker=port)
             await self._end_worker(port, signal.SIGTERM)
+
+    async def _stop_timeout(self, fault: Fault, port: int, run: Event | None) -> None:
+        """A stop that does not wait for jobs. A step that triggers it lasts until its worker has exited."""
+        await self._stop(fault, port, run)
+        worker, process = self._workers[port]
+        if fault.path == STEP and worker.kind != "typescript":  # Node would not exit while the step's request is open
+            await eventually(lambda: process.poll() is not None, "the exit of the worker", HANG_S)
 
     async def _kill_child(self, fault: Fault, port: int, run: Event) -> None:
         if port not in self._retired and run.pid != self._workers[port][1].pid:

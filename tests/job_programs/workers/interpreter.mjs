@@ -176,4 +176,4 @@ const timeLimitMs = toMs(settings.time_limit_s);
 const deployedName = settings.version ? "renamed" : task;
 for (const name of topics)
   sp.tasks(name).worker({ [deployedName]: interpret }, { concurrency: 3, visibilityMs: leaseMs, timeLimitMs });
-await sp.runWorkers();
+await sp.runWorkers(process.env.SIMPUL_WORKER_STOP_TIMEOUT ? { timeoutMs: 0 } : undefined);
