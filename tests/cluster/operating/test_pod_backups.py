@@ -2,6 +2,7 @@
 
 import io
 import os
+import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -66,7 +67,8 @@ def test_restore_replaces_the_data_only_by_a_whole_snapshot(
             pod_backups.replace_data(volume, io.BytesIO(damaged))
         assert sorted(volume.rglob("*")) == before
 
-    previous = pod_backups.replace_data(volume, io.BytesIO(snapshot))
+    piped = subprocess.check_output(["redis-cli", "-p", str(primary.port), "--rdb", "-"])  # it ends with a marker
+    previous = pod_backups.replace_data(volume, io.BytesIO(piped))
     assert (previous / "dump.rdb").exists()
     with redis_server(volume, "redis-8", "--appendonly", appendonly) as server:
         assert (ask(server, "EXISTS", "saved"), ask(server, "EXISTS", "later")) == (1, 0)

@@ -1,6 +1,7 @@
 """Backs up a release of the Helm chart from the pod of its CronJob, and puts a snapshot into a volume of its Redis."""
 
 import os
+import re
 import shutil
 import sys
 import tempfile
@@ -77,7 +78,7 @@ def replace_data(folder: Path, snapshot: BinaryIO) -> Path:
         received = Path(scratch, "redis.rdb")
         with received.open("wb") as file:
             shutil.copyfileobj(snapshot, file)
-        run(redis_tool("check-rdb"), received)
+        _check_and_trim(received)
         flush(received)
 
         previous.mkdir()
@@ -90,6 +91,13 @@ def replace_data(folder: Path, snapshot: BinaryIO) -> Path:
             received.rename(dump)
     flush(folder)
     return previous
+
+
+def _check_and_trim(snapshot: Path) -> None:
+    """`redis-cli --rdb -` leaves a marker after the snapshot, with which Redis refuses an append-only file."""
+    report = run(redis_tool("check-rdb"), snapshot)
+    if end := re.search(r"(?m)^\[offset (\d+)\] (?:Checksum OK|RDB file was saved with checksum disabled)", report):
+        os.truncate(snapshot, int(end[1]))
 
 
 def _start_append_only_file(parts: Path, name: str, snapshot: Path) -> None:
