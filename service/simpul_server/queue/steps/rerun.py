@@ -107,6 +107,8 @@ async def rerun(queues: QueueContext, request: RerunRequest) -> Rerun:
     Each job is changed atomically, or skipped with a reason.
     """
     encode_names("ids", request.ids)
+    if request.request_id is not None:  # the calls get only its hash
+        encode_name("request_id", request.request_id)
     arguments = {
         "name": encode_name("step", request.step),
         "stored_before_ms": request.stored_before_ms or b"",
