@@ -32,6 +32,8 @@ class Expected:
     """Otherwise the job waits for a signal that never comes."""
     ambiguous_from: float = math.inf
     """From this hour on, that depends on the order of concurrent steps, or of unrelated events in one hour."""
+    has_concurrent_lock: bool = False
+    """Whether a lock is acquired or released beside another call. Timing then decides the order in a replay."""
     late_choice_from: float = math.inf
     """When a late worker first has to order a child, a retry or a new wait among other events."""
 
@@ -116,6 +118,8 @@ class _Job:
                 self._expected.is_done = True
                 return self._expected
             self._calls = [call for call in self._calls if not call.outcome.done()]
+            if len(self._calls) > 1 and any(call.kind == "lock" for call in self._calls):
+                self._expected.has_concurrent_lock = True
             if running := [call for call in self._calls if call.kind in ("step", "lock")]:
                 self._random.choice(running).outcome.set_result(None)
                 continue
@@ -172,5 +176,6 @@ def expected_of(program: Program) -> Expected:
         runs[0].steps,
         is_done=runs[0].is_done,
         ambiguous_from=min([*differences, *(run.ambiguous_from for run in runs)]),
+        has_concurrent_lock=any(run.has_concurrent_lock for run in runs),
         late_choice_from=min(run.late_choice_from for run in runs),
     )

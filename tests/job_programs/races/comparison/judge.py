@@ -66,7 +66,8 @@ class Judge:
         for setup, ledger in ledgers.items():
             _require_single_effects(setup, ledger)
             _require_same(setup, ledger, released, until)
-            _require_same_replays(setup, ledger)
+            if not expected.has_concurrent_lock:
+                _require_same_replays(setup, ledger)
             assert ledger.end in ("done", "waiting"), f"{setup}: {ledger}"
         if until == math.inf:
             return "same"
