@@ -142,3 +142,16 @@ def test_chart_is_a_dependency_with_conditions_aliases_and_globals(tmp_path: Pat
     )
     names = set(manifests_of(helm("template", "shop", values="global.region=north", chart=tmp_path)))
     assert names >= {"StatefulSet/shop-simpul", "StatefulSet/shop-locks", "ConfigMap/for-shop-locks"}
+
+
+@pytest.mark.parametrize("override", ["nameOverride", "fullnameOverride"])
+def test_name_helper_ignores_the_overrides_of_a_parent_chart(tmp_path: Path, override: str) -> None:
+    shutil.copytree(CHART, tmp_path / "charts/simpul")
+    (tmp_path / "Chart.yaml").write_text("apiVersion: v2\nname: parent\nversion: 1.0.0\n")
+    (tmp_path / "templates").mkdir()
+    (tmp_path / "templates/own.yaml").write_text(
+        'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: for-{{ include "simpul.name" . }}\n'
+    )
+    values = f"{override}=app,simpul.image.repository=simpul,simpul.image.tag=1"
+    names = set(manifests_of(helm("template", "shop", values=values, chart=tmp_path)))
+    assert names >= {"Service/shop-simpul", "ConfigMap/for-shop-simpul"}

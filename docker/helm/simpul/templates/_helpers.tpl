@@ -2,9 +2,12 @@
 
 {{/* The name of the Service for clients, and the prefix of all other names. */}}
 {{- define "simpul.name" -}}
-{{- $suffix := .Values.nameOverride | default "simpul" -}}
+{{- /* A parent chart may pass its own context, whose overrides name the parent. An alias changes .Chart.Name. */ -}}
+{{- $isOwnContext := and .Files (.Files.Get "files/voter_started.py") -}}
+{{- $overrides := ternary dict .Values (empty $isOwnContext) -}}
+{{- $suffix := get $overrides "nameOverride" | default "simpul" -}}
 {{- $derived := ternary $suffix (printf "%s-%s" .Release.Name $suffix) (eq .Release.Name $suffix) -}}
-{{- $name := .Values.fullnameOverride | default $derived -}}
+{{- $name := get $overrides "fullnameOverride" | default $derived -}}
 {{- if gt (len $name) 46 -}}
 {{- fail (printf "The name %s is too long for the names of its pods. Shorten the release's name, or set fullnameOverride to at most 46 characters" $name) -}}
 {{- end -}}
