@@ -80,11 +80,13 @@ class _RoundTrip:
 
 
 def _may_hide_serializers(conversion: Difference, declared: Declaration) -> bool:
-    """Whether it converts a record to its base class, or a sequence whose items may have serializers."""
+    """Whether it converts a sequence, or makes a record from a subclass or a dict, and parts may have serializers."""
+    if not declared.has_serializers:
+        return False
     given, arrived = conversion.given, conversion.arrived
     if isinstance(given, (list, tuple)) and isinstance(arrived, (list, tuple)):
-        return len(given) == len(arrived) > 0 and bool(declared.serializer or is_record(arrived[0]))
-    return isinstance(given, type(arrived)) and is_record(arrived)
+        return len(given) == len(arrived) > 0
+    return isinstance(given, (type(arrived), dict)) and is_record(arrived)
 
 
 def _can_round_to(given: Any, arrived: Any) -> bool:

@@ -44,7 +44,12 @@ class Difference(msgspec.Struct):
         )
 
     def of_parts(self) -> Iterator[Difference]:
-        """The differences within two sequences of one length, or two records, whose classes differ."""
+        """The differences within two sequences of one length, two records, or a dict and the record made from it."""
+        if isinstance(self.given, dict):
+            # The steps lead through a dict, because the serializers of the record have not run.
+            fields = {name: getattr(self.arrived, name) for name in fields_of(self.arrived) if name in self.given}
+            yield from differences({name: self.given[name] for name in fields}, fields, self.path, self.steps)
+            return
         for part, its_copy, path, selector in _changed_parts(self.given, self.arrived, self.path):
             yield from differences(part, its_copy, path, (*self.steps, (type(self.arrived), selector)))
 

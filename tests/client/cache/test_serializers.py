@@ -5,7 +5,7 @@ from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
 from functools import partial
 from pathlib import Path
-from typing import Annotated, Any
+from typing import Annotated, Any, Literal
 from unittest.mock import Mock
 from zoneinfo import ZoneInfo
 
@@ -94,14 +94,35 @@ class Book(Product):
     pages: int = 1
 
 
+class Page(pydantic.BaseModel):
+    following: "Page | None" = None
+    kind: Literal["products"] = "products"
+    products: list[Product]
+
+
 @pytest.mark.parametrize(
     ("kind", "value"),
-    [(Product, Book()), (Sequence[Product], (Product(),)), (list[Product], [Product(price=0), Product()])],
+    [
+        (Product, Book()),
+        (Sequence[Product], (Product(),)),
+        (list[Product], [Product(price=0), Product()]),
+        (Sequence[Product | None], (None, Product())),
+        (Sequence[list[Product]], ([Product()],)),
+        (Sequence[dict[str, Product]], ({"pen": Product()},)),
+        (tuple[int, Product], [1, Product()]),
+        (Page, {"products": [Product()], "unknown": 1}),
+    ],
 )
 def test_changed_field_is_found_in_a_subclass_or_collection(sp, name, caplog, kind, value) -> None:
     compute = sp.cached(name(), ttl=600)(returning(kind, value))
     assert compute() is compute()
     assert "serializer cents" in caplog.text
+
+
+def test_dict_in_place_of_a_model_is_cached_because_no_serializer_runs(sp, name) -> None:
+    compute = sp.cached(name(), ttl=600)(returning(Page, {"products": [{"price": "19.99"}]}))
+    compute()
+    assert compute() == Page(products=[Product()])
 
 
 @pytest.mark.parametrize("value", [{"day": date(2031, 5, 1)}, {1: (2, Decimal(3))}])

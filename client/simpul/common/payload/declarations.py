@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from types import NoneType, UnionType
 from typing import Annotated, Any, Final, NotRequired, Required, Union, get_args, get_origin, get_type_hints
 
@@ -49,13 +49,41 @@ class Declaration:
             declared = part
         return declared
 
+    @cached_property
+    def has_serializers(self) -> bool:
+        """Whether a serializer may apply to this part, or to a part inside it."""
+        return bool(self.serializer or self._encoders) or _declare_serializers(self._choices)
+
     def _of_part(self, container: type, selector: Any) -> Declaration:
-        hints = [hint for choice in self._choices for hint in _hints_of_part(choice, container, selector)]
+        choices = self._choices or [container]  # a record annotates its own fields
+        hints = [hint for choice in choices for hint in _hints_of_part(choice, container, selector)]
         decorators = getattr(container, "__pydantic_decorators__", None)
         if decorators is None:
             return Declaration(hints, self.serializer, self._encoders)
         encoders = getattr(container, "model_config", {}).get("json_encoders")
         return Declaration(hints, _serializer_of_field(decorators, selector) or self.serializer, encoders)
+
+
+def _declare_serializers(hints: Iterable[Any]) -> bool:
+    """Searches the annotations at all depths. They may be recursive and unhashable."""
+    pending = list(hints)
+    seen: list[Any] = []
+    serializers: list[Any] = []
+    while pending and not serializers:
+        for choice in _choices(pending.pop(), serializers):
+            origin = get_origin(choice) or choice
+            if choice in seen or not isinstance(origin, type):
+                continue
+            seen.append(choice)
+            pending += get_args(choice)
+            decorators = getattr(origin, "__pydantic_decorators__", None)
+            if decorators is not None:
+                encoders = getattr(origin, "model_config", {}).get("json_encoders")
+                if decorators.field_serializers or decorators.model_serializers or encoders:
+                    return True
+            if decorators is not None or is_record_type(origin):
+                pending += _field_hints(origin).values()
+    return bool(serializers)
 
 
 def _has_fields(hint: Any) -> bool:
