@@ -12,7 +12,6 @@ import asyncio
 import copy
 from collections.abc import Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
-from dataclasses import dataclass
 from functools import partial
 from typing import Protocol
 
@@ -50,8 +49,7 @@ class _Client(Protocol):
     ) -> Reply: ...
 
 
-@dataclass(slots=True)
-class _Put:
+class _Put(msgspec.Struct):
     call: Call
     headers: Mapping[str, str]
     outcome: asyncio.Future[Reply | NothingStored]
@@ -116,17 +114,27 @@ class CombinedPuts:
 
     async def send(self, client: _Client, call: Call, headers: Mapping[str, str], timeout_s: float) -> Reply:
         guard = self._guard
-        guard.enter()
+        is_guarded = guard.enter()
         try:
             may_join = guard.pending > 1 and not call.is_in_step and len(call.body) <= BYTES_MAX // 2
             if may_join and self._is_offered and looks_valid(call.body):
-                return await self._send_in_group(client, call, headers, timeout_s)
+                put = _Put(call, headers, self._loop.create_future())
+                group = self._join(client, put, timeout_s)
+                try:
+                    return await group.reply_to(put)
+                except asyncio.CancelledError:
+                    await self._on_cancelled(group, put, must_finish=is_guarded and guard.is_shutting_down())
+                    raise
+                except GeneratorExit:
+                    if not put.outcome.done():
+                        guard.warn_of_loss(call, "its task was destroyed")
+                    raise
             try:
                 if may_join and not self._is_offered:
                     return self._note_offer(await client._send(call, {**headers, **_HEADER}, timeout_s))
                 return await client._send(call, headers, timeout_s)
             except asyncio.CancelledError:
-                if guard.is_shutting_down():
+                if is_guarded and guard.is_shutting_down():
                     await guard.finish(call, client._send(call, headers, timeout_s))
                 raise
         finally:
@@ -141,31 +149,22 @@ class CombinedPuts:
 
     async def flush_before(self, client: _Client, call: Call, headers: Mapping[str, str], timeout_s: float) -> None:
         """Flushes before another request, which a shutdown in that iteration must not drop."""
+        # `send` finishes a put, and nobody needs the response to a long poll.
+        is_guarded = not (call.may_combine or call.waits_s or self._guard.is_shutting_down())
         try:
             await self.flush()
         except asyncio.CancelledError:
-            # `send` finishes a put, and nobody needs the response to a long poll.
-            if self._guard.is_shutting_down() and not (call.may_combine or call.waits_s):
+            if is_guarded and self._guard.is_shutting_down():
                 await self._guard.finish(call, client._send(call, headers, timeout_s))
             raise
 
-    async def _send_in_group(self, client: _Client, call: Call, headers: Mapping[str, str], timeout_s: float) -> Reply:
-        put = _Put(call, headers, self._loop.create_future())
-        group = self._join(client, put, timeout_s)
-        try:
-            return await group.reply_to(put)
-        except asyncio.CancelledError:
-            if self._guard.is_shutting_down():
-                if put.outcome.cancelled():
-                    put.outcome = self._loop.create_future()
-                await self._guard.finish(call, group.reply_to(put))
-            if not group.waiting:
-                group.task.cancel()
-            raise
-        except GeneratorExit:
-            if not put.outcome.done():
-                self._guard.warn_of_loss(call, "its task was destroyed")
-            raise
+    async def _on_cancelled(self, group: _Group, put: _Put, *, must_finish: bool) -> None:
+        if must_finish:
+            if put.outcome.cancelled():
+                put.outcome = self._loop.create_future()
+            await self._guard.finish(put.call, group.reply_to(put))
+        if not group.waiting:
+            group.task.cancel()
 
     def _note_offer(self, reply: Reply) -> Reply:
         self._is_offered = _OFFER in reply.body and steady_s() >= self._paused_until

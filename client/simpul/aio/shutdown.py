@@ -30,12 +30,16 @@ class ShutdownGuard:
         """The end of the grace period, while it lasts."""
         self._has_warned = False
 
-    def enter(self) -> None:
+    def enter(self) -> bool:
+        """Returns False for a call that begins in the grace period: the shutdown cannot be what cancels it."""
         self.pending += 1
-        if self.pending > 1 and self._sentinel is None and self._deadline is None:
+        if self._sentinel is not None:
+            return not self._sentinel.cancelling()
+        if self.pending > 1 and self._deadline is None:
             self._idle = asyncio.Event()
             self._sentinel = asyncio.Task(self._idle.wait(), loop=self._loop, name="simpul shutdown", context=Context())
             self._sentinel.add_done_callback(lambda _: self._check_sentinel())
+        return self._deadline is None
 
     def leave(self) -> None:
         self.pending -= 1

@@ -33,4 +33,4 @@ def looks_valid(body: bytes) -> bool:
         key = _decode(body).key
     except msgspec.DecodeError:
         return False
-    return 0 < len(key.encode()) <= NAME_BYTES_MAX and not _CONTROL.search(key)
+    return 0 < len(key.encode()) <= NAME_BYTES_MAX and (key.isprintable() or not _CONTROL.search(key))

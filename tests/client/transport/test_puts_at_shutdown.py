@@ -3,6 +3,7 @@
 import asyncio
 import gc
 from collections.abc import Coroutine, Iterator
+from contextlib import suppress
 from typing import Any
 
 import pytest
@@ -86,6 +87,38 @@ def test_put_that_its_caller_cancels_is_neither_sent_nor_logged(server, caplog, 
 
     run(main())
     assert (stored_keys(server), caplog.messages) == (KEYS[:-cancelled], [])
+
+
+def test_puts_that_a_task_group_cancels_are_neither_sent_nor_logged(server, caplog) -> None:
+    async def main() -> None:
+        sp = await warm_client(server)
+        first = asyncio.create_task(sp.put("a", 1))
+        with suppress(ExceptionGroup):
+            async with asyncio.TaskGroup() as group:
+                for key in KEYS:
+                    group.create_task(sp.put(key, 1))
+                await asyncio.sleep(0)
+                raise ValueError
+        await first
+
+    run(main())
+    assert (stored_keys(server), caplog.messages) == ("a", [])
+
+
+def test_caller_can_cancel_a_put_that_began_during_the_grace_period(server, caplog) -> None:
+    async def main() -> None:
+        sp = await warm_client(server)
+        start_puts(sp)
+        await asyncio.sleep(0)
+        for task in asyncio.all_tasks() - {asyncio.current_task()}:
+            task.cancel()
+        late = asyncio.create_task(sp.put("late", 1))
+        await asyncio.sleep(0)
+        late.cancel()
+        await asyncio.wait(asyncio.all_tasks() - {asyncio.current_task()})
+
+    run(main())
+    assert (stored_keys(server), caplog.messages) == (KEYS, [])
 
 
 def test_unconfirmed_puts_are_logged_once_after_the_grace_period(server, caplog, monkeypatch) -> None:
