@@ -113,3 +113,9 @@ export async function collections(sp: Simpul, rows: { id: string }[], ofInterfac
   await sp.topic("t").redrive({ ids, restart: true });
   await sp.tasks("t").enqueue("run", [], { kwargs: ofInterface });
 }
+
+export async function resetRateLimitIsBothBooleanAndVoid(sp: Simpul): Promise<void> {
+  const stub: Pick<Simpul, "resetRateLimit"> = { resetRateLimit: async () => {} };
+  const found: boolean = await stub.resetRateLimit("login", { perMs: 1000 });
+  if (found) return sp.resetRateLimit("login", { perMs: 1000 });
+}
