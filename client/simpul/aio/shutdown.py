@@ -8,8 +8,10 @@ from __future__ import annotations
 
 import asyncio
 import logging
-from collections.abc import Awaitable
+from collections.abc import Coroutine
+from contextlib import suppress
 from contextvars import Context
+from typing import Any
 
 from simpul.common.cancellation import shielded
 from simpul.transport.call import Call
@@ -52,13 +54,21 @@ class ShutdownGuard:
         self._check_sentinel()
         return self._deadline is not None
 
-    async def finish(self, call: Call, sending: Awaitable[object]) -> None:
-        """Sends the request of a cancelled caller, which then raises its CancelledError. A failure is logged."""
-        try:
-            with shielded():
-                async with asyncio.timeout_at(self._deadline):
-                    await sending
-        except (Exception, asyncio.CancelledError) as error:
+    async def finish(self, call: Call, sending: Coroutine[Any, Any, object]) -> None:
+        """Sends the request of a cancelled caller, which then raises its CancelledError. A failure is logged.
+
+        The request has its own task, because a cancelled TaskGroup or `wait_for` cancels the caller a second time.
+        """
+        task = asyncio.Task(sending, loop=self._loop, name="simpul last request")
+        timeout = self._loop.call_at(self._deadline or self._loop.time(), task.cancel)
+        with shielded():
+            while not task.done():
+                with suppress(asyncio.CancelledError):
+                    await asyncio.wait([task])
+        timeout.cancel()
+        if task.cancelled():
+            self.warn_of_loss(call, "no response in time")
+        elif error := task.exception():
             self.warn_of_loss(call, type(error).__name__)
 
     def warn_of_loss(self, call: Call, reason: str) -> None:

@@ -68,6 +68,28 @@ def test_unawaited_puts_are_stored_once_when_main_returns(server, caplog, state,
     assert (stored_keys(server), caplog.messages) == (KEYS, [])
 
 
+@pytest.mark.parametrize("iterations", range(1, 4))
+def test_puts_are_stored_although_their_parent_cancels_them_again(server, caplog, iterations: int) -> None:
+    async def parent(sp: AsyncSimpul) -> None:
+        """Passes on its cancellation, as a TaskGroup and `wait_for` do."""
+        tasks = start_puts(sp)
+        try:
+            await asyncio.wait(tasks)
+        finally:
+            for _ in range(iterations):
+                await asyncio.sleep(0)
+            for task in tasks:
+                task.cancel()
+
+    async def main() -> asyncio.Task[None]:
+        task = asyncio.create_task(parent(await warm_client(server)))
+        await asyncio.sleep(0)
+        return task
+
+    assert run(main()).cancelled()
+    assert (stored_keys(server), caplog.messages) == (KEYS, [])
+
+
 def test_call_behind_unsent_puts_is_sent_and_all_tasks_stay_cancelled(server) -> None:
     async def main() -> list[asyncio.Task[int]]:
         sp = await warm_client(server)
