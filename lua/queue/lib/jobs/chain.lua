@@ -1,11 +1,12 @@
 -- The released cleanups of a job form a chain. One of them is active, and `chain_field` names it (see queue/lib/storage/record).
 -- The others wait in `ordering_queue`, with that field as their ordering key. So does the job itself after a restart, and a new
--- one with its id. A new one that has an ordering key waits for that instead, so that it keeps its place.
+-- one with its id. See Chain.acquire_for_new for the exception.
 --
 -- During a wind-down (see queue/lib/jobs/wind_down), no cleanup becomes active and the field is empty.
 local Flow = require("queue.lib.storage.flow")
 local JobRecord = require("queue.lib.storage.job_record")
 local Message = require("queue.lib.storage.message")
+local Queue = require("queue.lib.storage.queue")
 local ReadBudget = require("queue.lib.storage.read_budget")
 local Record = require("queue.lib.storage.record")
 
@@ -24,6 +25,15 @@ function Chain.acquire_slots(queue, id, key, cleanup_of, resumes)
     redis.call("HSET", queue.messages, chain, id)
   end
   return Message.acquire_key_slot(queue, id, key, cleanup_of, resumes)
+end
+
+-- The same for a message that was never delivered. If cleanups keep their ordering key until they end, a message with a key waits
+-- only for that key, so that it keeps its place.
+function Chain.acquire_for_new(queue, id, key)
+  if key == "" or Queue.frees_key_slots(queue) then
+    return Chain.acquire_slots(queue, id, key)
+  end
+  return Message.acquire_key_slot(queue, id, key)
 end
 
 -- Call this when a cleanup ends, before it frees its slot of the ordering key, and with an empty id when a wind-down ends. If that

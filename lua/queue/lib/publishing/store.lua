@@ -207,7 +207,7 @@ function Store.message(queue, id, delay_ms, data, options, at, is_held)
     JobRecord.create(queue.messages, id, options)
   end
   local is_delayed = not is_held and delay_ms ~= "0" and delay(queue, id, delay_ms, at)
-  local acquire = options.acquire or options.key == "" and Chain.acquire_slots or Message.acquire_key_slot
+  local acquire = options.acquire or Chain.acquire_for_new
   -- The message becomes ready unless it is held, is delayed, or must wait for a slot.
   local length = not (is_held or is_delayed) and acquire(queue, id, options.key) and Message.make_ready(queue, id, options.priority)
   if queue.reserves and not (length and length <= MemoryReserve.backlog_min) then -- rare

@@ -81,6 +81,26 @@ async def test_woken_cleanup_goes_before_jobs_that_woke_earlier(job: Parent) -> 
     assert await job.drain() == ["running", "refund", "woken", "new"]
 
 
+@pytest.mark.parametrize("start", ["at once", "after a delay", "kicked"])
+async def test_new_job_waits_for_the_cleanup_of_an_earlier_job_with_its_id(job: Parent, start: str) -> None:
+    await set_key_hold(job)
+    await job.start(key="k")
+    await job.hold("release seat")
+    await job.send("suspend", name="payment", kind="wait")
+    await job.cancel("j")
+    await (await job.take("t")).send("nack", delay_ms=HOUR_MS)
+    delay_ms = 0 if start == "at once" else MINUTE_MS
+    await job.ask("/queue/publish", topic="t", id="j", data="book again", key="k", delay_ms=delay_ms)
+    if start == "kicked":
+        await job.ask("/queue/kick", topic="t", ids=["j"])
+    await enqueue(job, "other")
+    await job.advance(MINUTE_MS)
+    assert await job.drain() == ["other"]
+    await job.advance(HOUR_MS)
+    assert await job.drain() == ["release seat", "book again"]
+    await job.ask("/queue/settings", topic="t", key_hold=None)  # refused if a slot is left over
+
+
 async def test_wind_down_holds_no_slot_and_keeps_key_hold_on(job: Parent) -> None:
     await set_key_hold(job)
     await job.start(key="k")
