@@ -86,7 +86,7 @@ if skipped then
   return respond({ OK, skipped })
 end
 local cut = JournalCut.at(text, first)
-if not JournalFailures.without_failures(table.concat(cut.steps)) then
+if JournalFailures.has_step_after_failure(cut.steps) then
   return respond({ OK, "continued_after_failure" })
 end
 local choices = ARGV.signals ~= "" and cmsgpack.unpack(ARGV.signals) or {}

@@ -143,6 +143,12 @@ function JournalEntry.run_time_bytes(text)
   return bytes
 end
 
+-- Whether a step has returned failed children as its result, with return_failures.
+function JournalEntry.has_returned_failures(step)
+  local details = JournalEntry.state_of(step) == "collected" and string.match(step, "^[^\2]*\2[^\2]*\2([^\2]*)")
+  return details and string.find(details, ',"failures":[{', 1, true) ~= nil
+end
+
 -- Whether this signal ends a wait. A wait without a list of signals has the name of its signal.
 function JournalEntry.awaits(wait, signal_name)
   local name, _, _, value_at = JournalEntry.parse(wait)

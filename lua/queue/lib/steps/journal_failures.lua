@@ -1,4 +1,4 @@
--- What a redrive does with the stored failures in a journal.
+-- What a redrive or a rerun does with the stored failures in a journal.
 local JournalEntry = require("queue.lib.steps.journal_entry")
 
 local JournalFailures = {}
@@ -38,6 +38,17 @@ function JournalFailures.without_failures(text)
     end
   end
   return table.concat(entries)
+end
+
+-- Whether one of these steps has followed a failure among them. That includes failed children that were returned as a result,
+-- which a redrive keeps. The steps beside those are not stored, so every later step counts.
+function JournalFailures.has_step_after_failure(steps)
+  for number = 1, #steps - 1 do
+    if JournalEntry.has_returned_failures(steps[number]) then
+      return true
+    end
+  end
+  return not JournalFailures.without_failures(table.concat(steps))
 end
 
 return JournalFailures

@@ -163,6 +163,27 @@ async def test_rerun_removes_a_failure_only_if_no_step_followed_it(node: DirectN
     assert (await rerun(node, step="refund"))["steps"] == ["refund"]
 
 
+@pytest.mark.parametrize("return_failures", [False, True])
+@pytest.mark.parametrize("has_failed", [False, True])
+async def test_rerun_removes_a_failed_child_only_if_no_step_followed_it(
+    node: DirectNode, has_failed: bool, return_failures: bool
+) -> None:
+    delivery = await store(node, await start(node), "price")
+    call = {"name": "ship", "children_topic": "c", "count": 1, "return_failures": return_failures}
+    await node.ask("/queue/children", **delivery, **call, messages=[{"data": 1}])
+    child = await deliver(node, "c")
+    if has_failed:
+        await bury(node, child)
+    else:
+        await node.ask("/queue/ack", **child, result={"parcels": 1, "failures": [{"index": 0}]})
+    assert (await node.ask("/queue/children", **delivery, **call))["step"]["state"] == "done"
+    await node.ask("/queue/nack", **delivery, delay_ms=0)
+    assert await why_unchanged(node, dry_run=True) is None
+    await bury(node, await store(node, await deliver(node), "refund"))
+    assert await why_unchanged(node, dry_run=True) == ("continued_after_failure" if has_failed else None)
+    assert (await rerun(node, step="refund"))["steps"] == ["refund"]
+
+
 @pytest.mark.parametrize("stop", STOPS)
 async def test_rerun_skips_a_job_with_cleanups_also_after_an_import(node: DirectNode, stop: str) -> None:
     delivery = await start(node, keep_finished_ms=HOUR_MS)
