@@ -59,8 +59,9 @@ class ChildCalls:
         keys = (origin.options.get("key") for origin in self._origins if origin)
         if self._topic == parent.topic and parent.key is not None and parent.key in keys:
             raise ValueError(
-                f"A child with its parent's topic and ordering key {parent.key!r} would wait for the parent forever. "
-                "Give it another key, or none."
+                f"A child with its parent's topic and ordering key {parent.key!r} is not allowed with any key_hold, "
+                "because by default it would wait for the parent forever. "
+                f"Give it another key, such as {parent.key + '/children'!r}, or none."
             )
         self._digest = hashlib.sha256(encode([self._topic, self._calls])).hexdigest()[:32]
         ChildCalls.count += 1

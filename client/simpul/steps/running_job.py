@@ -172,8 +172,8 @@ class RunningJob:
     def sleep(self, name: str, seconds: Seconds) -> None:
         """Stop here, and run the job again after `seconds`. Then this returns, and the steps before it are skipped.
 
-        Meanwhile the job needs no worker and uses no attempt, but it keeps its ordering key. Steps that run beside
-        this call finish first.
+        Meanwhile the job needs no worker and uses no attempt. It keeps its ordering key, unless the topic's `key_hold`
+        is `while_running`. Steps that run beside this call finish first.
         """
         self._pause(name, "sleep", seconds)
 

@@ -109,7 +109,10 @@ function checkedTopic(calls: readonly TaskCall[], { message: parent }: RunOwner)
       throw new TypeError(`These children have the topics ${topic} and ${call.topic}. Call children for each topic.`);
     }
     if (topic === parent.topic && parent.key !== undefined && call.options.key === parent.key) {
-      throw new TypeError(`A child with its parent's topic and key "${parent.key}" would never run. Use another key.`);
+      throw new TypeError(
+        `A child with its parent's topic and key "${parent.key}" is not allowed with any keyHold, because by default ` +
+          `it would never run. Use another key, such as "${parent.key}/children".`,
+      );
     }
   }
   return topic;

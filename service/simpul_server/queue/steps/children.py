@@ -178,7 +178,7 @@ def _check_fit(request: ChildrenRequest, stored: Children, parent_key: str) -> N
         raise FieldInvalid(field="children_topic", reason=f"must be {stored.topic}, as in the step's first request")
     for position, child in enumerate(request.messages if stored.topic == request.topic else ()):
         if child.key == parent_key:
-            reason = "is the ordering key of the parent, so each would wait for the other; use another key or topic"
+            reason = "is the ordering key of the parent, which no key_hold allows; use another key or topic"
             raise FieldInvalid(field=f"messages[{position}].key", reason=reason)
 
 
