@@ -79,6 +79,7 @@ UNPACKED_WHOLE = {
     *("values", "tokens", "codes", "hold_keys", "endings"),  # three for each of 16 locks at the most
     "holders",  # four for each of 100
     "guard_keys",  # two for each of 100 combined puts
+    "remaining",  # one for each of 8 rate limits at the most
     "changed",  # two for each of the 100 holds that are ended at the most
 }
 """What is unpacked without saying from where to where; anything else says so, and at most 1000 values."""
