@@ -4,7 +4,7 @@ import { test } from "node:test";
 
 import { currentJob, Reject } from "simpul";
 
-import { client, closedAddress, gate, KEEP, mockNode, recordingLog, shorten } from "./helpers.mjs";
+import { client, closedAddress, gate, KEEP, mockNode, NEVER, recordingLog, shorten } from "./helpers.mjs";
 
 test("a burst runs children, parents, cleanups and jobs behind key_rate, and counts what it leaves", async (t) => {
   const [ledger, summaries] = [[], []];
@@ -52,10 +52,24 @@ test("a burst throws after a long outage", async (t) => {
   assert.deepEqual(worker.health().problems, ["stopped"]);
 });
 
-test("a burst throws at once for a missing scope", async (t) => {
+test("a burst starts no job if the key lacks a scope for another topic", async (t) => {
   shorten(t, "worker/burst", "OUTAGE_MS", Infinity);
-  const { address } = await mockNode(t, () => [403, { code: "scope_missing", detail: "no scope", retry: "no" }]);
+  const { open, opened: delivered } = gate();
+  const deliveries = [{ id: "a", receipt: "r", attempt: 1, message: { data: 1 } }];
+  async function respond({ path, body }) {
+    if (body.topic === "refused") {
+      await delivered;
+      return [403, { code: "scope_missing", detail: "no scope", retry: "no" }];
+    }
+    if (path === "/queue/consume" && deliveries.length > 0) return [200, deliveries.pop()];
+    if (path === "/queue/consume") open();
+    return body.wait_ms ? NEVER : [200, { refused: [] }];
+  }
+  const { address, requests } = await mockNode(t, respond, () => ({ ready: 1, settings: {} }));
   const { sp } = client(t, { urls: address });
-  sp.topic("t").worker(assert.fail);
+  const handle = t.mock.fn();
+  for (const topic of ["allowed", "refused"]) sp.topic(topic).worker(handle, { concurrency: 2 });
   await assert.rejects(sp.runWorkers({ burst: true }), { code: "scope_missing" });
+  assert.equal(handle.mock.callCount(), 0);
+  assert.ok(requests.some(({ path, body }) => path === "/queue/undeliver" && body.receipts.includes("r")));
 });

@@ -11,7 +11,7 @@ from functools import partial
 
 import msgspec
 
-from simpul.api_types import PeekRequest
+from simpul.api_types import PeekRequest, PublishRequest, UndeliverRequest
 from simpul.common.clock import steady_s
 from simpul.error import SimpulError
 from simpul.errors import SubscriptionUnknown
@@ -63,16 +63,22 @@ class _Page(msgspec.Struct):
     next: int | None
 
 
-async def require_readable_topics(sender: Sender, workers: Sequence[RegisteredWorker], stop: asyncio.Event) -> None:
-    """Call this before the workers start. Raises the error for a key without `queue:read`, or of a long outage."""
-
-    async def is_readable(worker: RegisteredWorker) -> bool:
-        with suppress(SubscriptionUnknown):  # its worker creates it
-            await _read_state(sender, worker)
-        return True
-
+async def require_scopes(sender: Sender, workers: Sequence[RegisteredWorker], stop: asyncio.Event) -> None:
+    """Call this before the workers start. Raises the error for a key that lacks a scope, or of a long outage."""
     for worker in workers:
-        await _poll(partial(is_readable, worker), stop)
+        await _poll(partial(_probe_scopes, sender, worker), stop)
+
+
+async def _probe_scopes(sender: Sender, worker: RegisteredWorker) -> bool:
+    """A request with an empty list needs its scope, and changes nothing."""
+    topic = worker.topic
+    with suppress(SubscriptionUnknown):  # its worker creates it
+        await _read_state(sender, worker)
+    undeliver = UndeliverRequest(topic=topic.name, subscription=topic.subscription, receipts=[])
+    await sender._call(call(undeliver), timeout_s=_REQUEST_TIMEOUT_S)
+    if worker.relays:
+        await sender._call(call(PublishRequest(topic=topic.name, messages=[])), timeout_s=_REQUEST_TIMEOUT_S)
+    return True
 
 
 class Burst:

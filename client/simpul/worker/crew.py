@@ -14,7 +14,7 @@ from simpul.common.cancellation import shielded
 from simpul.common.decorator_order import warn_of_bypassed_decorators
 from simpul.common.owner import new_process_name
 from simpul.worker import start_checks, task_schedules
-from simpul.worker.burst import Burst, require_readable_topics
+from simpul.worker.burst import Burst, require_scopes
 from simpul.worker.handler_pool import MakePool
 from simpul.worker.health import Health
 from simpul.worker.heartbeat import Heartbeat, heartbeats_for
@@ -137,7 +137,7 @@ async def _run(crews: Sequence[Crew], health: Health, stop: asyncio.Event, optio
     if options.burst:
         health.on_start(options)
         for crew in crews:
-            await require_readable_topics(crew.client, crew.workers, stop)
+            await require_scopes(crew.client, crew.workers, stop)
         health.on_success(options)
         if stop.is_set():
             return

@@ -199,10 +199,7 @@ export class Simpul {
     STOP_SIGNALS.forEach((signal) => process.on(signal, stop));
     this.onClose.add(stop);
     const ends = [new Promise<unknown>((resolve) => stopping.signal.addEventListener("abort", resolve))];
-    if (options?.burst) {
-      const activities = () => Array.from(dispatchers, (dispatcher) => dispatcher.activity());
-      ends.push(new Burst(transport, activities, stopping.signal).run());
-    }
+    if (options?.burst) ends.push(new Burst(transport, dispatchers, stopping.signal).run());
     try {
       await Promise.race(ends);
     } finally {

@@ -8,7 +8,7 @@ import { Hooks } from "../tasks/hooks";
 import { WorkerChecks } from "../tasks/worker-check";
 import { Limiter } from "../transport/limiter";
 import type { Transport } from "../transport/transport";
-import type { WorkerActivity } from "../worker/burst";
+import type { BurstWorker } from "../worker/burst";
 import { StartChecks } from "../worker/start-checks";
 
 const RESULT_POLLS = 128;
@@ -17,7 +17,7 @@ export class Context {
   readonly log: Logger;
   readonly hooks = new Hooks();
   readonly workers = new Set<{ stop(options: { timeoutMs?: number }): Promise<void> }>();
-  readonly dispatchers = new Set<{ activity(): WorkerActivity }>();
+  readonly dispatchers = new Set<BurstWorker>();
   readonly publishers: Publishers;
   readonly declarations: Declarations;
   readonly schedules: Schedules;

@@ -30,6 +30,11 @@ export interface WorkerActivity {
   fetchError: SimpulError | undefined;
 }
 
+export interface BurstWorker {
+  activity(): WorkerActivity;
+  allowStarts(isAllowed: boolean): void;
+}
+
 /**
  * The topics are read one after the other, while jobs may move between them. So the workers are idle only if two
  * successive checks find no work, and no message was fetched since the first began.
@@ -41,7 +46,7 @@ export class Burst {
 
   constructor(
     private readonly transport: Transport,
-    private readonly workers: () => WorkerActivity[],
+    private readonly workers: ReadonlySet<BurstWorker>,
     private readonly stopping: AbortSignal,
   ) {
     this.sendOptions = { signal: stopping, timeoutMs: REQUEST_TIMEOUT_MS };
@@ -51,8 +56,11 @@ export class Burst {
   async run(): Promise<void> {
     let givesUpAt: number | undefined;
     let wasIdle = false;
+    let hasScopes = false;
     while (!this.stopping.aborted) {
       try {
+        if (!hasScopes) await this.requireScopes();
+        hasScopes = true;
         const states = await this.statesIfIdle();
         if (states && wasIdle) return this.report(states);
         wasIdle = states !== undefined;
@@ -68,13 +76,31 @@ export class Burst {
     }
   }
 
+  /** No job starts until this has succeeded. An empty undeliver needs `queue:consume`, and changes nothing. */
+  private async requireScopes(): Promise<void> {
+    for (const worker of this.workers) worker.allowStarts(false);
+    for (const { source, fetchError } of this.activities()) {
+      if (fetchError) throw fetchError;
+      await this.transport.post("/queue/undeliver", { ...source, receipts: [] }, this.sendOptions);
+      await this.readState(source);
+    }
+    for (const worker of this.workers) worker.allowStarts(true);
+  }
+
+  private activities(): WorkerActivity[] {
+    return Array.from(this.workers, (worker) => worker.activity());
+  }
+
+  private readState({ topic, subscription }: Source): Promise<TopicState> {
+    return this.transport.get<TopicState>(`/queue/${encodeURIComponent(topic)}`, { subscription }, this.sendOptions);
+  }
+
   private async statesIfIdle(): Promise<TopicState[] | undefined> {
-    const workers = this.workers();
+    const workers = this.activities();
     const states: TopicState[] = [];
     for (const { source, fetchError } of workers) {
       if (fetchError) throw fetchError;
-      const path = `/queue/${encodeURIComponent(source.topic)}`;
-      states.push(await this.transport.get<TopicState>(path, { subscription: source.subscription }, this.sendOptions));
+      states.push(await this.readState(source));
     }
     if (this.isOrWasBusy() || states.some(hasDueWork) || this.awaitsBackgroundWork(states)) return undefined;
     for (const [index, worker] of workers.entries()) {
@@ -85,7 +111,7 @@ export class Burst {
 
   /** Whether a worker has held a delivery since the last call. */
   private isOrWasBusy(): boolean {
-    const workers = this.workers();
+    const workers = this.activities();
     const fetched = workers.reduce((sum, worker) => sum + worker.fetched, 0);
     if (fetched === this.fetched && workers.every(({ isIdle }) => isIdle)) return false;
     this.fetched = fetched;

@@ -58,6 +58,7 @@ export class Dispatcher {
   private alone: Delivery | undefined;
   private lastFinishedAt = 0;
   private fetchedCount = 0;
+  private mayStart = true;
 
   constructor(
     private readonly requests: WorkerRequests,
@@ -119,6 +120,12 @@ export class Dispatcher {
     after(CLEANUP_TIMEOUT_MS, () => this.requests.abort()).unref();
   }
 
+  /** While starts are not allowed, fetched messages wait. A stop requeues them. */
+  allowStarts(isAllowed: boolean): void {
+    this.mayStart = isAllowed;
+    this.changed.notify();
+  }
+
   activity(): WorkerActivity {
     return {
       name: this.settings.name,
@@ -148,7 +155,7 @@ export class Dispatcher {
 
   private get canStart(): boolean {
     const next = this.buffer[0];
-    if (!next) return false;
+    if (!next || !this.mayStart) return false;
     if (next.interruption) return true;
     // If it crashes the process, no other message may be lost with it, not even one whose ack is in flight.
     if (next.mustRunAlone) return this.leases.size === this.buffer.length;

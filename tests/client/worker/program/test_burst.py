@@ -84,11 +84,23 @@ def test_burst_exits_with_1_without_a_node(shop: Shop) -> None:
     assert "Traceback" not in log
 
 
-@pytest.mark.parametrize(("granted", "missing"), [("consume", "read"), ("read", "consume")])
-def test_burst_refuses_a_key_without_a_scope(shop: Shop, nodes: list[NodeProcess], granted: str, missing: str) -> None:
-    key = Credential.make()
-    nodes[0].ok("/access/create-key", digest=key.digest.hex(), name=key.key_id, allow=[f"queue:{granted}:name"])
-    shop.enqueue("note", "ran")
-    log = log_at_exit(shop.start(PROGRAM, "--burst", SIMPUL_KEY=str(key)), 1)
+WITH_OUTBOX = """
+from sqlalchemy import MetaData, create_engine
+from simpul.sqlalchemy import Outbox
+
+engine, metadata = create_engine("sqlite:///shop.sqlite3"), MetaData()
+outbox = Outbox(sp, engine, metadata)
+metadata.create_all(engine)
+"""
+
+
+@pytest.mark.parametrize("missing", ["read", "consume", "publish"])
+def test_burst_runs_no_job_if_the_key_lacks_a_scope(shop: Shop, nodes: list[NodeProcess], missing: str) -> None:
+    key, other = Credential.make(), f"{shop.topic.name}-other"
+    scopes = [f"queue:{verb}:{other if verb == missing else 'name'}" for verb in ("read", "consume", "publish")]
+    nodes[0].ok("/access/create-key", digest=key.digest.hex(), name=key.key_id, allow=scopes)
+    shop.sp.enqueue(other, "note", ["ran"])
+    program = PROGRAM + WITH_OUTBOX if missing == "publish" else PROGRAM
+    log = log_at_exit(shop.start(program, "--burst", SIMPUL_KEY=str(key)), 1)
     assert f"no scope queue:{missing}" in log.splitlines()[-1]
     assert not shop.ledger()
