@@ -122,7 +122,7 @@ class Scenario:
     @property
     def lease_s(self) -> float:
         """Of deliveries and locks. It is short where the run has to wait for one to expire, or to be extended."""
-        return 1.5 if self.has_fault("kill", "kill_child", "stop_timeout", "stall", "long_step", "hung_step") else 20.0
+        return 1.5 if self.has_fault("kill", "kill_child", "stall", "long_step", "hung_step") else 20.0
 
     @property
     def time_limit_s(self) -> float | None:
