@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import deque
 from collections.abc import Iterable
 from contextlib import suppress
 from datetime import date, datetime, time, timedelta
@@ -14,7 +15,7 @@ import msgspec
 
 from simpul.common.payload import decode, encode
 from simpul.common.payload.declarations import Declaration
-from simpul.common.value_changes import Difference, differences, is_equal, is_record, part_at
+from simpul.common.value_changes import Difference, differences, fields_of, is_equal, is_record, part_at
 
 _ANNOTATE = "Results are stored as JSON, so annotate a return type that restores them unambiguously"
 
@@ -53,7 +54,14 @@ class _RoundTrip:
                     return f"{difference.text}. {advice}"
             elif not (is_conversion or in_conversion) and difference.text not in self._inconclusive:
                 return f"{difference.text}. {_ANNOTATE}"
+            if difference.mappings and (fault := self._fault_under_changed_keys(difference)):
+                return fault
         return None
+
+    def _fault_under_changed_keys(self, of_keys: Difference) -> str | None:
+        if not self._declaration.at(of_keys.steps[:-1]).has_serializers:
+            return None
+        return self.first_fault(of_keys.under_changed_keys(), in_conversion=True)
 
     def _is_rounding(self, difference: Difference) -> bool:
         """A rounded value stays the same in a second round trip, and one in another unit does not."""
@@ -90,12 +98,24 @@ def _may_hide_serializers(conversion: Difference, declared: Declaration) -> bool
 
 
 def _can_round_to(given: Any, arrived: Any) -> bool:
-    """Whether both are numbers, or times with the same offset. The same holds for the items of sets and for keys."""
+    """Whether both are numbers, or times with the same offset. Sets, deques and keys may differ only in such parts."""
+    if isinstance(given, deque) and isinstance(arrived, deque):
+        return list(map(_outline_of, given)) == list(map(_outline_of, arrived))
     if all(isinstance(value, (set, frozenset, dict)) for value in (given, arrived)):
-        scales = set(map(_scale_of, given))
-        return None not in scales and scales == set(map(_scale_of, arrived))
+        return set(map(_outline_of, given)) == set(map(_outline_of, arrived))
     scale = _scale_of(given)
     return scale is not None and scale == _scale_of(arrived)
+
+
+def _outline_of(item: Any) -> object:
+    """What rounding preserves of an item, in a hashable form."""
+    if isinstance(item, (list, tuple)):
+        return tuple(map(_outline_of, item))
+    if isinstance(item, dict):
+        return frozenset(map(_outline_of, item.items()))
+    if is_record(item):
+        return tuple(_outline_of(getattr(item, name)) for name in fields_of(item))
+    return _scale_of(item) or repr(item)
 
 
 def _scale_of(value: Any) -> object:

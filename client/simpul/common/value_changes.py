@@ -31,6 +31,8 @@ class Difference(msgspec.Struct):
     given: Any
     arrived: Any
     path: str
+    mappings: tuple[Mapping[Any, Any], Mapping[Any, Any]] | None = None
+    """If `given` and `arrived` are keys: the mappings that have them."""
 
     def serializer_advice(self, declared: Declaration) -> str | None:
         """Names the serializer that causes this difference, if one does, and says what to do."""
@@ -52,6 +54,12 @@ class Difference(msgspec.Struct):
             return
         for part, its_copy, path, selector in _changed_parts(self.given, self.arrived, self.path):
             yield from differences(part, its_copy, path, (*self.steps, (type(self.arrived), selector)))
+
+    def under_changed_keys(self) -> Iterator[Difference]:
+        """The differences between the values of two mappings whose keys have changed. JSON keeps their order."""
+        given, arrived = self.mappings or ({}, {})
+        if len(given) == len(arrived):
+            yield from differences(dict(zip(arrived, given.values(), strict=True)), arrived, self.path, self.steps[:-1])
 
 
 def _have_same_plain_json(given: Any, arrived: Any) -> bool:
@@ -127,9 +135,8 @@ def differences(given: Any, arrived: Any, path: str, steps: tuple[Step, ...] = (
                     parts.append((part, arrived[key], f"{path}[{key!r}]", key))
             for lost_type, key in lost_keys.items():
                 to_keys = (*steps, (container, KEYS))
-                yield Difference(
-                    _key_change(key, path), lost_type, to_keys, dict.fromkeys(given), dict.fromkeys(arrived), path
-                )
+                text, keys, new_keys = _key_change(key, path), dict.fromkeys(given), dict.fromkeys(arrived)
+                yield Difference(text, lost_type, to_keys, keys, new_keys, path, (given, arrived))
         elif type(given) is not container:
             text = f"{path} would arrive as {container.__name__} instead of {type(given).__name__}"
             yield Difference(text, type(given), steps, given, arrived, path)

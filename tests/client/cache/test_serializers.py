@@ -1,5 +1,6 @@
 """A result that its Pydantic serializer changes is cached only if it merely loses precision."""
 
+from collections import deque
 from collections.abc import Callable, Sequence
 from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
@@ -51,6 +52,8 @@ CHANGED = {
     "cents of an int in a float field": (float, 1999, cents),
     "cents in a set": (set[float], {19.99}, lambda prices: set(map(cents, prices))),
     "cents in a tuple": (Sequence[float], (19.99,), lambda prices: list(map(cents, prices))),
+    "cents in a deque": (deque[float], deque([19.99]), lambda prices: list(map(cents, prices))),
+    "masked in a set of pairs": (set[tuple[str, float]], {("token", 1.5)}, lambda _: {("***", 1.5)}),
     "milliseconds": (timedelta, timedelta(seconds=2), lambda time: time.total_seconds() * 1000),
     "path with a prefix": (Path, Path("1999.png"), lambda path: f"media/{path}"),
     "keys with a prefix": (dict[str, int], {"a": 1}, lambda counts: {f"x-{key}": 1 for key in counts}),
@@ -67,6 +70,8 @@ ROUNDED = {
     "decimal": (Decimal, Decimal("19.991"), "{:.2f}".format),
     "set": (set[float], {19.99, 19.98}, lambda prices: set(map(round, prices))),
     "tuple": (Sequence[float], (19.99,), lambda prices: list(map(round, prices))),
+    "deque": (deque[float], deque([19.99]), lambda prices: list(map(round, prices))),
+    "set of pairs": (set[tuple[str, float]], {("pen", 19.99)}, lambda pairs: {(n, round(p)) for n, p in pairs}),
     "keys": (dict[float, int], {19.99: 1}, lambda counts: {round(key): 1 for key in counts}),
     "datetime": (datetime, MOMENT, lambda at: at.isoformat(timespec="seconds")),
     "timedelta": (timedelta, timedelta(seconds=19.99), lambda time: time.seconds),
@@ -109,6 +114,7 @@ class Page(pydantic.BaseModel):
         (Sequence[Product | None], (None, Product())),
         (Sequence[list[Product]], ([Product()],)),
         (Sequence[dict[str, Product]], ({"pen": Product()},)),
+        (dict[str, Product], {1: Product()}),
         (tuple[int, Product], [1, Product()]),
         (Page, {"products": [Product()], "unknown": 1}),
     ],
