@@ -20471,13 +20471,9 @@ components:
           description: Whether some `delayed` messages are due, and only wait for `key_rate`. It may stay true for a minute
             after their removal. null until the scripts of 0.12.0 are active.
         child_check:
-          type:
-          - string
-          - 'null'
-          enum:
-          - due
-          - none
-          - soon
+          anyOf:
+          - $ref: '#/components/schemas/ChildCheck'
+          - type: 'null'
           description: 'Whether a node is about to check child jobs, which may make a parent or a cleanup ready. `soon`: a
             check is running, or follows within 10 s. null until the scripts of 0.12.0 are active.'
       required:
@@ -22316,6 +22312,13 @@ components:
       - late
       - stored
       description: Whether a signal was stored, or why not.
+    ChildCheck:
+      type: string
+      enum:
+      - due
+      - none
+      - soon
+      description: When a node next checks the child jobs of a topic.
     WarningKind:
       type: string
       enum:

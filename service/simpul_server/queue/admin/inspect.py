@@ -21,6 +21,9 @@ from simpul_server.store.scripts.script_call import Script
 INSPECT = Script("queue.inspect")
 _unpack_errors = msgspec.msgpack.Decoder(list[tuple[str, int, str, str]]).decode
 
+ChildCheck = Literal["due", "soon", "none"]
+"""When a node next checks the child jobs of a topic."""
+
 
 class InspectTopicRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Which topic to show."""
@@ -102,7 +105,7 @@ class TopicState(msgspec.Struct):
     rate_held: bool | None = None
     """Whether some `delayed` messages are due, and only wait for `key_rate`. It may stay true for a minute after their
     removal. null until the scripts of 0.12.0 are active."""
-    child_check: Literal["due", "soon", "none"] | None = None
+    child_check: ChildCheck | None = None
     """Whether a node is about to check child jobs, which may make a parent or a cleanup ready. `soon`: a check is
     running, or follows within 10 s. null until the scripts of 0.12.0 are active."""
 
