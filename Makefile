@@ -152,7 +152,7 @@ compose-test: $(VENV)/.test $(VENV)/.load  ## The Compose files on the engine th
 	if $(BIN)/python -m pytest -q -x -p no:cacheprovider --basetemp="$$folder" tests/containers/compose.py $(ARGS); then rm -rf "$$folder"; \
 	else echo "The logs of the containers are kept in $$folder/logs" >&2; exit 1; fi
 
-kubernetes-test: $(VENV)/.test build/kubernetes  ## Apply the manifests to a kube-apiserver of its own; needs micromamba
+kubernetes-test: $(VENV)/.test build/kubernetes helm  ## Apply the manifests to a kube-apiserver of its own; needs micromamba
 	@PATH="$(CURDIR)/build/kubernetes/bin:$$PATH" $(BIN)/python -m pytest -q -p no:cacheprovider tests/containers/kubernetes.py $(ARGS)
 
 pods-test: $(VENV)/.test  ## The manual with real pods; needs helm, KUBECONFIG and ARGS="--kube-context=NAME --image=NEW --previous-image=OLD"

@@ -20,6 +20,7 @@ from tests.harness.support import free_ports, wait_until
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(HANG_S)]
 
 MANUAL = "docs/operate/kubernetes.md"
+HELM_INSTALL = "helm install shop docker/helm/simpul --set image.repository=simpul,image.tag=1"
 
 
 @pytest.fixture(scope="module")
@@ -235,3 +236,22 @@ def test_own_patch_can_add_a_startup_probe(checkout: Checkout, handler: str) -> 
     patch = {"spec": {"template": {"spec": {"containers": [with_probe]}}}}
     checkout.run(f"kubectl patch statefulset simpul --patch {shlex.quote(json.dumps(patch))}")
     assert handler in create_pods(checkout)["simpul-0"]["spec"]["containers"][0]["startupProbe"]
+
+
+def test_chart_installs_and_reinstalls_without_the_permission_to_read_claims(checkout: Checkout) -> None:
+    kinds = "secrets,configmaps,services,statefulsets,deployments,poddisruptionbudgets,networkpolicies"
+    checkout.run(f"""
+        kubectl create role deploy --verb '*' --resource {kinds}
+        kubectl create rolebinding deploy --role deploy --user deployer
+    """)
+    for _ in range(2):
+        assert "deployed" in checkout.run(f"{HELM_INSTALL} --kube-as-user deployer")
+        checkout.run("helm uninstall shop")
+
+
+def test_chart_refuses_three_voters_on_the_volume_of_a_small_release(checkout: Checkout) -> None:
+    checkout.run(f"{HELM_INSTALL} --set small=true")
+    (claim,) = get(checkout, "statefulsets")["shop-simpul"]["spec"]["volumeClaimTemplates"]
+    claim["metadata"]["name"] = "data-shop-simpul-0"
+    checkout.run(f"echo {shlex.quote(json.dumps(claim))} | kubectl create -f -\nhelm uninstall shop")
+    assert "Only the first voter has a volume" in checkout.run(f"! {HELM_INSTALL} 2>&1")

@@ -60,6 +60,15 @@
 {{- end -}}
 {{- end }}
 
+{{/* Not empty if an earlier release has left a certificate that names the first voter, but not the second. */}}
+{{- define "simpul.wasSmall" -}}
+{{- $name := include "simpul.name" . -}}
+{{- $secret := lookup "v1" "Secret" .Release.Namespace (.Values.tls.existingSecret | default (printf "%s-tls" $name)) -}}
+{{- $pem := dig "data" "tls.crt" "" $secret | b64dec | splitList "-----END" | first -}}
+{{- $certificate := $pem | splitList "-----" | last | nospace | b64dec -}}
+{{- if and (contains (printf "%s-0." $name) $certificate) (not (contains (printf "%s-1." $name) $certificate)) }}true{{ end -}}
+{{- end }}
+
 {{/* Without the namespace, a name takes one DNS query. Sentinel blocks while it resolves one. */}}
 {{- define "simpul.redisHosts" -}}
 {{- range $number := until (include "simpul.replicas" . | int) -}}

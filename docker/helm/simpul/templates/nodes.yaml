@@ -4,7 +4,8 @@
 {{- if and $installed (ne (dig "metadata" "annotations" "simpul-small" "" $installed) (toString .Values.small)) }}
 {{- fail (printf "The StatefulSet %s exists, with another value of `small` or from the kustomize files. Its voters cannot be changed: install a release with another name, and restore a backup into it: docs/operate/kubernetes-backup.md#restore-into-a-new-release" $name) }}
 {{- end }}
-{{- if not (or $installed .Values.small) }}
+{{- /* Only then are claims read, because Helm fails if its account may not do that. */}}
+{{- if and (not $installed) (not .Values.small) (include "simpul.wasSmall" .) }}
 {{- $claims := list }}
 {{- range $number := until 3 }}
 {{- $claim := lookup "v1" "PersistentVolumeClaim" $.Release.Namespace (printf "data-%s-%d" $name $number) }}
