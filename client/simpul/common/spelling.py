@@ -10,7 +10,9 @@ from itertools import zip_longest
 _CHARS_MAX = 80
 """Longer texts are not compared, because that takes too long."""
 _TYPO_WORD_CHARS_MIN = 4
-_OF_CLIENTS = ("SIMPUL_URL", "SIMPUL_KEY", "SIMPUL_KEY_FILE", "SIMPUL_TEST_URL", "SIMPUL_WORKER_STOP_TIMEOUT")
+_OF_CLIENTS = ("SIMPUL_URL", "SIMPUL_KEY", "SIMPUL_KEY_FILE", "SIMPUL_TEST_URL")
+_OF_WORKERS = ("SIMPUL_WORKER_STOP_TIMEOUT",)
+"""These are never suggested, because they are like settings of a node, which the client does not know."""
 _OF_KUBERNETES = re.compile(r"SIMPUL_(\w+_)?(SERVICE_(HOST|PORT\w*)|PORT_\d+_\w+)|SIMPUL_PORT")
 """Kubernetes sets these for a service whose name begins with simpul."""
 _UNIT = re.compile(r"(?:[_-](?i:ms|millis|milliseconds|s|secs?|seconds)|(?<=[a-z])(?:Ms|Millis|Secs?|Seconds))$")
@@ -45,7 +47,7 @@ def misspelt_variables(variables: Iterable[str], settings: Collection[str] = ())
     """A warning for each environment variable that begins with SIMPUL_, is not read, and is like one that is."""
     known = {name.removeprefix("SIMPUL_"): name for name in (*settings, *_OF_CLIENTS)}
     for name in variables:
-        is_unread = name.upper().startswith("SIMPUL_") and name not in known.values()
+        is_unread = name.upper().startswith("SIMPUL_") and name not in (*known.values(), *_OF_WORKERS)
         if (
             is_unread
             and not _OF_KUBERNETES.fullmatch(name)

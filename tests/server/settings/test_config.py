@@ -123,7 +123,7 @@ def test_misspelt_variable_gets_a_suggestion_and_others_get_no_warning() -> None
         (warning,) = misspelt_variables([typed], known)
         assert warning.endswith(f"Did you mean {meant}?")
     others = ["SIMPUL_MOVABLE_TIME", "SIMPUL_ONLY_WITH_FIXTURE", "SIMPUL_REDIS_IMAGE", "SIMPUL_SERVICE_HOST", "ACESS"]
-    assert not list(misspelt_variables([*known, *others], known))
+    assert not list(misspelt_variables([*known, *others, "SIMPUL_WORKER_STOP_TIMEOUT"], known))
     assert not list(misspelt_variables(name for name in known if not name.startswith("SIMPUL_TLS_")))
 
 
