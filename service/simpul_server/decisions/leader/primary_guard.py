@@ -58,11 +58,14 @@ class PrimaryGuard:
         accepted = accepted_of(state)
         if not state.primaries or not connected.has_both_ids or is_accepted_primary(connected, state.primaries):
             return
+        earlier = (primary for generation in state.generations for primary in generation.primaries)
+        was_replaced = is_accepted_primary(connected, earlier)
+        was_always_alone = not state.in_sync_index and not link.replica_contacts.has_seen_replica
+        if was_always_alone and not was_replaced:
+            return  # it can have no successor, and asking would delay each restart by several round trips
         candidate = await observer.connected()
         if is_undisputed(candidate, accepted):
             return
-        earlier = (primary for generation in state.generations for primary in generation.primaries)
-        was_replaced = is_accepted_primary(connected, earlier)
         found = objection(
             candidate,
             await self._ask_others(link, observer, was_replaced=was_replaced),

@@ -4,7 +4,8 @@ The operator or Sentinel *intends* one server to be the primary. After each even
 the node reacts, and one write is tried. That write is *misplaced* if another server than the intended one acknowledges
 it. Time passes only in the event `wait`.
 
-Left out: several nodes, hung servers, lagging replicas, a minimum above 0, and races within one reaction.
+Left out: several nodes, hung servers, lagging replicas, a minimum above 0, races within one reaction, and that the
+leader asks nobody if Redis has never had a replica.
 """
 
 from collections.abc import Callable, Iterator
