@@ -379,6 +379,8 @@ class TopicMachine(World):
         topic.drop(topic.excess([own]))
         topic.seen.pop(name, None)
         assert topic.store(StoredMessage(name, letter.data, 0, "", None), 0, tick)
+        if own in topic.seen:
+            topic.seen[own] = topic.now + REMEMBERED  # the record of the move replaces that for deduplication
         return []
 
     def source(self) -> str:
