@@ -321,8 +321,9 @@ def test_job_page_shows_steps_errors_and_the_awaited_signal(page: Page, node: No
     open_page(page, "topics", "durable", "delayed")
     page.get_by_role("link", name="order-7").first.click()
     expect(page.get_by_role("status")).to_contain_text("It waits for the signal “approved”")
-    expect(page.get_by_role("listitem").filter(has_text="<b>charge</b>")).to_contain_text("payment-1")
-    expect(page.get_by_role("region", name="History")).to_contain_text("no stock")
+    history = page.get_by_role("region", name="History")
+    expect(history.get_by_role("listitem").filter(has_text="<b>charge</b>")).to_contain_text("payment-1")
+    expect(history).to_contain_text("no stock")
     node.post("/queue/delete", {"topic": "durable"})
 
 
