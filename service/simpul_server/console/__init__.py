@@ -13,6 +13,7 @@ Files are read and compressed at their first request, in a thread, because a sea
 import asyncio
 import gzip
 import json
+import re
 from functools import cache
 from importlib.resources import files
 from pathlib import Path
@@ -46,12 +47,19 @@ _HEADERS = {
 
 @cache
 def load_files() -> dict[str, tuple[bytes, bytes]]:
-    """The files by name, each in its original and its compressed form."""
+    """The files by name, each in its plain and its compressed form."""
     root = files(__name__) / "static"
     found = {file.name: file.read_bytes() for file in root.iterdir() if file.is_file()}
     for folder in ("manual", "vendor"):
         found |= {f"{folder}/{file.name}": file.read_bytes() for file in (root / folder).iterdir()}
+    own_scripts = [name for name in found if name.endswith(".js") and not name.startswith("vendor/")]
+    found |= {name: _without_comments(found[name]) for name in own_scripts}
     return {name: (data, gzip.compress(data, mtime=0)) for name, data in found.items()}
+
+
+def _without_comments(script: bytes) -> bytes:
+    """Empties the lines that have only a comment, which no browser needs. Line numbers stay the same."""
+    return re.sub(rb"(?m)^ *(//.*|/\*\*((?!\*/).)*\*/)$", b"", script)
 
 
 @cache
