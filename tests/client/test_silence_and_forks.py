@@ -10,7 +10,7 @@ from contextlib import AsyncExitStack, suppress
 
 import msgspec
 import pytest
-from simpul import AsyncSimpul, Simpul, SimpulError
+from simpul import AsyncSimpul, RateLimit, Simpul, SimpulError
 from simpul.aio.topic import AsyncTopic
 from simpul.transport import retry_policy
 
@@ -121,6 +121,8 @@ OPERATIONS = {
     **{scenario.__name__: scenario for scenario in (job, deliveries, batch, atomic, transfer, schedule, subscription)},
     **LEASING,
     "invalidate": lambda client, name: client.invalidate(name),
+    "rate_limits": lambda client, name: client.rate_limits(name, [RateLimit(1, per=60)]),
+    "rerun": lambda client, name: client.topic(name).rerun([name], step="step"),
     "configure": lambda client, name: client.topic(name).configure(max_deliveries=3),
 }
 
