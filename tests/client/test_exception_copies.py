@@ -38,7 +38,7 @@ def examples() -> Iterator[BaseException]:
             importlib.import_module(module.name)
     yield from _SPECIAL
     for kind in set(subclasses(BaseException)) - set(map(type, _SPECIAL)):
-        if kind.__module__.startswith("simpul."):
+        if kind.__module__.startswith("simpul.") and not kind.__module__.startswith(_NEED_SETTINGS):
             yield kind("detail", "action", {"resource": "r"}) if issubclass(kind, SimpulError) else kind("text")
 
 
