@@ -6,7 +6,7 @@ import pytest
 
 from tests.chaos.history import select
 from tests.chaos.nemeses import NEMESES
-from tests.chaos.trial import Trial, run_trial
+from tests.chaos.trial import REQUIRED_OPERATIONS, Trial, run_trial
 
 GRANTS_LEAST = 10
 """A run with fewer shows nothing."""
@@ -26,7 +26,7 @@ def passes(name: str, folder: Path, runs: int = 1) -> None:
 
 def _judge(trial: Trial) -> None:
     assert trial.grants >= GRANTS_LEAST
-    for operation in ("renew", "release", "publish", "ack", "put", "get", "write"):
+    for operation in REQUIRED_OPERATIONS:
         assert select(trial.history, operation, outcome="ok"), f"no {operation} succeeded"
     report = "\n".join(str(violation) for violation in trial.violations)
     if trial.violations:

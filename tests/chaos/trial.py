@@ -23,6 +23,8 @@ TAIL_S = 1.5
 """And after it."""
 WARM_EVENTS, TAIL_EVENTS = 150, 400
 """What they do in this time at least: a machine that others use as well takes longer."""
+REQUIRED_OPERATIONS = ("renew", "release", "publish", "ack", "put", "get", "write")
+"""A run in which one of these never succeeds shows too little."""
 SLOW_MOST_S = 15.0
 """How much longer."""
 JOBS_MS = (1000, 1000, 1000, 3000)
@@ -91,6 +93,7 @@ async def _strike(nemesis: Nemesis, made: World, recorder: Recorder, rng: random
     recorder.fault(nemesis.name, began_ms, loses=is_excused, clock_steps=nemesis.clock_steps)
     await _let_work(recorder, TAIL_S, TAIL_EVENTS)
     ended_ms = recorder.now_ms()
+    await _wait_for_required_operations(recorder)
     if nemesis.clock_steps == "forwards" and await asyncio.to_thread(made.reports_unrestored_holds):
         recorder.fault(nemesis.name, began_ms, ends_leases=True)
     return began_ms, ended_ms
@@ -103,6 +106,14 @@ async def _let_work(recorder: Recorder, least_s: float, events: int) -> None:
     with suppress(TimeoutError):
         async with asyncio.timeout(SLOW_MOST_S):
             await recorder.reaches(wanted)
+
+
+async def _wait_for_required_operations(recorder: Recorder) -> None:
+    """On a slow machine, the events of the tail may all be refusals."""
+    with suppress(TimeoutError):
+        async with asyncio.timeout(SLOW_MOST_S):
+            while not all(select(recorder.history, operation, outcome="ok") for operation in REQUIRED_OPERATIONS):
+                await recorder.reaches(len(recorder.history) + TAIL_EVENTS)
 
 
 def longest_gap_ms(history: list[Event], operation: str, began_ms: float, ended_ms: float) -> float:
