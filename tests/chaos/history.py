@@ -89,7 +89,7 @@ def losses(history: History) -> list[Event]:
 
 
 def has_ended_leases(history: History) -> bool:
-    """Return whether a jump of the clock met a case in which docs/guarantees.md allows leases to end early."""
+    """Return whether a jump of the clock met a case in which docs/failures.md allows leases to end early."""
     return any(event.values.get("ends_leases") for event in select(history, NEMESIS))
 
 

@@ -55,7 +55,7 @@ def check_history(history: Sequence[Event]) -> list[Violation]:
 def _may_go_unnoticed(found: Violation, history: Sequence[Event]) -> bool:
     """Return whether a rollback of Redis excuses the violation.
 
-    See docs/guarantees.md#data-that-goes-back-in-time.
+    See docs/failures.md#data-that-goes-back-in-time.
     """
     rollbacks = [fault for fault in select(history, NEMESIS) if fault.target == redis_goes_back_in_time.__name__]
     return bool(found.events) and any(_is_excused_by(fault.completed_ms, found, history) for fault in rollbacks)

@@ -33,7 +33,7 @@ ABSENCE_S = 2.0, 4.0
 """In runs, the delegation and the usual announcement last a second each."""
 
 JUMP_S = 5.0, 40.0
-"""A smaller jump could hide behind a slow call, and shorten a lease by as much as docs/guarantees.md allows."""
+"""A smaller jump could hide behind a slow call, and shorten a lease by as much as docs/failures.md allows."""
 
 VICTIM = ContextVar("victim", default="")
 """The name of the node that the current task's fault is aimed at, or empty. Overlapping faults each have their own."""
@@ -430,7 +430,7 @@ async def redis_loses_partitions(cluster: Cluster, rng: Random) -> None:
     """Delete whole partitions, as when one shard of a Redis cluster loses its data.
 
     Single keys are not deleted. A loss that spares the fence and the counter cannot be detected, so
-    docs/guarantees.md excludes it.
+    docs/failures.md excludes it.
     """
     valkey = cluster.redis.valkey
     valkey.accept_writes()  # otherwise it would refuse the deletions

@@ -50,7 +50,7 @@ def may_quarantine_last(history: History, lease_ms: int) -> bool:
     """Return whether a quarantine may outlast the run. `lease_ms` is the run's longest lease.
 
     It may with long leases, and if a new node was killed before its first announcement. See
-    docs/guarantees.md#what-a-silent-node-costs.
+    docs/failures.md#what-a-silent-node-costs.
     """
     ended = [event.values for event in select(history, RESTART)]
     return lease_ms > ANNOUNCED_MS or any(one["was_killed"] and not one["had_announced"] for one in ended)

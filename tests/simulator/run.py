@@ -99,7 +99,7 @@ def simulate(cluster: Cluster, spec: Spec) -> RunResult:
 def _had_unprotected_jump(cluster: Cluster, history: History) -> bool:
     """Whether the clock of Redis jumped, and a node was missing or a new process became the leader.
 
-    Such a leader may have no earlier reading of the clock. See docs/guarantees.md#a-jump-of-the-clock-of-redis.
+    Such a leader may have no earlier reading of the clock. See docs/failures.md#a-jump-of-the-clock-of-redis.
     """
     if not any(fault.values.get("clock_steps") for fault in select(history, NEMESIS)):
         return False
@@ -172,7 +172,7 @@ async def _inject(
     generations = max(fault.generations, 1 if point else 0)  # held data can make the leader step down
     if point and point.kind == "write" and fault.generations:
         # A leader whose log does not answer steps down before it has installed its fence. The next leader raises the
-        # generation again. See docs/guarantees.md#the-generation.
+        # generation again. See docs/failures.md#the-generation.
         generations += 1
     details = {"loses": fault.loses_data, "generations": generations, "giving_back_ms": GIVING_BACK_MS}
     details["held_ms"] = max(HELD_US) // MS if point else 0

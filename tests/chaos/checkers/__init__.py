@@ -102,7 +102,7 @@ NEEDS_STEADY_CLOCK: dict[str, tuple[Checker, ...]] = {
     "back": (only_a_current_receipt_acts,),
     "forwards": (duplicates_have_a_reason, refusals_have_a_reason, no_early_delivery, jobs.a_key_has_one_worker),
 }
-"""The checkers that are skipped when Redis's clock is stepped. See docs/guarantees.md#clocks."""
+"""The checkers that are skipped when Redis's clock is stepped. See docs/failures.md#clocks."""
 NEEDS_WHOLE_LEASES: tuple[Checker, ...] = (
     no_two_holders,
     no_answer_shortens_a_lease,

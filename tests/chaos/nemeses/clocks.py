@@ -9,7 +9,7 @@ from tests.chaos.nemeses.registry import FAULT_S, nemesis
 from tests.chaos.world import NODES, Setup, World
 
 FAST, SLOW = Setup(redis_clock="x1.02"), Setup(redis_clock="x0.98")
-"""The difference that is tolerated between two clocks: docs/guarantees.md#clocks."""
+"""The difference that is tolerated between two clocks: docs/failures.md#clocks."""
 JUMP_S = 5.0, 40.0
 """Longer than the leases and than a slow call, and shorter than the time for which request ids are remembered."""
 

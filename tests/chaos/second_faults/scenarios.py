@@ -34,7 +34,7 @@ class Scenario(NamedTuple):
     steps: list[Step]
     setup: Setup = Setup()
     known_loss: str = ""
-    """One of the losses that docs/guarantees.md admits. The run must show it."""
+    """One of the losses that docs/failures.md admits. The run must show it."""
     fails_no_request: bool = False
     """Whether even a client that never retries must see no error."""
     serves_before_repair: bool = False

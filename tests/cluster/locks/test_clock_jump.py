@@ -16,7 +16,7 @@ from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 LEASE = {"ttl_ms": 60_000}
 SHORTENED_S_MAX = 0.9
-"""The bound that docs/guarantees.md states."""
+"""The bound that docs/failures.md states."""
 
 
 def jump(cluster: TimedCluster, by_s: float = 100) -> None:

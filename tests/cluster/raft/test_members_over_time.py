@@ -54,7 +54,7 @@ def test_a_lost_voter_is_shown_while_another_node_waits_at_its_address(cluster: 
 @pytest.mark.slow
 @on_virtual_time
 def test_a_learner_that_is_silent_for_a_day_is_removed_and_costs_nothing(cluster: TimedCluster) -> None:
-    """docs/guarantees.md, What a silent node costs."""
+    """docs/failures.md, What a silent node costs."""
     leader, other, silent = cluster.leader_and_followers()
     assert leader.post("/cluster/demote-node", {"url": silent.url}).status == 200
     cluster.wait_until(lambda: _partitions(leader, silent), "the node to own partitions")
