@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any
 
 from loadtest.rounds import Figure, in_turns
+from tests.harness.releases import node_command
 from tests.harness.support import (
     DEFAULT_FLAVOUR,
     ROOT,
@@ -25,7 +26,6 @@ from tests.harness.support import (
     server_binaries,
     wait_until,
 )
-from tests.upgrade.releases import node_command
 
 STOP_S = 10
 _numbers = count()

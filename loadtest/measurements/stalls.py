@@ -12,9 +12,9 @@ from loadtest.rounds import figure, table
 from loadtest.stage import Stage
 from simpul_server.limits import BODY_BYTES_MAX, LOCK_WAITERS_SHOWN_MAX, MGET_BYTES_MAX, PAYLOAD_BYTES_MAX
 from tests.harness.event_stream import watching
+from tests.harness.loop_node import LoopNode, shared_loop_node
 from tests.harness.support import wait_until
-from tests.server.http.loop_node import LoopNode, shared_loop_node
-from tests.server.http.wire import HOST, Wire, connected, get, post
+from tests.harness.wire import HOST, Wire, connected, get, post
 
 OBJECTS_HELD = 1_600_000
 """As many as 16 000 requests that wait for a lock."""

@@ -2,19 +2,27 @@
 
 import threading
 import time
+from collections.abc import Iterator
 from contextlib import contextmanager
+from pathlib import Path
 
 import pytest
 from celery import chord
 from simpul import SimpulError
 
 from tests.celery.workers import Project, kill, url_of
-from tests.cluster.operating.test_encrypted_cluster import encrypted  # noqa: F401
+from tests.harness.encrypted_cluster import Encrypted, encrypted_cluster
 from tests.harness.redis_servers import watched
 from tests.harness.support import DEFAULT_FLAVOUR, cluster, redis_server, wait_until
 
 SHORT = {"broker_transport_options": {"visibility_timeout": 3}}
 pytestmark = pytest.mark.timeout(300)
+
+
+@pytest.fixture
+def encrypted(tmp_path: Path) -> Iterator[Encrypted]:
+    with encrypted_cluster(tmp_path) as started:
+        yield started
 
 
 @pytest.fixture
@@ -134,7 +142,7 @@ def test_a_gevent_worker_runs_tasks_and_receives_commands(tmp_path, nodes):
         assert project.app.control.ping(timeout=5, limit=1)
 
 
-def test_the_key_that_the_guide_names_is_enough_over_tls_and_is_never_shown(tmp_path, encrypted):  # noqa: F811
+def test_the_key_that_the_guide_names_is_enough_over_tls_and_is_never_shown(tmp_path, encrypted):
     rights = ("queue:publish", "queue:consume", "queue:read", "queue:manage", "cache:read", "cache:write")
     key = encrypted.make_key(*(f"{right}:celery:" for right in rights))
     hosts = ",".join(url.removeprefix("https://") for url in encrypted.urls)

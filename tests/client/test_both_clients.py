@@ -3,17 +3,13 @@
 import asyncio
 import base64
 import gc
-import json
 import os
 import select
 import signal
 import threading
-import time
 from collections import Counter
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from typing import NamedTuple
+from contextlib import ExitStack
 
 import pytest
 from asgiref.sync import async_to_sync
@@ -22,73 +18,15 @@ from simpul.common import clock
 from simpul.errors import BY_CODE
 from simpul.transport.nodes import FIRST_REFRESH_S
 
-from tests.client.transport.scripted_server import no_timeouts  # noqa: F401 - a fixture
+from tests.client.transport.front import SILENCE, Asked, Front, FrontHandler, serving
 from tests.harness.client_clock import LEASE_S
 from tests.harness.leases import renew_early
+from tests.harness.scripted_server import no_timeouts  # noqa: F401 - a fixture
 from tests.harness.support import DEADLINE_S, eventually, wait_until
 
 pytestmark = pytest.mark.usefixtures("no_timeouts")
-SILENCE = None
 FLAGS = dict.fromkeys(("ok", "granted", "renewed", "released"), True)
 DONE = 200, {}, {**FLAGS, "version": 1, "token": 1, "ttl_ms": 30_000, "waited_ms": 0}
-
-
-class Asked(NamedTuple):
-    connection: int
-    """Connections are numbered as they were opened."""
-    path: str
-    body: dict
-    authorization: str | None
-    at: float
-
-
-class Front(ThreadingHTTPServer):
-    """An address that stands for a node, or for a balancer before several. It never closes a connection."""
-
-    request_queue_size = 512
-
-    def __init__(self, answer: Callable[[Asked], tuple | None]) -> None:
-        super().__init__(("127.0.0.1", 0), _Handler)
-        self.answer, self.url = answer, f"http://127.0.0.1:{self.server_port}"
-        self.asked, self.opened, self.closed = [], [], []
-
-    def handle_error(self, request, client_address) -> None:
-        """A client may leave before its answer."""
-
-
-class _Handler(BaseHTTPRequestHandler):
-    protocol_version = "HTTP/1.1"
-    disable_nagle_algorithm = True
-
-    def handle(self) -> None:
-        self.server.opened.append(self)
-        try:
-            super().handle()
-        finally:
-            self.server.closed.append(self)
-
-    def do_POST(self) -> None:
-        sent = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-        asked = Asked(self.server.opened.index(self), self.path, sent, self.headers["Authorization"], time.monotonic())
-        self.server.asked.append(asked)
-        if (answer := self.server.answer(asked)) is not SILENCE:
-            status, headers, fields = answer
-            body = json.dumps(fields).encode()
-            self.send_response(status)
-            for name, value in {**headers, "content-length": len(body)}.items():
-                self.send_header(name, str(value))
-            self.end_headers()
-            self.wfile.write(body)
-
-    def log_message(self, format: str, *args: object) -> None: ...
-
-
-@contextmanager
-def serving(answer) -> Iterator[Front]:
-    with Front(answer) as server:
-        threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
-        yield server
-        server.shutdown()
 
 
 @pytest.fixture
@@ -316,13 +254,13 @@ async def test_nodes_are_listed_right_after_a_long_wait(program, front, monkeypa
             monkeypatch.setattr("simpul.common.clock.moved_s", clock.moved_s + FIRST_REFRESH_S)
         return 200, {}, {**DONE[2], "resource": "a", "owner": "b", "mode": "exclusive", "ttl_ms": 600_000}
 
-    def get(handler: _Handler) -> None:
+    def get(handler: FrontHandler) -> None:
         paths.append(handler.path)
         handler.send_error(404)
 
     paths: list[str] = []
     monkeypatch.setattr("simpul.transport.nodes.FIRST_REFRESH_S", FIRST_REFRESH_S)
-    monkeypatch.setattr(_Handler, "do_GET", get, raising=False)
+    monkeypatch.setattr(FrontHandler, "do_GET", get, raising=False)
     one = program(front(answer).url)
     held = await one.do(one.sp.lock("a", ttl=600, wait=60).acquire)
     await asyncio.to_thread(wait_until, lambda: "/nodes" in paths, "GET /nodes")

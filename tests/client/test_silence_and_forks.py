@@ -15,7 +15,7 @@ from simpul.aio.topic import AsyncTopic
 from simpul.transport import retry_policy
 
 from tests.client.either_client import done, for_client
-from tests.client.test_interruptions import OPERATIONS as LEASING
+from tests.client.operations import OPERATIONS as LEASING
 from tests.harness.proxy import Proxy, ProxyThread
 from tests.harness.support import DEADLINE_S, redis_server, shared_cluster
 

@@ -87,3 +87,25 @@ class Waiting:
     def leave(self) -> None:
         """The client closes its connection."""
         self._asked.cancel()
+
+
+def renew(node: TimedNode, grant: dict[str, Any], **more: Any) -> dict[str, Any]:
+    body = {"resource": grant["resource"], "owner": grant["owner"], "token": grant["token"], **more}
+    answer: dict[str, Any] = node.post("/lock/renew", body).json
+    return answer
+
+
+def release_once(node: TimedNode, grant: dict[str, Any]) -> dict[str, Any]:
+    body = {"resource": grant["resource"], "owner": grant["owner"], "token": grant["token"]}
+    answer: dict[str, Any] = node.post("/lock/release", body).json
+    return answer
+
+
+def holders(node: TimedNode, resource: str) -> list[str]:
+    return sorted(holder["owner"] for holder in node.get(f"/lock/{resource}").json["holders"])
+
+
+def acquire_held(node: TimedNode, owner: str, **more: Any) -> dict[str, Any]:
+    body = {"resource": "held", "owner": owner, "timeout": 0, **more}
+    answer: dict[str, Any] = node.post("/lock/acquire", body).json
+    return answer

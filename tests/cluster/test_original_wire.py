@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.cluster.raft_cluster import joined
+from tests.harness.raft_cluster import joined
 from tests.harness.support import PATIENT, NodeProcess, cluster, keep_delegation, redis_server, wait_until
 
 

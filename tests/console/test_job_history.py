@@ -4,17 +4,14 @@ import re
 import traceback
 
 import pytest
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import Page, expect
 from simpul import Simpul, current_job
 
 from tests.console.helpers import HOUR_MS, open_page, ready_count, start
+from tests.console.locators import event
 from tests.harness.support import NodeProcess, wait_until
 
 pytestmark = pytest.mark.slow
-
-
-def event(page: Page, subject: str) -> Locator:
-    return page.get_by_role("region", name="History").get_by_role("listitem").filter(has_text=subject)
 
 
 def deliver(node: NodeProcess, topic: str) -> dict[str, str]:

@@ -7,7 +7,7 @@ from playwright.sync_api import Page, expect
 
 from simpul_server.console import documents
 from tests.console.helpers import fail_once
-from tests.docs.pages import page as read_page
+from tests.harness.manual_pages import page as read_page
 from tests.harness.support import NodeProcess
 
 pytestmark = pytest.mark.slow

@@ -8,8 +8,8 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.console.helpers import fail_once
-from tests.docs.pages import Page as Source
-from tests.docs.pages import page as read_page
+from tests.harness.manual_pages import Page as Source
+from tests.harness.manual_pages import page as read_page
 
 pytestmark = pytest.mark.slow
 

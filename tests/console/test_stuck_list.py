@@ -4,11 +4,12 @@ from collections.abc import Iterator
 
 import msgspec
 import pytest
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import Page, expect
 
 from simpul_server.cluster.early_warnings import _topic_warnings
 from simpul_server.queue.admin.inspect import TopicState
 from tests.console.helpers import changed_response, lock_waiter
+from tests.console.locators import stuck
 from tests.harness.support import NodeProcess
 
 pytestmark = pytest.mark.slow
@@ -20,10 +21,6 @@ def orders(node: NodeProcess) -> Iterator[None]:
     node.ok("/queue/publish", topic="orders", messages=[{"data": 1, "key": "customer-7"}] * 282)
     yield
     node.ok("/queue/delete", topic="orders", force=True)
-
-
-def stuck(page: Page, name: str) -> Locator:
-    return page.locator(".stuck li").filter(has_text=name)
 
 
 @pytest.mark.usefixtures("orders")

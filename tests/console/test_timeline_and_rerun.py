@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.console.helpers import HOUR_MS, open_page, start
-from tests.console.test_job_history import event
+from tests.console.locators import event
 from tests.harness.support import NodeProcess
 
 pytestmark = pytest.mark.slow

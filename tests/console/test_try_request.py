@@ -12,9 +12,9 @@ from simpul_server.api.read import EventStream
 from simpul_server.api.response_guarantees import READ, SHOWN
 from simpul_server.catalog import OPERATIONS, READS
 from tests.console.helpers import BIG, WINDOW
-from tests.docs.pages import page as read_page
+from tests.harness.manual_pages import page as read_page
+from tests.harness.nginx import CONF, nginx_before
 from tests.harness.support import cluster, redis_server
-from tests.server.http.protocol.test_behind_proxy import CONF, nginx_before
 
 pytestmark = pytest.mark.slow
 SECRET = "7" * 48

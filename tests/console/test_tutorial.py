@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.console.helpers import confirm
-from tests.docs.pages import page as read_page
+from tests.harness.manual_pages import page as read_page
 from tests.harness.support import NodeProcess
 
 TUTORIAL = read_page("docs/tutorial.md")

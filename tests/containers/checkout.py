@@ -10,7 +10,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import IO
 
-from tests.docs.pages import page
+from tests.harness.manual_pages import page
 from tests.harness.support import ROOT
 
 HANG_S = 900

@@ -11,8 +11,8 @@ import pytest
 
 from tests.containers.checkout import HANG_S
 from tests.containers.namespace import MANUAL, Namespace
+from tests.harness.releases import LATEST, Release
 from tests.harness.support import ROOT
-from tests.upgrade.releases import LATEST, Release
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(2 * HANG_S)]
 

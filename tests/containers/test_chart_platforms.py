@@ -8,8 +8,10 @@ from typing import Any
 import pytest
 import yaml
 
-from tests.containers.test_chart import CHART, OWN_SECRETS, helm, manifests_of, pods, pytestmark, render
+from tests.containers.rendered_chart import CHART, HELM_MARKS, OWN_SECRETS, helm, manifests_of, pods, render
 from tests.harness.support import ROOT
+
+pytestmark = HELM_MARKS
 
 __all__ = ["pytestmark"]
 

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import django
 
-from tests.docs.pages import page
+from tests.harness.manual_pages import page
 from tests.harness.support import ROOT
 
 SETTINGS, ENVIRON, CACHALOT, TASKS, VIEWS, WORKER, ASYNC_TASK, TESTS = (

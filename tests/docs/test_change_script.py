@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.docs.pages import page, steps
+from tests.docs.example_environment import OWN_CLUSTER_PAGE, example_environment
 from tests.docs.shell import Shell, matches
-from tests.docs.test_examples import OWN_CLUSTER_PAGE, _environment
+from tests.harness.manual_pages import page, steps
 from tests.harness.support import free_port, wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(not shutil.which("redis-cli"), reason="redis-cli is not installed")]
@@ -17,7 +17,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.skipif(not shutil.which("redis-cli")
 
 class Checkout:
     def __init__(self, folder: Path) -> None:
-        self._root, self._env = folder / "newer", _environment(folder)
+        self._root, self._env = folder / "newer", example_environment(folder)
         self._env["PATH"] = f"{folder}/new/bin:{self._env['PATH']}"
         self._port = free_port()
         self._up: subprocess.Popen[bytes] | None = None

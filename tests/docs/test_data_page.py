@@ -7,7 +7,7 @@ from simpul_server.keys import Partition
 from simpul_server.store.lua_build.bundle import sources_dir
 from simpul_server.store.lua_build.lua_modules import Modules
 from simpul_server.store.lua_build.lua_text import without_texts
-from tests.docs.pages import page
+from tests.harness.manual_pages import page
 
 PAGE = page("docs/reference/data.md").prose
 LUA_FILES = sorted(sources_dir().rglob("*.lua"))

@@ -12,7 +12,7 @@ import pytest
 from simpul import Simpul
 
 from tests.django.guide_project import WORKER, create_project, environment, manage
-from tests.docs.pages import page
+from tests.harness.manual_pages import page
 from tests.harness.postgres import postgres_server
 from tests.harness.support import START_MOST_S, redis_server, shared_cluster
 

@@ -1,7 +1,6 @@
 """Every fenced example of README and docs runs, against three real nodes, and prints what the page shows."""
 
 import json
-import os
 import re
 import shutil
 import subprocess
@@ -16,15 +15,14 @@ import pytest
 import yaml
 
 from simpul_server.store.lua_build import bundle
-from tests.cluster.releases import STEP_OF_TWO, release, upgrade
-from tests.docs.pages import Block, Page, all_pages, steps
+from tests.docs.example_environment import OWN_CLUSTER_PAGE, example_environment
 from tests.docs.shell import COMMAND_S, INTERRUPT, Shell, fill, matches, run_until_interrupted
+from tests.harness.edited_releases import upgrade
+from tests.harness.manual_pages import Block, Page, all_pages, steps
 from tests.harness.support import ROOT, NodeProcess, RedisServer, cluster, free_port, redis_server
 from tests.typescript import package
 
 PAGES = [one for one in all_pages() if one.blocks]
-OWN_CLUSTER_PAGE = "docs/operate/change-script.md"
-"""It restarts its cluster, so test_change_script.py runs it."""
 KEPT = (":fence", ":tokens", ":versions", ":cluster", ":duty")
 
 
@@ -81,7 +79,7 @@ def stage(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stage]:
         if shutil.which(program) is None:
             pytest.skip(f"no {program} on this machine, so no example was run")
     folder = tmp_path_factory.mktemp("docs")
-    env = _environment(folder)
+    env = example_environment(folder)
     with redis_server(folder / "redis") as server, cluster(folder, server.url) as nodes:
         ports = {str(8000 + number): str(node.port) for number, node in enumerate(nodes, 1)}
         ports |= {port: str(free_port()) for port in ("8004", "8005", "8006")} | {"6379": str(server.port)}
@@ -90,31 +88,6 @@ def stage(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stage]:
         (folder / ".simpul" / "node-url").write_text(nodes[0].url)
         env["SIMPUL_URL"] = ",".join(node.url for node in nodes)
         yield Stage(server, ports, folder, env, nodes[-1])
-
-
-def _environment(folder: Path) -> dict[str, str]:
-    """A terminal: progress bars and colours as they are there, `simpul` and `python3` of this very checkout."""
-    programs, newer = folder / "bin", release(folder / "newer", STEP_OF_TWO)
-    redis_cli = shutil.which("redis-cli") or "redis-cli"
-    for path, line in {
-        programs / "simpul": f'PYTHONPATH="{ROOT}/service" exec "{sys.executable}" -m simpul_server.cli "$@"',
-        programs / "python3": f'exec "{sys.executable}" "$@"',
-        programs / "redis-cli": f'exec "{redis_cli}" --no-raw "$@"',
-        folder / "new/bin/simpul": f'PYTHONPATH="{newer}/service" exec "{sys.executable}" -P -m simpul_server.cli "$@"',
-    }.items():
-        path.parent.mkdir(parents=True, exist_ok=True)
-        path.write_text(f"#!/bin/sh\n{line}\n")
-        path.chmod(0o755)
-    (folder / ".curlrc").write_text("silent\nshow-error\n")
-    return {
-        "PATH": f"{programs}:{Path(sys.executable).parent}:{os.environ['PATH']}",
-        "HOME": str(folder),
-        "XDG_STATE_HOME": str(folder),  # where the nodes have their secret
-        "LC_ALL": "C.UTF-8",
-        "TERM": "dumb",
-        "PYTHONUNBUFFERED": "1",
-        "PYTEST_ADDOPTS": "-p no:schemathesis -p no:hypothesispytest",  # they take seconds to load
-    }
 
 
 @pytest.mark.parametrize(

@@ -16,7 +16,7 @@ import sqlalchemy
 from simpul import Simpul
 from simpul.testing.server import server
 
-from tests.docs.pages import page
+from tests.harness.manual_pages import page
 from tests.harness.postgres import postgres_server
 from tests.harness.support import DEADLINE_S, free_port, wait_until
 

@@ -7,8 +7,8 @@ import pytest
 
 from simpul_server.cluster.guidance import page_about
 from simpul_server.error_registry import BY_CODE
-from tests.docs.pages import Page, all_pages
-from tests.docs.pages import page as read_page
+from tests.harness.manual_pages import Page, all_pages
+from tests.harness.manual_pages import page as read_page
 from tests.harness.support import ROOT
 
 PAGES = all_pages()

@@ -16,7 +16,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.docs.pages import page
+from tests.harness.manual_pages import page
 from tests.harness.support import DEADLINE_S, ROOT, free_port, redis_server, shared_cluster, wait_until
 
 LAST_CALLS = ("/lock/release", "/queue/ack", "/cache/get")

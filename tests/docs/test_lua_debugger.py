@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 
-from tests.docs.pages import page
+from tests.harness.manual_pages import page
 from tests.harness.support import START_MOST_S, cluster, redis_server
 
 

@@ -5,9 +5,9 @@ import subprocess
 import pytest
 
 from simpul_server.console import documents, moved
-from tests.docs.pages import Page, page
+from tests.harness.manual_pages import Page, page
+from tests.harness.releases import require_commit
 from tests.harness.support import ROOT
-from tests.install.with_pip import require_commit
 
 LAST_RELEASE = "f4f14a40"
 """0.11.0."""

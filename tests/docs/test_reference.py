@@ -25,7 +25,7 @@ from simpul_server.settings import config, redis_url_options
 from simpul_server.settings.definitions import SETTINGS
 from simpul_server.store.connection import offers
 from simpul_server.store.lua_build.bundle import shipped, sources_dir
-from tests.docs.pages import Page, all_pages, page, table
+from tests.harness.manual_pages import Page, all_pages, page, table
 from tests.harness.support import ROOT
 
 API = page("docs/reference/api.md")

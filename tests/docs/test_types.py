@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.docs.pages import all_pages
+from tests.harness.manual_pages import all_pages
 from tests.harness.pyright import assert_passes_pyright
 from tests.harness.support import ROOT
 

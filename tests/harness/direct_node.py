@@ -2,7 +2,7 @@
 
 The scripts and their callers are real. The connection blocks, so a test takes milliseconds and decides between which
 two calls something happens. Use it first for a rule of queues or caches. For locks use
-`tests/server/lock/operations/nodes.py`, and for what HTTP adds `tests/server/http/loop_node.py`.
+`tests/server/lock/operations/nodes.py`, and for what HTTP adds `tests/harness/loop_node.py`.
 """
 
 import asyncio

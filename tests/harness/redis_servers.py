@@ -1,6 +1,7 @@
 """Sentinels, replicas and clusters from real server processes on free ports."""
 
 import math
+import signal
 import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
@@ -258,3 +259,13 @@ def redis_cluster(folder: Path, flavour: str, **kind: Any) -> Iterator[RedisClus
         made.form()
         with _detecting_from_first_fault(made.servers, made.set_timeout):
             yield made
+
+
+def hang(*servers: RedisServer) -> None:
+    """Unlike `pause`, this keeps the long timeouts of the other servers, so no failover begins."""
+    for server in servers:
+        server.process.send_signal(signal.SIGSTOP)
+
+
+def sentinel_url(sentinel: RedisServer) -> str:
+    return f"redis+sentinel://127.0.0.1:{sentinel.port}/{SERVICE}"

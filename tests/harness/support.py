@@ -487,7 +487,7 @@ def running(nodes: list[NodeProcess]) -> Iterator[list[NodeProcess]]:
 def cluster(folder: Path, redis_url: str | Sequence[str], nodes: int = 3, **env: str) -> Iterator[list[NodeProcess]]:
     env = _LONG_TIMEOUTS | env
     if NODES_LIVE_HERE and nodes == 1:
-        from tests.server.http.loop_node import LoopNode  # which imports this module
+        from tests.harness.loop_node import LoopNode  # which imports this module
 
         node = LoopNode(folder / "n1", str(redis_url), None, **env).start()
         try:

@@ -22,9 +22,9 @@ from simpul_server.raft.peers.transport import Counts
 from simpul_server.raft.state import Stored
 from simpul_server.runtime.histogram import LatencyHistogram
 from simpul_server.settings import config
+from tests.harness.local_listener import SECRET
+from tests.harness.prompt_disk import PromptDisk
 from tests.harness.virtual_time import until
-from tests.server.raft.peers.local_listener import SECRET
-from tests.server.raft.prompt_disk import PromptDisk
 
 
 class Disk(PromptDisk):

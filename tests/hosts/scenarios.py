@@ -13,6 +13,7 @@ from pathlib import Path
 import pytest
 
 from simpul_server.tls import private_authority
+from tests.harness.releases import Release
 from tests.harness.support import wait_until
 from tests.hosts import image
 from tests.hosts.containers import Container
@@ -27,7 +28,6 @@ from tests.hosts.crashes import (
     surviving_job,
 )
 from tests.hosts.site import Site, bare_site, blocks, copy_work_tree
-from tests.upgrade.releases import Release
 
 pytestmark = pytest.mark.timeout(3600)
 

@@ -9,8 +9,8 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from tests.cluster.namespaces import Network
-from tests.docs.pages import Page
+from tests.harness.manual_pages import Page
+from tests.harness.network_namespaces import Network
 from tests.harness.support import ROOT, wait_until
 from tests.hosts.containers import DEADLINE_S, Container, booted
 from tests.hosts.image import output_of

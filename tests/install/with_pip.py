@@ -6,7 +6,6 @@ with our own distributions removed from it.
 
 import os
 import select
-import shutil
 import signal
 import subprocess
 import sys
@@ -18,7 +17,8 @@ from pathlib import Path
 import pytest
 
 from simpul_server import __version__
-from tests.docs.pages import page
+from tests.harness.manual_pages import page
+from tests.harness.releases import require_commit
 from tests.harness.support import DEFAULT_FLAVOUR, ROOT, START_MOST_S, call, free_port, require
 from tests.install.metadata import CLIENT, WHOLE, lowest
 
@@ -117,12 +117,6 @@ def with_all_dependencies(shared) -> Environment:
 def user(with_all_dependencies) -> Environment:
     with_all_dependencies.pip("uninstall", "--yes", "simpul", "simpul-client")
     return with_all_dependencies
-
-
-def require_commit(commit: str) -> None:
-    command = ["git", "cat-file", "-e", commit]
-    if not shutil.which("git") or subprocess.run(command, cwd=ROOT, capture_output=True, check=False).returncode:
-        pytest.skip("this copy lacks the history of the repository")
 
 
 def test_the_client_needs_nothing_of_the_server(shared) -> None:

@@ -15,7 +15,8 @@ from pathlib import Path
 
 from simpul import AsyncSimpul
 
-from tests.cluster.overload.levels import metric, used_bytes
+from tests.harness.memory_levels import metric, used_bytes
+from tests.harness.releases import Release
 from tests.harness.support import ROOT, NodeProcess, RedisServer, eventually, redis_server, running
 from tests.job_programs import model
 from tests.job_programs.driver import TASK, Driver
@@ -23,7 +24,6 @@ from tests.job_programs.history import Event, History
 from tests.job_programs.proxy import Proxy
 from tests.job_programs.scenario import STEP, Fault, Scenario, Worker
 from tests.typescript.package import built
-from tests.upgrade.releases import Release
 
 HANG_S = 120.0
 """A trial fails after this long without progress. After an import, a saga may await a missing child for a minute."""

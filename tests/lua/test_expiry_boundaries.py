@@ -14,7 +14,7 @@ import pytest
 
 from simpul_server.store.lua_build.bundle import LuaScript
 from tests.harness.support import RedisServer
-from tests.lua.queue.delivery.test_receipts import Settle, each_settle
+from tests.lua.queue.delivery.receipt_calls import Settle, each_settle
 from tests.lua.runner import COUNTER_BITS, GENERATION, Message, Runner, detail, in_redis
 
 START_MS = 4_000_000_000_000

@@ -6,14 +6,14 @@ import tempfile
 from pathlib import Path
 
 from tests.harness.support import redis_server
-from tests.model.test_atomic_model import AtomicMachine
-from tests.model.test_cache_model import CacheMachine
-from tests.model.test_fan_model import FanMachine
-from tests.model.test_lock_model import LockMachine
-from tests.model.test_modes_model import ModesMachine
-from tests.model.test_queue_model import QueueMachine
-from tests.model.test_several_model import SeveralMachine
-from tests.model.test_topic_model import TopicMachine
+from tests.model.atomic_machine import AtomicMachine
+from tests.model.cache_machine import CacheMachine
+from tests.model.fan_machine import FanMachine
+from tests.model.lock_machine import LockMachine
+from tests.model.modes_machine import ModesMachine
+from tests.model.queue_machine import QueueMachine
+from tests.model.several_machine import SeveralMachine
+from tests.model.topic_machine import TopicMachine
 from tests.model.world import STEPS_PER_RUN, World, explore
 
 MACHINES: dict[str, type[World]] = {

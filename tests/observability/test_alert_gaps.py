@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 import pytest
 
-from tests.observability.test_prometheus import ALERTS
+from tests.observability.alert_rules import ALERTS
 
 pytestmark = pytest.mark.skipif(not shutil.which("promtool"), reason="no promtool (Debian: apt-get install prometheus)")
 

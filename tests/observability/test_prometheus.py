@@ -29,11 +29,9 @@ from tests.harness.support import (
     running,
     wait_until,
 )
-from tests.server.queue.test_task_stats import heartbeat
+from tests.harness.task_stats import heartbeat
+from tests.observability.alert_rules import ALERTS, FOLDER
 
-FOLDER = ROOT / "docker/observability"
-RULES = yaml.safe_load((FOLDER / "alerts.yml").read_text())
-ALERTS = [rule for group in RULES["groups"] for rule in group["rules"]]
 PANELS = json.loads((FOLDER / "dashboard.json").read_text())["panels"]
 QUERIES = [target["expr"] for panel in PANELS for target in panel.get("targets", ())]
 (POD_MONITOR,) = yaml.safe_load((FOLDER / "pod-monitor.yaml").read_text())["spec"]["podMetricsEndpoints"]

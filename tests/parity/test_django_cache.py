@@ -19,7 +19,7 @@ from django.utils.module_loading import import_string
 from simpul.testing.server import server
 
 from tests.django.in_process import django_settings
-from tests.docs.pages import page
+from tests.harness.manual_pages import page
 from tests.harness.support import DEADLINE_S, call, redis_server
 
 pytestmark = pytest.mark.filterwarnings("ignore::django.core.cache.CacheKeyWarning")

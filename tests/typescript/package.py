@@ -4,12 +4,16 @@ import fcntl
 import os
 import shutil
 import subprocess
+import sys
 from functools import cache
 from pathlib import Path
 
 import pytest
 
 from tests.harness.support import ROOT
+
+PATH = os.pathsep.join((str(Path(sys.executable).parent), os.environ["PATH"]))
+"""It has the program `simpul`."""
 
 SOURCES = ROOT / "client" / "js"
 

@@ -7,10 +7,10 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from tests.client.transport.scripted_server import response
-from tests.client.transport.test_async_connections import require_address
-from tests.cluster.raft_cluster import kill
 from tests.harness.leases import expire_deliveries
+from tests.harness.loopback import require_address
+from tests.harness.raft_cluster import kill
+from tests.harness.scripted_server import response
 from tests.harness.support import (
     DEADLINE_S,
     NodeProcess,

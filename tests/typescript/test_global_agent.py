@@ -7,7 +7,6 @@ import pytest
 
 from tests.harness.certificates import make_certificates
 from tests.typescript.package import built, run
-from tests.typescript.test_package import tls_env  # noqa: F401 - a fixture
 
 pytestmark = pytest.mark.slow
 

@@ -7,29 +7,19 @@ import shutil
 import signal
 import socket
 import subprocess
-import sys
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
 from simpul_server import __version__
-from tests.harness.certificates import make_certificates, settings_of, trusting
 from tests.harness.support import (
-    PATIENT,
     ROOT,
-    NodeProcess,
-    free_port,
-    keep_delegation,
     redis_server,
-    running,
     shared_cluster,
     wait_until,
 )
-from tests.typescript.package import SOURCES, built, compile_strictly, install, run
-
-PATH = os.pathsep.join((str(Path(sys.executable).parent), os.environ["PATH"]))
-"""It has the program `simpul`."""
+from tests.typescript.package import PATH, SOURCES, built, compile_strictly, install, run
 
 
 @pytest.fixture(scope="module")
@@ -46,23 +36,6 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def env(folder: Path) -> Iterator[dict[str, str]]:
     with redis_server(folder / "redis") as redis, shared_cluster(folder, redis.url, 1) as (node,):
         yield {"PATH": PATH, "SIMPUL_URL": node.url}
-
-
-@pytest.fixture(scope="module")
-def tls_env(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, str]]:
-    """The environment of a program whose node has a certificate of a private authority."""
-    folder = tmp_path_factory.mktemp("tls")
-    make_certificates(certs := folder / "certs", "127.0.0.1")
-    port = free_port()
-    url = f"https://127.0.0.1:{port}"
-    with redis_server(folder / "redis") as redis:
-        node = NodeProcess(
-            folder, redis.url, HTTP_PORT=str(port), SELF_URL=url, **PATIENT, **settings_of(certs, "127.0.0.1")
-        )
-        node.tls = trusting(certs)
-        with running([node]):
-            keep_delegation(node, {})
-            yield {"PATH": PATH, "SIMPUL_URL": url, "SSL_CERT_FILE": str(certs / "ca.pem")}
 
 
 def run_suite(suite: str, folder: Path, env: dict[str, str]) -> None:

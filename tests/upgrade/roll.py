@@ -23,11 +23,11 @@ from simpul.aio import combined_puts
 
 from simpul_server.limits import SIGNALS_MAX
 from simpul_server.store.lua_build.bundle import shipped
-from tests.cluster.releases import active, simpul
 from tests.cluster.upgrade_load import Load
 from tests.harness.counting_client import CountingClient
+from tests.harness.edited_releases import active, simpul
+from tests.harness.releases import LATEST, Release
 from tests.harness.support import DEADLINE_S, ROOT, NodeProcess, founders, redis_server, running, wait_until
-from tests.upgrade.releases import LATEST, Release
 
 ROUNDS = 15
 """Of each client, after each step."""

@@ -20,8 +20,9 @@ from simpul_server.store.connection.redis_permissions import OF_SENTINEL, Rights
 from simpul_server.tls import private_authority
 from tests.chaos.second_faults import haproxy
 from tests.chaos.second_faults.network import MOVING_NAME, Network
-from tests.cluster.raft_cluster import complete_replicas, leader_of, others
+from tests.harness.raft_cluster import complete_replicas, leader_of, others
 from tests.harness.redis_servers import SERVICE, ask
+from tests.harness.releases import LATEST, Release
 from tests.harness.shipped_redis import (
     AS_SHIPPED,
     FAILOVER_TIMEOUT,
@@ -32,7 +33,6 @@ from tests.harness.shipped_redis import (
     start_replicated,
 )
 from tests.harness.support import ROOT, NodeProcess, require, wait_until
-from tests.upgrade.releases import LATEST, Release
 
 NODES = ("leader", "follower1", "follower2")
 ELECTORS = ("elector1", "elector2", "elector3")

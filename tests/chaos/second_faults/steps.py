@@ -7,7 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from tests.chaos.second_faults.deployment import NODES, Deployment
-from tests.cluster.raft_cluster import complete_replicas
+from tests.harness.raft_cluster import complete_replicas
 from tests.harness.redis_servers import SERVICE, ask
 
 Step = Callable[[Deployment], None]

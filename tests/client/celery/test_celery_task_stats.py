@@ -11,8 +11,8 @@ from simpul.celery import task_stats
 from simpul.celery.address import address_of
 
 from tests.celery.workers import Project, url_of
-from tests.client.worker.runtime.test_task_reports import table
 from tests.harness.support import DEADLINE_S, wait_until
+from tests.harness.task_stats import table
 
 
 @pytest.mark.slow

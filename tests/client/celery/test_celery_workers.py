@@ -9,8 +9,8 @@ import pytest
 from celery import chord, group
 
 from tests.celery.workers import EXTENDS_EARLY, LONG_VISIBILITY, Project, url_of, wait_for_extensions
+from tests.harness.releases import Release
 from tests.harness.support import ROOT, wait_until
-from tests.upgrade.releases import Release
 
 WITHIN_S = 60
 LEAN = ("--without-mingle", "-c", "2")

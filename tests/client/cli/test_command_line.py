@@ -6,9 +6,8 @@ import pty
 import re
 import signal
 import subprocess
-import sys
-from collections.abc import Callable, Iterator, Sequence
-from contextlib import ExitStack, contextmanager
+from collections.abc import Callable
+from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
@@ -16,12 +15,11 @@ from simpul import Deadlock, LockHeld, LockLost, NoAnswer, Simpul, SimpulError
 from simpul.cli.lock_exits import exit_code_for
 from simpul.errors import FieldInvalid, StoreUnavailable
 
-from tests.harness import forked_nodes
+from tests.client.cli.processes import PROGRAM, pids, run, running, runs
 from tests.harness.client_clock import LEASE_S
 from tests.harness.support import DEADLINE_S, wait_until
 
 Name = Callable[[], str]
-PROGRAM = str(Path(sys.executable).with_name("simpul"))
 STUBBORN = (
     "sleep 600 & first=$!; trap '' TERM; setsid sh -c 'echo $$; sleep 600 & wait' & echo $$; sleep 600 & echo $!; "
     "wait $first 2> /dev/null; echo terminated; wait"
@@ -32,32 +30,6 @@ STUBBORN = (
 @pytest.fixture(autouse=True)
 def _url(urls: list[str], monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("SIMPUL_URL", ",".join(urls))
-
-
-def run(*words: str, said: str = "") -> subprocess.CompletedProcess[str]:
-    """In a fork. Tests of what depends on the process start PROGRAM."""
-    return forked_nodes.run(os.environ, *words, said=said, timeout_s=60)
-
-
-@contextmanager
-def running(*words: str, program: Sequence[str] = (PROGRAM,)) -> Iterator[subprocess.Popen[str]]:
-    with subprocess.Popen([*program, *words], stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as process:
-        try:
-            yield process
-        finally:
-            process.kill()
-
-
-def pids(process: subprocess.Popen[str], count: int) -> list[int]:
-    assert process.stdout
-    return [int(process.stdout.readline()) for _ in range(count)]
-
-
-def runs(pid: int) -> bool:
-    try:
-        return "Z" not in Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[0]
-    except OSError:
-        return False
 
 
 # -- simpul lock

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.client.cli.test_command_line import PROGRAM, pids, run, running, runs
+from tests.client.cli.processes import PROGRAM, pids, run, running, runs
 from tests.harness.client_clock import LEASE_S
 from tests.harness.support import DEADLINE_S, wait_until
 

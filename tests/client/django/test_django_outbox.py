@@ -11,7 +11,7 @@ import pytest
 from simpul import MessageUnknown, Simpul, SimpulError
 
 from tests.django.guide_project import create_project, environment, manage, run
-from tests.docs.pages import page
+from tests.harness.manual_pages import page
 from tests.harness.postgres import postgres_server
 from tests.harness.support import START_MOST_S, RedisServer, cluster, free_port, redis_server, wait_until
 

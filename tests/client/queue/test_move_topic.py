@@ -14,7 +14,7 @@ from simpul.sqlalchemy import Outbox
 from sqlalchemy import MetaData, create_engine
 from sqlalchemy.orm import Session
 
-from tests.client.queue.test_transfer import drained, exported, messages_in
+from tests.client.queue.topic_contents import drained, exported, messages_in
 from tests.harness.support import DEADLINE_S, NodeProcess, wait_until
 
 Name = Callable[[], str]

@@ -21,7 +21,7 @@ from simpul.worker import task_schedules
 from simpul.worker.handler_pool import Threads
 from simpul.worker.worker import Worker
 
-from tests.client.worker.runtime.test_worker_health import create_key
+from tests.client.api_keys import create_key
 from tests.harness.support import DEADLINE_S, NodeProcess, eventually, wait_until
 
 Name = Callable[[], str]

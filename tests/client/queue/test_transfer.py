@@ -7,29 +7,12 @@ from collections.abc import Callable
 import pytest
 from simpul import AsyncSimpul, Simpul, SimpulError
 
+from tests.client.queue.topic_contents import drained, exported, messages_in
 from tests.harness.support import NodeProcess
 
 Name = Callable[[], str]
 EXACT = b'{ "big": 12345678901234567890123,\r\n  "rate": 1.50, "s": "\\u00e9\xe2\x80\xa8" }'
 HOUR = 3600
-
-
-def exported(topic, **options) -> bytes:
-    file = io.BytesIO()
-    topic.export_to(file, **options)
-    return file.getvalue()
-
-
-def messages_in(text: bytes) -> list[dict]:
-    return [line["message"] for line in map(json.loads, text.splitlines()) if "message" in line]
-
-
-def drained(topic) -> list[str]:
-    ids = []
-    while taken := topic.consume(100):
-        ids += (one.id for one in taken)
-        topic.ack_many(taken)
-    return ids
 
 
 def test_import_of_a_topic_without_key_hold_does_not_turn_it_off(sp: Simpul, name: Name) -> None:

@@ -22,7 +22,9 @@ from simpul import AsyncSimpul, NoAnswer, SimpulError
 from simpul.aio.wire import Connection
 from simpul.transport.call import Call, read
 
-from tests.client.transport.scripted_server import (
+from tests.harness.certificates import make_certificates, trusting
+from tests.harness.loopback import require_address
+from tests.harness.scripted_server import (
     STORED,
     ProactorLoop,
     Request,
@@ -30,7 +32,6 @@ from tests.client.transport.scripted_server import (
     no_timeouts,  # noqa: F401 - a fixture
     response,
 )
-from tests.harness.certificates import make_certificates, trusting
 from tests.harness.support import DEADLINE_S
 
 pytestmark = pytest.mark.usefixtures("no_timeouts")
@@ -81,13 +82,6 @@ def resolve_to(monkeypatch: pytest.MonkeyPatch, *hosts: str) -> list[str]:
 
     monkeypatch.setattr(asyncio.get_running_loop(), "getaddrinfo", getaddrinfo)
     return names
-
-
-def require_address(host: str) -> None:
-    try:
-        socket.create_server((host, 0), family=socket.AF_INET6 if ":" in host else socket.AF_INET).close()
-    except OSError:
-        pytest.skip(f"this machine does not have the address {host}")
 
 
 async def until(condition: Callable[[], object]) -> None:

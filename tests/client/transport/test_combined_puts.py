@@ -4,7 +4,6 @@ import asyncio
 import re
 import threading
 from collections.abc import AsyncIterator, Callable, Iterator
-from typing import Any
 
 import msgspec
 import pytest
@@ -18,7 +17,8 @@ from simpul.aio.wire import Connection, Connector
 from simpul.common import clock
 from simpul.errors import BY_CODE, FieldInvalid
 
-from tests.client.transport.scripted_server import (
+from tests.client.transport.scripted_puts import TIMEOUT_S, put_all, store
+from tests.harness.scripted_server import (
     Request,
     ScriptedServer,
     no_timeouts,  # noqa: F401 - a fixture
@@ -28,19 +28,10 @@ from tests.harness.support import DEADLINE_S, eventually
 
 Name = Callable[[], str]
 pytestmark = pytest.mark.usefixtures("no_timeouts")
-TIMEOUT_S = 3 * DEADLINE_S
 
 
 def keys_of(request: Request) -> list[str] | str:
     return [put["key"] for put in request.fields["puts"]] if "puts" in request.fields else request.fields["key"]
-
-
-def store(request: Request) -> bytes:
-    """The version of each put is its value."""
-    fields = request.fields
-    stored = {"versions": [put["value"] for put in fields["puts"]]} if "puts" in fields else {}
-    offer = {"combines": True} if request.headers["Simpul-Combine"] else {}
-    return response(msgspec.json.encode({"ok": True, **(stored or {"version": fields.get("value", 0)}), **offer}))
 
 
 def refusal(code: str) -> bytes:
@@ -58,11 +49,6 @@ def sent(server: ScriptedServer) -> list[list[str] | str]:
     """The key of each single put and the keys of each combined request since the last call, sorted."""
     requests, server.requests = server.requests, []
     return sorted(map(keys_of, requests), key=str)
-
-
-async def put_all(sp: AsyncSimpul, keys: Any = "abc") -> list[Any]:
-    puts = (sp.put(key, number) for number, key in enumerate(keys, 1))
-    return await asyncio.gather(*puts, return_exceptions=True)
 
 
 @pytest.fixture

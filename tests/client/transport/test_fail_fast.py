@@ -11,15 +11,18 @@ from simpul.transport.call import Call
 from simpul.transport.nodes import Nodes
 from simpul.transport.retry_policy import Exchange
 
-from tests.client.test_both_clients import serving
-from tests.client.transport.scripted_server import no_timeouts  # noqa: F401 - a fixture
-from tests.client.transport.test_retry_policy import URLS, now, refuse  # noqa: F401 - `now` is a fixture
+from tests.client.transport.front import serving
+from tests.client.transport.refusals import (
+    URLS,
+    refuse,
+)
+from tests.harness.scripted_server import no_timeouts  # noqa: F401 - a fixture
 
 GET = Call("/cache/get", b"{}")
 
 
 @pytest.fixture
-def attempts(now):  # noqa: F811
+def attempts(now):
     """Sends a call that fails with `outcome` each time, on virtual time, and returns how often it was sent."""
     nodes = Nodes(URLS)
 

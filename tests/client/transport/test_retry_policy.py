@@ -19,30 +19,15 @@ from simpul.transport.retry_policy import RESPONSE_TIMEOUT_S, Exchange
 
 from simpul_server import error_registry
 from simpul_server.http.problem import problem
+from tests.client.transport.refusals import URLS, refuse
 from tests.harness.support import ROOT
 
-URLS = ("http://n1", "http://n2", "http://n3")
 INCREMENT = Call("/cache/increment", b"{}")
 ERROR_TEXTS = tomllib.loads((ROOT / "lua/errors.toml").read_text())
 
 
-@pytest.fixture
-def now(monkeypatch: pytest.MonkeyPatch) -> list[float]:
-    """The time, which the test moves on."""
-    time_s = [1000.0]
-    for module in ("retry_policy", "nodes"):
-        monkeypatch.setattr(f"simpul.transport.{module}.steady_s", lambda: time_s[0])
-    return time_s
-
-
 def exchange(call: Call | None = None, timeout_s: float = 10.0) -> Exchange:
     return Exchange(Nodes(URLS), call or Call("/cache/get", b"{}"), timeout_s)
-
-
-def refuse(one: Exchange, code: str, retry_after: str = "") -> Reply | None:
-    kind = BY_CODE[code]
-    body = msgspec.json.encode({"code": code, "retry": kind.retry, "detail": f"it is {code}."})
-    return one.on_response(kind.status, retry_after or None, body)
 
 
 def bad_gateway(one: Exchange) -> Any:

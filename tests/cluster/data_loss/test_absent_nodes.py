@@ -4,7 +4,7 @@ import pytest
 
 from simpul_server.decisions.node import reporter
 from simpul_server.decisions.replicated import commands
-from tests.cluster.data_loss.test_restarted_node import acquire
+from tests.cluster.lock_requests import acquire_held
 from tests.simulator.releases import newer_scripts
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
@@ -26,12 +26,12 @@ def test_a_clean_reboot_of_node_and_redis_holds_back_only_the_held_lock(
     cluster: TimedCluster, ttl_ms: int, keeps_data: bool
 ) -> None:
     rebooted, other, _ = cluster.nodes
-    token = acquire(rebooted, "alice", ttl_ms=ttl_ms)["token"]
+    token = acquire_held(rebooted, "alice", ttl_ms=ttl_ms)["token"]
     rebooted.stop()
     cluster.restart_redis(cluster.redis.copy() if keeps_data else b"")
     cluster.pass_time(5)
     reboot(rebooted)
-    assert acquire(other, "bob", resource="free", timeout=2).get("granted")
+    assert acquire_held(other, "bob", resource="free", timeout=2).get("granted")
     assert [holder["token"] for holder in other.get("/lock/held").json["holders"]] == [token]
     renewal = other.post("/lock/renew", {"resource": "held", "owner": "alice", "token": token})
     assert (renewal.status == 200) is keeps_data, "only Redis can confirm that the lease outlasted the reboot"
@@ -45,13 +45,13 @@ def test_a_lease_file_from_a_disk_snapshot_is_rejected_after_a_reboot(cluster: T
     path = victim.lease_file
     snapshot = path.read_bytes()
     victim.start()
-    assert acquire(victim, "alice", ttl_ms=60_000)["granted"]
+    assert acquire_held(victim, "alice", ttl_ms=60_000)["granted"]
     victim.node.crash()
     path.write_bytes(snapshot)
     reboot(victim)
     cluster.restart_redis(b"")
     cluster.pass_time(5)
-    assert acquire(other, "bob")["code"] == "lock_quarantine"
+    assert acquire_held(other, "bob")["code"] == "lock_quarantine"
 
 
 def restart_leader_and_redis(cluster: TimedCluster, running: list[TimedNode]) -> None:
@@ -72,15 +72,15 @@ def test_a_node_that_died_long_ago_causes_no_quarantine_under_a_new_leader(
     dead, alive = (leader, follower) if dead_node_led else (follower, leader)
     dead.node.crash()
     cluster.pass_time(LEASES_END_S)
-    token = acquire(other, "alice", ttl_ms=60_000)["token"]
+    token = acquire_held(other, "alice", ttl_ms=60_000)["token"]
     restart_leader_and_redis(cluster, [alive, other])
-    assert acquire(other, "bob", resource="free").get("granted")
+    assert acquire_held(other, "bob", resource="free").get("granted")
     other.ok("/lock/renew", resource="held", owner="alice", token=token)
 
     dead.start()
     cluster.restart_redis(b"")
     cluster.pass_time(3)
-    assert acquire(dead, "bob", resource="also free").get("granted"), "its crash is too long ago to matter"
+    assert acquire_held(dead, "bob", resource="also free").get("granted"), "its crash is too long ago to matter"
 
 
 @pytest.mark.slow
@@ -90,10 +90,10 @@ def test_a_node_that_returns_after_a_long_pause_counts_again(cluster: TimedClust
     absent.hang()
     cluster.pass_time(LEASES_END_S)
     absent.go_on()
-    cluster.wait_until(lambda: acquire(absent, "alice", ttl_ms=60_000).get("granted"), "a grant")
+    cluster.wait_until(lambda: acquire_held(absent, "alice", ttl_ms=60_000).get("granted"), "a grant")
     absent.node.crash()
     restart_leader_and_redis(cluster, [leader, other])
-    assert acquire(other, "bob")["code"] == "lock_quarantine"
+    assert acquire_held(other, "bob")["code"] == "lock_quarantine"
 
 
 @pytest.mark.slow

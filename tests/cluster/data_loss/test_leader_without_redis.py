@@ -2,11 +2,8 @@
 
 import pytest
 
-from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
-
-
-def serves(node: TimedNode) -> bool:
-    return node.post("/cache/put", {"key": "k", "value": "kept"}).status == 200
+from tests.cluster.write_probes import serves
+from tests.simulator.timed import TimedCluster, on_virtual_time
 
 
 @pytest.mark.slow

@@ -5,6 +5,7 @@ from typing import Any
 import pytest
 
 from simpul_server.decisions.recovery import known_holds
+from tests.cluster.lock_requests import acquire, holders, release_once, renew
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 REPORTS_SETTLED_S = 12
@@ -16,33 +17,11 @@ def lose(cluster: TimedCluster) -> None:
     cluster.redis.go_back(b"")
 
 
-def acquire(node: TimedNode, resource: str, owner: str, **more: Any) -> dict[str, Any]:
-    body = {"resource": resource, "owner": owner, "timeout": 0, **more}
-    answer: dict[str, Any] = node.post("/lock/acquire", body).json
-    return answer
-
-
-def renew(node: TimedNode, grant: dict[str, Any], **more: Any) -> dict[str, Any]:
-    body = {"resource": grant["resource"], "owner": grant["owner"], "token": grant["token"], **more}
-    answer: dict[str, Any] = node.post("/lock/renew", body).json
-    return answer
-
-
-def release_once(node: TimedNode, grant: dict[str, Any]) -> dict[str, Any]:
-    body = {"resource": grant["resource"], "owner": grant["owner"], "token": grant["token"]}
-    answer: dict[str, Any] = node.post("/lock/release", body).json
-    return answer
-
-
 def check(node: TimedNode, grant: dict[str, Any]) -> str:
     """Return the result of a group's check of this hold."""
     operation = {"op": "lock.check", "resource": grant["resource"], "owner": grant["owner"], "token": grant["token"]}
     answer = node.post("/atomic", {"operations": [operation]})
     return "held" if answer.status == 200 else str(answer.json["refusal"]["code"])
-
-
-def holders(node: TimedNode, resource: str) -> list[str]:
-    return sorted(holder["owner"] for holder in node.get(f"/lock/{resource}").json["holders"])
 
 
 def fail_over(cluster: TimedCluster, data: bytes = b"") -> None:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.cluster.data_loss.test_leader_without_redis import serves
+from tests.cluster.write_probes import serves
 from tests.simulator.timed import TimedCluster, on_virtual_time
 
 pytestmark = pytest.mark.slow

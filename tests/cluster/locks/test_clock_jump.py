@@ -10,7 +10,7 @@ from simpul_server.lock import force_release
 from simpul_server.store.lua_build import movable_time
 from simpul_server.store.scripts.trusted_time import SLEW_MAX
 from tests.cluster.lock_requests import Waiting, acquire, acquire_all, holder, in_partitions, metric, release
-from tests.cluster.redis.test_in_sync import with_replicas
+from tests.cluster.redis.simulated_replicas import with_replicas
 from tests.simulator.system.world import MS
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from tests.cluster.releases import simpul
+from tests.harness.edited_releases import simpul
 from tests.harness.redis_servers import ask
 from tests.harness.support import ROOT, HttpNode, NodeProcess, RedisServer, cluster, redis_server, wait_until
 from tests.simulator.http import Http

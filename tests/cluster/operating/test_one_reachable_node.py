@@ -16,7 +16,8 @@ from click.testing import CliRunner, Result
 from simpul.cli.main import cli
 
 from simpul_server.store.lua_build.bundle import shipped
-from tests.cluster.releases import STEP_OF_TWO, active, release, scripts_of, upgrade
+from tests.harness.edited_releases import STEP_OF_TWO, active, release, scripts_of, upgrade
+from tests.harness.releases import Release
 from tests.harness.support import (
     DEADLINE_S,
     NodeProcess,
@@ -28,7 +29,6 @@ from tests.harness.support import (
     shared_cluster,
     wait_until,
 )
-from tests.upgrade.releases import Release
 
 _IN_COMPOSE = "docker compose -f docker/docker-compose.yml exec -T n1 simpul"
 _IN_KUBERNETES = "kubectl exec simpul-0 -- simpul"

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from simpul_server.store.lua_build.bundle import ScriptSet, pack, shipped
-from tests.cluster.raft_cluster import decided
-from tests.cluster.releases import (
+from tests.cluster.upgrade_load import Load
+from tests.harness.edited_releases import (
     STEP_OF_TWO,
     activate,
     active,
@@ -21,7 +21,7 @@ from tests.cluster.releases import (
     stage,
     upgrade,
 )
-from tests.cluster.upgrade_load import Load
+from tests.harness.raft_cluster import decided
 from tests.harness.support import ROOT, HttpNode, RedisServer, cluster, wait_until
 from tests.simulator.releases import newer_scripts
 from tests.simulator.timed import TimedCluster, on_virtual_time

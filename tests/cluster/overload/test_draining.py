@@ -7,7 +7,7 @@ from uuid import uuid4
 
 import pytest
 
-from tests.cluster.overload.levels import (
+from tests.harness.memory_levels import (
     LIMIT_PERCENT,
     MIB,
     ballasted_node,

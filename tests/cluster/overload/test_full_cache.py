@@ -10,12 +10,12 @@ from simpul.cache import writer
 from simpul.transport.verdict import refusal_of
 
 from simpul_server.store.connection import memory_limit
-from tests.cluster.overload.full_cache import overfill
-from tests.cluster.overload.levels import ballasted_node, filled_to, metric
-from tests.cluster.redis.test_redis_rights import DISPENSABLE, clustered
+from tests.cluster.redis.documented_user import DISPENSABLE, clustered
+from tests.harness.cache_overfill import overfill
+from tests.harness.loop_node import LoopNode
+from tests.harness.memory_levels import ballasted_node, filled_to, metric
 from tests.harness.redis_servers import ask
 from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, PATIENT, RedisServer, shared_cluster, wait_until
-from tests.server.http.loop_node import LoopNode
 
 ROOM_BYTES = 10_000_000
 HOUR_MS = 3_600_000

@@ -12,9 +12,8 @@ from pathlib import Path
 import pytest
 from simpul import LockHeld, Simpul
 
-from tests.cluster.raft.test_members import Cluster, change, growing, listed
-from tests.cluster.raft.test_moved_nodes import elsewhere, move
-from tests.cluster.raft_cluster import kill
+from tests.cluster.raft.membership import Cluster, change, elsewhere, growing, listed, move
+from tests.harness.raft_cluster import kill
 from tests.harness.support import DEADLINE_S, NodeProcess, redis_server, wait_until
 
 CLIENTS = 3

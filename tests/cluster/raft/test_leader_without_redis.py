@@ -3,7 +3,7 @@
 import pytest
 
 from simpul_server.decisions.leader.reconciler import WITHOUT_REDIS_S
-from tests.cluster.raft.test_members import change, lock
+from tests.cluster.raft.membership import change, lock
 from tests.simulator.timed import TimedCluster, on_virtual_time
 
 pytestmark = pytest.mark.slow

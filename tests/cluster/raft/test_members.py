@@ -1,14 +1,13 @@
 """Nodes join a cluster that runs, get votes, and leave it."""
 
 from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
-from typing import Any
 
 import pytest
 
-from tests.cluster.raft_cluster import decided, kill
-from tests.harness.support import START_MOST_S, Answer, HttpNode, NodeProcess, RedisServer, redis_server, wait_until
+from tests.cluster.raft.membership import change, growing, listed, lock
+from tests.harness.raft_cluster import decided, kill
+from tests.harness.support import START_MOST_S, HttpNode, NodeProcess, RedisServer, redis_server, wait_until
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 
@@ -16,48 +15,6 @@ from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 def redis(tmp_path: Path) -> Iterator[RedisServer]:
     with redis_server(tmp_path / "redis") as server:
         yield server
-
-
-class Cluster:
-    """Nodes that come and go."""
-
-    def __init__(self, folder: Path, redis_url: str) -> None:
-        self.folder = folder
-        self.redis_url = redis_url
-        self.nodes: list[NodeProcess] = []
-
-    def add(self, join: NodeProcess | None = None, **env: str) -> NodeProcess:
-        """One more node: the first founds the cluster, the others join it."""
-        node = self.spawn(join, **env)
-        node.wait_for("/readyz")
-        return node
-
-    def spawn(self, join: NodeProcess | None = None, **env: str) -> NodeProcess:
-        """Start a node without waiting until it is ready."""
-        name = f"n{len(self.nodes) + 1}"
-        more = {"SIMPUL_JOIN": join.url} if join else {}
-        node = NodeProcess(self.folder, self.redis_url, **{"NODE_ID": name, "METRICS_PORT": "0", **more, **env})
-        self.nodes.append(node)
-        node.spawn()
-        return node
-
-    def stop(self) -> None:
-        for node in self.nodes:
-            if node.process is not None and node.process.poll() is None:
-                kill(node)
-
-
-@contextmanager
-def growing(folder: Path, redis_url: str) -> Iterator[Cluster]:
-    cluster = Cluster(folder, redis_url)
-    try:
-        yield cluster
-    finally:
-        cluster.stop()
-
-
-def listed(node: HttpNode) -> dict[str, Any]:
-    return {one["name"]: one for one in node.get("/nodes").json["nodes"]}
 
 
 def votes(node: HttpNode) -> dict[str, bool]:
@@ -70,14 +27,6 @@ def replace_host(node: TimedNode, join: TimedNode) -> None:
     node.node.move_to_new_host(join.url)
     node.node.configure(NODE_ID=f"{node.name}x")
     node.start()
-
-
-def change(by: HttpNode, what: str, node: HttpNode, **fields: str) -> Answer:
-    return by.post(f"/cluster/{what}-node", {"url": node.url, **fields})
-
-
-def lock(node: HttpNode, name: str) -> Answer:
-    return node.post("/lock/acquire", {"resource": name, "owner": "me", "ttl_ms": 500})
 
 
 @pytest.mark.slow

@@ -6,16 +6,13 @@ from pathlib import Path
 
 import pytest
 
-from tests.cluster.raft.test_members import change, growing, listed, lock
-from tests.cluster.raft_cluster import kill
+from tests.cluster.raft.membership import elsewhere, growing, listed, lock, move
+from tests.harness.raft_cluster import kill
 from tests.harness.support import (
     START_MOST_S,
-    Answer,
-    HttpNode,
     NodeProcess,
     RedisServer,
     cluster,
-    free_port,
     redis_server,
     wait_until,
 )
@@ -26,18 +23,6 @@ from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 def redis(tmp_path: Path) -> Iterator[RedisServer]:
     with redis_server(tmp_path / "redis") as server:
         yield server
-
-
-def elsewhere(node: NodeProcess) -> NodeProcess:
-    """The same node with its folder at another address, not started yet."""
-    port = free_port()
-    peers = node.env.get("PEERS", "").replace(node.url, f"http://127.0.0.1:{port}")
-    settings = {**node.env, "HTTP_PORT": str(port), "PEERS": peers}
-    return NodeProcess(node.log.parent, node.env["REDIS_URL"], **settings)
-
-
-def move(by: HttpNode, node: HttpNode, to: str) -> Answer:
-    return change(by, "move", node, to=to)
 
 
 @pytest.mark.slow

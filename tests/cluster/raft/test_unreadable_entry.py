@@ -7,7 +7,7 @@ import pytest
 
 from simpul_server.raft.disk.storage import Identity, Save, Storage
 from simpul_server.raft.messages import Entry, EntryKind
-from tests.docs.pages import page
+from tests.harness.manual_pages import page
 from tests.harness.support import DEADLINE_S, NodeProcess, RedisServer, cluster, wait_until
 
 

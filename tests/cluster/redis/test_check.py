@@ -1,26 +1,11 @@
 """`simpul check` on real servers: what it says, and that it leaves them as they were."""
 
-import json
-
 import pytest
-from click.testing import CliRunner
-from simpul.cli.main import cli
 
+from tests.cluster.redis.check_command import broken_promises, checked
 from tests.harness.redis_proxy import is_keyless_script, proxied
 from tests.harness.redis_servers import Watched, ask, redis_cluster
-from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, cluster, free_port, redis_server, wait_until
-
-
-def checked(url, *words, **settings):
-    env = {"SIMPUL_STORE_TIMEOUT_MS": str(int(DEADLINE_S * 1000)), **settings}
-    result = CliRunner().invoke(cli, ["check", url, *words], env=env, catch_exceptions=False)
-    return result.exit_code, json.loads(result.stdout) if words else " ".join(result.output.split())
-
-
-def broken_promises(url):
-    code, report = checked(url, "--json")
-    assert (code, report["works"]) == (0, True), report
-    return {name for name, holds in report["promises"].items() if not holds}
+from tests.harness.support import DEFAULT_FLAVOUR, cluster, free_port, redis_server, wait_until
 
 
 def test_check_passes_on_the_oldest_and_newest_server_and_leaves_keys_unchanged(any_server):

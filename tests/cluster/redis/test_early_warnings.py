@@ -4,11 +4,11 @@ import re
 from pathlib import Path
 
 import pytest
-from click.testing import CliRunner
-from simpul.cli.main import cli
 
 from simpul_server.cluster import early_warnings
 from simpul_server.queue.listing import unattended
+from tests.cluster.redis.reported_status import details, status_text
+from tests.harness.loop_node import LoopNode
 from tests.harness.redis_servers import ask, watched
 from tests.harness.support import (
     DEFAULT_FLAVOUR,
@@ -20,22 +20,10 @@ from tests.harness.support import (
     running,
     wait_until,
 )
-from tests.server.http.loop_node import LoopNode
-
-
-def details(node: HttpNode, kind: str) -> str:
-    return " ".join(found["detail"] for found in node.get("/cluster").json["early_warnings"] if found["kind"] == kind)
 
 
 def raised_in_metrics(node: HttpNode) -> set[str]:
     return set(re.findall(r'simpul_store_warning\{kind="(\w+)"\} 1', node.get("/metrics").body.decode()))
-
-
-def status_text(node: HttpNode) -> str:
-    """The output of `simpul status` on one line. Checks that the node still counts as healthy."""
-    result = CliRunner().invoke(cli, ["status", "--url", node.url])
-    assert (result.exit_code, node.get("/readyz").status) == (0, 200), result.output
-    return " ".join(result.output.split())
 
 
 @pytest.mark.slow

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.cluster.redis.test_check import checked
-from tests.cluster.redis.test_tls import certificate
+from tests.cluster.redis.check_command import checked
+from tests.harness.certificates import self_signed_certificate
 from tests.harness.redis_servers import Watched, ask
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, cluster, free_port, redis_server, wait_until
 
@@ -35,7 +35,7 @@ def test_check_names_sentinel_password_when_a_sentinel_refuses_the_login(tmp_pat
 @contextmanager
 def tls_server(folder: Path, *options: str) -> Iterator[tuple[RedisServer, int]]:
     """A Redis and its TLS port. Its certificate is self-signed, and has only the name 127.0.0.1."""
-    key, crt = certificate(folder)
+    key, crt = self_signed_certificate(folder)
     port = free_port()
     files = ("--tls-cert-file", str(crt), "--tls-key-file", str(key), "--tls-ca-cert-file", str(crt))
     with redis_server(folder / "redis", "redis-7", "--tls-port", str(port), *files, *options) as server:

@@ -5,9 +5,9 @@ import pytest
 
 from simpul_server.decisions.leader import in_sync
 from simpul_server.store.durability.removal_rule import EXCUSED_AFTER_S
-from tests.cluster.data_loss.test_quarantine import acquire, holders, release_once, renew
-from tests.cluster.redis.test_in_sync import with_replicas
-from tests.cluster.redis.test_moving_address import hidden_replica, promoted, publishes
+from tests.cluster.lock_requests import acquire, holders, release_once, renew
+from tests.cluster.redis.simulated_replicas import hidden_replica, promoted, with_replicas
+from tests.cluster.write_probes import publishes
 from tests.simulator.timed import TimedCluster, on_virtual_time
 
 pytestmark = pytest.mark.slow

@@ -4,24 +4,11 @@ import pytest
 
 from simpul_server.decisions.node import reporter
 from simpul_server.decisions.replicated import commands
-from tests.cluster.data_loss.test_quarantine import acquire, renew
-from tests.simulator.redis.replicas import Replica
+from tests.cluster.lock_requests import acquire, renew
+from tests.cluster.redis.reported_status import view
+from tests.cluster.redis.simulated_replicas import with_replicas
+from tests.cluster.write_probes import PUBLISH
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
-
-PUBLISH = "/queue/publish", {"topic": "t", "data": 1}
-
-
-def view(node: TimedNode) -> dict:
-    (found,) = node.get("/cluster").json["redis"].values()
-    return found
-
-
-def with_replicas(cluster: TimedCluster, count: int = 2) -> list[Replica]:
-    """Connect replicas, and wait until a failover to any of them would be proved to lose nothing."""
-    replicas = [cluster.redis_server.add_replica() for _ in range(count)]
-    cluster.pass_time(5)
-    assert len(view(cluster.nodes[0])["in_sync"]) == count
-    return replicas
 
 
 def first_answer(cluster: TimedCluster, node: TimedNode) -> str:

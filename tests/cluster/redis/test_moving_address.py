@@ -3,48 +3,24 @@
 tests/chaos/second_faults has more of them with real processes.
 """
 
-from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
 
 from simpul_server.store.durability.removal_rule import ADDRESS_MOVE_S
 from simpul_server.store.topology.moving_address import LONE_DIAL_EVERY_S
-from tests.cluster.raft_cluster import complete_replicas
-from tests.cluster.redis.test_in_sync import PUBLISH, view, with_replicas
-from tests.cluster.redis.test_tls import certificate
-from tests.cluster.traffic import consume_all
+from tests.cluster.redis.simulated_replicas import hidden_replica, promoted, with_replicas
+from tests.cluster.write_probes import PUBLISH, publishes
 from tests.harness import support
+from tests.harness.certificates import self_signed_certificate
 from tests.harness.proxy import Proxy, ProxyThread
+from tests.harness.raft_cluster import complete_replicas
 from tests.harness.redis_servers import ask
-from tests.simulator.redis.replicas import Replica
-from tests.simulator.system.redis_server import RedisServer
+from tests.harness.traffic import consume_all
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 pytestmark = pytest.mark.slow
-
-
-@contextmanager
-def promoted(cluster: TimedCluster, replica: Replica) -> Iterator[RedisServer]:
-    """The replica as a primary beside the old one. No node's address leads to it yet."""
-    replica.is_connected, replica.is_promoted = False, True
-    with cluster.another_redis() as server:
-        server.valkey.identity = cluster.redis.identity
-        server.valkey.fail_over(cluster.redis.copy())
-        server.valkey.identity = server.valkey.identity._replace(run_id=replica.run_id)
-        yield server
-
-
-def hidden_replica(cluster: TimedCluster) -> Replica:
-    replica = cluster.redis_server.add_replica()
-    cluster.hide(replica)
-    cluster.wait_until(lambda: "replica_unknown" in view(cluster.nodes[0])["risks"], "the replica to join")
-    return replica
-
-
-def publishes(node: TimedNode) -> bool:
-    return node.post(*PUBLISH).status == 200
 
 
 def assert_no_writes(cluster: TimedCluster, nodes: list[TimedNode], for_s: float) -> None:
@@ -210,7 +186,7 @@ def test_nodes_that_cannot_subscribe_follow_the_address_to_a_copy_only_from_a_lo
 
 @pytest.mark.needs_server("redis-7")  # Debian's is built with TLS
 def test_nodes_follow_a_proxy_to_a_replica_whose_certificate_has_only_the_name_in_the_url(tmp_path: Path) -> None:
-    key, crt = certificate(tmp_path, "DNS:localhost")
+    key, crt = self_signed_certificate(tmp_path, "DNS:localhost")
     tls = ["--tls-cert-file", str(crt), "--tls-key-file", str(key), "--tls-ca-cert-file", str(crt)]
     tls += ["--tls-auth-clients", "no", "--tls-replication", "yes", "--repl-diskless-sync-delay", "0"]
     primary_port, replica_port = support.free_port(), support.free_port()

@@ -8,9 +8,10 @@ from typing import Any
 
 import pytest
 
-from tests.cluster.traffic import consume_all, load, run_by_hand, use_every_operation
+from tests.cluster.write_probes import puts, serves_from
 from tests.harness.redis_servers import SERVICE, Watched, ask, watched
 from tests.harness.support import DEFAULT_FLAVOUR, NodeProcess, cluster, wait_until
+from tests.harness.traffic import consume_all, load, run_by_hand, use_every_operation
 
 
 def kill_the_primary(redis: Watched) -> None:
@@ -19,15 +20,6 @@ def kill_the_primary(redis: Watched) -> None:
 
 def ask_for_a_failover(redis: Watched) -> None:
     ask(redis.sentinels[0], "SENTINEL", "FAILOVER", SERVICE)
-
-
-def serves_from(node: NodeProcess, port: int) -> bool:
-    is_put = node.post("/cache/put", {"key": "k", "value": 1}).status == 200
-    return is_put and f"Redis at 127.0.0.1:{port} is up" in node.log.read_text()
-
-
-def puts(node: NodeProcess) -> bool:
-    return bool(node.post("/cache/put", {"key": "k", "value": 1}).status == 200)
 
 
 def is_ready(node: NodeProcess) -> bool:

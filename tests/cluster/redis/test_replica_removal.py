@@ -3,7 +3,6 @@
 test_removal_rule.py has the rule, and tests/chaos/second_faults has whole failovers.
 """
 
-import signal
 from contextlib import suppress
 from math import inf
 from pathlib import Path
@@ -16,35 +15,13 @@ from simpul_server.store.connection.dial import DialError
 from simpul_server.store.durability.removal_rule import ElectorReport
 from simpul_server.store.topology.electors import Electors
 from simpul_server.store.topology.sentinel import Sentinels
-from tests.cluster.raft_cluster import complete_replicas
-from tests.cluster.redis.test_replica_setups import PUBLISH, in_sync_ports
-from tests.harness.redis_servers import SERVICE, ask, redis_cluster, watched
-from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, NodeProcess, RedisServer, cluster, eventually, wait_until
+from tests.cluster.redis.reported_status import in_sync_ports, wait_for_fault
+from tests.cluster.write_probes import PUBLISH, refusal_code
+from tests.harness.raft_cluster import complete_replicas
+from tests.harness.redis_servers import SERVICE, ask, hang, redis_cluster, sentinel_url, watched
+from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, cluster, eventually, wait_until
 
 pytestmark = pytest.mark.slow
-
-
-def hang(*servers: RedisServer) -> None:
-    """Unlike `pause`, this keeps the long timeouts of the other servers, so no failover begins."""
-    for server in servers:
-        server.process.send_signal(signal.SIGSTOP)
-
-
-def url_of(sentinel: RedisServer) -> str:
-    return f"redis+sentinel://127.0.0.1:{sentinel.port}/{SERVICE}"
-
-
-def refusal_code(node: NodeProcess) -> str:
-    response = node.post(*PUBLISH)
-    assert response.status != 200
-    return response.json["code"]
-
-
-def wait_for_fault(node: NodeProcess, text: str) -> dict:
-    def find() -> dict | None:
-        return next((fault for fault in node.get("/cluster").json["wrong"] if text in fault["detail"]), None)
-
-    return wait_until(find, f"the status to say {text!r}")
 
 
 def test_a_hung_replica_leaves_only_with_a_majority_of_sentinels_and_a_dead_one_without(tmp_path: Path) -> None:
@@ -70,7 +47,7 @@ def test_a_silent_replica_stays_in_the_set_while_one_sentinel_promotes_it(tmp_pa
     """The other sentinels hang, so the replica cannot leave merely because the objection is late."""
     with (
         watched(tmp_path / "redis", DEFAULT_FLAVOUR, 2, ("--min-replicas-to-write", "1")) as redis,
-        cluster(tmp_path, url_of(redis.sentinels[2]), nodes=1) as (node,),
+        cluster(tmp_path, sentinel_url(redis.sentinels[2]), nodes=1) as (node,),
     ):
         wait_until(lambda: complete_replicas(node) == 2, "the replicas to be in sync")
         promoter = redis.sentinels[2]
@@ -88,7 +65,7 @@ def test_a_silent_replica_stays_in_the_set_while_one_sentinel_promotes_it(tmp_pa
 async def test_asking_a_sentinel_for_its_last_vote_casts_none(tmp_path: Path, flavour: str) -> None:
     with watched(tmp_path, flavour) as redis:
         sentinel = redis.sentinels[0]
-        roster = Sentinels(redis_url.parse(url_of(sentinel)), client_name="test", timeout_s=1).roster
+        roster = Sentinels(redis_url.parse(sentinel_url(sentinel)), client_name="test", timeout_s=1).roster
         address = f"127.0.0.1:{sentinel.port}"
         assert (await roster.query(address, DEADLINE_S)).vote_epoch == 0
         request = ("SENTINEL", "IS-MASTER-DOWN-BY-ADDR", "127.0.0.1", redis.primary.port, 1, "winner")
@@ -99,7 +76,7 @@ async def test_asking_a_sentinel_for_its_last_vote_casts_none(tmp_path: Path, fl
 async def test_a_sentinel_that_was_just_reset_does_not_confirm_a_primary_that_it_cannot_reach(tmp_path: Path) -> None:
     with watched(tmp_path, DEFAULT_FLAVOUR) as redis:
         sentinel = redis.sentinels[0]
-        url = redis_url.parse(url_of(sentinel))
+        url = redis_url.parse(sentinel_url(sentinel))
         electors = Electors(url, Sentinels(url, client_name="test", timeout_s=1), b"", client_name="test")
         link = SimpleNamespace(address=f"127.0.0.1:{redis.primary.port}")
         (query,) = (await electors.queries(link, "run id")).values()

@@ -10,25 +10,24 @@ from pathlib import Path
 
 import pytest
 
-from tests.cluster.raft_cluster import complete_replicas
-from tests.cluster.redis.test_check import broken_promises, checked
-from tests.cluster.redis.test_replicas import risks
-from tests.cluster.traffic import ok
+from tests.cluster.redis.check_command import broken_promises, checked
+from tests.cluster.redis.reported_status import in_sync_ports, risks
+from tests.cluster.write_probes import PUBLISH
+from tests.harness.raft_cluster import complete_replicas
 from tests.harness.redis_proxy import proxied
 from tests.harness.redis_servers import ask, redis_cluster, watched
 from tests.harness.support import (
     DEFAULT_FLAVOUR,
-    NodeProcess,
     RedisServer,
     cluster,
     free_port,
     redis_server,
     wait_until,
 )
+from tests.harness.traffic import ok
 
 pytestmark = pytest.mark.slow
 
-PUBLISH = "/queue/publish", {"topic": "t", "data": 1}
 BACKUP = ("--replica-priority", "0")
 CAN_LOSE = "can lose acknowledged messages"
 
@@ -48,11 +47,6 @@ def primary_with(folder: Path, *replica_options: tuple[str, ...]) -> Iterator[li
             lambda: all(ask(replica, "INFO")["master_link_status"] == "up" for replica in replicas), "the copies"
         )
         yield [primary, *replicas]
-
-
-def in_sync_ports(node: NodeProcess) -> list[int]:
-    (view,) = node.get("/cluster").json["redis"].values()
-    return [int(address.rpartition(":")[2]) for address in view["in_sync"]] if view else []
 
 
 def checked_risks(server: RedisServer) -> dict[str, str]:

@@ -7,11 +7,12 @@ from pathlib import Path
 import pytest
 
 from tests.chaos.failovers import EVENTS, measure
-from tests.cluster.raft_cluster import complete_replicas
-from tests.cluster.traffic import NAMES, ok, use_every_operation
+from tests.cluster.redis.reported_status import risks
+from tests.harness.raft_cluster import complete_replicas
 from tests.harness.redis_servers import ask, redis_cluster
 from tests.harness.shipped_redis import QUICK_FAILOVER
-from tests.harness.support import DEFAULT_FLAVOUR, NodeProcess, RedisServer, cluster, founders, running, wait_until
+from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, cluster, founders, running, wait_until
+from tests.harness.traffic import NAMES, ok, use_every_operation
 
 
 @contextmanager
@@ -23,11 +24,6 @@ def replicated(folder: Path, flavour: str, *options: str) -> Iterator[tuple[Redi
     finally:
         primary.kill()
         replica.kill()
-
-
-def risks(node: NodeProcess) -> dict[str, str]:
-    (view,) = node.get("/cluster").json["redis"].values()
-    return view["risks"]
 
 
 @pytest.mark.slow

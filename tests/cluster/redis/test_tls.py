@@ -2,7 +2,6 @@
 
 import asyncio
 import shutil
-import subprocess
 from pathlib import Path
 from typing import Any
 
@@ -13,11 +12,12 @@ from redis.asyncio import ConnectionPool
 from simpul_server.settings.redis_url import Server
 from simpul_server.store.connection import tls
 from simpul_server.store.connection.dial import DialError, dial
-from tests.cluster.redis.test_check import checked
-from tests.cluster.traffic import use_every_operation
+from tests.cluster.redis.check_command import checked
+from tests.harness.certificates import self_signed_certificate
 from tests.harness.redis_servers import ask, redis_cluster, watched
 from tests.harness.shipped_redis import AS_SHIPPED
 from tests.harness.support import DEADLINE_S, NodeProcess, RedisServer, cluster, free_port, redis_server
+from tests.harness.traffic import use_every_operation
 
 pytestmark = [
     pytest.mark.needs_server("redis-7"),  # Debian's is built with TLS
@@ -26,17 +26,8 @@ pytestmark = [
 GIVEN_UP = 100
 
 
-def certificate(folder: Path, name: str = "IP:127.0.0.1") -> tuple[Path, Path]:
-    """A self-signed certificate."""
-    key, crt = folder / "key.pem", folder / "crt.pem"
-    command = ["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "2", "-subj", "/CN=127.0.0.1"]
-    command += ["-addext", f"subjectAltName={name}", "-keyout", str(key), "-out", str(crt)]
-    subprocess.run(command, check=True, capture_output=True)
-    return key, crt
-
-
 def test_every_primary_of_a_cluster_is_reached_over_tls_as_the_user_of_the_url(tmp_path: Path) -> None:
-    key, crt = certificate(tmp_path)
+    key, crt = self_signed_certificate(tmp_path)
     files = {"--tls-cert-file": crt, "--tls-key-file": key, "--tls-ca-cert-file": crt}
     options = [part for option, file in files.items() for part in (option, str(file))]
     options += [
@@ -66,7 +57,7 @@ def test_every_primary_of_a_cluster_is_reached_over_tls_as_the_user_of_the_url(t
 
 def test_cancelling_a_connection_attempt_is_not_an_internal_error(tmp_path: Path) -> None:
     """This happens with three sentinels: the node does not wait for the slowest."""
-    key, crt = certificate(tmp_path)
+    key, crt = self_signed_certificate(tmp_path)
     server = RedisServer(tmp_path / "redis", "redis-7", "--tls-auth-clients", "no")
     port = free_port()
     files = ("--tls-cert-file", str(crt), "--tls-key-file", str(key), "--tls-ca-cert-file", str(crt))
@@ -97,7 +88,7 @@ def test_cancelling_a_connection_attempt_is_not_an_internal_error(tmp_path: Path
 
 @pytest.mark.slow
 def test_certificates_are_read_once_and_again_when_their_file_was_replaced(tmp_path: Path) -> None:
-    _, crt = certificate(tmp_path)
+    _, crt = self_signed_certificate(tmp_path)
 
     def context() -> Any:
         connection: Any = ConnectionPool.from_url(f"rediss://here?ssl_ca_certs={crt}").make_connection()  # type: ignore[no-untyped-call]
@@ -106,12 +97,12 @@ def test_certificates_are_read_once_and_again_when_their_file_was_replaced(tmp_p
 
     first = context()
     assert context() is first
-    certificate(tmp_path)
+    self_signed_certificate(tmp_path)
     assert context() is not first
 
 
 def test_a_node_serves_over_tls_and_refuses_a_certificate_it_does_not_know(tmp_path: Path) -> None:
-    key, crt = certificate(tmp_path)
+    key, crt = self_signed_certificate(tmp_path)
     server = RedisServer(tmp_path / "redis", "redis-7", "--requirepass", "secret", "--tls-auth-clients", "no")
     port, server.port = server.port, 0
     files = {"--tls-cert-file": crt, "--tls-key-file": key, "--tls-ca-cert-file": crt}
@@ -150,7 +141,7 @@ def test_sentinels_are_found_over_tls_however_long_the_certificates_take_to_read
 
 @pytest.mark.parametrize("name", ["DNS:localhost", "IP:127.0.0.1"])
 def test_certificate_must_match_the_host_name_and_not_its_address(tmp_path: Path, name: str) -> None:
-    key, crt = certificate(tmp_path, name)
+    key, crt = self_signed_certificate(tmp_path, name)
     port = free_port()
     files = ("--tls-cert-file", str(crt), "--tls-key-file", str(key), "--tls-ca-cert-file", str(crt))
 

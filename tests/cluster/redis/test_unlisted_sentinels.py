@@ -6,16 +6,14 @@ from pathlib import Path
 
 import pytest
 
-from tests.cluster.raft_cluster import complete_replicas
-from tests.cluster.redis.test_check import checked
-from tests.cluster.redis.test_early_warnings import details, status_text
-from tests.cluster.redis.test_redis_sentinel import serves_from
-from tests.cluster.redis.test_replica_removal import hang, refusal_code, url_of, wait_for_fault
-from tests.cluster.redis.test_replica_setups import PUBLISH
-from tests.harness.redis_servers import SERVICE, Watched, ask, watched
+from tests.cluster.redis.check_command import checked
+from tests.cluster.redis.reported_status import details, status_text, wait_for_fault
+from tests.cluster.write_probes import PUBLISH, refusal_code, serves_from
+from tests.harness.loopback import needs_loopback_range
+from tests.harness.raft_cluster import complete_replicas
+from tests.harness.redis_servers import SERVICE, Watched, ask, hang, sentinel_url, watched
 from tests.harness.shipped_redis import AS_SHIPPED
 from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, cluster, wait_until
-from tests.server.runtime.test_host_lookup import needs_loopback_range
 
 pytestmark = pytest.mark.slow
 
@@ -32,7 +30,7 @@ def wait_for_subscriptions(redis: Watched) -> None:
 def test_unlisted_sentinels_decide_whether_a_silent_replica_leaves(tmp_path: Path) -> None:
     with watched(tmp_path / "redis", DEFAULT_FLAVOUR, 2, MINIMUM_1) as redis:
         listed, *unlisted = redis.sentinels
-        with cluster(tmp_path, url_of(listed), nodes=1) as (node,):
+        with cluster(tmp_path, sentinel_url(listed), nodes=1) as (node,):
             wait_until(lambda: complete_replicas(node) == 2, "the replicas to be in sync")
             wait_for_subscriptions(redis)
             hang(redis.replica, *unlisted)
@@ -48,7 +46,7 @@ def test_unlisted_sentinels_decide_whether_a_silent_replica_leaves(tmp_path: Pat
 def test_failover_is_followed_after_the_only_listed_sentinel_is_lost(tmp_path: Path) -> None:
     with watched(tmp_path / "redis", DEFAULT_FLAVOUR) as redis:
         listed, unlisted, _ = redis.sentinels
-        with cluster(tmp_path, url_of(listed), nodes=1) as (node,):
+        with cluster(tmp_path, sentinel_url(listed), nodes=1) as (node,):
             wait_for_subscriptions(redis)
             hang(listed)
             ask(unlisted, "SENTINEL", "FAILOVER", SERVICE)
@@ -58,7 +56,7 @@ def test_failover_is_followed_after_the_only_listed_sentinel_is_lost(tmp_path: P
 @pytest.mark.needs_server("redis-7")
 def test_status_and_check_warn_of_a_partial_url_only_while_the_permissions_are_missing(tmp_path: Path) -> None:
     with watched(tmp_path / "redis", "redis-7", 2, MINIMUM_1) as redis:
-        url, warning = url_of(redis.sentinels[0]), "warning REDIS_URL names 1 of 3 sentinels"
+        url, warning = sentinel_url(redis.sentinels[0]), "warning REDIS_URL names 1 of 3 sentinels"
         with cluster(tmp_path, url, nodes=1) as (node,):
             wait_until(lambda: complete_replicas(node) == 2, "the replicas to be in sync")
             wait_for_subscriptions(redis)

@@ -11,12 +11,12 @@ from pathlib import Path
 from simpul import Simpul
 from simpul.testing.server import server
 
+from tests.harness.releases import Release
 from tests.job_programs.races.comparison.examples import EXAMPLES
 from tests.job_programs.races.comparison.judge import RELEASE, judging
 from tests.job_programs.races.pitfalls import with_pitfall
 from tests.job_programs.races.program import Program, generate, generate_for_comparison
 from tests.job_programs.races.trial import COMMANDS, Trial
-from tests.upgrade.releases import Release
 
 _SEEDS_PER_NODE = 100
 """A node's clock moves by 100 years at most."""

@@ -7,13 +7,13 @@ import pytest
 from simpul import Simpul
 
 from tests.client.worker import drained
+from tests.harness.releases import Release
 from tests.harness.support import NodeProcess, RedisServer, running
 from tests.job_programs.races.oracle import expected_of
 from tests.job_programs.races.pitfalls import with_pitfall
 from tests.job_programs.races.program import Program, child, gather, generate, race, sleep, step, wait
 from tests.job_programs.races.trial import COMMANDS, Trial
 from tests.typescript.package import built
-from tests.upgrade.releases import Release
 
 pytestmark = pytest.mark.timeout(600)
 movable_url = drained.movable_url

@@ -5,7 +5,7 @@ from collections.abc import Callable
 import pytest
 
 from tests.lua.groups import Operation, ack, apply, check, increment, invalidate, publish, put
-from tests.lua.queue.publishing.test_fan_out import subscribe
+from tests.lua.queue.publishing.fan_out import subscribe
 from tests.lua.runner import (
     CHANNEL,
     COUNTER_BITS,

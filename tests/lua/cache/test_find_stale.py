@@ -1,6 +1,6 @@
 """cache.find_stale: reports outdated near-cache copies and the partition's version counter."""
 
-from tests.lua.cache.test_get import counter
+from tests.lua.cache.versions import counter
 from tests.lua.runner import Runner
 
 

@@ -1,12 +1,7 @@
 """cache.get: returns a consistent snapshot of values, with the partition's version counter."""
 
-from tests.lua.runner import COUNTER_BITS, GENERATION, Runner
-
-FLOOR = GENERATION << COUNTER_BITS
-
-
-def counter(number: int) -> bytes:
-    return b"%d" % (FLOOR + number)
+from tests.lua.cache.versions import counter
+from tests.lua.runner import Runner
 
 
 def test_values_come_in_the_order_asked_with_the_counter(run: Runner) -> None:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.lua.queue.publishing.test_publish import PAYLOADS
+from tests.lua.payloads import PAYLOADS
 from tests.lua.runner import CHANNEL, COUNTER_BITS, GENERATION, Runner, published_on
 
 FLOOR = GENERATION << COUNTER_BITS

@@ -6,15 +6,8 @@ from typing import Any
 import pytest
 
 from simpul_server.limits import PER_MS_MAX
-from tests.lua.runner import Reply, Runner, out_of_memory
-from tests.simulator.redis import determinism
-
-HOUR_MS = 3_600_000
-moves_the_clock = pytest.mark.skipif(bool(determinism.skip_reason()), reason="it moves the clock of Redis by hours")
-
-
-def ask(run: Runner, limit: int = 3, cost: int = 1, **more: object) -> Reply:
-    return run.call("cache.rate_limit", "a", limit=limit, per_ms=HOUR_MS, cost=cost, **more)
+from tests.lua.cache.rate_limit_calls import HOUR_MS, ask, moves_the_clock, reserve
+from tests.lua.runner import Runner, out_of_memory
 
 
 def test_a_refusal_consumes_nothing_and_reports_retry_after(run: Runner) -> None:
@@ -58,12 +51,6 @@ def test_low_memory_refuses_only_a_new_rate_limit_key(run: Runner) -> None:
     assert ask(run, is_short_of_memory=1).code == "store_nearly_full"
     with out_of_memory(run):
         assert [ask(run).fields, ask(run, is_short_of_memory=1).fields] == [[1, 2, 0], [1, 1, 0]]
-
-
-def reserve(run: Runner, hours: float = 24, **more: Any) -> float | None:
-    """The delay in hours, or None after a refusal."""
-    is_allowed, _, _, *delay_ms = ask(run, reserve_within_ms=int(hours * HOUR_MS), **more).fields
-    return round(sum(delay_ms) / HOUR_MS, 1) if is_allowed else None
 
 
 def test_reservations_are_in_order_and_one_beyond_the_wait_changes_nothing(run: Runner) -> None:

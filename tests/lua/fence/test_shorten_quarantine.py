@@ -2,12 +2,8 @@
 
 import pytest
 
+from tests.lua.fence.wake_messages import beginning
 from tests.lua.runner import COUNTER_BITS, QUARANTINE_MS, WAKE_CHANNEL, Runner, published_on
-
-
-def beginning(run: Runner) -> bytes:
-    """The wake message for all locks of the partition: the prefix of their keys."""
-    return b"*" + run.key("fence").removesuffix(b"fence")
 
 
 def test_a_quarantine_is_shortened_to_the_time_given(run: Runner) -> None:

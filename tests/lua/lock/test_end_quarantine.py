@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.lua.fence.test_shorten_quarantine import beginning
+from tests.lua.fence.wake_messages import beginning
 from tests.lua.runner import COUNTER_BITS, WAKE_CHANNEL, Runner, published_on
 
 

@@ -4,18 +4,12 @@ from collections.abc import Callable
 
 import pytest
 
-from tests.lua.queue.admin.test_import import imported
-from tests.lua.queue.jobs.test_batch import batch
+from tests.lua.queue.admin.import_calls import imported
+from tests.lua.queue.admin.reserves import FIRST, reserved
+from tests.lua.queue.jobs.job_calls import batch
 from tests.lua.runner import Message, Runner
 
 DEAD = {"state": "dead", "at_ms": 9_000_000_000_000, "reason": "bad"}
-FIRST = [f"first-{number}" for number in range(100)]
-
-
-def reserved(run: Runner) -> dict[str, int]:
-    """The size of the reserve, by message id."""
-    fields = run.redis.hgetall(run.key("messages", "topic"))
-    return {field[1:].decode(): len(value) for field, value in fields.items() if field.startswith(b"\t")}
 
 
 PUBLISHES: dict[str, Callable[..., object]] = {

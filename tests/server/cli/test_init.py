@@ -9,7 +9,7 @@ from click.testing import CliRunner, Result
 from simpul.cli.main import cli
 
 from simpul_server.settings.redis_url import parse
-from tests.docs.pages import page
+from tests.harness.manual_pages import page
 from tests.hosts.site import INSTALL_STEPS, blocks
 
 HOSTS = ("127.0.0.1", "127.0.0.2", "127.0.0.3")

@@ -13,8 +13,8 @@ import pytest
 from simpul_server.cli.common import Failure
 from simpul_server.cli.node_requests import Node, from_each
 from tests.harness.certificates import make_certificates, settings_of, trusting
+from tests.harness.loop_node import shared_loop_node
 from tests.harness.support import DEADLINE_S
-from tests.server.http.loop_node import shared_loop_node
 
 
 class Proxy(BaseHTTPRequestHandler):

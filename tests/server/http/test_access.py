@@ -27,8 +27,8 @@ from tests.harness.support import (
     shared_cluster,
     wait_until,
 )
-from tests.server.http.wire import connected, get
-from tests.server.queue.test_task_stats import heartbeat
+from tests.harness.task_stats import heartbeat
+from tests.harness.wire import connected, get
 
 SECRET = "the-secret-of-this-cluster"
 INSIDE, OUTSIDE = "{a}:x", "{b}:x"

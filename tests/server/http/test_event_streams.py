@@ -6,10 +6,10 @@ from contextlib import ExitStack, contextmanager
 import pytest
 
 from tests.harness.event_stream import watching
+from tests.harness.loop_node import LoopNode
 from tests.harness.support import wait_until
+from tests.harness.wire import Wire, connected, get, post
 from tests.harness.work import counting_lines
-from tests.server.http.loop_node import LoopNode
-from tests.server.http.wire import Wire, connected, get, post
 
 STREAMS = 300
 PREFIXES_PER_STREAM = 32

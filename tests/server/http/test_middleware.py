@@ -17,11 +17,11 @@ from simpul_server.catalog import OPERATIONS, READS
 from simpul_server.http.middleware import load_middleware
 from simpul_server.settings.config import ConfigError
 from tests.harness.event_stream import watching
+from tests.harness.loop_node import LoopNode, shared_loop_node
 from tests.harness.support import DEADLINE_S, PATIENT, ROOT, cluster, redis_server, wait_until
-from tests.server.http.loop_node import LoopNode, shared_loop_node
+from tests.harness.wire import Wire, connected, get, post
 from tests.server.http.protocol import fuzz
 from tests.server.http.sample_middleware import SETTING, gates, seen, timeouts
-from tests.server.http.wire import Wire, connected, get, post
 
 
 @pytest.fixture(scope="module")

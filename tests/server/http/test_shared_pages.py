@@ -5,8 +5,8 @@ import socket
 
 from simpul_server.catalog import SECTIONS
 from simpul_server.http.api_document.openapi import ApiDocument
-from tests.server.http.loop_node import LoopNode
-from tests.server.http.wire import connected, get
+from tests.harness.loop_node import LoopNode
+from tests.harness.wire import connected, get
 
 CLIENTS = 30
 

@@ -2,7 +2,6 @@
 
 from typing import Any
 from unittest.mock import Mock
-from uuid import uuid4
 
 import msgspec
 import pytest
@@ -10,12 +9,7 @@ import pytest
 from simpul_server.queue.task_stats import counters, dead_tasks, list_tasks
 from simpul_server.queue.task_stats.reports import TaskReport
 from tests.harness.direct_node import DirectNode
-
-
-def heartbeat(*tasks: dict[str, Any], topic: str = "t") -> dict[str, Any]:
-    """The first heartbeat of a new worker."""
-    report = {"topic": topic, "reporter": uuid4().hex, "sequence": 1, "tasks": list(tasks)}
-    return {"consumer": "w", "topics": [topic], "task_reports": [report]}
+from tests.harness.task_stats import heartbeat
 
 
 async def table(node: DirectNode, *columns: str, **query: Any) -> dict[str, list[Any]]:

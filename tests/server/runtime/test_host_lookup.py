@@ -2,7 +2,6 @@
 
 import asyncio
 import socket
-import sys
 import threading
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import ExitStack, contextmanager
@@ -14,9 +13,8 @@ import uvloop
 
 from simpul_server.raft.peers import network
 from simpul_server.runtime import host_lookup
+from tests.harness.loopback import needs_loopback_range
 from tests.harness.support import DEADLINE_S, free_port
-
-needs_loopback_range = pytest.mark.skipif(sys.platform != "linux", reason="it needs several loopback addresses")
 
 TRIES = 40
 """More than an event loop has threads for lookups."""

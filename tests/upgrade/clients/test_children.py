@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 from simpul import JobFailed, Retry, Simpul, current_job
 
+from tests.harness.releases import Release
 from tests.harness.support import DEADLINE_S, RedisServer, shared_cluster, wait_until
-from tests.upgrade.releases import Release
 
 _OLD_PROGRAM = f"""
 import json, sys, simpul

@@ -10,8 +10,8 @@ from simpul import Simpul, StepFailed, current_job
 from simpul.tasks.jobs import finding
 from simpul.testing.server import server
 
+from tests.harness.releases import Release
 from tests.harness.support import wait_until
-from tests.upgrade.releases import Release
 
 _OLD_CLIENT = """
 import sys, simpul

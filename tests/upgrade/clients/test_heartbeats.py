@@ -10,8 +10,8 @@ from simpul.transport.call import Call, Reply
 from simpul.worker import heartbeat
 
 from tests.client.worker.running import workers_of
+from tests.harness.releases import Release
 from tests.harness.support import DEADLINE_S, PATIENT, NodeProcess, RedisServer, keep_delegation, running
-from tests.upgrade.releases import Release
 
 
 async def cancel_after_a_report(node: NodeProcess, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
+from tests.harness.releases import Release
 from tests.harness.support import NodeProcess, redis_server, running
 from tests.typescript.package import install, run
-from tests.upgrade.releases import Release
 
 
 @pytest.mark.slow

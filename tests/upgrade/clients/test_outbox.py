@@ -14,8 +14,8 @@ from simpul.sqlalchemy import Outbox
 from sqlalchemy import MetaData, create_engine, select
 from sqlalchemy.orm import Session
 
+from tests.harness.releases import Release
 from tests.harness.support import DEADLINE_S, NodeProcess, redis_server, running, wait_until
-from tests.upgrade.releases import Release
 
 pytestmark = pytest.mark.slow
 

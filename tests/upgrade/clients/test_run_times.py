@@ -9,8 +9,8 @@ from simpul import AsyncSimpul, StepFailed, current_job
 from simpul.steps import activities, retrying, steps
 
 from tests.client.worker.running import workers_of
+from tests.harness.releases import Release
 from tests.harness.support import DEADLINE_S, PATIENT, NodeProcess, RedisServer, running
-from tests.upgrade.releases import Release
 
 
 async def run_job(url: str, monkeypatch: pytest.MonkeyPatch) -> None:

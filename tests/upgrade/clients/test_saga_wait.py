@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 from simpul import Simpul, TopicFull
 
+from tests.harness.releases import Release
 from tests.harness.support import DEADLINE_S, NodeProcess, redis_server, running
 from tests.typescript.package import install, run
-from tests.upgrade.releases import Release
 
 pytestmark = pytest.mark.slow
 

@@ -8,9 +8,9 @@ from simpul.cache import writer
 
 from simpul_server.keys import Keys
 from simpul_server.store.lua_build.bundle import shipped
-from tests.cluster.releases import activate, stage
+from tests.harness.edited_releases import activate, stage
+from tests.harness.releases import Release
 from tests.harness.support import NodeProcess, RedisServer, running, wait_until
-from tests.upgrade.releases import Release
 
 
 def write_in_every_way(client: Simpul, prefix: str) -> None:

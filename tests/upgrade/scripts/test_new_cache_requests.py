@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 from simpul import RateLimit, Simpul, SimpulError
 
+from tests.harness.releases import Release
 from tests.harness.support import NodeProcess, RedisServer, running
-from tests.upgrade.releases import Release
 from tests.upgrade.stored_data import StoredData
 
 

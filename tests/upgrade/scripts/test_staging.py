@@ -5,9 +5,9 @@ from pathlib import Path
 import pytest
 
 from simpul_server.store.lua_build.bundle import shipped
-from tests.cluster.releases import activate, stage, upgrade
+from tests.harness.edited_releases import activate, stage, upgrade
+from tests.harness.releases import LATEST, Release
 from tests.harness.support import ROOT, NodeProcess, RedisServer, founders, running, wait_until
-from tests.upgrade.releases import LATEST, Release
 
 
 @pytest.mark.slow

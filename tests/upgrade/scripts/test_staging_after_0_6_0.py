@@ -5,9 +5,9 @@ from pathlib import Path
 import pytest
 
 from simpul_server.store.lua_build.bundle import shipped
-from tests.cluster.releases import active, simpul, stage, upgrade
+from tests.harness.edited_releases import active, simpul, stage, upgrade
+from tests.harness.releases import Release
 from tests.harness.support import DEADLINE_S, ROOT, NodeProcess, RedisServer, founders, running, wait_until
-from tests.upgrade.releases import Release
 
 
 @pytest.mark.slow

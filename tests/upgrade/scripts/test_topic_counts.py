@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
+from tests.harness.releases import Release
 from tests.harness.support import NodeProcess, RedisServer, running
-from tests.upgrade.releases import Release
 
 
 @pytest.mark.slow

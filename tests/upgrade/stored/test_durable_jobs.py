@@ -7,9 +7,9 @@ import pytest
 from simpul import Simpul, SimpulError, current_job
 
 from simpul_server.store.lua_build.bundle import shipped
-from tests.cluster.releases import activate, stage
+from tests.harness.edited_releases import activate, stage
+from tests.harness.releases import Release
 from tests.harness.support import NodeProcess, RedisServer, running, wait_until
-from tests.upgrade.releases import Release
 
 STEPS = 30
 _OLD_PROGRAM = f"""

@@ -13,8 +13,8 @@ from click.testing import CliRunner
 from simpul import Simpul
 from simpul.cli.main import cli
 
+from tests.harness.releases import LATEST, Release
 from tests.harness.support import NodeProcess, RedisServer, redis_server, running, wait_until
-from tests.upgrade.releases import LATEST, Release
 from tests.upgrade.stored_data import StoredData
 
 pytestmark = pytest.mark.slow

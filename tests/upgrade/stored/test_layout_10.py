@@ -9,10 +9,10 @@ import pytest
 from simpul import Simpul
 
 from simpul_server.store.lua_build.bundle import shipped
-from tests.cluster.releases import activate, stage
+from tests.harness.edited_releases import activate, stage
+from tests.harness.releases import Release
 from tests.harness.support import DEADLINE_S, NodeProcess, RedisServer, running, wait_until
 from tests.typescript.package import install, run
-from tests.upgrade.releases import Release
 from tests.upgrade.stored_data import StoredData
 
 pytestmark = pytest.mark.slow

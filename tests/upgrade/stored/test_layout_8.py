@@ -5,9 +5,9 @@ from pathlib import Path
 import pytest
 
 from simpul_server.store.lua_build.bundle import shipped
-from tests.cluster.releases import activate, stage
+from tests.harness.edited_releases import activate, stage
+from tests.harness.releases import Release
 from tests.harness.support import RedisServer, running, wait_until
-from tests.upgrade.releases import Release
 from tests.upgrade.stored_data import StoredData
 
 _COPY_WITH_OLD_CLIENT = """

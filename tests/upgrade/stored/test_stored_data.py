@@ -11,11 +11,11 @@ from simpul_server.decisions.replicated import commands
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.keys import Keys
 from simpul_server.store.lua_build import bundle
-from tests.cluster import releases
+from tests.harness import edited_releases
 from tests.harness.redis_servers import redis_cluster
+from tests.harness.releases import LATEST
 from tests.harness.support import DEFAULT_FLAVOUR, ROOT, NodeProcess, RedisServer, running, wait_until
 from tests.upgrade import contents
-from tests.upgrade.releases import LATEST
 from tests.upgrade.stored_data import RAFT_FILE, RELEASES, StoredData, unpack
 
 
@@ -94,7 +94,7 @@ def test_a_node_is_not_ready_when_its_log_has_activated_a_later_layout(tmp_path:
     ours = bundle.shipped().layout
     edit = (f"writes = {ours}\nreads = [{ours}", f"writes = {ours + 1}\nreads = [{ours + 1}, {ours}")
     node = NodeProcess(tmp_path, server.url, METRICS_PORT="0")
-    node.install(releases.release(tmp_path / "later", {"lua/layout.toml": (edit,)}))
+    node.install(edited_releases.release(tmp_path / "later", {"lua/layout.toml": (edit,)}))
     with running([node]):
         node.stop()
         node.install(ROOT)

@@ -15,7 +15,7 @@ from simpul import AsyncSimpul, JobFailed, Reject, Retry, RunningJob, current_jo
 from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained
-from tests.client.worker.sagas.test_sagas_and_children import start
+from tests.client.worker.sample_jobs import start
 from tests.harness.support import DEADLINE_S
 
 pytestmark = pytest.mark.slow

@@ -15,7 +15,7 @@ from simpul.queue.failure import decision_of, failure_of
 from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained
-from tests.client.worker.sagas.test_sagas_and_children import start
+from tests.client.worker.sample_jobs import start
 from tests.harness.support import DEADLINE_S
 
 movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp

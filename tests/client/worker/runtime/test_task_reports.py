@@ -17,6 +17,7 @@ from simpul.worker.task_reports import TaskReports
 
 from tests.client.worker.running import until, workers_of
 from tests.harness.support import DEADLINE_S, ROOT, NewName, NodeProcess, wait_until
+from tests.harness.task_stats import table
 
 OUTCOMES = {
     "done": (1, 0, 0),
@@ -34,11 +35,6 @@ OUTCOMES = {
 @pytest.fixture(autouse=True)
 def _patient_last_heartbeat(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(heartbeat, "RELEASE_TIMEOUT_S", DEADLINE_S)
-
-
-def table(node: NodeProcess, topic: str) -> dict[str, tuple[int, int, int]]:
-    rows = node.get(f"/tasks?topic={topic}").json["tasks"]
-    return {row["task"]: (row["done"], row["failed"], row["dead"]) for row in rows}
 
 
 def act(task: str) -> None:

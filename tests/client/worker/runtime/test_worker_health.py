@@ -18,6 +18,7 @@ from simpul.worker import health
 from simpul.worker.health import Health, parse_address
 
 from simpul_server.access.credential import Credential
+from tests.client.api_keys import create_key
 from tests.harness.support import START_MOST_S, NodeProcess, free_port, wait_until
 
 PROGRAM = """
@@ -62,12 +63,6 @@ def running(folder: Path, url: str, topic: str, key: str) -> Iterator[Worker]:
     finally:
         worker.process.kill()
         worker.process.wait()
-
-
-def create_key(node: NodeProcess, *scopes: str) -> Credential:
-    key = Credential.make()
-    node.ok("/access/create-key", digest=key.digest.hex(), name=key.key_id, allow=scopes)
-    return key
 
 
 @pytest.mark.slow

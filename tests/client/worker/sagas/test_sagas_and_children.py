@@ -4,16 +4,14 @@ import asyncio
 import gc
 import io
 import pickle
-from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 from unittest.mock import Mock
 
 import pytest
-from simpul import AsyncSimpul, Job, JobFailed, Reject, Retry, RunningJob, StepFailed, TaskCall, current_job
+from simpul import AsyncSimpul, JobFailed, Reject, Retry, RunningJob, StepFailed, TaskCall, current_job
 from simpul.api_types import ChildrenRequest
 from simpul.errors import NotFound, ScriptAbsent
 from simpul.queue.message import cancelled
@@ -23,48 +21,11 @@ from simpul.transport.call import Call, Reply
 from sqlalchemy import MetaData, create_engine
 
 from tests.client.worker import drained
+from tests.client.worker.sample_jobs import Flaky, Scan, scan, start
 from tests.harness.support import DEADLINE_S
 
 Log = pytest.LogCaptureFixture
 movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp
-
-
-@dataclass
-class Scan:
-    photo: int
-
-
-def scan(photo: int) -> Scan:
-    if photo < 0:
-        raise Reject("no such photo")
-    return Scan(photo)
-
-
-@dataclass
-class Flaky:
-    failures: int
-    error: Callable[[], Exception] = lambda: ConnectionError("refused")
-    calls: int = 0
-
-    def run(self) -> Scan:
-        self.calls += 1
-        if self.calls <= self.failures:
-            raise self.error()
-        return Scan(self.calls)
-
-    async def arun(self) -> Scan:
-        return self.run()
-
-
-def start(sp: SimpulFixture, body: Callable[[RunningJob], Any], asp: AsyncSimpul | None = None) -> Job[Any]:
-    async def run_async() -> Any:
-        return await body(current_job())
-
-    if asp:
-        asp.task("jobs", name="main")(run_async)
-    else:
-        sp.task("jobs", name="main")(lambda: body(current_job()))
-    return sp.enqueue("jobs", "main", keep=10**6, key="order-7")
 
 
 # -- retrying

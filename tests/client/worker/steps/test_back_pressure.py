@@ -17,8 +17,8 @@ from simpul.transport.retry_policy import Exchange
 from simpul.transport.verdict import refusal_of
 
 from tests.client.worker.running import result_of, until, warnings_of, workers_of
-from tests.cluster.overload import levels
-from tests.cluster.overload.levels import ballasted_node
+from tests.harness import memory_levels
+from tests.harness.memory_levels import ballasted_node
 from tests.harness.support import DEADLINE_S, redis_server
 
 pytestmark = pytest.mark.slow
@@ -33,7 +33,7 @@ def store(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[str, Fille
     """The URL of a node, and what sets the level of its Redis."""
     folder = tmp_path_factory.mktemp("full")
     with redis_server(folder) as server, ballasted_node(folder, server) as node:
-        yield node.url, partial(levels.filled_to, server, node)
+        yield node.url, partial(memory_levels.filled_to, server, node)
 
 
 async def test_jobs_that_have_filled_redis_make_each_payment_once(

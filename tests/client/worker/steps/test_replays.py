@@ -14,7 +14,7 @@ from simpul.testing import SimpulFixture
 from simpul.transport.call import Call, Reply
 
 from tests.client.worker import drained
-from tests.client.worker.sagas.test_sagas_and_children import Flaky, scan, start
+from tests.client.worker.sample_jobs import Flaky, scan, start
 
 pytestmark = pytest.mark.slow
 Log = pytest.LogCaptureFixture

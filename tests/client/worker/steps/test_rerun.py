@@ -12,7 +12,7 @@ from simpul.cli.main import cli
 from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained
-from tests.client.worker.sagas.test_sagas_and_children import start
+from tests.client.worker.sample_jobs import start
 from tests.harness.support import wait_until
 
 pytestmark = pytest.mark.slow

@@ -17,7 +17,7 @@ from simpul.testing import SimpulFixture
 from simpul.transport.call import call
 
 from tests.client.worker import drained
-from tests.client.worker.sagas.test_sagas_and_children import start
+from tests.client.worker.sample_jobs import start
 from tests.harness.support import DEADLINE_S, wait_until
 
 pytestmark = pytest.mark.slow

@@ -9,35 +9,15 @@ from contextlib import suppress
 from typing import Any
 
 import pytest
-from simpul import AsyncSimpul, Job, current_job
+from simpul import AsyncSimpul, current_job
 from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained
+from tests.client.worker.waits.waiting_jobs import HOUR_S, pass_hour, race, start
 from tests.harness.support import DEADLINE_S
 
 Log = pytest.LogCaptureFixture
 movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp
-HOUR_S = 3600
-
-
-async def race(*branches: Any, cancels: bool = True) -> Any:
-    tasks = [asyncio.create_task(branch) for branch in branches]
-    done, losers = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
-    for loser in losers if cancels else ():
-        loser.cancel()
-    return done.pop().result()
-
-
-def start(sp: SimpulFixture, client: Any, function: Any) -> Job[Any]:
-    client.task("jobs", name="job")(function)
-    job = sp.enqueue("jobs", "job", keep=100 * HOUR_S)
-    sp.drain()
-    return job
-
-
-def pass_hour(sp: SimpulFixture) -> None:
-    sp.advance(HOUR_S)
-    sp.drain()
 
 
 def test_threads_sleep_and_wait_at_once(sp: SimpulFixture) -> None:

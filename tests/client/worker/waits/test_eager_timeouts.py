@@ -11,9 +11,9 @@ from simpul import AsyncSimpul, current_job
 from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained
-from tests.client.worker.waits.test_concurrent_waits import HOUR_S, Log, pass_hour, race
+from tests.client.worker.waits.waiting_jobs import HOUR_S, pass_hour, race
+from tests.harness.releases import Release
 from tests.harness.support import NodeProcess, RedisServer, running
-from tests.upgrade.releases import Release
 
 pytestmark = pytest.mark.slow
 movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp
@@ -41,7 +41,7 @@ def paged_by(sp: SimpulFixture, register: Any) -> str:
 
 @pytest.mark.parametrize("kind", ["task", "fallback task", "worker"])
 def test_eager_timeouts_start_beside_an_earlier_wait(
-    sp: SimpulFixture, asp: AsyncSimpul, caplog: Log, kind: str
+    sp: SimpulFixture, asp: AsyncSimpul, caplog: pytest.LogCaptureFixture, kind: str
 ) -> None:
     decorators = {
         "task": asp.task("incidents", eager_timeouts=True),
@@ -51,7 +51,9 @@ def test_eager_timeouts_start_beside_an_earlier_wait(
     assert (paged_by(sp, decorators[kind]), caplog.messages) == ("abc", [])
 
 
-def test_other_task_of_the_topic_defers_and_names_the_option(sp: SimpulFixture, asp: AsyncSimpul, caplog: Log) -> None:
+def test_other_task_of_the_topic_defers_and_names_the_option(
+    sp: SimpulFixture, asp: AsyncSimpul, caplog: pytest.LogCaptureFixture
+) -> None:
     @asp.task("incidents", eager_timeouts=True)
     async def other() -> None: ...
 
@@ -76,6 +78,8 @@ class TestOlderNode:
         with running([node]):
             yield node.url
 
-    def test_worker_warns_and_defers(self, sp: SimpulFixture, asp: AsyncSimpul, caplog: Log) -> None:
+    def test_worker_warns_and_defers(
+        self, sp: SimpulFixture, asp: AsyncSimpul, caplog: pytest.LogCaptureFixture
+    ) -> None:
         assert paged_by(sp, asp.task("incidents", eager_timeouts=True)) == "a"
         assert "eager_timeouts needs release 0.10.0" in caplog.text

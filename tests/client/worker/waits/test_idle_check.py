@@ -20,7 +20,7 @@ from simpul.testing import SimpulFixture
 from simpul.transport.call import Flow
 
 from tests.client.worker import drained
-from tests.client.worker.waits.test_concurrent_waits import HOUR_S, pass_hour, start
+from tests.client.worker.waits.waiting_jobs import HOUR_S, pass_hour, start
 from tests.harness.support import DEADLINE_S
 
 pytestmark = pytest.mark.slow

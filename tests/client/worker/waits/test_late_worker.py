@@ -8,7 +8,7 @@ from simpul.steps import run
 from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained
-from tests.client.worker.waits.test_concurrent_waits import HOUR_S, pass_hour, race, start
+from tests.client.worker.waits.waiting_jobs import HOUR_S, pass_hour, race, start
 from tests.harness.support import DEADLINE_S
 
 pytestmark = pytest.mark.slow

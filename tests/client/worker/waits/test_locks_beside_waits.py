@@ -10,7 +10,7 @@ from simpul.steps import run
 from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained
-from tests.client.worker.waits.test_concurrent_waits import HOUR_S, Log, pass_hour, race, start
+from tests.client.worker.waits.waiting_jobs import HOUR_S, pass_hour, race, start
 from tests.harness.support import DEADLINE_S
 
 pytestmark = pytest.mark.slow
@@ -40,7 +40,7 @@ def subscription(lock_of: Any, ledger: Any, months: int = 5) -> Any:
 
 @pytest.mark.parametrize("kind", ["lock", "locks", "semaphore", "once"])
 def test_charges_under_a_free_lock_run_beside_a_wait(
-    sp: SimpulFixture, asp: AsyncSimpul, caplog: Log, kind: str
+    sp: SimpulFixture, asp: AsyncSimpul, caplog: pytest.LogCaptureFixture, kind: str
 ) -> None:
     locks = {
         "lock": lambda _: asp.lock("account"),
@@ -58,7 +58,11 @@ def test_charges_under_a_free_lock_run_beside_a_wait(
 
 @pytest.mark.parametrize("is_freed", [False, True])
 def test_cancel_ends_a_job_whose_lock_somebody_else_holds(
-    sp: SimpulFixture, asp: AsyncSimpul, caplog: Log, monkeypatch: pytest.MonkeyPatch, is_freed: bool
+    sp: SimpulFixture,
+    asp: AsyncSimpul,
+    caplog: pytest.LogCaptureFixture,
+    monkeypatch: pytest.MonkeyPatch,
+    is_freed: bool,
 ) -> None:
     monkeypatch.setattr(run, "BRIEF_WAIT_S", 0.05)
     ledger: list[int] = []
@@ -104,7 +108,9 @@ def test_replay_keeps_the_winner_that_used_locks(sp: SimpulFixture, asp: AsyncSi
     assert job.result(0) == "billed"
 
 
-def test_replay_acquires_a_lock_in_reverse_order(sp: SimpulFixture, asp: AsyncSimpul, caplog: Log) -> None:
+def test_replay_acquires_a_lock_in_reverse_order(
+    sp: SimpulFixture, asp: AsyncSimpul, caplog: pytest.LogCaptureFixture
+) -> None:
     async def branch(name: str, is_taken: asyncio.Event) -> None:
         if name != first:
             await is_taken.wait()
@@ -132,7 +138,7 @@ def test_replay_acquires_a_lock_in_reverse_order(sp: SimpulFixture, asp: AsyncSi
 @pytest.mark.parametrize("signal", ["paid", "cancel"])
 @pytest.mark.parametrize("place", ["across a wait", "around the race"])
 def test_held_lock_does_not_delay_a_suspension_and_is_released(
-    sp: SimpulFixture, asp: AsyncSimpul, caplog: Log, place: str, signal: str
+    sp: SimpulFixture, asp: AsyncSimpul, caplog: pytest.LogCaptureFixture, place: str, signal: str
 ) -> None:
     async def locked(work: Any) -> Any:
         async with asp.lock(f"{place} {signal}"):

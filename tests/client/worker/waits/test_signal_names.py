@@ -10,7 +10,7 @@ from simpul import RunningJob
 from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained
-from tests.client.worker.sagas.test_sagas_and_children import start
+from tests.client.worker.sample_jobs import start
 
 pytestmark = pytest.mark.slow
 movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp

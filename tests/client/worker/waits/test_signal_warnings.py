@@ -12,7 +12,7 @@ from simpul.testing import SimpulFixture
 from simpul.transport.call import Call
 
 from tests.client.worker import drained
-from tests.client.worker.sagas.test_sagas_and_children import start
+from tests.client.worker.sample_jobs import start
 
 pytestmark = pytest.mark.slow
 Log = pytest.LogCaptureFixture

@@ -8,13 +8,13 @@ from contextlib import ExitStack, closing, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
+from tests.harness.releases import LATEST, Release, node_command
 from tests.harness.support import ROOT, HttpNode, NodeProcess, RedisServer, running
 from tests.job_programs.races.comparison.examples import Example
 from tests.job_programs.races.comparison.ledger import Ledger, Worker, ledgers_of
 from tests.job_programs.races.oracle import expected_of
 from tests.job_programs.races.program import Program
 from tests.typescript.package import SOURCES, run
-from tests.upgrade.releases import LATEST, Release, node_command
 
 RELEASE = LATEST
 """The corrections are relative to it."""

@@ -7,13 +7,13 @@ from pathlib import Path
 
 import pytest
 
+from tests.harness.releases import Release
 from tests.job_programs.races.comparison.examples import EXAMPLES
 from tests.job_programs.races.comparison.judge import RELEASE, Judge, judging, worker_of
 from tests.job_programs.races.comparison.ledger import ledgers_of
 from tests.job_programs.races.program import Program, gather, generate_for_comparison, race, sleep, step, wait
 from tests.job_programs.races.trial import COMMANDS
 from tests.typescript.package import built
-from tests.upgrade.releases import Release
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(600)]
 

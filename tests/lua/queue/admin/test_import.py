@@ -1,15 +1,7 @@
 """queue.import. That every field arrives: tests/client/queue/test_transfer.py."""
 
-import msgspec
-
-from tests.lua.runner import Reply, Runner
-
-PLAIN = {"data": "1", "state": "ready", "published_ms": 5, "priority": 0, "expires_at": 0, "key": "", "headers": ""}
-
-
-def imported(run: Runner, *messages: dict, **args) -> Reply:
-    packed = msgspec.msgpack.encode([{**PLAIN, "attempts": 1, "consumer": "c", **fields} for fields in messages])
-    return run.call("queue.import", "topic", messages=packed, **args)
+from tests.lua.queue.admin.import_calls import imported
+from tests.lua.runner import Runner
 
 
 def test_import_ignores_pause_length_limit_and_deduplication_window(run: Runner) -> None:

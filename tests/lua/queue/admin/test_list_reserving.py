@@ -1,8 +1,7 @@
 """queue.list_reserving finds the queues in which imported messages may have reserves."""
 
-from tests.lua.queue.admin.test_import import imported
-from tests.lua.queue.admin.test_release_reserves import release_all
-from tests.lua.queue.test_reserve import FIRST
+from tests.lua.queue.admin.import_calls import imported
+from tests.lua.queue.admin.reserves import FIRST, release_all
 from tests.lua.runner import Runner
 
 

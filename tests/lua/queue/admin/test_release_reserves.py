@@ -1,17 +1,8 @@
 """queue.release_reserves frees the reserves of imported messages, and no others."""
 
-from tests.lua.queue.admin.test_import import imported
-from tests.lua.queue.test_reserve import FIRST, reserved
+from tests.lua.queue.admin.import_calls import imported
+from tests.lua.queue.admin.reserves import FIRST, release_all, reserved
 from tests.lua.runner import Runner, out_of_memory
-
-
-def release_all(run: Runner) -> list[int]:
-    """How many reserves each call has released."""
-    counts, is_done = [], False
-    while not is_done:
-        released, is_done = run.call("queue.release_reserves", "topic").fields
-        counts.append(released)
-    return counts
 
 
 def test_one_pass_releases_imported_messages_of_every_state_even_above_maxmemory(run: Runner) -> None:

@@ -2,19 +2,8 @@
 
 import pytest
 
+from tests.lua.queue.dead_letters.letters import SENT, bury, ids
 from tests.lua.runner import Message, Runner
-
-SENT = b'{"dead-reason":"bad"}'
-
-
-def bury(run: Runner, *messages: Message | str) -> None:
-    run.publish(*messages)
-    for delivery in run.consume(len(messages)):
-        run.hand_back(delivery.receipt, reason="bad")
-
-
-def ids(letters: list[tuple[bytes, ...]]) -> list[str]:
-    return [letter[0].decode() for letter in letters]
 
 
 def test_a_dead_letter_is_claimed_once_and_stays_until_it_has_moved(run: Runner) -> None:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.lua.queue.dead_letters.test_claim import SENT, bury, ids
+from tests.lua.queue.dead_letters.letters import SENT, bury, ids
 from tests.lua.runner import CLAIM_MS, SESSION, Message, Runner, published_on
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.lua.queue.publishing.test_fan_out import A, B, fan, payloads, subscribe, unsubscribe
+from tests.lua.queue.publishing.fan_out import A, B, fan, payloads, subscribe, unsubscribe
 from tests.lua.runner import Message, Runner, now_ms
 
 ONE_HOUR = 60 * 60 * 1_000

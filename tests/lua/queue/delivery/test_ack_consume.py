@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from tests.lua.queue.delivery.test_waiting_consumers import CHANNEL, park, woken
+from tests.lua.queue.delivery.waiting_consumers import CHANNEL, park, woken
 from tests.lua.runner import Message, Runner, deliveries_of, published_on
 
 THROUGH = ("plain", "special")

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.lua.queue.publishing.test_fan_out import A, fan, subscribe
+from tests.lua.queue.publishing.fan_out import A, fan, subscribe
 from tests.lua.runner import Message, Runner
 
 

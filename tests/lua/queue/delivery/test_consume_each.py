@@ -5,7 +5,7 @@ from itertools import permutations
 import pytest
 
 from simpul_server.queue.records import last_delivery
-from tests.lua.queue.publishing.test_fan_out import A, fan, subscribe
+from tests.lua.queue.publishing.fan_out import A, fan, subscribe
 from tests.lua.runner import Delivered, Message, Reply, Runner, deliveries_of
 
 

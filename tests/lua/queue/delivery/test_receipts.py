@@ -1,29 +1,20 @@
 """queue.ack, queue.nack and queue.extend: only a current delivery can be settled, and each settles it its own way."""
 
-from collections.abc import Callable
 from typing import Any
 
 import pytest
 
 from simpul_server.store.lua_build.bundle import LuaScript
 from tests.lua import groups
-from tests.lua.runner import GENERATION, Runner, delivery_named
+from tests.lua.queue.delivery.receipt_calls import SETTLES, Settle, each_settle
+from tests.lua.runner import GENERATION, Runner
 
-Settle = Callable[[Runner, str], str]
-
-SETTLES: dict[str, Settle] = {
-    "ack": lambda run, receipt: run.ack(receipt)[0],
-    "nack": lambda run, receipt: run.nack(receipt),
-    "extend": lambda run, receipt: run.extend(receipt, 60_000),
-    "left": lambda run, receipt: run.call("queue.left", "topic", **delivery_named(receipt)).code,
-}
 USES: dict[str, Settle] = {
     **SETTLES,
     "bury": lambda run, receipt: run.nack(receipt, reason="bad"),
     "ack and consume": lambda run, receipt: run.ack_consume(receipt).fields[0][0].decode(),
     "group": lambda run, receipt: groups.apply(run, groups.ack(receipt)).code,
 }
-each_settle = pytest.mark.parametrize("settle", SETTLES.values(), ids=SETTLES.keys())
 
 
 def refused_untouched(run: Runner, settle: Settle, receipt: str) -> str:

@@ -5,18 +5,8 @@ from typing import Any
 
 import pytest
 
+from tests.lua.queue.delivery.waiting_consumers import CHANNEL, park, woken
 from tests.lua.runner import SESSION, SESSION_MS, Message, Runner, published_on
-
-CHANNEL = f"simpul:test:wake:{SESSION}"
-
-
-def woken(messages: list[bytes]) -> list[int]:
-    return [int(message.rpartition(b":")[2]) for message in messages]
-
-
-def park(run: Runner, *numbers: int, session: str = SESSION) -> None:
-    for number in numbers:
-        assert run.park(number, session=session) == []
 
 
 def test_one_consumer_is_woken_for_each_message_in_arrival_order(run: Runner) -> None:

@@ -1,19 +1,8 @@
 """queue.batch: members that end without a worker, and batches that nobody closes."""
 
-from typing import Any
-
 from simpul_server.limits import BATCH_KNOWN_MS
-from simpul_server.queue.publishing.outgoing import pack_texts
-from tests.lua.queue.jobs.test_jobs import state
-from tests.lua.runner import Message, Reply, Runner, pack
-
-
-def batch(run: Runner, *ids: str, closes: bool = False, ttl_ms: int = 0, **args: Any) -> Reply:
-    """With `closes`, the last id is that of the message that follows."""
-    options = [(0, ttl_ms, "", "")] * (len(ids) - closes) + [(0, 0, "", '{"batch":"b"}')] * closes
-    texts = pack_texts([part for name in ids for part in (name.encode(), b"0", b"1")])
-    given = {"name": "b", "is_new": 1, "open_ms": 5_000, "closes": 1 if closes else "", **args}
-    return run.call("queue.batch", "topic", batch=texts, options=pack(options), **given)
+from tests.lua.queue.jobs.job_calls import batch, state
+from tests.lua.runner import Message, Runner
 
 
 def test_members_that_expire_count_as_failed_and_the_batch_is_forgotten_later(run: Runner) -> None:

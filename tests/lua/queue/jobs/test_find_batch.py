@@ -1,6 +1,6 @@
 """queue.find_batch."""
 
-from tests.lua.queue.jobs.test_batch import batch
+from tests.lua.queue.jobs.job_calls import batch
 from tests.lua.runner import Runner
 
 

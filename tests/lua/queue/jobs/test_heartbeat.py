@@ -1,10 +1,7 @@
 """queue.heartbeat."""
 
-from tests.lua.runner import Reply, Runner
-
-
-def heartbeat(run: Runner, name: str = "w", listed_ms: int = 10_000) -> Reply:
-    return run.call("queue.heartbeat", "topic", member=f"topic\0{name}", about="[]", listed_ms=listed_ms)
+from tests.lua.queue.jobs.job_calls import heartbeat
+from tests.lua.runner import Runner
 
 
 def test_a_silent_worker_leaves_the_list(run: Runner) -> None:

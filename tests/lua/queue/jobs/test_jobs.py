@@ -1,14 +1,7 @@
 """Kept messages as time passes. What clients see of jobs is in tests/server/http/queue/test_jobs.py."""
 
-from simpul_server.queue.records import job_of
-from tests.harness.script_replies import read_reply
+from tests.lua.queue.jobs.job_calls import state
 from tests.lua.runner import Message, Runner, published_on
-
-
-def state(run: Runner, message_id: str) -> str:
-    code, fields = run.call("queue.find", "topic", id=message_id)
-    found = read_reply("queue.find", [code.encode(), *fields])
-    return (job_of(found.job).state or found.state) if found.is_ok else "gone"
 
 
 def test_finished_messages_expire_a_hundred_at_a_time_and_leave_no_keys(run: Runner) -> None:

@@ -1,6 +1,6 @@
 """queue.workers."""
 
-from tests.lua.queue.jobs.test_heartbeat import heartbeat
+from tests.lua.queue.jobs.job_calls import heartbeat
 from tests.lua.runner import Runner
 
 

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from tests.lua import groups
-from tests.lua.queue.publishing.test_fan_out import fan, subscribe, unsubscribe
+from tests.lua.queue.publishing.fan_out import fan, subscribe, unsubscribe
 from tests.lua.runner import SESSION, Message, Runner, published_on
 
 BEGINNINGS: dict[str, Callable[[Runner], Any]] = {

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.lua.queue.publishing.test_fan_out import subscribe
+from tests.lua.queue.publishing.fan_out import subscribe
 from tests.lua.runner import KEEP_MS, SESSION, Message, Runner, published_on
 
 

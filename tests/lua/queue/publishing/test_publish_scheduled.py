@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from tests.lua.queue.publishing.test_fan_out import payloads, subscribe
+from tests.lua.queue.publishing.fan_out import payloads, subscribe
 from tests.lua.runner import SESSION, Runner, now_ms, published_on
 
 WAKE = "simpul:test:wake"

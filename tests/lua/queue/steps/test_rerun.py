@@ -1,6 +1,6 @@
 """queue.rerun, in states that need a clock or another script. The tests of /queue/rerun have the others."""
 
-from tests.lua.queue.steps.test_steps import deliver
+from tests.lua.queue.steps.deliveries import deliver
 from tests.lua.runner import Message, Runner
 
 

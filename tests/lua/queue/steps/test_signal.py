@@ -1,6 +1,6 @@
 """queue.signal wakes only a job that waits for it."""
 
-from tests.lua.queue.steps.test_steps import deliver
+from tests.lua.queue.steps.deliveries import deliver
 from tests.lua.runner import Runner
 
 

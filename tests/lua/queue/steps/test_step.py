@@ -5,9 +5,9 @@ import pytest
 
 from simpul_server.queue.steps.journal import Journal, decode_journal
 from tests.harness.support import RedisServer
-from tests.lua.queue.steps.test_steps import deliver
+from tests.lua.metered_runner import MeteredRunner
+from tests.lua.queue.steps.deliveries import deliver
 from tests.lua.runner import Runner, delivery_named
-from tests.lua.test_read_budget import MeteredRunner
 
 
 def test_timed_out_delivery_stores_no_step(run: Runner) -> None:

@@ -1,13 +1,8 @@
 """queue.steps begins the journal, to which failed attempts are added."""
 
-from typing import Any
-
 from simpul_server.queue.steps.journal import decode_journal
+from tests.lua.queue.steps.deliveries import deliver
 from tests.lua.runner import Runner, delivery_named, out_of_memory
-
-
-def deliver(run: Runner) -> dict[str, Any]:
-    return dict(delivery_named(run.consume(1, 1_000)[0].receipt))
 
 
 def test_timed_out_attempt_is_added_to_the_errors(run: Runner) -> None:

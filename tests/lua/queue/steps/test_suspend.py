@@ -1,6 +1,6 @@
 """queue.suspend delays a job, whose TTL keeps running."""
 
-from tests.lua.queue.steps.test_steps import deliver
+from tests.lua.queue.steps.deliveries import deliver
 from tests.lua.runner import Message, Runner
 
 

@@ -3,7 +3,7 @@
 import msgspec
 import pytest
 
-from tests.lua.queue.publishing.test_fan_out import A, B, fan, subscribe
+from tests.lua.queue.publishing.fan_out import A, B, fan, subscribe
 from tests.lua.runner import out_of_memory
 
 

@@ -1,6 +1,6 @@
 """queue.subscribe: what a new subscription begins with."""
 
-from tests.lua.queue.publishing.test_fan_out import A, B, fan, subscribe, unsubscribe
+from tests.lua.queue.publishing.fan_out import A, B, fan, subscribe, unsubscribe
 from tests.lua.runner import Runner
 
 

@@ -1,6 +1,6 @@
 """queue.unsubscribe: deletes a subscription and its messages."""
 
-from tests.lua.queue.publishing.test_fan_out import A, B, fan, payloads, subscribe, unsubscribe
+from tests.lua.queue.publishing.fan_out import A, B, fan, payloads, subscribe, unsubscribe
 from tests.lua.runner import Message, Runner
 
 

@@ -1,15 +1,7 @@
 """queue.add_task_counts."""
 
-import msgspec
-
-from tests.lua.runner import Reply, Runner
-
-MINUTE_MS = 60_000
-
-
-def report(run: Runner, sequence: int = 1, topic: str = "topic") -> Reply:
-    counts = msgspec.msgpack.encode({"ship": {"failed": 1}})
-    return run.call("queue.add_task_counts", topic, sequence=sequence, counts=counts, failing=topic)
+from tests.lua.queue.task_stats.reports import MINUTE_MS, report
+from tests.lua.runner import Runner
 
 
 def test_a_report_counts_only_if_its_sequence_is_the_highest(run: Runner) -> None:

@@ -1,6 +1,6 @@
 """queue.drop_task_counts."""
 
-from tests.lua.queue.task_stats.test_add_task_counts import report
+from tests.lua.queue.task_stats.reports import report
 from tests.lua.runner import Runner
 
 

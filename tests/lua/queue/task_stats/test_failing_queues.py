@@ -1,6 +1,6 @@
 """queue.failing_queues."""
 
-from tests.lua.queue.task_stats.test_add_task_counts import MINUTE_MS, report
+from tests.lua.queue.task_stats.reports import MINUTE_MS, report
 from tests.lua.runner import Runner
 
 

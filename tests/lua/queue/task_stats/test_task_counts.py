@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.lua.queue.task_stats.test_add_task_counts import MINUTE_MS, report
+from tests.lua.queue.task_stats.reports import MINUTE_MS, report
 from tests.lua.runner import Runner
 
 

@@ -2,111 +2,20 @@
 fence."""
 
 from collections.abc import Iterator
-from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
-from simpul_server.cluster.data_losses import recent_losses
-from simpul_server.decisions.leader.clock_control import ClockControl
-from simpul_server.decisions.leader.generation_control import Disputed, Foreign, GenerationControl
+from simpul_server.decisions.leader.generation_control import Foreign
 from simpul_server.decisions.leader.raise_limit import RAISES_AN_HOUR, RaiseLimit
-from simpul_server.decisions.node.fence_scripts import CHECK, INSTALL, RECORD_FINDING, Refused, closed_fence
-from simpul_server.decisions.recovery.highest_tokens import HighestTokens
-from simpul_server.decisions.replicated.commands import ActivateScripts, AdoptData, RaiseGeneration, StageScripts
+from simpul_server.decisions.node.fence_scripts import CHECK, INSTALL, RECORD_FINDING
+from simpul_server.decisions.replicated.commands import ActivateScripts, AdoptData, RaiseGeneration
 from simpul_server.decisions.replicated.rules.generations import SKIPPED_TO_MAX
-from simpul_server.decisions.status.inspection import read_partitions
 from simpul_server.error_registry import GenerationMoved
-from simpul_server.errors import SimpulError
 from simpul_server.keys import COUNTER_BITS, PARTITIONS
-from simpul_server.store.lua_build.bundle import pack
-from simpul_server.store.scripts.trusted_time import TrustedTime
-from tests.harness.fenced_redis import SET, FencedRedis, Log
-from tests.harness.small_script_set import small_set
+from tests.harness.fenced_redis import SET, FencedRedis
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer
-
-NEXT = small_set(2)
-ALL = [*range(PARTITIONS)]
-FIRST, SECOND = ALL[::2], ALL[1::2]
-"""The partitions of each of two primaries."""
-READ_ONLY = "READONLY You can't write against a read only replica."
-
-
-class Leader:
-    def __init__(self, redis: FencedRedis) -> None:
-        self.redis, self.log = redis, Log().found()
-        self.log.decide(StageScripts(NEXT.version, pack(NEXT)))
-        self.adopted: list[int] = []
-        """The lease lengths that this node has adopted from former clusters."""
-        self.tokens = HighestTokens()
-        self.begin_term()
-
-    def begin_term(self) -> None:
-        """Begin a term as another node would, with a fresh GenerationControl."""
-        parts: Any = (self.log.machine, self.log, self.redis, self.redis.keys, self.redis.scripts)
-        earlier: Any = self
-        no_replicas: Any = SimpleNamespace(
-            is_supported_by_all=False, has_all_writes=lambda _: False, lacks_only_renewals=lambda _: False
-        )
-        clocks = ClockControl(parts[0], parts[2], TrustedTime(), is_on=lambda: False)
-        self.control = GenerationControl(
-            *parts, tokens=self.tokens, earlier_leases=earlier, in_sync=no_replicas, clocks=clocks
-        )
-
-    async def adopt_leases(self, lease_ms: int) -> None:
-        self.adopted.append(lease_ms)
-
-    async def settle(self, hold_ms: int = 0, *objections: str) -> str:
-        """Run one pass. Return the error that prevented it, or "done" on success."""
-        try:
-            await self.control.settle(lambda: hold_ms, lambda *_: objections)
-            self.control.failures.raise_first()
-        except Refused as refused:
-            return refused.error.code
-        except SimpulError as error:
-            return error.code
-        except (Disputed, Foreign) as error:
-            return type(error).__name__
-        return "done"
-
-    @property
-    def generation(self) -> int:
-        return self.log.machine.state.generation
-
-    @property
-    def why(self) -> str:
-        return self.log.machine.state.generations[-1].why
-
-    @property
-    def is_certain(self) -> bool:
-        return self.log.machine.state.generations[-1].is_loss_certain
-
-    @property
-    def reports(self) -> list[str]:
-        """The losses that the status shows, oldest first."""
-        return ["lost" if loss.is_certain else "maybe" for loss in reversed(recent_losses(self.log.machine.state))]
-
-    async def lose_term_after(self, installs: int) -> None:
-        """Commit a generation, and install its fence in only so many partitions."""
-        (link,), allowed = self.redis.links, iter([""] * installs)
-        link.on_call[INSTALL] = lambda: next(allowed, READ_ONLY)
-        self.control.check_all_again()
-        assert await self.settle() == "store_read_only"
-        link.on_call.clear()
-        self.begin_term()
-
-    def fenced(self) -> list[int]:
-        """The partitions with a fence of the present generation, open or closed."""
-        fences = f"{self.generation}.{SET.version}", closed_fence(self.generation)
-        return [number for number, found in enumerate(self.redis.values("fence")) if found in fences]
-
-    async def held_back(self) -> list[int]:
-        """The partitions in which locks are held back for 500 s."""
-        found: dict[int, Any] = {}
-        primaries: Any = self.redis
-        for link in filter(lambda one: one.is_up, self.redis.links):
-            found |= await read_partitions(primaries, link)  # type: ignore[arg-type]
-        return sorted(number for number, one in found.items() if 400_000 < one.quarantine_left_ms <= 500_000)
+from tests.server.decisions.leader.generation_leader import ALL, FIRST, NEXT, READ_ONLY, SECOND, Leader
 
 
 @pytest.fixture

@@ -21,7 +21,7 @@ from simpul_server.error_registry import NotCommitted, OutcomeUnknown
 from simpul_server.runtime.clock import steady_s
 from tests.harness.fenced_redis import SET, FencedRedis
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer
-from tests.server.decisions.leader.test_generation_control import ALL, FIRST, READ_ONLY, Leader
+from tests.server.decisions.leader.generation_leader import ALL, FIRST, READ_ONLY, Leader
 
 LEASE_MS = 600_000
 

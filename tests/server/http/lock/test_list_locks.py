@@ -7,8 +7,8 @@ from urllib.parse import quote
 import pytest
 
 from simpul_server.lock import list_locks
+from tests.harness.loop_node import LoopNode
 from tests.harness.support import NodeProcess
-from tests.server.http.loop_node import LoopNode
 
 PAGE = 2
 

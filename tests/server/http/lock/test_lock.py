@@ -8,19 +8,8 @@ import pytest
 
 from simpul_server.limits import LOCK_RESOURCES_MAX, LOCK_WAITERS_SHOWN_MAX
 from tests.harness.support import NewName, NodeProcess, wait_until
-from tests.server.http.wire import connected, post
-
-
-def acquire(node: NodeProcess, resource: str, owner: str, **more: object) -> Any:
-    answer = node.post("/lock/acquire", {"resource": resource, "owner": owner, "timeout": 0, **more})
-    assert answer.status in (200, 409), answer
-    return answer.json
-
-
-def waiters(node: NodeProcess) -> int:
-    """How many requests are parked on the node."""
-    line = next(line for line in node.get("/metrics").body.splitlines() if line.startswith(b"simpul_lock_waiters "))
-    return int(float(line.split()[1]))
+from tests.harness.wire import connected, post
+from tests.server.http.lock.lock_requests import acquire
 
 
 def test_a_grant_names_resource_owner_mode_token_and_lease(node: NodeProcess, resource: str) -> None:

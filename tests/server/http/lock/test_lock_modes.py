@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from tests.harness.support import NodeProcess, wait_until
-from tests.server.http.lock.test_lock import acquire, waiters
+from tests.server.http.lock.lock_requests import acquire, waiters
 
 
 def release(node: NodeProcess, resource: str, owner: str, **more: object) -> Any:

@@ -20,10 +20,10 @@ from typing import Any, NamedTuple
 
 from simpul_server.access.credential import Credential
 from simpul_server.api.scope import VERBS, Scope
+from tests.harness.loop_node import LoopNode
 from tests.harness.support import redis_server
-from tests.server.http.loop_node import LoopNode
-from tests.server.http.protocol.test_framing import REFUSED
-from tests.server.http.wire import HOST, Reply, Wire, connected
+from tests.harness.wire import HOST, Reply, Wire, connected
+from tests.server.http.protocol.framing_cases import REFUSED
 
 OURS, PLAIN = "a", "b"
 _SIDE = re.compile(r"\b[ab](?=\d+-)")

@@ -2,9 +2,9 @@
 
 import pytest
 
-from tests.server.http.loop_node import LoopNode
-from tests.server.http.protocol.test_framing import CLOSING, FINE
-from tests.server.http.wire import HOST, Wire, connected, get, post
+from tests.harness.loop_node import LoopNode
+from tests.harness.wire import HOST, Wire, connected, get, post
+from tests.server.http.protocol.framing_cases import CLOSING, FINE
 
 LONG = {"key": "long", "value": "a" * 40_000}
 

@@ -11,9 +11,9 @@ from pathlib import Path
 import pytest
 
 from tests.harness.certificates import make_certificates, settings_of, trusting
+from tests.harness.loop_node import LoopNode, shared_loop_node
 from tests.harness.support import DEADLINE_S, NodeProcess, RedisServer, call, redis_server, wait_until
-from tests.server.http.loop_node import LoopNode, shared_loop_node
-from tests.server.http.wire import HOST, Wire, connected, get, post
+from tests.harness.wire import HOST, Wire, connected, get, post
 
 HEAD_BYTES_MAX = 16_384
 HEADERS_MAX = 100

@@ -7,8 +7,8 @@ import pytest
 from simpul_server.error_registry import HostUnknown, OriginForeign, RequestMalformed
 from simpul_server.http.trusted_hosts import TrustedHosts
 from simpul_server.settings.config import load
-from tests.server.http.loop_node import LoopNode
-from tests.server.http.wire import Wire, connected, get
+from tests.harness.loop_node import LoopNode
+from tests.harness.wire import Wire, connected, get
 
 CONFIG = load(
     {

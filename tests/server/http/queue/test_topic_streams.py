@@ -6,8 +6,8 @@ import pytest
 
 from simpul_server.queue.listing import topic_stream
 from tests.harness.event_stream import watching
+from tests.harness.loop_node import LoopNode
 from tests.harness.support import NewName, wait_until
-from tests.server.http.loop_node import LoopNode
 
 
 def publish(node: LoopNode, topic: str) -> None:

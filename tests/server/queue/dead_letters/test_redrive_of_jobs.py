@@ -6,9 +6,19 @@ import pytest
 
 from simpul_server.limits import QUEUE_MOVE_MAX
 from simpul_server.runtime.clock import wall_s
+from tests.harness.direct_jobs import (
+    HOUR_MS,
+    assert_nothing_is_left,
+    bury,
+    deliver,
+    drain,
+    find,
+    hold,
+    send_dead,
+    signal,
+    start,
+)
 from tests.harness.direct_node import DirectNode
-from tests.server.queue.jobs.test_cleanups import assert_nothing_is_left, bury, drain, hold, send_dead
-from tests.server.queue.jobs.test_steps import HOUR_MS, deliver, find, signal, start
 
 ROUTES = ["in place", "to itself", "by id", "by group", "to another topic", "from a dead-letter topic"]
 

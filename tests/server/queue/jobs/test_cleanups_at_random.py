@@ -6,9 +6,8 @@ from typing import Any
 
 import pytest
 
+from tests.harness.direct_jobs import HOUR_MS, assert_nothing_is_left, export, send_dead, sleep
 from tests.harness.direct_node import DirectNode
-from tests.server.queue.jobs.test_cleanups import assert_nothing_is_left, export, send_dead, sleep
-from tests.server.queue.jobs.test_steps import HOUR_MS
 
 
 class Workload:

@@ -1,7 +1,7 @@
 """The mark of steps that run inside another one."""
 
+from tests.harness.direct_jobs import find, signal, start
 from tests.harness.direct_node import DirectNode
-from tests.server.queue.jobs.test_steps import find, signal, start
 
 
 async def test_every_kind_of_step_keeps_its_mark_through_an_export(node: DirectNode) -> None:

@@ -4,9 +4,19 @@ from typing import Any
 
 import pytest
 
+from tests.harness.direct_jobs import (
+    HOUR_MS,
+    assert_nothing_is_left,
+    bury,
+    deliver,
+    drain,
+    find,
+    hold,
+    send_dead,
+    signal,
+    start,
+)
 from tests.harness.direct_node import DirectNode
-from tests.server.queue.jobs.test_cleanups import assert_nothing_is_left, bury, drain, hold, send_dead
-from tests.server.queue.jobs.test_steps import HOUR_MS, deliver, find, signal, start
 
 FAILURE: dict[str, Any] = {"attempt": 1, "type": "E", "error": ""}
 STOPS: dict[str, dict[str, Any]] = {

@@ -11,27 +11,8 @@ from simpul_server.limits import (
     STEP_BYTES_MAX,
     STEPS_MAX,
 )
+from tests.harness.direct_jobs import HOUR_MS, deliver, find, signal, start
 from tests.harness.direct_node import DirectNode
-
-HOUR_MS = 3_600_000
-
-
-async def deliver(node: DirectNode, topic: str = "t", **more: Any) -> dict[str, Any]:
-    """The fields that name the next delivery."""
-    return {"topic": topic, "receipt": (await node.ask("/queue/consume", topic=topic, **more))["receipt"]}
-
-
-async def start(node: DirectNode, **options: Any) -> dict[str, Any]:
-    await node.ask("/queue/publish", topic="t", id="j", data=0, **options)
-    return await deliver(node)
-
-
-async def find(node: DirectNode, topic: str = "t") -> Any:
-    return await node.ask("/queue/find", topic=topic, id="j")
-
-
-async def signal(node: DirectNode, name: str = "go", **more: Any) -> str:
-    return str((await node.ask("/queue/signal", topic="t", id="j", name=name, **more))["outcome"])
 
 
 async def test_first_result_of_a_step_stays_and_a_stale_receipt_stores_nothing(node: DirectNode) -> None:

@@ -20,8 +20,8 @@ from simpul_server.raft.peers.listener import STRANGERS_MAX, Listener
 from simpul_server.raft.peers.network import Network
 from simpul_server.tls.certificates import Certificates
 from tests.harness.certificates import make_certificates, settings_of
+from tests.harness.local_listener import SECRET, bound, listen, network
 from tests.harness.support import DEADLINE_S, eventually
-from tests.server.raft.peers.local_listener import SECRET, bound, listen, network
 
 NEXT = "known-to-all-members-next"
 PATH = "/raft/append"

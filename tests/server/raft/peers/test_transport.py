@@ -20,8 +20,8 @@ from simpul_server.raft.messages import (
 )
 from simpul_server.raft.peers import wire
 from simpul_server.raft.peers.transport import PATHS, QUEUE_MESSAGES_MAX, Events, Transport
+from tests.harness.local_listener import bound, listen, network
 from tests.harness.support import DEADLINE_S, eventually
-from tests.server.raft.peers.local_listener import bound, listen, network
 
 OnMessage = Callable[["End", Message], None]
 

@@ -2,12 +2,11 @@
 not fail on command."""
 
 import asyncio
-from collections.abc import AsyncIterator, Callable, Iterator
-from contextlib import AsyncExitStack, asynccontextmanager
+from collections.abc import AsyncIterator, Iterator
+from contextlib import asynccontextmanager
 from dataclasses import replace
 from typing import Any
 
-import hiredis
 import pytest
 
 from simpul_server.decisions.node.fence import Fence
@@ -17,7 +16,6 @@ from simpul_server.decisions.replicated.state import Generation, State, StoredSe
 from simpul_server.error_registry import OutcomeUnknown, ScriptAbsent, StoreRefused, StoreUnavailable, StoreUnsettled
 from simpul_server.keys import Keys, Place
 from simpul_server.runtime import system_calls
-from simpul_server.settings.redis_url import parse
 from simpul_server.store.connection.dial import DialError
 from simpul_server.store.connection.link import Link, LinkSettings
 from simpul_server.store.lua_build.bundle import pack, shipped
@@ -25,19 +23,23 @@ from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.scripts import Scripts
 from simpul_server.store.topology.cluster import REDIRECTIONS_MAX, Redirection
 from simpul_server.store.topology.primaries import Primaries, primaries_of
-from simpul_server.store.topology.sentinel import Sentinels
 from tests.harness.support import DEADLINE_S, eventually
+from tests.server.store.topology.scripted_redis import (
+    HANG_UP,
+    HOLD,
+    OK,
+    TIMEOUT_S,
+    Answer,
+    Node,
+    array,
+    bulk,
+    error,
+    sentinels,
+    served,
+)
 
 KEYS = Keys("simpul")
 PARTITION = KEYS.partitions[0]
-TIMEOUT_S = 4 * DEADLINE_S
-"""A timeout that no slow machine reaches."""
-OK = b"*2\r\n$2\r\nok\r\n$1\r\n7\r\n"
-HANG_UP = b""
-HOLD = b"?"
-"""Not sent: this reply and those after it wait for `release`."""
-
-Answer = Callable[[list[bytes]], bytes | None]
 
 
 @pytest.fixture(autouse=True)
@@ -47,75 +49,6 @@ def no_defect_stops_the_node(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     monkeypatch.setattr(system_calls, "stop_process", lambda: stops.append(None))
     yield
     assert not stops, "a defect would have stopped the node: see the log"
-
-
-class Node:
-    """A fake server that records its commands. `answer` overrides its default replies."""
-
-    def __init__(self) -> None:
-        self.received: list[list[bytes]] = []
-        self.answer: Answer = lambda _: None
-        self.role = "master"
-        self.earlier_replication_id = "0" * 40
-        self.release = asyncio.Event()
-        self.address = ""
-        self._server: asyncio.Server | None = None
-
-    async def start(self) -> None:
-        self._server = await asyncio.start_server(self._serve, "127.0.0.1", 0)
-        self.address = f"127.0.0.1:{self._server.sockets[0].getsockname()[1]}"
-
-    async def stop(self) -> None:
-        assert self._server
-        self.release.set()
-        self._server.close()
-
-    def calls(self) -> list[bytes]:
-        return [command[0] for command in self.received if command[0] in (b"EVALSHA", b"ASKING")]
-
-    async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        commands = hiredis.Reader()
-        tries_rights = False
-        """What a new connection tries, from EVAL to CONFIG, is no matter of these tests."""
-        try:
-            while data := await reader.read(65536):
-                commands.feed(data)
-                while (command := commands.gets()) is not False:
-                    if tries_rights or command[0] == b"EVAL":
-                        tries_rights = command[0] != b"CONFIG"
-                        writer.write(self._usual(command))
-                        continue
-                    self.received.append(command)
-                    reply = self.answer(command)
-                    if reply == HANG_UP:
-                        return
-                    if reply == HOLD:
-                        await self.release.wait()
-                        reply = OK
-                    writer.write(self._usual(command) if reply is None else reply)
-        except ConnectionError:
-            return
-        finally:
-            writer.close()
-
-    def _usual(self, command: list[bytes]) -> bytes:
-        if command[0] == b"INFO":
-            fields = {"run_id": self.address, "master_replid": "r", "role": self.role, "redis_version": "7"}
-            fields["master_replid2"] = self.earlier_replication_id
-            return bulk("".join(f"{name}:{value}\r\n" for name, value in {**fields, "loading": 0}.items()))
-        return b"+OK\r\n"
-
-
-def bulk(text: str) -> bytes:
-    return b"$%d\r\n%s\r\n" % (len(text), text.encode())
-
-
-def array(*parts: bytes) -> bytes:
-    return b"*%d\r\n%s" % (len(parts), b"".join(parts))
-
-
-def error(text: str) -> bytes:
-    return b"-" + text.encode() + b"\r\n"
 
 
 class Fences:
@@ -170,16 +103,6 @@ def scripted(map_answer: Answer, *replies: bytes) -> Answer:
         return map_answer(command)
 
     return answer
-
-
-@asynccontextmanager
-async def served(count: int) -> AsyncIterator[list[Node]]:
-    async with AsyncExitStack() as stack:
-        nodes = [Node() for _ in range(count)]
-        for node in nodes:
-            await node.start()
-            stack.push_async_callback(node.stop)
-        yield nodes
 
 
 @asynccontextmanager
@@ -365,11 +288,6 @@ def named(address: str, epoch: int, flags: str = "master") -> Answer:
 @pytest.fixture(autouse=True)
 def _sentinels_have_time(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("simpul_server.store.topology.sentinel.SENTINEL_TIMEOUT_S", TIMEOUT_S)
-
-
-def sentinels(*nodes: Node) -> Sentinels:
-    url = f"redis+sentinel://{','.join(node.address for node in nodes)}/orders"
-    return Sentinels(parse(url), client_name="t", timeout_s=TIMEOUT_S)
 
 
 async def test_a_sentinel_that_missed_the_failover_is_outvoted() -> None:

@@ -4,7 +4,7 @@ import pytest
 
 from simpul_server.store.connection.dial import ADDRESS_AGE_S_MAX
 from simpul_server.store.topology import elections, sentinel_roster, sentinel_view
-from tests.server.store.topology.test_primaries import TIMEOUT_S, Answer, array, bulk, error, sentinels, served
+from tests.server.store.topology.scripted_redis import TIMEOUT_S, Answer, array, bulk, error, sentinels, served
 
 
 @pytest.fixture(autouse=True)

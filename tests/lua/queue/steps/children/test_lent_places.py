@@ -6,8 +6,7 @@ import pytest
 
 from simpul_server.error_registry import TopicFull
 from tests.lua.queue.steps.parent import Parent
-from tests.lua.queue.steps.sagas.test_check_cleanup_wait import fail_child
-from tests.lua.queue.steps.sagas.test_stop_awaiting_cleanup import is_waiting, start_cleanup
+from tests.lua.queue.steps.sagas.cleanup_waits import fail_child, is_waiting, start_cleanup
 
 
 async def is_admitted(publisher: Parent, topic: str = "t", **fields: Any) -> bool:

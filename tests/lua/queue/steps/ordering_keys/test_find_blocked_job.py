@@ -1,8 +1,7 @@
 """Which jobs behind a parent's ordering key a cleanup may be waiting for."""
 
 from tests.lua.queue.steps.parent import MINUTE_MS, Parent
-from tests.lua.queue.steps.sagas.test_check_cleanup_wait import enqueue_note, wait
-from tests.lua.queue.steps.sagas.test_stop_awaiting_cleanup import is_waiting, start_cleanup
+from tests.lua.queue.steps.sagas.cleanup_waits import enqueue_note, is_waiting, start_cleanup, wait
 
 
 async def test_blocked_job_is_found_before_later_jobs_of_its_key(job: Parent) -> None:

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.lua.queue.steps.parent import MINUTE_MS, Parent
-from tests.lua.queue.steps.sagas.test_stop_awaiting_cleanup import is_waiting, start_cleanup
+from tests.lua.queue.steps.sagas.cleanup_waits import is_waiting, start_cleanup
 
 
 async def await_note(waiter: Parent) -> None:

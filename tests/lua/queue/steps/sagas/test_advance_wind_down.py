@@ -4,8 +4,8 @@ import pytest
 
 from simpul_server.api.caller import Caller
 from simpul_server.api.scope import Access, parse_scopes
+from tests.harness.direct_jobs import export
 from tests.lua.queue.steps.parent import MINUTE_MS, Parent
-from tests.server.queue.jobs.test_cleanups import export
 
 
 async def cancel_family(job: Parent) -> tuple[str, str]:

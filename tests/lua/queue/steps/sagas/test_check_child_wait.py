@@ -3,7 +3,7 @@
 import pytest
 
 from tests.lua.queue.steps.parent import MINUTE_MS, Parent
-from tests.lua.queue.steps.sagas.test_saga_wait import set_saga_wait
+from tests.lua.queue.steps.sagas.cleanup_waits import set_saga_wait
 
 
 @pytest.mark.parametrize("saga_wait", [None, "always", "never"])

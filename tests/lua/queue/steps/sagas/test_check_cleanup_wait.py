@@ -3,30 +3,7 @@
 import pytest
 
 from tests.lua.queue.steps.parent import HOUR_MS, MINUTE_MS, Parent
-from tests.lua.queue.steps.sagas.test_stop_awaiting_cleanup import is_waiting, start_cleanup
-
-
-async def fail_child(job: Parent) -> None:
-    await job.children(1)
-    child = await job.take("c")
-    await child.hold("release")
-    await child.send("bury")
-
-
-async def enqueue_note(job: Parent, key: str = "k") -> None:
-    await job.advance()
-    await job.ask("/queue/publish", topic="t", data="note", key=key)
-    await job.advance()
-
-
-async def wait(cleanup: Parent, kind: str) -> None:
-    if kind == "children":
-        await cleanup.children(1, topic="other")
-        await cleanup.send("suspend", name="s", kind="children")
-    elif kind == "uncounted retry":
-        await cleanup.send("nack", delay_ms=HOUR_MS, count_attempt=False)
-    elif kind != "in flight":
-        await cleanup.send("suspend", name="noted", kind=kind, duration_ms=HOUR_MS)
+from tests.lua.queue.steps.sagas.cleanup_waits import enqueue_note, fail_child, is_waiting, start_cleanup, wait
 
 
 @pytest.mark.parametrize("kind", ["in flight", "wait", "sleep", "children", "uncounted retry"])

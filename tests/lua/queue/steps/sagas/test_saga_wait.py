@@ -3,12 +3,14 @@
 import pytest
 
 from tests.lua.queue.steps.parent import HOUR_MS, MINUTE_MS, Parent
-from tests.lua.queue.steps.sagas.test_check_cleanup_wait import enqueue_note, fail_child, wait
-from tests.lua.queue.steps.sagas.test_stop_awaiting_cleanup import is_waiting, start_cleanup
-
-
-async def set_saga_wait(job: Parent, value: str | None, topic: str = "t") -> None:
-    assert (await job.ask("/queue/settings", topic=topic, saga_wait=value))["settings"]["saga_wait"] == value
+from tests.lua.queue.steps.sagas.cleanup_waits import (
+    enqueue_note,
+    fail_child,
+    is_waiting,
+    set_saga_wait,
+    start_cleanup,
+    wait,
+)
 
 
 @pytest.mark.parametrize("is_set_late", [False, True])

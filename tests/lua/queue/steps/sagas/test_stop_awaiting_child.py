@@ -3,8 +3,7 @@
 import pytest
 
 from tests.lua.queue.steps.parent import MINUTE_MS, Parent
-from tests.lua.queue.steps.sagas.test_saga_wait import set_saga_wait
-from tests.lua.queue.steps.sagas.test_stop_awaiting_cleanup import is_waiting, start_cleanup
+from tests.lua.queue.steps.sagas.cleanup_waits import is_waiting, set_saga_wait, start_cleanup
 
 
 async def test_never_wakes_the_parent_at_once_when_all_children_have_ended(job: Parent) -> None:

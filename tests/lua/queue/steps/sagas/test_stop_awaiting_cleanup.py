@@ -3,25 +3,7 @@
 import pytest
 
 from tests.lua.queue.steps.parent import MINUTE_MS, Parent
-
-
-async def start_cleanup(job: Parent, levels_below: int = 0) -> Parent:
-    """The job, with the key `k`, calls a child that fails. Returns that child's cleanup, or a descendant of it."""
-    await job.start(key="k")
-    await job.hold("refund")
-    await job.children(1)
-    child = await job.take("c")
-    await child.hold("release")
-    await child.send("bury")
-    caller = await job.take("c")
-    for _ in range(levels_below):
-        await caller.children(1, topic="other")
-        caller = await job.take("other")
-    return caller
-
-
-async def is_waiting(job: Parent) -> bool:
-    return bool((await job.children(1))["step"]["state"] == "waiting")
+from tests.lua.queue.steps.sagas.cleanup_waits import is_waiting, start_cleanup
 
 
 @pytest.mark.parametrize("levels_below", [0, 2])

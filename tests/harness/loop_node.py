@@ -24,7 +24,7 @@ from simpul_server.runtime.garbage_collection import ShortCollections
 from simpul_server.settings import config
 from tests.harness.quick_suite import patient, real_server, require_slow
 from tests.harness.support import PATIENT, START_MOST_S, HttpNode, free_port, keep_delegation, redis_server, wait_until
-from tests.server.http.wire import Wire, connected
+from tests.harness.wire import Wire, connected
 
 
 class _Server(uvicorn.Server):

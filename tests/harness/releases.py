@@ -2,10 +2,13 @@
 
 import io
 import os
+import shutil
 import subprocess
 import sys
 import tarfile
 from pathlib import Path
+
+import pytest
 
 from tests.harness.support import ROOT, NodeProcess
 
@@ -48,3 +51,9 @@ class Release:
         command = [sys.executable, "-P", "-c", program.replace("PACKAGE", self.package), *arguments]
         env = {**os.environ, "PYTHONPATH": self.python_path}
         return subprocess.run(command, env=env, stdout=subprocess.PIPE, check=True).stdout
+
+
+def require_commit(commit: str) -> None:
+    command = ["git", "cat-file", "-e", commit]
+    if not shutil.which("git") or subprocess.run(command, cwd=ROOT, capture_output=True, check=False).returncode:
+        pytest.skip("this copy lacks the history of the repository")
