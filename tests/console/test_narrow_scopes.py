@@ -17,7 +17,7 @@ ROOT_AUTHORIZATION = f"Bearer {Credential.root(SECRET)}"
 
 
 @pytest.fixture(scope="module")
-def node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[NodeProcess]:
+def protected_node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[NodeProcess]:
     folder = tmp_path_factory.mktemp("scopes")
     closed = {"SIMPUL_ACCESS": "keys", "SIMPUL_CLUSTER_SECRET": SECRET}
     with (
@@ -30,39 +30,43 @@ def node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[NodeProcess]:
 
 
 @pytest.fixture(scope="module")
-def page(browser: Browser, node: NodeProcess) -> Iterator[Page]:
+def page(browser: Browser, protected_node: NodeProcess) -> Iterator[Page]:
     allow = ["queue:read:shop", "cache:read:shop"]
-    key = node.ok("/access/create-key", name="shop", digest=sha256(SECRET.encode()).hexdigest(), allow=allow)
-    with browser.new_page(base_url=node.url) as page:
+    key = protected_node.ok("/access/create-key", name="shop", digest=sha256(SECRET.encode()).hexdigest(), allow=allow)
+    with browser.new_page(base_url=protected_node.url) as page:
         page.goto("/")
         page.get_by_label("API key").fill(f"simpul_{key['key_id']}_{SECRET}")
         page.get_by_role("button", name="Use", exact=True).click()
         yield page
 
 
-def test_history_shows_readable_relatives_when_others_are_forbidden(page: Page, node: NodeProcess) -> None:
-    node.ok("/queue/settings", topic="shop", dead_letter_topic="graves")
-    delivery = start(node, "shop", "order")
+def test_history_shows_readable_relatives_when_others_are_forbidden(page: Page, protected_node: NodeProcess) -> None:
+    protected_node.ok("/queue/settings", topic="shop", dead_letter_topic="graves")
+    delivery = start(protected_node, "shop", "order")
     for name, keep_ms in {"refund": HOUR_MS, "notify": None}.items():
-        node.ok("/queue/on-failure", **delivery, name=name, message={"data": 1, "keep_finished_ms": keep_ms})
-    node.ok("/queue/suspend", **delivery, name="pause", kind="sleep", duration_ms=HOUR_MS)
-    node.ok("/queue/cancel", topic="shop", id="order")
+        protected_node.ok("/queue/on-failure", **delivery, name=name, message={"data": 1, "keep_finished_ms": keep_ms})
+    protected_node.ok("/queue/suspend", **delivery, name="pause", kind="sleep", duration_ms=HOUR_MS)
+    protected_node.ok("/queue/cancel", topic="shop", id="order")
     for _ in range(2):
-        node.ok("/queue/ack", topic="shop", receipt=node.ok("/queue/consume", topic="shop")["receipt"])
+        protected_node.ok(
+            "/queue/ack", topic="shop", receipt=protected_node.ok("/queue/consume", topic="shop")["receipt"]
+        )
     open_page(page, "topics", "shop", "job", "order")
     cleanups = page.get_by_role("listitem").filter(has_text="Cleanup job")
     expect(cleanups.locator(".state")).to_have_text(["ended", "succeeded"])
 
-    delivery = start(node, "shop", "parent")
+    delivery = start(protected_node, "shop", "parent")
     for topic in ("shop-parcels", "billing"):
-        node.ok("/queue/children", **delivery, name=topic, children_topic=topic, count=1, messages=[{"data": 1}])
+        protected_node.ok(
+            "/queue/children", **delivery, name=topic, children_topic=topic, count=1, messages=[{"data": 1}]
+        )
     open_page(page, "topics", "shop", "job", "parent")
     expect(page.locator(".child .state")).to_have_text(["ready"])
     expect(page.get_by_role("region", name="History").get_by_role("alert")).to_have_count(0)
 
 
-def test_cache_page_asks_for_a_prefix_within_the_scopes(page: Page, node: NodeProcess) -> None:
-    node.ok("/cache/put", key="shop:price", value=17)
+def test_cache_page_asks_for_a_prefix_within_the_scopes(page: Page, protected_node: NodeProcess) -> None:
+    protected_node.ok("/cache/put", key="shop:price", value=17)
     open_page(page, "caches")
     expect(page.get_by_text("Enter a prefix that your API key may read")).to_be_visible()
     expect(page.get_by_role("region", name="This node")).to_contain_text("cluster:read")

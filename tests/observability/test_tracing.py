@@ -44,7 +44,7 @@ def spans() -> Iterator[Spans]:
 
 
 @pytest.fixture
-def node(tmp_path: Path, spans: Spans) -> Iterator[LoopNode]:
+def traced_node(tmp_path: Path, spans: Spans) -> Iterator[LoopNode]:
     with redis_server(tmp_path / "redis") as server:
         node = LoopNode(tmp_path / "n1", server.url).start()
         yield node
@@ -59,11 +59,11 @@ def _is_child(span: ReadableSpan, other: ReadableSpan) -> bool:
     return span.parent is not None and span.parent.span_id == other.context.span_id
 
 
-def test_a_message_is_followed_from_its_publish_to_its_acknowledgement(node: LoopNode, spans: Spans) -> None:
+def test_a_message_is_followed_from_its_publish_to_its_acknowledgement(traced_node: LoopNode, spans: Spans) -> None:
     tracer = trace.get_tracer("a program")
 
     async def live() -> None:
-        async with AsyncSimpul(node.url) as sp:
+        async with AsyncSimpul(traced_node.url) as sp:
             orders = sp.topic("orders")
             with tracer.start_as_current_span("an order comes"):
                 await orders.publish({"id": 7}, headers={"shop": "a"})
@@ -102,9 +102,9 @@ def test_a_message_is_followed_from_its_publish_to_its_acknowledgement(node: Loo
     assert _came_from(spans.one("POST /queue/ack", trace.SpanKind.CLIENT), published)
 
 
-def test_blocking_calls_and_refusals_have_spans(node: LoopNode, spans: Spans) -> None:
+def test_blocking_calls_and_refusals_have_spans(traced_node: LoopNode, spans: Spans) -> None:
     tracer = trace.get_tracer("a program")
-    with Simpul(node.url) as sp, tracer.start_as_current_span("a report"):
+    with Simpul(traced_node.url) as sp, tracer.start_as_current_span("a report"):
         with sp.lock("report"):
             sp.topic("reports").publish(1)
         (message,) = sp.topic("reports").consume()
@@ -130,8 +130,8 @@ def test_messages_have_no_trace_headers_without_tracing(tmp_path: Path) -> None:
         node.stop()
 
 
-def test_expected_outcomes_are_not_error_spans(node: LoopNode, spans: Spans) -> None:
-    with Simpul(node.url) as sp, sp.lock("report"):
+def test_expected_outcomes_are_not_error_spans(traced_node: LoopNode, spans: Spans) -> None:
+    with Simpul(traced_node.url) as sp, sp.lock("report"):
         sp.put("visits", "many")
         with pytest.raises(VersionMismatch):
             sp.put("visits", 1, if_version=0)

@@ -16,7 +16,7 @@ def direct_link(servers: dict[str, RedisServer]) -> Iterator[DirectLink]:
 
 
 @pytest.fixture
-async def node(direct_link: DirectLink, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[DirectNode]:
+async def direct_node(direct_link: DirectLink, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[DirectNode]:
     for timeout in ("api.caller.ROLLBACK_S_MAX", "cache.prefix_removal.BUILD_INDEX_TIMEOUT_S"):
         monkeypatch.setattr(f"simpul_server.{timeout}", DEADLINE_S)
     begun = await DirectNode(direct_link).begin()

@@ -58,7 +58,7 @@ class Node:
 
 
 @pytest.fixture
-async def node(monkeypatch: pytest.MonkeyPatch) -> Node:
+async def fake_node(monkeypatch: pytest.MonkeyPatch) -> Node:
     loop, node = asyncio.get_running_loop(), Node()
     monkeypatch.setattr(clock, "time", SimpleNamespace(monotonic=loop.time, clock_gettime=lambda _: loop.time()))
     monkeypatch.setattr("simpul.transport.nodes.FIRST_REFRESH_S", math.inf)
@@ -70,40 +70,40 @@ def puts(sp: AsyncSimpul, count: int) -> asyncio.Future[list[object]]:
     return asyncio.gather(*(sp.put("key", number) for number in range(count)), return_exceptions=True)
 
 
-async def test_burst_stays_within_the_bound_and_may_outlast_the_timeout(node: Node) -> None:
-    node.takes_s = lambda _: 2
+async def test_burst_stays_within_the_bound_and_may_outlast_the_timeout(fake_node: Node) -> None:
+    fake_node.takes_s = lambda _: 2
     assert await puts(AsyncSimpul("n1"), 1200) == [1] * 1200
-    assert node.peak == 128
+    assert fake_node.peak == 128
 
 
-async def test_all_queued_calls_fail_within_the_timeout_in_an_outage(node: Node) -> None:
-    node.takes_s, began_at, sp = lambda _: math.inf, now(), AsyncSimpul("n1,n2", max_connections=4)
+async def test_all_queued_calls_fail_within_the_timeout_in_an_outage(fake_node: Node) -> None:
+    fake_node.takes_s, began_at, sp = lambda _: math.inf, now(), AsyncSimpul("n1,n2", max_connections=4)
     errors = await puts(sp, 100)
     assert {(type(error), error.retry) for error in errors} == {(NoAnswer, "same-id"), (NoAnswer, "later")}
-    assert (now() - began_at, node.peak) == (pytest.approx(10, abs=0.11), 4)
+    assert (now() - began_at, fake_node.peak) == (pytest.approx(10, abs=0.11), 4)
     began_at = now()
     await puts(sp.with_fail_fast(), 100)
     assert now() - began_at == pytest.approx(3)
 
 
-async def test_reads_stay_within_the_bound_when_the_node_pauses(node: Node) -> None:
+async def test_reads_stay_within_the_bound_when_the_node_pauses(fake_node: Node) -> None:
     sp, resumes_at = AsyncSimpul("n1"), now() + 1.5
-    node.takes_s = lambda _: max(resumes_at - now(), 0.01)
+    fake_node.takes_s = lambda _: max(resumes_at - now(), 0.01)
     for _ in range(2):
         assert await asyncio.gather(*(sp.get(str(key)) for key in range(400))) == [1] * 400
-    assert node.peak == 128
+    assert fake_node.peak == 128
 
 
-async def test_sick_shard_fails_only_its_own_keys(node: Node) -> None:
+async def test_sick_shard_fails_only_its_own_keys(fake_node: Node) -> None:
     sp, keys = AsyncSimpul("n1"), [f"{shard}{number}" for number in range(300) for shard in ("sick", "a", "b")]
     results = await asyncio.gather(*map(sp.get, keys), return_exceptions=True)
     assert results[1::3] == results[2::3] == [1] * 300
     assert all(isinstance(error, (StoreUnavailable, NoAnswer)) for error in results[::3])
-    assert node.peak == 128
+    assert fake_node.peak == 128
 
 
-async def test_upkeep_and_long_polls_do_not_queue_behind_short_calls(node: Node) -> None:
-    node.takes_s, sp = lambda call: 2 * (call.path == "/cache/put"), AsyncSimpul("n1", max_connections=1)
+async def test_upkeep_and_long_polls_do_not_queue_behind_short_calls(fake_node: Node) -> None:
+    fake_node.takes_s, sp = lambda call: 2 * (call.path == "/cache/put"), AsyncSimpul("n1", max_connections=1)
     burst = puts(sp, 3)
     await asyncio.sleep(1)
     began_at = now()
@@ -114,8 +114,8 @@ async def test_upkeep_and_long_polls_do_not_queue_behind_short_calls(node: Node)
     await burst
 
 
-async def test_lock_attempt_without_a_wait_does_not_queue_behind_waits(node: Node) -> None:
-    node.takes_s, sp = lambda call: call.waits_s, AsyncSimpul("n1", max_connections=1)
+async def test_lock_attempt_without_a_wait_does_not_queue_behind_waits(fake_node: Node) -> None:
+    fake_node.takes_s, sp = lambda call: call.waits_s, AsyncSimpul("n1", max_connections=1)
     waits = asyncio.gather(*(sp._call(Call("/lock/acquire", b"{}", waits_s=30)) for _ in range(20)))
     await asyncio.sleep(1)
     began_at = now()
@@ -126,7 +126,7 @@ async def test_lock_attempt_without_a_wait_does_not_queue_behind_waits(node: Nod
 
 @pytest.mark.parametrize("has_failed", [False, True])
 @pytest.mark.parametrize("kind", ["cached", "get_or_put"])
-async def test_end_of_a_fill_lease_does_not_queue_behind_reads(node: Node, kind: str, has_failed: bool) -> None:
+async def test_end_of_a_fill_lease_does_not_queue_behind_reads(fake_node: Node, kind: str, has_failed: bool) -> None:
     sp, sent_at = AsyncSimpul("n1", max_connections=4), defaultdict[str, list[float]](list)
 
     def record(call: Call) -> float:
@@ -138,16 +138,19 @@ async def test_end_of_a_fill_lease_does_not_queue_behind_reads(node: Node, kind:
             raise LookupError
         return key
 
-    node.takes_s, node.success = record, b'{"ok":true,"version":1,"found":false,"value":null,"fill_token":"t"}'
+    fake_node.takes_s, fake_node.success = (
+        record,
+        b'{"ok":true,"version":1,"found":false,"value":null,"fill_token":"t"}',
+    )
     cached = sp.cached("{key}", ttl=60, compute=3)(compute)
     calls = (cached(key) if kind == "cached" else sp.get_or_put(key, compute, ttl=60) for key in map(str, range(400)))
     await asyncio.gather(*calls, return_exceptions=True)
     assert [ended_at - read_at for read_at, ended_at in sent_at.values()] == pytest.approx([0.05] * 400)
 
 
-async def test_cleanup_of_a_cancelled_fetch_does_not_queue_behind_short_calls(node: Node) -> None:
-    node.takes_s = lambda call: call.waits_s or 2 * (call.path == "/cache/put")
-    node.success = b'{"version":1,"messages":[]}'
+async def test_cleanup_of_a_cancelled_fetch_does_not_queue_behind_short_calls(fake_node: Node) -> None:
+    fake_node.takes_s = lambda call: call.waits_s or 2 * (call.path == "/cache/put")
+    fake_node.success = b'{"version":1,"messages":[]}'
     sp = AsyncSimpul("n1", max_connections=1)
     burst, fetch = puts(sp, 3), asyncio.create_task(sp._run(fetching(sp.topic("t"), "me", 2, 20, None)))
     await asyncio.sleep(0.5)
@@ -161,15 +164,15 @@ async def test_cleanup_of_a_cancelled_fetch_does_not_queue_behind_short_calls(no
 @pytest.mark.parametrize(("takes_s", "peak"), [(0.01, 128), (2, 300)])
 @pytest.mark.parametrize("call", [Call("/lock/acquire", b"{}", waits_s=30), Call("/lock/renew", b"{}")])
 async def test_long_polls_and_renewals_are_bounded_unless_they_hang(
-    node: Node, call: Call, takes_s: float, peak: int
+    fake_node: Node, call: Call, takes_s: float, peak: int
 ) -> None:
-    node.takes_s, sp = lambda _: takes_s, AsyncSimpul("n1")
+    fake_node.takes_s, sp = lambda _: takes_s, AsyncSimpul("n1")
     await asyncio.gather(*(sp._call(call) for _ in range(300)))
-    assert node.peak == peak
+    assert fake_node.peak == peak
 
 
 @pytest.mark.parametrize("iterations", range(4))
-async def test_cancelled_calls_leak_no_slot(node: Node, iterations: int) -> None:
+async def test_cancelled_calls_leak_no_slot(fake_node: Node, iterations: int) -> None:
     """The second call is cancelled in the queue, as it gets its slot, or in flight."""
     sp = AsyncSimpul("n1", max_connections=1)
     first, second, third = (asyncio.create_task(sp.put("key", 1)) for _ in range(3))
@@ -178,4 +181,4 @@ async def test_cancelled_calls_leak_no_slot(node: Node, iterations: int) -> None
     for _ in range(iterations):
         await asyncio.sleep(0)
     second.cancel()
-    assert (await third, node.peak) == (1, 1)
+    assert (await third, fake_node.peak) == (1, 1)

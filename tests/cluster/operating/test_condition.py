@@ -25,7 +25,7 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RedisServer]:
 
 
 @pytest.fixture(scope="module")
-def node(tmp_path_factory: pytest.TempPathFactory, server: RedisServer) -> Iterator[NodeProcess]:
+def single_node(tmp_path_factory: pytest.TempPathFactory, server: RedisServer) -> Iterator[NodeProcess]:
     url = server.url.replace("//", "//app:any@")
     with cluster(tmp_path_factory.mktemp("node"), url, nodes=1) as (one,):
         yield one
@@ -54,52 +54,57 @@ def summary(node: NodeProcess) -> str:
     return first
 
 
-def test_while_all_works_the_status_begins_with_fine(node: NodeProcess) -> None:
-    assert parts(node) == {"locks": None, "queues": None, "caches": None}
-    wait_until(lambda: summary(node) == FINE, "a status without warnings")
-    assert node.get("/cluster").json["wrong"] == []
+def test_while_all_works_the_status_begins_with_fine(single_node: NodeProcess) -> None:
+    assert parts(single_node) == {"locks": None, "queues": None, "caches": None}
+    wait_until(lambda: summary(single_node) == FINE, "a status without warnings")
+    assert single_node.get("/cluster").json["wrong"] == []
 
 
 def test_while_redis_refuses_writes_the_status_begins_with_why_and_what_to_do(
-    node: NodeProcess, server: RedisServer
+    single_node: NodeProcess, server: RedisServer
 ) -> None:
     ask(server, "CONFIG", "SET", "min-replicas-to-write", "1")
     try:
         code = "store_too_few_replicas"
-        assert node.post("/lock/acquire", {"resource": "r", "owner": "o"}).json["code"] == code
-        assert parts(node) == dict.fromkeys(("locks", "queues", "caches"), code)
-        assert {status_of_part(node, part) for part in ("locks", "queues", "caches")} == {503}
-        shown = summary(node)
+        assert single_node.post("/lock/acquire", {"resource": "r", "owner": "o"}).json["code"] == code
+        assert parts(single_node) == dict.fromkeys(("locks", "queues", "caches"), code)
+        assert {status_of_part(single_node, part) for part in ("locks", "queues", "caches")} == {503}
+        shown = summary(single_node)
         assert shown.startswith("wrong       locks, queues, caches: Writes are refused because too few replicas")
         assert "Start the missing replica" in shown
         assert shown.endswith("/docs/operate/runbook.md#redis-does-not-accept-writes")
     finally:
         ask(server, "CONFIG", "SET", "min-replicas-to-write", "0")
-    wait_until(lambda: not node.get("/cluster").json["wrong"], "the node to find that writes are accepted")
-    wait_until(lambda: summary(node) == FINE, "a status without warnings")
+    wait_until(lambda: not single_node.get("/cluster").json["wrong"], "the node to find that writes are accepted")
+    wait_until(lambda: summary(single_node) == FINE, "a status without warnings")
 
 
 def test_status_reports_queues_and_caches_as_working_during_a_lock_quarantine(
-    node: NodeProcess, server: RedisServer
+    single_node: NodeProcess, server: RedisServer
 ) -> None:
-    assert node.post("/lock/acquire", {"resource": "held", "owner": "o", "ttl_ms": 60_000}).status == 200
-    node.signal(signal.SIGKILL)
-    node.stop()
+    assert single_node.post("/lock/acquire", {"resource": "held", "owner": "o", "ttl_ms": 60_000}).status == 200
+    single_node.signal(signal.SIGKILL)
+    single_node.stop()
     ask(server, "FLUSHALL")
-    node.start()
-    assert node.post("/lock/acquire", {"resource": "r", "owner": "o", "timeout": 0}).json["code"] == "lock_quarantine"
-    assert parts(node) == {"locks": "locks_held_back", "queues": None, "caches": None}
-    assert [status_of_part(node, part) for part in ("any", "locks", "queues")] == [200, 503, 200]
-    assert summary(node).startswith("wrong       locks: Redis may have lost data, and lost leases may still be valid")
+    single_node.start()
+    assert (
+        single_node.post("/lock/acquire", {"resource": "r", "owner": "o", "timeout": 0}).json["code"]
+        == "lock_quarantine"
+    )
+    assert parts(single_node) == {"locks": "locks_held_back", "queues": None, "caches": None}
+    assert [status_of_part(single_node, part) for part in ("any", "locks", "queues")] == [200, 503, 200]
+    assert summary(single_node).startswith(
+        "wrong       locks: Redis may have lost data, and lost leases may still be valid"
+    )
     for value in (0, 1):
-        node.post("/cluster/settings", {"name": "quarantine", "value": value})
-        wait_until(lambda: parts(node)["locks"] is None, "the end of the quarantine")
+        single_node.post("/cluster/settings", {"name": "quarantine", "value": value})
+        wait_until(lambda: parts(single_node)["locks"] is None, "the end of the quarantine")
 
 
-def test_status_reports_error_replies_from_redis(node: NodeProcess, server: RedisServer) -> None:
+def test_status_reports_error_replies_from_redis(single_node: NodeProcess, server: RedisServer) -> None:
     ask(server, "ACL", "SETUSER", "app", "-time", "-info")
     try:
-        shown = node.get("/cluster")
+        shown = single_node.get("/cluster")
         assert shown.status == 200
         assert shown.json["wrong"][0]["concerns"] == ["locks", "queues", "caches"]
         assert shown.json["partitions"] == {"fences": {}, "astray": {}, "quarantine_left_ms": 0}

@@ -28,7 +28,7 @@ def _metric(node: HttpNode, series: str) -> float | None:
 
 
 @pytest.fixture
-def node(tmp_path: Path, server: RedisServer, monkeypatch: pytest.MonkeyPatch) -> Iterator[LoopNode]:
+def expiring_node(tmp_path: Path, server: RedisServer, monkeypatch: pytest.MonkeyPatch) -> Iterator[LoopNode]:
     """Its certificate expires in 29 days, and its authority in 20."""
     monkeypatch.setattr(host_checks, "CHECK_EVERY_S", 0.02)
     monkeypatch.setattr(certificates, "POLL_EVERY_S", 0.02)
@@ -42,44 +42,50 @@ def node(tmp_path: Path, server: RedisServer, monkeypatch: pytest.MonkeyPatch) -
 
 
 def test_certificate_warning_begins_30_days_ahead_and_ends_with_the_renewal(
-    node: LoopNode, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+    expiring_node: LoopNode, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
-    detail = wait_until(lambda: _warnings(node, "certificate"), "the warning")
+    detail = wait_until(lambda: _warnings(expiring_node, "certificate"), "the warning")
     assert re.findall(r"The ([\w ]+) of n1 expires on", detail) == ["certificate", "certificate authority"]
-    left = [_metric(node, f'simpul_certificate_left_seconds{{certificate="{name}"}}') for name in ("node", "ca")]
+    left = [
+        _metric(expiring_node, f'simpul_certificate_left_seconds{{certificate="{name}"}}') for name in ("node", "ca")
+    ]
     assert [seconds // 86_400 for seconds in left] == [28, 19]
 
     monkeypatch.setattr(private_authority, "_NODE_DAYS", 31)
     make_certificates(tmp_path / "certs", "n1")
-    wait_until(lambda: "The certificate of n1" not in _warnings(node, "certificate"), "the new certificate")
-    assert _metric(node, 'simpul_node_warning{kind="certificate"}') == 1
+    wait_until(lambda: "The certificate of n1" not in _warnings(expiring_node, "certificate"), "the new certificate")
+    assert _metric(expiring_node, 'simpul_node_warning{kind="certificate"}') == 1
     logged = [record.getMessage() for record in (*caplog.get_records("setup"), *caplog.records)]
     assert sum("The certificate authority of n1" in message for message in logged) == 1
 
 
 @pytest.mark.parametrize("obstacle", ["leases-simpul-n1.json", "leases-simpul-n1.new", "no folder"])
-def test_unwritable_lease_file_is_reported_before_the_node_stops(node: LoopNode, tmp_path: Path, obstacle: str) -> None:
+def test_unwritable_lease_file_is_reported_before_the_node_stops(
+    expiring_node: LoopNode, tmp_path: Path, obstacle: str
+) -> None:
     folder, moved = tmp_path / "n1", tmp_path / "moved"
-    assert not _warnings(node, "lease_file")
+    assert not _warnings(expiring_node, "lease_file")
     folder.rename(moved) if obstacle == "no folder" else (folder / obstacle).mkdir()
-    assert "will count as a crash" in wait_until(lambda: _warnings(node, "lease_file"), "the warning")
-    assert _metric(node, 'simpul_node_warning{kind="lease_file"}') == 1
+    assert "will count as a crash" in wait_until(lambda: _warnings(expiring_node, "lease_file"), "the warning")
+    assert _metric(expiring_node, 'simpul_node_warning{kind="lease_file"}') == 1
     moved.rename(folder) if obstacle == "no folder" else (folder / obstacle).rmdir()
-    wait_until(lambda: not _warnings(node, "lease_file"), "the warning to end")
+    wait_until(lambda: not _warnings(expiring_node, "lease_file"), "the warning to end")
 
 
-def test_backup_warning_is_raised_by_age_by_failure_and_by_a_damaged_status(node: LoopNode, tmp_path: Path) -> None:
+def test_backup_warning_is_raised_by_age_by_failure_and_by_a_damaged_status(
+    expiring_node: LoopNode, tmp_path: Path
+) -> None:
     folder = tmp_path / "n1"
-    assert _metric(node, "simpul_backup_age_seconds") is None
+    assert _metric(expiring_node, "simpul_backup_age_seconds") is None
     backup_status.write(folder, BackupStatus(time.time() - 27 * 3_600))
-    wait_until(lambda: "n1 has made no backup since" in _warnings(node, "backup"), "the old backup")
-    assert _metric(node, "simpul_backup_age_seconds") >= 27 * 3_600
+    wait_until(lambda: "n1 has made no backup since" in _warnings(expiring_node, "backup"), "the old backup")
+    assert _metric(expiring_node, "simpul_backup_age_seconds") >= 27 * 3_600
     backup_status.write(folder, BackupStatus(time.time(), "the disk is full"))
-    wait_until(lambda: "failed: the disk is full." in _warnings(node, "backup"), "the failure")
+    wait_until(lambda: "failed: the disk is full." in _warnings(expiring_node, "backup"), "the failure")
     (folder / backup_status.FILE_NAME).write_text('{"succeeded_at_s": 1e300}')
-    wait_until(lambda: "cannot be read" in _warnings(node, "backup"), "the damaged status")
+    wait_until(lambda: "cannot be read" in _warnings(expiring_node, "backup"), "the damaged status")
     backup_status.write(folder, BackupStatus(time.time() - 25 * 3_600))
-    wait_until(lambda: not _warnings(node, "backup"), "the warning to end")
+    wait_until(lambda: not _warnings(expiring_node, "backup"), "the warning to end")
 
 
 def test_status_of_one_node_has_the_warnings_of_another(tmp_path: Path, server: RedisServer) -> None:

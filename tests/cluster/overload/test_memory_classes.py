@@ -129,7 +129,7 @@ def redis(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RedisServer]:
 
 
 @pytest.fixture(scope="module")
-def node(tmp_path_factory: pytest.TempPathFactory, redis: RedisServer) -> Iterator[HttpNode]:
+def fillable_node(tmp_path_factory: pytest.TempPathFactory, redis: RedisServer) -> Iterator[HttpNode]:
     with ballasted_node(tmp_path_factory.mktemp("node"), redis) as started:
         yield started
 
@@ -140,18 +140,22 @@ def expected(memory: MemoryClass, percent: int) -> str | None:
 
 
 @pytest.mark.parametrize("percent", LEVELS)
-def test_each_operation_is_refused_only_as_its_class_says(redis: RedisServer, node: HttpNode, percent: int) -> None:
-    requests = [prepare(node, case) for case in CASES]
-    with filled_to(redis, node, percent):
-        responses = [node.post(case.path, request) for case, request in zip(CASES, requests, strict=True)]
+def test_each_operation_is_refused_only_as_its_class_says(
+    redis: RedisServer, fillable_node: HttpNode, percent: int
+) -> None:
+    requests = [prepare(fillable_node, case) for case in CASES]
+    with filled_to(redis, fillable_node, percent):
+        responses = [fillable_node.post(case.path, request) for case, request in zip(CASES, requests, strict=True)]
     codes = {case.name: response.json.get("code") for case, response in zip(CASES, responses, strict=True)}
     assert codes == {case.name: expected(case.memory, percent) for case in CASES}
 
 
 @pytest.mark.parametrize("percent", LEVELS)
-def test_decisions_of_the_cluster_are_not_refused_for_memory(redis: RedisServer, node: HttpNode, percent: int) -> None:
+def test_decisions_of_the_cluster_are_not_refused_for_memory(
+    redis: RedisServer, fillable_node: HttpNode, percent: int
+) -> None:
     """Most examples name a node, script set or key that does not exist, and are refused for that reason."""
     assert {operation.memory for operation in DECISIONS} == {classes.STORES_NOTHING}
-    with filled_to(redis, node, percent):
-        responses = [node.post(operation.path, operation.examples[0].request) for operation in DECISIONS]
+    with filled_to(redis, fillable_node, percent):
+        responses = [fillable_node.post(operation.path, operation.examples[0].request) for operation in DECISIONS]
     assert [response.json for response in responses if response.status >= 500] == []

@@ -32,7 +32,7 @@ def run_for_ever(server: RedisServer) -> None:
 
 
 @pytest.fixture(scope="module")
-def node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[NodeProcess]:
+def blocked_node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[NodeProcess]:
     folder: Path = tmp_path_factory.mktemp("busy")
     with (
         redis_server(folder / "redis", DEFAULT_FLAVOUR, "--busy-reply-threshold", "50") as server,
@@ -52,7 +52,7 @@ def node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[NodeProcess]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("path", [page.path for page in READS if page.path != "/events"])
-def test_a_page_says_what_is_wrong_when_redis_answers_with_errors(node: NodeProcess, path: str) -> None:
-    answer = node.get(path.replace("{", "").replace("}", ""))
+def test_a_page_says_what_is_wrong_when_redis_answers_with_errors(blocked_node: NodeProcess, path: str) -> None:
+    answer = blocked_node.get(path.replace("{", "").replace("}", ""))
     assert answer.status in (200, 404, 503)
     assert answer.status != 503 or answer.json["retry"] == "later"

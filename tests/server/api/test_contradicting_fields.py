@@ -86,10 +86,12 @@ BATCH = [{"data": 1, "id": "a"}, {"data": 2}]
     ],
     ids=lambda value: repr(value)[:60],
 )
-async def test_contradicting_field_is_named(node: DirectNode, path: str, body: dict[str, Any], field: str) -> None:
-    refused = await node.refusal(path, **body)
+async def test_contradicting_field_is_named(
+    direct_node: DirectNode, path: str, body: dict[str, Any], field: str
+) -> None:
+    refused = await direct_node.refusal(path, **body)
     assert isinstance(refused, FieldInvalid | FieldMissing | PayloadTooLarge)
-    assert (refused.fields["field"], node.scripts.calls) == (field, [])
+    assert (refused.fields["field"], direct_node.scripts.calls) == (field, [])
 
 
 @pytest.mark.parametrize(
@@ -105,9 +107,9 @@ async def test_contradicting_field_is_named(node: DirectNode, path: str, body: d
     ],
     ids=lambda value: repr(value)[:60],
 )
-async def test_empty_fields_contradict_nothing(node: DirectNode, path: str, body: dict[str, Any]) -> None:
-    assert await node.ask(path, **body)
+async def test_empty_fields_contradict_nothing(direct_node: DirectNode, path: str, body: dict[str, Any]) -> None:
+    assert await direct_node.ask(path, **body)
 
 
-async def test_schedule_without_times_is_refused_with_the_missing_fields(node: DirectNode) -> None:
-    assert (await node.refusal("/queue/schedule", name="s", data=1)).code == "field_missing"
+async def test_schedule_without_times_is_refused_with_the_missing_fields(direct_node: DirectNode) -> None:
+    assert (await direct_node.refusal("/queue/schedule", name="s", data=1)).code == "field_missing"

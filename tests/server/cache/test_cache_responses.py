@@ -14,10 +14,10 @@ NONE = {"value": None, "found": False}
 
 
 @pytest.fixture
-def subscribed(node: DirectNode) -> DirectNode:
+def subscribed(direct_node: DirectNode) -> DirectNode:
     """A node that is subscribed to invalidations, and so serves copies."""
-    node.caches.subscribe()
-    return node
+    direct_node.caches.subscribe()
+    return direct_node
 
 
 async def put(node: DirectNode, key: str, value: Any = 1, **more: Any) -> int:
@@ -66,16 +66,16 @@ async def test_negative_entry_is_not_found_by_any_read(subscribed: DirectNode) -
     assert (await subscribed.refusal("/cache/{key}", key="k")).code == "key_absent"
 
 
-async def test_conditional_put_is_refused_by_the_existing_value(node: DirectNode) -> None:
-    version = await put(node, "k", if_version=0)
-    assert node.scripts.calls == ["cache.put"], "the cheaper script"
-    refused = await node.refusal("/cache/put", key="k", value=2, if_version=0)
+async def test_conditional_put_is_refused_by_the_existing_value(direct_node: DirectNode) -> None:
+    version = await put(direct_node, "k", if_version=0)
+    assert direct_node.scripts.calls == ["cache.put"], "the cheaper script"
+    refused = await direct_node.refusal("/cache/put", key="k", value=2, if_version=0)
     assert (refused.code, refused.fields) == ("version_mismatch", {"key": "k", "version": version, "if_version": 0})
-    refused = await node.refusal("/cache/put", key="k", value=2, fill_token="5")
+    refused = await direct_node.refusal("/cache/put", key="k", value=2, fill_token="5")
     assert (refused.code, refused.fields) == ("fill_superseded", {"key": "k"})
-    await put(node, "k", 3, request_id="r")
+    await put(direct_node, "k", 3, request_id="r")
     for more in ({"value": 4}, {"value": 4, "tags": ["t"]}):
-        assert (await node.refusal("/cache/put", key="k", request_id="r", **more)).code == "request_id_reused"
+        assert (await direct_node.refusal("/cache/put", key="k", request_id="r", **more)).code == "request_id_reused"
 
 
 async def test_write_drops_the_local_copy_before_its_invalidation_arrives(subscribed: DirectNode) -> None:
@@ -135,37 +135,37 @@ async def test_a_new_generation_ends_copies_and_waits(subscribed: DirectNode) ->
     assert await source(subscribed, "k") == "redis"
 
 
-async def test_tags_given_with_any_write_find_the_value(node: DirectNode) -> None:
-    await node.ask("/cache/increment", key="n", tags=["a"])
-    await node.ask("/cache/touch", key="n", ttl_ms=60_000, tags=["b"])
-    assert (await node.ask("/cache/invalidate", tag="b"))["invalidated"] == 1
+async def test_tags_given_with_any_write_find_the_value(direct_node: DirectNode) -> None:
+    await direct_node.ask("/cache/increment", key="n", tags=["a"])
+    await direct_node.ask("/cache/touch", key="n", ttl_ms=60_000, tags=["b"])
+    assert (await direct_node.ask("/cache/invalidate", tag="b"))["invalidated"] == 1
 
 
-async def test_only_integers_are_added_to(node: DirectNode) -> None:
-    first = await node.ask("/cache/increment", key="n", by=5, ttl_ms=60_000)
-    assert (first["value"], (await node.ask("/cache/increment", key="n"))["value"]) == (5, 6)
-    await put(node, "text", "five")
-    assert (await node.refusal("/cache/increment", key="text")).code == "value_not_integer"
-    await node.ask("/cache/increment", key="n", request_id="r")
-    assert (await node.refusal("/cache/increment", key="n", by=2, request_id="r")).code == "request_id_reused"
+async def test_only_integers_are_added_to(direct_node: DirectNode) -> None:
+    first = await direct_node.ask("/cache/increment", key="n", by=5, ttl_ms=60_000)
+    assert (first["value"], (await direct_node.ask("/cache/increment", key="n"))["value"]) == (5, 6)
+    await put(direct_node, "text", "five")
+    assert (await direct_node.refusal("/cache/increment", key="text")).code == "value_not_integer"
+    await direct_node.ask("/cache/increment", key="n", request_id="r")
+    assert (await direct_node.refusal("/cache/increment", key="n", by=2, request_id="r")).code == "request_id_reused"
 
 
-async def test_a_copy_does_not_outlive_a_shortened_lifetime(node: DirectNode) -> None:
-    await put(node, "k")
-    await node.ask("/cache/get", key="k")
-    version = (await node.ask("/cache/expire", key="k", ttl_ms=60_000))["version"]
-    read = await node.ask("/cache/get", key="k")
+async def test_a_copy_does_not_outlive_a_shortened_lifetime(direct_node: DirectNode) -> None:
+    await put(direct_node, "k")
+    await direct_node.ask("/cache/get", key="k")
+    version = (await direct_node.ask("/cache/expire", key="k", ttl_ms=60_000))["version"]
+    read = await direct_node.ask("/cache/get", key="k")
     assert (read["version"], read["source"]) == (version, "redis")
-    assert (await node.refusal("/cache/expire", key="none")).code == "key_absent"
-    assert (await node.refusal("/cache/increment", key="none", must_exist=True)).code == "key_absent"
+    assert (await direct_node.refusal("/cache/expire", key="none")).code == "key_absent"
+    assert (await direct_node.refusal("/cache/increment", key="none", must_exist=True)).code == "key_absent"
 
 
-async def test_a_touch_says_how_long_the_value_stays(node: DirectNode) -> None:
-    await put(node, "k", ttl_ms=60_000)
-    await put(node, "for ever")
-    assert 500_000 < (await node.ask("/cache/touch", key="k", ttl_ms=600_000))["left_ms"] <= 600_000
-    assert (await node.ask("/cache/touch", key="for ever", ttl_ms=60_000))["left_ms"] is None
-    assert (await node.refusal("/cache/touch", key="none", ttl_ms=1)).code == "key_absent"
+async def test_a_touch_says_how_long_the_value_stays(direct_node: DirectNode) -> None:
+    await put(direct_node, "k", ttl_ms=60_000)
+    await put(direct_node, "for ever")
+    assert 500_000 < (await direct_node.ask("/cache/touch", key="k", ttl_ms=600_000))["left_ms"] <= 600_000
+    assert (await direct_node.ask("/cache/touch", key="for ever", ttl_ms=60_000))["left_ms"] is None
+    assert (await direct_node.refusal("/cache/touch", key="none", ttl_ms=1)).code == "key_absent"
 
 
 # -- several values
@@ -185,35 +185,35 @@ async def test_values_are_read_where_they_are(subscribed: DirectNode) -> None:
     assert subscribed.scripts.calls == []
 
 
-async def test_each_of_several_values_is_stored_or_refused_by_itself(node: DirectNode) -> None:
-    version = await put(node, "{p}a")
+async def test_each_of_several_values_is_stored_or_refused_by_itself(direct_node: DirectNode) -> None:
+    version = await put(direct_node, "{p}a")
     items = [{"key": "{p}a", "value": 2, "if_version": 0}, {"key": "{p}b", "value": 2}]
-    response = await node.ask("/cache/mput", items=items, request_id="r")
+    response = await direct_node.ask("/cache/mput", items=items, request_id="r")
     assert (response["ok"], [one["ok"] for one in response["results"]]) == (False, [False, True])
     assert response["results"][0]["version"] == version
-    refused = await node.refusal("/cache/mput", items=items[1:], request_id="r")
+    refused = await direct_node.refusal("/cache/mput", items=items[1:], request_id="r")
     assert refused.code == "request_id_reused"
 
 
-async def test_a_value_is_removed_only_on_the_condition_that_was_given(node: DirectNode) -> None:
-    version = await put(node, "k")
-    refused = await node.refusal("/cache/invalidate", key="k", if_version=version + 1)
+async def test_a_value_is_removed_only_on_the_condition_that_was_given(direct_node: DirectNode) -> None:
+    version = await put(direct_node, "k")
+    refused = await direct_node.refusal("/cache/invalidate", key="k", if_version=version + 1)
     assert refused.fields == {"key": "k", "version": version, "if_version": version + 1}
-    assert (await node.refusal("/cache/invalidate", key="k", fill_token="5")).code == "fill_superseded"
-    await node.ask("/cache/invalidate", key="{p}a", request_id="r")
-    assert (await node.refusal("/cache/invalidate", key="{p}b", request_id="r")).code == "request_id_reused"
-    assert await node.ask("/cache/invalidate", keys=["k", "none"]) == {"ok": True, "invalidated": 1}
+    assert (await direct_node.refusal("/cache/invalidate", key="k", fill_token="5")).code == "fill_superseded"
+    await direct_node.ask("/cache/invalidate", key="{p}a", request_id="r")
+    assert (await direct_node.refusal("/cache/invalidate", key="{p}b", request_id="r")).code == "request_id_reused"
+    assert await direct_node.ask("/cache/invalidate", keys=["k", "none"]) == {"ok": True, "invalidated": 1}
 
 
-async def test_values_of_a_tag_are_removed_everywhere(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_values_of_a_tag_are_removed_everywhere(direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("simpul_server.cache.invalidate.REMOVED_MAX", 2)
     for number in range(3):
-        await put(node, f"{{p}}{number}", tags=["t"])
-    await put(node, "elsewhere", tags=["t"])
-    node.scripts.calls.clear()
-    assert await node.ask("/cache/invalidate", tag="t") == {"ok": True, "invalidated": 3, "more": True}
-    assert node.scripts.calls.count("cache.remove_tagged") == 2, "one for each partition that has some"
-    assert await node.ask("/cache/invalidate", tag="t") == {"ok": True, "invalidated": 1}
+        await put(direct_node, f"{{p}}{number}", tags=["t"])
+    await put(direct_node, "elsewhere", tags=["t"])
+    direct_node.scripts.calls.clear()
+    assert await direct_node.ask("/cache/invalidate", tag="t") == {"ok": True, "invalidated": 3, "more": True}
+    assert direct_node.scripts.calls.count("cache.remove_tagged") == 2, "one for each partition that has some"
+    assert await direct_node.ask("/cache/invalidate", tag="t") == {"ok": True, "invalidated": 1}
 
 
 # -- values that one reader makes
@@ -247,20 +247,20 @@ def timers(of: Callable[[bytes], None]) -> int:
     return sum(one._callback == of for one in loop._scheduled if not one.cancelled())
 
 
-async def test_coalesced_readers_do_not_share_a_fill_lease(node: DirectNode) -> None:
+async def test_coalesced_readers_do_not_share_a_fill_lease(direct_node: DirectNode) -> None:
     """Three ask at once for a value that is removed after the first answer."""
 
     async def let_others_ask() -> None:
         await settled()
 
     async def remove() -> None:
-        await node.ask("/cache/invalidate", key="k")
+        await direct_node.ask("/cache/invalidate", key="k")
 
-    await put(node, "k")
-    node.scripts.before["cache.get_or_lease"] = let_others_ask
-    node.scripts.after["cache.get_or_lease"] = remove
+    await put(direct_node, "k")
+    direct_node.scripts.before["cache.get_or_lease"] = let_others_ask
+    direct_node.scripts.after["cache.get_or_lease"] = remove
     asks = {"fill_ms": 5_000, "wait_ms": 0, "consistency": "strong"}
-    first, second, third = await asyncio.gather(*(get(node, "k", **asks) for _ in range(3)))
+    first, second, third = await asyncio.gather(*(get(direct_node, "k", **asks) for _ in range(3)))
     assert (first["found"], "fill_token" in second, third) == (True, True, {**NONE, "filling_ms": 5_000})
 
 
@@ -292,24 +292,24 @@ async def test_the_number_of_readers_waiting_for_a_fill_is_limited(subscribed: D
     assert all(one["filling_ms"] > 0 for one in await asyncio.gather(*waiting))
 
 
-async def test_stale_value_is_served_to_all_but_the_filler(node: DirectNode) -> None:
-    await put(node, "k", "old", ttl_ms=1, stale_ms=60_000)
+async def test_stale_value_is_served_to_all_but_the_filler(direct_node: DirectNode) -> None:
+    await put(direct_node, "k", "old", ttl_ms=1, stale_ms=60_000)
     await asyncio.sleep(0.002)
     asks: dict[str, Any] = {"fill_ms": 60_000, "stale_ms": 60_000}
-    first, second = await get(node, "k", **asks), await get(node, "k", **asks)
+    first, second = await get(direct_node, "k", **asks), await get(direct_node, "k", **asks)
     assert (first["value"], first["stale"], "fill_token" in first) == ("old", True, True)
     assert (second["value"], second["stale"], "fill_token" in second) == ("old", True, False)
-    assert (await get(node, "k", stale_ms=60_000))["value"] == "old"
-    assert await get(node, "k") == NONE
+    assert (await get(direct_node, "k", stale_ms=60_000))["value"] == "old"
+    assert await get(direct_node, "k") == NONE
 
 
-async def test_no_fill_lease_is_granted_while_redis_refuses_writes(node: DirectNode) -> None:
-    node.scripts.before["cache.get_or_lease"] = _full_disk_once
-    assert await get(node, "k", fill_ms=60_000) == NONE
-    node.link.memory.update(b"used_memory:90\r\nmaxmemory:100\r\n")
-    assert await get(node, "k", fill_ms=60_000) == NONE
-    node.link.memory.update(b"maxmemory:0\r\n")
-    assert "fill_token" in await get(node, "k", fill_ms=60_000)
+async def test_no_fill_lease_is_granted_while_redis_refuses_writes(direct_node: DirectNode) -> None:
+    direct_node.scripts.before["cache.get_or_lease"] = _full_disk_once
+    assert await get(direct_node, "k", fill_ms=60_000) == NONE
+    direct_node.link.memory.update(b"used_memory:90\r\nmaxmemory:100\r\n")
+    assert await get(direct_node, "k", fill_ms=60_000) == NONE
+    direct_node.link.memory.update(b"maxmemory:0\r\n")
+    assert "fill_token" in await get(direct_node, "k", fill_ms=60_000)
 
 
 async def _full_disk_once() -> None:
@@ -341,17 +341,19 @@ async def names(node: DirectNode) -> set[bytes]:
     return {name for some in found for name in some if name}
 
 
-async def test_key_names_are_indexed_from_the_first_prefix_removal_on(node: DirectNode) -> None:
-    version = await put(node, "before")
-    assert (version & NAMES_MARK, await names(node)) == (0, set())
-    assert await node.ask("/cache/invalidate", prefix="none") == {"ok": True, "invalidated": 0}
-    assert await names(node) == {b"before"}
-    node.scripts.calls.clear()
-    assert await put(node, "{after}1") & NAMES_MARK
-    assert await put(node, "{after}2") & NAMES_MARK
-    assert await names(node) == {b"before", b"{after}1", b"{after}2"}
-    assert node.scripts.calls == ["cache.put", "cache.put_with_options", "cache.put_with_options"], "it has learned it"
-    elsewhere = await DirectNode(node.link, node.keys).begin()
+async def test_key_names_are_indexed_from_the_first_prefix_removal_on(direct_node: DirectNode) -> None:
+    version = await put(direct_node, "before")
+    assert (version & NAMES_MARK, await names(direct_node)) == (0, set())
+    assert await direct_node.ask("/cache/invalidate", prefix="none") == {"ok": True, "invalidated": 0}
+    assert await names(direct_node) == {b"before"}
+    direct_node.scripts.calls.clear()
+    assert await put(direct_node, "{after}1") & NAMES_MARK
+    assert await put(direct_node, "{after}2") & NAMES_MARK
+    assert await names(direct_node) == {b"before", b"{after}1", b"{after}2"}
+    assert direct_node.scripts.calls == ["cache.put", "cache.put_with_options", "cache.put_with_options"], (
+        "it has learned it"
+    )
+    elsewhere = await DirectNode(direct_node.link, direct_node.keys).begin()
     await get(elsewhere, "k", fill_ms=5_000)
-    assert elsewhere.caches.key_names.are_kept(node.keys.partition_of(b"k").number), "a lease has a name, too"
+    assert elsewhere.caches.key_names.are_kept(direct_node.keys.partition_of(b"k").number), "a lease has a name, too"
     elsewhere.subscriber.close()

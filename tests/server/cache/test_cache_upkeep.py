@@ -59,72 +59,74 @@ async def overwrite(node: DirectNode, key: str, *, is_notified: bool = False) ->
 # -- rounds
 
 
-async def test_copies_that_are_read_stay_good_and_the_others_lapse(node: DirectNode, clock: Clock) -> None:
-    node.caches.subscribe()
-    await copies(node, "read", "unread")
+async def test_copies_that_are_read_stay_good_and_the_others_lapse(direct_node: DirectNode, clock: Clock) -> None:
+    direct_node.caches.subscribe()
+    await copies(direct_node, "read", "unread")
     for _ in range(4):
         clock.now += BOUND_S / 2
-        assert await source(node, "read") == "local"
-        assert await node.caches.anti_entropy.round(), "somebody reads"
-    assert not await node.caches.anti_entropy.round()
-    assert await source(node, "unread") == "redis"
+        assert await source(direct_node, "read") == "local"
+        assert await direct_node.caches.anti_entropy.round(), "somebody reads"
+    assert not await direct_node.caches.anti_entropy.round()
+    assert await source(direct_node, "unread") == "redis"
 
 
-async def test_unsubscribed_node_sends_no_revalidation(node: DirectNode) -> None:
-    await copies(node, "k")
-    node.scripts.calls.clear()
-    assert not await node.caches.anti_entropy.round()
-    assert node.scripts.calls == []
+async def test_unsubscribed_node_sends_no_revalidation(direct_node: DirectNode) -> None:
+    await copies(direct_node, "k")
+    direct_node.scripts.calls.clear()
+    assert not await direct_node.caches.anti_entropy.round()
+    assert direct_node.scripts.calls == []
 
 
-async def test_after_a_lost_message_copies_are_compared_with_redis(node: DirectNode, clock: Clock) -> None:
-    node.caches.subscribe()
-    await copies(node, "{p}same", "{p}changed")
-    await overwrite(node, "{p}changed")
-    await node.ask("/cache/put", key="{p}another", value=1)
-    node.subscriber.deliver()
-    held = node.caches.near.held
-    keys = [node.keys.partition_of(b"{p}").cache + name for name in (b"{p}same", b"{p}changed")]
-    await source(node, "{p}another")
-    await node.caches.anti_entropy.round()
+async def test_after_a_lost_message_copies_are_compared_with_redis(direct_node: DirectNode, clock: Clock) -> None:
+    direct_node.caches.subscribe()
+    await copies(direct_node, "{p}same", "{p}changed")
+    await overwrite(direct_node, "{p}changed")
+    await direct_node.ask("/cache/put", key="{p}another", value=1)
+    direct_node.subscriber.deliver()
+    held = direct_node.caches.near.held
+    keys = [direct_node.keys.partition_of(b"{p}").cache + name for name in (b"{p}same", b"{p}changed")]
+    await source(direct_node, "{p}another")
+    await direct_node.caches.anti_entropy.round()
     assert [held(key) is not None for key in keys] == [True, False]
-    assert node.caches.anti_entropy.repairs == 1
+    assert direct_node.caches.anti_entropy.repairs == 1
 
 
-async def test_message_announced_by_a_reply_counts_as_lost_when_overdue(node: DirectNode, clock: Clock) -> None:
-    node.caches.subscribe()
-    await copies(node, "{p}a", "{p}b")
-    await overwrite(node, "{p}a")
-    await node.ask("/cache/get", key="{p}b", consistency="strong")
+async def test_message_announced_by_a_reply_counts_as_lost_when_overdue(direct_node: DirectNode, clock: Clock) -> None:
+    direct_node.caches.subscribe()
+    await copies(direct_node, "{p}a", "{p}b")
+    await overwrite(direct_node, "{p}a")
+    await direct_node.ask("/cache/get", key="{p}b", consistency="strong")
     clock.now += BOUND_S / 2
-    await source(node, "{p}b")
-    await node.caches.anti_entropy.round()
-    assert await source(node, "{p}a") == "redis"
+    await source(direct_node, "{p}b")
+    await direct_node.caches.anti_entropy.round()
+    assert await source(direct_node, "{p}a") == "redis"
 
 
-async def test_a_round_survives_a_redis_that_does_not_answer(node: DirectNode, clock: Clock) -> None:
+async def test_a_round_survives_a_redis_that_does_not_answer(direct_node: DirectNode, clock: Clock) -> None:
     async def fail() -> None:
         raise StoreLoading()
 
-    node.caches.subscribe()
-    await copies(node, "k")
+    direct_node.caches.subscribe()
+    await copies(direct_node, "k")
     clock.now += BOUND_S / 2
-    await source(node, "k")
-    node.scripts.before["cache.find_stale"] = fail
-    assert await node.caches.anti_entropy.round()
+    await source(direct_node, "k")
+    direct_node.scripts.before["cache.find_stale"] = fail
+    assert await direct_node.caches.anti_entropy.round()
 
 
 @pytest.fixture
-async def kept(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[DirectNode]:
+async def kept(direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[DirectNode]:
     """A node with a copy, whose rounds follow each other soon."""
     monkeypatch.setattr(anti_entropy, "ROUNDS", BOUND_S / PAUSE_S)
-    await copies(node, "k")
-    node.caches.anti_entropy.start()
-    await source(node, "k")
-    await eventually(lambda: node.near.freshness.is_on, "the subscription")
-    await eventually(lambda: not node.near.freshness.is_suspect(node.keys.partition_of(b"k").number), "the comparison")
-    yield node
-    await node.caches.anti_entropy.stop()
+    await copies(direct_node, "k")
+    direct_node.caches.anti_entropy.start()
+    await source(direct_node, "k")
+    await eventually(lambda: direct_node.near.freshness.is_on, "the subscription")
+    await eventually(
+        lambda: not direct_node.near.freshness.is_suspect(direct_node.keys.partition_of(b"k").number), "the comparison"
+    )
+    yield direct_node
+    await direct_node.caches.anti_entropy.stop()
 
 
 async def test_node_subscribes_to_invalidations_only_while_it_has_readers(
@@ -141,16 +143,16 @@ async def test_node_subscribes_to_invalidations_only_while_it_has_readers(
         await eventually(lambda: not near.freshness.is_on, "the end of the subscription")
 
 
-async def test_waiting_readers_keep_the_subscription_without_a_round_for_each(node: DirectNode) -> None:
-    keeper = node.caches.anti_entropy
+async def test_waiting_readers_keep_the_subscription_without_a_round_for_each(direct_node: DirectNode) -> None:
+    keeper = direct_node.caches.anti_entropy
     keeper.start()
-    await node.ask("/cache/wait", keys=["k"])
+    await direct_node.ask("/cache/wait", keys=["k"])
     await eventually(
-        lambda: node.near.freshness.is_on and not keeper._wanted.is_set(), "the subscription and its round"
+        lambda: direct_node.near.freshness.is_on and not keeper._wanted.is_set(), "the subscription and its round"
     )
-    await node.ask("/cache/wait", keys=["k"])
+    await direct_node.ask("/cache/wait", keys=["k"])
     await eventually(lambda: not keeper._wanted.is_set(), "the round after the first wait")
-    await node.ask("/cache/wait", keys=["k"])
+    await direct_node.ask("/cache/wait", keys=["k"])
     assert not keeper._wanted.is_set()
     await keeper.stop()
 
@@ -207,65 +209,65 @@ def time(monkeypatch: pytest.MonkeyPatch) -> VirtualTime:
 
 
 async def test_an_audit_measures_for_how_long_an_overwritten_copy_is_served(
-    node: DirectNode, time: VirtualTime
+    direct_node: DirectNode, time: VirtualTime
 ) -> None:
-    node.caches.subscribe()
-    await copies(node, *(f"k{number}" for number in range(5)), "stale")
-    await overwrite(node, "stale")
-    key = node.keys.partition_of(b"stale").cache + b"stale"
-    time.later[0.25] = lambda: node.near.drop_older(key, 1 << 50)  # its message
-    found = await node.ask("/caches/audit", sample=100)
+    direct_node.caches.subscribe()
+    await copies(direct_node, *(f"k{number}" for number in range(5)), "stale")
+    await overwrite(direct_node, "stale")
+    key = direct_node.keys.partition_of(b"stale").cache + b"stale"
+    time.later[0.25] = lambda: direct_node.near.drop_older(key, 1 << 50)  # its message
+    found = await direct_node.ask("/caches/audit", sample=100)
     assert 200 <= found.pop("oldest_stale_ms") <= 250
     assert found == {"entries": 6, "sampled": 6, "stale": 1, "broken": 0, "bound_ms": 60_000}
-    assert (node.auditor.sampled, node.auditor.stale, node.auditor.broken) == (6, 1, 0)
-    assert sum(node.auditor.ages.counts) == 1
-    assert (await node.ask("/caches/audit", sample=2))["sampled"] == 2
+    assert (direct_node.auditor.sampled, direct_node.auditor.stale, direct_node.auditor.broken) == (6, 1, 0)
+    assert sum(direct_node.auditor.ages.counts) == 1
+    assert (await direct_node.ask("/caches/audit", sample=2))["sampled"] == 2
 
 
 @pytest.mark.parametrize("goes_back", [False, True])
 async def test_a_copy_served_beyond_the_bound_breaks_it_and_is_dropped(
-    node: DirectNode, time: VirtualTime, goes_back: bool
+    direct_node: DirectNode, time: VirtualTime, goes_back: bool
 ) -> None:
     """Unless Redis has gone back to that version."""
-    node.caches.subscribe()
-    await copies(node, "k")
-    partition = node.keys.partition_of(b"k")
+    direct_node.caches.subscribe()
+    await copies(direct_node, "k")
+    partition = direct_node.keys.partition_of(b"k")
     key = partition.cache + b"k"
-    before = node.link.ask("GET", key)
-    await overwrite(node, "k")
-    node.near.freshness.good_until[partition.number] = float("inf")
+    before = direct_node.link.ask("GET", key)
+    await overwrite(direct_node, "k")
+    direct_node.near.freshness.good_until[partition.number] = float("inf")
     if goes_back:
-        time.later[1.0] = lambda: node.link.ask("SET", key, before)
-    found = await node.ask("/caches/audit")
-    assert (found["stale"], found["broken"], node.auditor.broken) == (1, int(not goes_back), int(not goes_back))
-    assert (node.near.held(key) is None) is not goes_back
+        time.later[1.0] = lambda: direct_node.link.ask("SET", key, before)
+    found = await direct_node.ask("/caches/audit")
+    assert (found["stale"], found["broken"], direct_node.auditor.broken) == (1, int(not goes_back), int(not goes_back))
+    assert (direct_node.near.held(key) is None) is not goes_back
     assert time.sleeps < 100, "the checks back off"
 
 
-async def test_audit_checks_only_copies_that_may_be_served(node: DirectNode, clock: Clock) -> None:
+async def test_audit_checks_only_copies_that_may_be_served(direct_node: DirectNode, clock: Clock) -> None:
     for entries in (0, 1):
-        found = await node.ask("/caches/audit")
-        await node.auditor.step()
-        assert (found["entries"], found["sampled"], node.scripts.calls) == (entries, 0, [])
-        node.caches.subscribe()
-        await copies(node, "k")
+        found = await direct_node.ask("/caches/audit")
+        await direct_node.auditor.step()
+        assert (found["entries"], found["sampled"], direct_node.scripts.calls) == (entries, 0, [])
+        direct_node.caches.subscribe()
+        await copies(direct_node, "k")
         clock.now += BOUND_S
-        node.scripts.calls.clear()
+        direct_node.scripts.calls.clear()
 
 
 async def test_a_node_audits_itself_unless_that_is_turned_off(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def fail() -> None:
         raise StoreLoading()
 
     monkeypatch.setattr(audit, "EVERY_S", 0.005)
-    node.caches.subscribe()
-    await copies(node, "k")
-    node.scripts.before["cache.find_stale"] = fail
-    node.auditor.start()
-    await eventually(lambda: node.auditor.sampled, "a copy to be looked at")
-    await node.auditor.stop()
-    off = Auditor(node.scripts, node.keys, node.near, per_s=0)
+    direct_node.caches.subscribe()
+    await copies(direct_node, "k")
+    direct_node.scripts.before["cache.find_stale"] = fail
+    direct_node.auditor.start()
+    await eventually(lambda: direct_node.auditor.sampled, "a copy to be looked at")
+    await direct_node.auditor.stop()
+    off = Auditor(direct_node.scripts, direct_node.keys, direct_node.near, per_s=0)
     off.start()
     assert off._task is None

@@ -15,10 +15,10 @@ KEYS = [f"key{number}" for number in range(20)]
 
 
 @pytest.fixture
-async def filled(node: DirectNode) -> DirectNode:
-    await node.ask("/cache/mput", items=[{"key": key, "value": key} for key in KEYS])
-    node.scripts.calls.clear()
-    return node
+async def filled(direct_node: DirectNode) -> DirectNode:
+    await direct_node.ask("/cache/mput", items=[{"key": key, "value": key} for key in KEYS])
+    direct_node.scripts.calls.clear()
+    return direct_node
 
 
 async def values(node: DirectNode, consistency: str = "strong") -> list:
@@ -46,11 +46,13 @@ async def test_no_older_copy_is_served_after_the_read(filled: DirectNode) -> Non
     assert await values(filled) == await values(filled, "local") == ["new", None, *KEYS[2:]]
 
 
-async def test_the_read_protects_evictable_values_from_eviction(node: DirectNode) -> None:
-    node.link.memory = MemoryLimit(85, lambda: None)
-    await node.ask("/cache/mput", items=[{"key": key, "value": key, "ttl_ms": 60_000} for key in KEYS], evictable=True)
-    await values(node)
-    assert sum(map(len, node.near.evictable_reads)) == len(KEYS)
+async def test_the_read_protects_evictable_values_from_eviction(direct_node: DirectNode) -> None:
+    direct_node.link.memory = MemoryLimit(85, lambda: None)
+    await direct_node.ask(
+        "/cache/mput", items=[{"key": key, "value": key, "ttl_ms": 60_000} for key in KEYS], evictable=True
+    )
+    await values(direct_node)
+    assert sum(map(len, direct_node.near.evictable_reads)) == len(KEYS)
 
 
 async def test_large_values_are_read_by_partition_and_then_only_compared(

@@ -25,28 +25,28 @@ async def read_all(node: DirectNode, *more: str) -> list[Any]:
     return [entry["value"] if entry["found"] else entry.get("absent") for entry in response["entries"]]
 
 
-async def test_split_read_returns_the_values_of_the_moment_of_its_last_call(node: DirectNode) -> None:
-    await put_large_values(node)
-    await node.ask("/cache/put", key="{p}absent", negative_ttl_ms=60_000)
-    await node.ask("/cache/get", key="{p}leased", fill_ms=60_000)
+async def test_split_read_returns_the_values_of_the_moment_of_its_last_call(direct_node: DirectNode) -> None:
+    await put_large_values(direct_node)
+    await direct_node.ask("/cache/put", key="{p}absent", negative_ttl_ms=60_000)
+    await direct_node.ask("/cache/get", key="{p}leased", fill_ms=60_000)
 
     async def change_what_was_read() -> None:
-        await node.ask("/cache/put", key=KEYS[0], value="new")
-        await node.ask("/cache/invalidate", key=KEYS[1])
+        await direct_node.ask("/cache/put", key=KEYS[0], value="new")
+        await direct_node.ask("/cache/invalidate", key=KEYS[1])
 
-    node.scripts.after["cache.get_within_budget"] = change_what_was_read
-    assert await read_all(node, "{p}absent", "{p}leased") == ["new", None, *[LARGE] * 18, True, None]
-    assert node.scripts.calls.count("cache.get_within_budget") == 3
-    assert "cache.get" not in node.scripts.calls
+    direct_node.scripts.after["cache.get_within_budget"] = change_what_was_read
+    assert await read_all(direct_node, "{p}absent", "{p}leased") == ["new", None, *[LARGE] * 18, True, None]
+    assert direct_node.scripts.calls.count("cache.get_within_budget") == 3
+    assert "cache.get" not in direct_node.scripts.calls
 
 
 async def test_split_read_that_does_not_settle_ends_with_one_whole_read(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(reading, "SPLIT_CALLS_MAX", 1)
-    await put_large_values(node)
-    assert await read_all(node) == [LARGE] * len(KEYS)
-    assert node.scripts.calls[-2:] == ["cache.get_within_budget", "cache.get"]
+    await put_large_values(direct_node)
+    assert await read_all(direct_node) == [LARGE] * len(KEYS)
+    assert direct_node.scripts.calls[-2:] == ["cache.get_within_budget", "cache.get"]
 
 
 async def put_full_values(node: DirectNode, keys: list[str]) -> None:
@@ -61,16 +61,16 @@ def bytes_sent_by_redis(node: DirectNode) -> int:
 @pytest.mark.slow
 @pytest.mark.parametrize("prefix", ["key-", "{one-partition}-"])
 async def test_mget_that_is_too_large_is_refused_before_it_has_read_a_full_response(
-    node: DirectNode, prefix: str
+    direct_node: DirectNode, prefix: str
 ) -> None:
     keys = [f"{prefix}{number}" for number in range(KEYS_THAT_FIT + 8)]
-    await put_full_values(node, keys)
-    before = bytes_sent_by_redis(node)
-    refusal = await node.refusal("/cache/mget", keys=keys)
+    await put_full_values(direct_node, keys)
+    before = bytes_sent_by_redis(direct_node)
+    refusal = await direct_node.refusal("/cache/mget", keys=keys)
     assert f"the values have {len(keys) * PAYLOAD_BYTES_MAX} bytes" in refusal.detail
-    assert bytes_sent_by_redis(node) - before < MGET_BYTES_MAX
+    assert bytes_sent_by_redis(direct_node) - before < MGET_BYTES_MAX
 
-    largest = await node.ask("/cache/mget", keys=[*keys[:KEYS_THAT_FIT], "missing"])
+    largest = await direct_node.ask("/cache/mget", keys=[*keys[:KEYS_THAT_FIT], "missing"])
     assert [entry["found"] for entry in largest["entries"]] == [True] * KEYS_THAT_FIT + [False]
-    changed = (await node.ask("/cache/wait", keys=keys))["changed"]
+    changed = (await direct_node.ask("/cache/wait", keys=keys))["changed"]
     assert [value["key"] for value in changed] == keys[:KEYS_THAT_FIT]

@@ -8,12 +8,12 @@ ANY_AGE = 60_000
 
 
 @pytest.fixture
-def clock(node, monkeypatch):
+def clock(direct_node, monkeypatch):
     """The near cache's time in seconds, as the only item of a list. Invalidations are subscribed to."""
     now = [near_cache.steady_s()]
     monkeypatch.setattr(near_cache, "steady_s", lambda: now[0])
-    node.caches.subscribe()
-    node.caches.near.freshness.bound_s = 1.0
+    direct_node.caches.subscribe()
+    direct_node.caches.near.freshness.bound_s = 1.0
     return now
 
 
@@ -30,20 +30,20 @@ async def get_or_lease(node, **body):
 
 
 @pytest.mark.parametrize("read", [get, get_many, get_or_lease])
-async def test_reader_gets_the_rest_of_the_bound_and_no_copy_older_than_it_accepts(node, clock, read):
-    await node.ask("/cache/put", key="k", value=1)
-    node.subscriber.deliver()
-    responses = [await read(node, max_age_ms=ANY_AGE)]
+async def test_reader_gets_the_rest_of_the_bound_and_no_copy_older_than_it_accepts(direct_node, clock, read):
+    await direct_node.ask("/cache/put", key="k", value=1)
+    direct_node.subscriber.deliver()
+    responses = [await read(direct_node, max_age_ms=ANY_AGE)]
     clock[0] += 0.25
-    responses += [await read(node, max_age_ms=300), await read(node, max_age_ms=200)]
+    responses += [await read(direct_node, max_age_ms=300), await read(direct_node, max_age_ms=200)]
     assert [response["source"] for response in responses] == ["redis", "local", "redis"]
     assert [response["fresh_ms"] for response in responses] == pytest.approx([1000, 750, 1000], abs=1)
-    assert "fresh_ms" not in await read(node)
+    assert "fresh_ms" not in await read(direct_node)
 
 
 @pytest.mark.parametrize("read", [get, get_many, get_or_lease])
-async def test_fresh_ms_ends_with_the_ttl(node, clock, read):
-    node.caches.near.freshness.bound_s = 3600.0
-    await node.ask("/cache/put", key="k", value=1, ttl_ms=60_000)
+async def test_fresh_ms_ends_with_the_ttl(direct_node, clock, read):
+    direct_node.caches.near.freshness.bound_s = 3600.0
+    await direct_node.ask("/cache/put", key="k", value=1, ttl_ms=60_000)
     for _ in range(2):  # from Redis, then from the copy
-        assert 0 < (await read(node, max_age_ms=ANY_AGE))["fresh_ms"] <= 60_000
+        assert 0 < (await read(direct_node, max_age_ms=ANY_AGE))["fresh_ms"] <= 60_000

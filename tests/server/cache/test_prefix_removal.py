@@ -37,48 +37,48 @@ MANY = [f"pp:{number}" for number in range(20)]
 
 @pytest.mark.parametrize("has_memory", [True, False])
 async def test_all_values_with_the_prefix_are_removed(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch, has_memory: bool
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch, has_memory: bool
 ) -> None:
     """Also if there is no memory for the names of keys."""
     monkeypatch.setattr(prefix_removal, "BATCH_SIZE", 2)
-    await put(node, *MANY, "pp", "q:1", *(f"{{p:}}{number}" for number in range(5)))
+    await put(direct_node, *MANY, "pp", "q:1", *(f"{{p:}}{number}" for number in range(5)))
     if not has_memory:
-        node.scripts.before["cache.begin_key_index"] = out_of_memory
-    assert await remove(node) == (20, False)
-    assert await left(node, *MANY, "pp", "q:1") == ["pp", "q:1"]
-    assert await remove(node, "{p:}") == (5, False)
-    assert await remove(node) == (0, False)
+        direct_node.scripts.before["cache.begin_key_index"] = out_of_memory
+    assert await remove(direct_node) == (20, False)
+    assert await left(direct_node, *MANY, "pp", "q:1") == ["pp", "q:1"]
+    assert await remove(direct_node, "{p:}") == (5, False)
+    assert await remove(direct_node) == (0, False)
 
 
 @pytest.mark.parametrize("has_memory", [True, False])
 async def test_one_request_removes_a_limited_number(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch, has_memory: bool
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch, has_memory: bool
 ) -> None:
     monkeypatch.setattr(prefix_removal, "PREFIX_REMOVED_MAX", 5)
     monkeypatch.setattr(prefix_removal, "BATCH_SIZE", 5)
-    await put(node, *(f"{{p:}}{number}" for number in range(12)))
+    await put(direct_node, *(f"{{p:}}{number}" for number in range(12)))
     if not has_memory:
         monkeypatch.setattr("simpul_server.store.all_keys.SCAN_COUNT", 1)
-        node.scripts.before["cache.begin_key_index"] = _always_out_of_memory
-    removed, has_more = await remove(node, "{p:}")
+        direct_node.scripts.before["cache.begin_key_index"] = _always_out_of_memory
+    removed, has_more = await remove(direct_node, "{p:}")
     assert (5 <= removed < 12, has_more) == (True, True)
     total = removed
     while has_more:
-        removed, has_more = await remove(node, "{p:}")
+        removed, has_more = await remove(direct_node, "{p:}")
         total += removed
     assert total == 12
 
 
 @pytest.mark.parametrize("has_memory", [True, False])
 async def test_removal_that_reaches_the_request_limit_reports_more(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch, has_memory: bool
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch, has_memory: bool
 ) -> None:
     for limit in ("PREFIX_REMOVED_MAX", "BATCH_SIZE"):
         monkeypatch.setattr(prefix_removal, limit, 3)
-    await put(node, *(f"{{p:}}{number}" for number in range(3)))
+    await put(direct_node, *(f"{{p:}}{number}" for number in range(3)))
     if not has_memory:
-        node.scripts.before["cache.begin_key_index"] = out_of_memory
-    assert await remove(node, "{p:}") == (3, True)
+        direct_node.scripts.before["cache.begin_key_index"] = out_of_memory
+    assert await remove(direct_node, "{p:}") == (3, True)
 
 
 def _always_out_of_memory() -> None:
@@ -86,91 +86,95 @@ def _always_out_of_memory() -> None:
 
 
 @pytest.mark.parametrize("has_memory", [True, False])
-async def test_values_put_during_the_removal_stay(node: DirectNode, has_memory: bool) -> None:
+async def test_values_put_during_the_removal_stay(direct_node: DirectNode, has_memory: bool) -> None:
     async def overwrite() -> None:
-        await put(node, "{p:}1")
+        await put(direct_node, "{p:}1")
 
-    await put(node, "{p:}1", "{p:}2")
+    await put(direct_node, "{p:}1", "{p:}2")
     if has_memory:
-        await remove(node, "none")
+        await remove(direct_node, "none")
     else:
-        node.scripts.before["cache.begin_key_index"] = out_of_memory
-    node.scripts.before["cache.remove_up_to_version"] = overwrite
-    assert await remove(node, "{p:}") == (1, False)
-    assert await left(node, "{p:}1", "{p:}2") == ["{p:}1"]
+        direct_node.scripts.before["cache.begin_key_index"] = out_of_memory
+    direct_node.scripts.before["cache.remove_up_to_version"] = overwrite
+    assert await remove(direct_node, "{p:}") == (1, False)
+    assert await left(direct_node, "{p:}1", "{p:}2") == ["{p:}1"]
 
 
-async def test_prefix_removal_drops_near_cache_copies(node: DirectNode) -> None:
-    node.caches.subscribe()
-    await put(node, "pp:1")
+async def test_prefix_removal_drops_near_cache_copies(direct_node: DirectNode) -> None:
+    direct_node.caches.subscribe()
+    await put(direct_node, "pp:1")
     for _ in range(2):
-        await node.ask("/cache/get", key="pp:1")
-    assert (await node.ask("/cache/get", key="pp:1"))["source"] == "local"
-    await remove(node)
-    assert not (await node.ask("/cache/get", key="pp:1"))["found"]
+        await direct_node.ask("/cache/get", key="pp:1")
+    assert (await direct_node.ask("/cache/get", key="pp:1"))["source"] == "local"
+    await remove(direct_node)
+    assert not (await direct_node.ask("/cache/get", key="pp:1"))["found"]
 
 
 @pytest.mark.parametrize(("failing_call", "code"), [(1, "store_loading"), (2, "outcome_unknown")])
 async def test_removal_that_fails_midway_is_not_reported_as_a_refusal(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch, failing_call: int, code: str
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch, failing_call: int, code: str
 ) -> None:
     def fail() -> None:
-        if node.scripts.calls.count("cache.remove_up_to_version") == failing_call:
+        if direct_node.scripts.calls.count("cache.remove_up_to_version") == failing_call:
             raise StoreLoading()
 
     monkeypatch.setattr(prefix_removal, "BATCH_SIZE", 1)
-    await put(node, "{p:}1", "{p:}2")
-    await remove(node, "none")
-    node.scripts.calls.clear()
-    node.scripts.before["cache.remove_up_to_version"] = fail
-    assert (await node.refusal("/cache/invalidate", prefix="{p:}")).code == code
+    await put(direct_node, "{p:}1", "{p:}2")
+    await remove(direct_node, "none")
+    direct_node.scripts.calls.clear()
+    direct_node.scripts.before["cache.remove_up_to_version"] = fail
+    assert (await direct_node.refusal("/cache/invalidate", prefix="{p:}")).code == code
 
 
 async def test_removal_that_times_out_on_the_key_name_index_can_be_repeated(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(prefix_removal, "BUILD_INDEX_TIMEOUT_S", 0.0)
-    await put(node, *MANY)
-    assert await remove(node) == (0, True)
-    await eventually(lambda: node.caches.key_names._build and node.caches.key_names._build.done(), "the names")
-    assert await remove(node) == (20, False)
+    await put(direct_node, *MANY)
+    assert await remove(direct_node) == (0, True)
+    await eventually(
+        lambda: direct_node.caches.key_names._build and direct_node.caches.key_names._build.done(), "the names"
+    )
+    assert await remove(direct_node) == (20, False)
 
 
 # -- names of keys
 
 
-async def test_key_name_index_that_redis_lost_meanwhile_counts_as_incomplete(node: DirectNode) -> None:
+async def test_key_name_index_that_redis_lost_meanwhile_counts_as_incomplete(direct_node: DirectNode) -> None:
     async def lose() -> None:
-        for partition in node.keys.partitions:
-            await node.link.execute("DEL", partition.names)
+        for partition in direct_node.keys.partitions:
+            await direct_node.link.execute("DEL", partition.names)
 
-    await put(node, "pp:1")
-    node.scripts.before["cache.index_keys"] = lose
-    assert (await node.refusal("/cache/invalidate", prefix="pp:1")).code == "store_unsettled"
-    assert await remove(node) == (1, False)
+    await put(direct_node, "pp:1")
+    direct_node.scripts.before["cache.index_keys"] = lose
+    assert (await direct_node.refusal("/cache/invalidate", prefix="pp:1")).code == "store_unsettled"
+    assert await remove(direct_node) == (1, False)
 
 
-async def test_key_name_index_is_built_once_for_all_waiters(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
-    await put(node, *MANY)
-    await asyncio.gather(*(node.caches.key_names.build_index(9.0) for _ in range(3)))
-    assert node.scripts.calls.count("cache.begin_key_index") == len(node.keys.partitions)
+async def test_key_name_index_is_built_once_for_all_waiters(
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    await put(direct_node, *MANY)
+    await asyncio.gather(*(direct_node.caches.key_names.build_index(9.0) for _ in range(3)))
+    assert direct_node.scripts.calls.count("cache.begin_key_index") == len(direct_node.keys.partitions)
     monkeypatch.setattr(key_names, "scanned", None)
-    await node.caches.key_names.build_index(9.0)  # they are there, and no key is looked at
+    await direct_node.caches.key_names.build_index(9.0)  # they are there, and no key is looked at
 
 
-async def test_abandoned_index_build_fails_silently(node: DirectNode) -> None:
+async def test_abandoned_index_build_fails_silently(direct_node: DirectNode) -> None:
     response: list[Any] = []
     asyncio.get_running_loop().set_exception_handler(lambda _, context: response.append(context))
-    node.scripts.before["cache.begin_key_index"] = _loading
-    await node.caches.key_names.build_index(0.0)
-    await eventually(node.caches.key_names._build.done, "the build to fail")
-    node.caches.key_names._build = None
+    direct_node.scripts.before["cache.begin_key_index"] = _loading
+    await direct_node.caches.key_names.build_index(0.0)
+    await eventually(direct_node.caches.key_names._build.done, "the build to fail")
+    direct_node.caches.key_names._build = None
     gc.collect()
     assert response == []
 
 
-async def test_a_node_that_stops_ends_its_search_for_names(node: DirectNode) -> None:
-    names = node.caches.key_names
+async def test_a_node_that_stops_ends_its_search_for_names(direct_node: DirectNode) -> None:
+    names = direct_node.caches.key_names
     names.start()
     await names.build_index(0.0)
     await names.stop()
@@ -180,61 +184,61 @@ async def test_a_node_that_stops_ends_its_search_for_names(node: DirectNode) -> 
 
 
 async def test_expired_keys_leave_the_name_index_while_others_are_written(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(key_names, "SWEPT_AFTER", 6)
-    partition = node.keys.partition_of(b"{p}")
-    node.caches.key_names.start()
+    partition = direct_node.keys.partition_of(b"{p}")
+    direct_node.caches.key_names.start()
 
     async def sweeps(*keys: str) -> int:
-        node.scripts.calls.clear()
-        await put(node, *keys, ttl_ms=1)
+        direct_node.scripts.calls.clear()
+        await put(direct_node, *keys, ttl_ms=1)
         await asyncio.sleep(0.002)
-        return node.scripts.calls.count("cache.keys_with_prefix")
+        return direct_node.scripts.calls.count("cache.keys_with_prefix")
 
     keys = [f"{{p}}{number}" for number in range(6)]
     assert await sweeps(*keys) == 0, "no names are kept"
-    await remove(node, "none")
+    await remove(direct_node, "none")
     for _ in range(2):
         assert (await sweeps(*keys[:5]), await sweeps(keys[5])) == (0, 1)
-    await put(node, *keys, ttl_ms=1)
+    await put(direct_node, *keys, ttl_ms=1)
 
     async def are_forgotten() -> bool:
-        await put(node, "{p}new")
-        return [*await node.link.execute("ZRANGE", partition.names, 0, -1)] in ([b"", b"{p}new"], [b"{p}new"])
+        await put(direct_node, "{p}new")
+        return [*await direct_node.link.execute("ZRANGE", partition.names, 0, -1)] in ([b"", b"{p}new"], [b"{p}new"])
 
-    node.scripts.before["cache.keys_with_prefix"] = _loading
+    direct_node.scripts.before["cache.keys_with_prefix"] = _loading
     await eventually(are_forgotten, "the names to go")
-    await node.caches.key_names.stop()
-    assert await left(node, "{p}new") == ["{p}new"]
+    await direct_node.caches.key_names.stop()
+    assert await left(direct_node, "{p}new") == ["{p}new"]
 
 
 async def _loading() -> None:
     raise StoreLoading()
 
 
-async def test_sweep_resumes_where_the_last_one_ended_and_then_wraps_around(node: DirectNode) -> None:
-    names, partition = node.caches.key_names, node.keys.partition_of(b"{p}")
-    await remove(node, "none")
-    await put(node, "{p}0", "{p}1")
-    await put(node, "{p}2", "{p}3", ttl_ms=1)
+async def test_sweep_resumes_where_the_last_one_ended_and_then_wraps_around(direct_node: DirectNode) -> None:
+    names, partition = direct_node.caches.key_names, direct_node.keys.partition_of(b"{p}")
+    await remove(direct_node, "none")
+    await put(direct_node, "{p}0", "{p}1")
+    await put(direct_node, "{p}2", "{p}3", ttl_ms=1)
     await asyncio.sleep(0.002)
 
     async def swept() -> list[bytes]:
         """The names that are left. Two are looked at for each that was written."""
         names._writes[partition.number] = 1
         await names.sweep(partition)
-        return [one for one in await node.link.execute("ZRANGE", partition.names, 0, -1) if one]
+        return [one for one in await direct_node.link.execute("ZRANGE", partition.names, 0, -1) if one]
 
     assert await swept() == [b"{p}0", b"{p}1", b"{p}2", b"{p}3"]
     assert await swept() == [b"{p}0", b"{p}1"]
-    await node.ask("/cache/invalidate", keys=["{p}0", "{p}1"])
+    await direct_node.ask("/cache/invalidate", keys=["{p}0", "{p}1"])
     assert [len(await swept()) for _ in range(2)][-1] == 0
 
 
-async def test_prefix_is_literal_in_a_full_key_scan(node: DirectNode) -> None:
+async def test_prefix_is_literal_in_a_full_key_scan(direct_node: DirectNode) -> None:
     keys = ["x*y:1", "xzy:1", "x[z]y:1", "x\\y:1", "x?y:1"]
-    await put(node, *keys)
+    await put(direct_node, *keys)
     for key in keys:
-        node.scripts.before["cache.begin_key_index"] = out_of_memory
-        assert await remove(node, key[:-2]) == (1, False)
+        direct_node.scripts.before["cache.begin_key_index"] = out_of_memory
+        assert await remove(direct_node, key[:-2]) == (1, False)

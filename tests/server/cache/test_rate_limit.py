@@ -10,22 +10,31 @@ HOURLY: dict[str, Any] = {"key": "k", "limit": 2, "per_ms": 3_600_000}
 LIMIT: dict[str, Any] = {"limit": 2, "per_ms": 3_600_000}
 
 
-async def test_count_is_shared_by_nodes_and_apart_from_values_and_other_windows(node: DirectNode) -> None:
-    assert await node.ask("/cache/rate-limit", **HOURLY) == {"allowed": True, "remaining": 1, "retry_after_ms": 0}
-    await node.ask("/cache/put", key="k", value=1)
-    await node.ask("/cache/invalidate", key="k")
-    assert (await node.ask("/cache/rate-limit", **HOURLY | {"per_ms": 7_200_000}))["remaining"] == 1
-    assert [(await node.ask_another("/cache/rate-limit", **HOURLY))["allowed"] for _ in range(2)] == [True, False]
+async def test_count_is_shared_by_nodes_and_apart_from_values_and_other_windows(direct_node: DirectNode) -> None:
+    assert await direct_node.ask("/cache/rate-limit", **HOURLY) == {
+        "allowed": True,
+        "remaining": 1,
+        "retry_after_ms": 0,
+    }
+    await direct_node.ask("/cache/put", key="k", value=1)
+    await direct_node.ask("/cache/invalidate", key="k")
+    assert (await direct_node.ask("/cache/rate-limit", **HOURLY | {"per_ms": 7_200_000}))["remaining"] == 1
+    assert [(await direct_node.ask_another("/cache/rate-limit", **HOURLY))["allowed"] for _ in range(2)] == [
+        True,
+        False,
+    ]
 
 
-async def test_cost_above_the_limit_is_an_error(node: DirectNode) -> None:
-    assert (await node.refusal("/cache/rate-limit", **HOURLY, cost=3)).fields["field"] == "cost"
+async def test_cost_above_the_limit_is_an_error(direct_node: DirectNode) -> None:
+    assert (await direct_node.refusal("/cache/rate-limit", **HOURLY, cost=3)).fields["field"] == "cost"
 
 
-async def test_named_limit_has_its_own_count_and_an_unnamed_one_shares_that_of_rate_limit(node: DirectNode) -> None:
+async def test_named_limit_has_its_own_count_and_an_unnamed_one_shares_that_of_rate_limit(
+    direct_node: DirectNode,
+) -> None:
     for key in ("k", "k:n", "kn"):
-        await node.ask("/cache/rate-limit", key=key, **LIMIT)
-    verdict = await node.ask(
+        await direct_node.ask("/cache/rate-limit", key=key, **LIMIT)
+    verdict = await direct_node.ask(
         "/cache/rate-limits", key="k", limits=[LIMIT | {"name": "{n}"}, LIMIT | {"name": "n"}, LIMIT]
     )
     assert verdict == {"allowed": True, "remaining": [1, 1, 0], "retry_after_ms": 0}
@@ -40,5 +49,5 @@ async def test_named_limit_has_its_own_count_and_an_unnamed_one_shares_that_of_r
         ([LIMIT | {"name": "a\1b"}], "limits[0].name"),
     ],
 )
-async def test_invalid_limits_are_refused_by_field(node: DirectNode, limits: list[Any], field: str) -> None:
-    assert (await node.refusal("/cache/rate-limits", key="k", limits=limits)).fields["field"] == field
+async def test_invalid_limits_are_refused_by_field(direct_node: DirectNode, limits: list[Any], field: str) -> None:
+    assert (await direct_node.refusal("/cache/rate-limits", key="k", limits=limits)).fields["field"] == field

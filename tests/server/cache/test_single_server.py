@@ -13,17 +13,17 @@ async def is_confirmed(node: DirectNode) -> bool:
     return check.is_confirmed()
 
 
-async def test_single_server_is_confirmed(node: DirectNode) -> None:
-    assert await is_confirmed(node)
+async def test_single_server_is_confirmed(direct_node: DirectNode) -> None:
+    assert await is_confirmed(direct_node)
 
 
 async def test_sharded_redis_that_refuses_the_call_is_not_confirmed(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(node.link, "ask_packed", lambda _: hiredis.ReplyError("ERR keys in several slots"))
-    assert not await is_confirmed(node)
+    monkeypatch.setattr(direct_node.link, "ask_packed", lambda _: hiredis.ReplyError("ERR keys in several slots"))
+    assert not await is_confirmed(direct_node)
 
 
-async def test_proxy_that_runs_the_call_on_the_shard_of_its_first_key_is_not_confirmed(node: DirectNode) -> None:
-    node.link.ask("DEL", node.keys.partitions[-1].fence)
-    assert not await is_confirmed(node)
+async def test_proxy_that_runs_the_call_on_the_shard_of_its_first_key_is_not_confirmed(direct_node: DirectNode) -> None:
+    direct_node.link.ask("DEL", direct_node.keys.partitions[-1].fence)
+    assert not await is_confirmed(direct_node)

@@ -31,45 +31,49 @@ async def consume_all(node: DirectNode, topic: str = "t") -> list[str]:
 @pytest.mark.slow
 @pytest.mark.parametrize("to", [None, "t", "other"])
 @pytest.mark.parametrize("chosen", [{"max": 11}, {"ids": IDS[:11]}], ids=["max", "ids"])
-async def test_redrive_of_large_letters_moves_all_chosen_once(node: DirectNode, to: str | None, chosen: Any) -> None:
-    await publish_large(node)
-    await bury_all(node)
+async def test_redrive_of_large_letters_moves_all_chosen_once(
+    direct_node: DirectNode, to: str | None, chosen: Any
+) -> None:
+    await publish_large(direct_node)
+    await bury_all(direct_node)
     for _ in range(2):  # the second request is a retry
-        response = await node.ask("/queue/redrive", topic="t", to=to, request_id="r", **chosen)
+        response = await direct_node.ask("/queue/redrive", topic="t", to=to, request_id="r", **chosen)
         assert response == {"redriven": 11, "left": 1}
-    assert await consume_all(node, to or "t") == IDS[:11]
+    assert await consume_all(direct_node, to or "t") == IDS[:11]
 
 
 @pytest.mark.slow
-async def test_redrive_skips_large_letters_of_another_topic_and_sends_them_back(node: DirectNode) -> None:
-    await publish_large(node)
-    await bury_all(node)
+async def test_redrive_skips_large_letters_of_another_topic_and_sends_them_back(direct_node: DirectNode) -> None:
+    await publish_large(direct_node)
+    await bury_all(direct_node)
     for _ in range(3):
-        await node.queues.moves.send_dead(node.queues.topics.get("t"), "grave")
-    await node.ask("/queue/publish", topic="grave", id="own", data=1)
-    await bury_all(node, "grave")
-    assert await node.ask("/queue/redrive", topic="grave") == {"redriven": len(IDS) + 1, "left": 0}
-    assert (sorted(await consume_all(node)), await consume_all(node, "grave")) == (IDS, ["own"])
+        await direct_node.queues.moves.send_dead(direct_node.queues.topics.get("t"), "grave")
+    await direct_node.ask("/queue/publish", topic="grave", id="own", data=1)
+    await bury_all(direct_node, "grave")
+    assert await direct_node.ask("/queue/redrive", topic="grave") == {"redriven": len(IDS) + 1, "left": 0}
+    assert (sorted(await consume_all(direct_node)), await consume_all(direct_node, "grave")) == (IDS, ["own"])
 
 
-async def test_kick_makes_all_large_messages_ready(node: DirectNode) -> None:
-    await publish_large(node, delay_ms=600_000)
-    assert await node.ask("/queue/kick", topic="t") == {"kicked": len(IDS), "left": 0}
-    assert await consume_all(node) == IDS
+async def test_kick_makes_all_large_messages_ready(direct_node: DirectNode) -> None:
+    await publish_large(direct_node, delay_ms=600_000)
+    assert await direct_node.ask("/queue/kick", topic="t") == {"kicked": len(IDS), "left": 0}
+    assert await consume_all(direct_node) == IDS
 
 
-async def test_ack_that_frees_large_messages_stores_every_result(node: DirectNode) -> None:
+async def test_ack_that_frees_large_messages_stores_every_result(direct_node: DirectNode) -> None:
     small = [{"id": f"small-{name}", "data": 1, "key": name, "keep_finished_ms": 60_000} for name in IDS]
-    await node.ask("/queue/publish", topic="t", messages=small)
-    await publish_large(node, with_keys=True)
-    receipts = [message["receipt"] for message in (await node.ask("/queue/consume", topic="t", max=100))["messages"]]
-    response = await node.ask("/queue/ack", topic="t", receipts=receipts, results=IDS, then="consume")
+    await direct_node.ask("/queue/publish", topic="t", messages=small)
+    await publish_large(direct_node, with_keys=True)
+    receipts = [
+        message["receipt"] for message in (await direct_node.ask("/queue/consume", topic="t", max=100))["messages"]
+    ]
+    response = await direct_node.ask("/queue/ack", topic="t", receipts=receipts, results=IDS, then="consume")
     assert (response["acked"], [message["id"] for message in response["next"]["messages"]]) == (len(IDS), IDS[:1])
-    assert [(await node.ask("/queue/find", topic="t", id=f"small-{name}"))["result"] for name in IDS] == IDS
+    assert [(await direct_node.ask("/queue/find", topic="t", id=f"small-{name}"))["result"] for name in IDS] == IDS
 
 
-async def test_import_reports_every_id_that_a_large_message_has(node: DirectNode) -> None:
-    await publish_large(node)
+async def test_import_reports_every_id_that_a_large_message_has(direct_node: DirectNode) -> None:
+    await publish_large(direct_node)
     messages = [{"id": name, "state": "ready", "published_ms": 1_700_000_000_000, "data": 1} for name in [*IDS, "new"]]
-    response = await node.ask("/queue/import", topic="t", messages=messages)
+    response = await direct_node.ask("/queue/import", topic="t", messages=messages)
     assert (response["stored"], response["taken"]) == (1, IDS)

@@ -54,36 +54,36 @@ def test_call_is_formatted_from_the_payload(data: Any, text: str | None) -> None
     assert (call and call.text) == text
 
 
-async def test_search_finds_messages_in_every_state(node: DirectNode) -> None:
+async def test_search_finds_messages_in_every_state(direct_node: DirectNode) -> None:
     async def publish(name: str, **options: Any) -> None:
-        await node.ask("/queue/publish", topic="t", id=name, data=job(4711), keep_finished_ms=HOUR_MS, **options)
+        await direct_node.ask("/queue/publish", topic="t", id=name, data=job(4711), keep_finished_ms=HOUR_MS, **options)
 
     await publish("done")
-    await node.ask("/queue/ack", **await deliver(node))
+    await direct_node.ask("/queue/ack", **await deliver(direct_node))
     await publish("dead")
-    await node.ask("/queue/bury", **await deliver(node), error="No Paper", reason="rejected")
+    await direct_node.ask("/queue/bury", **await deliver(direct_node), error="No Paper", reason="rejected")
     await publish("inflight", key="customer-7")
-    await deliver(node, visibility_ms=HOUR_MS)
+    await deliver(direct_node, visibility_ms=HOUR_MS)
     await publish("waiting", key="customer-7")
     await publish("delayed", delay_ms=HOUR_MS)
     await publish("ready")
     await publish("cancelled")
-    await node.ask("/queue/cancel", topic="t", id="cancelled")
-    page = await node.ask("/queue/search", topic="t", text="4711")
+    await direct_node.ask("/queue/cancel", topic="t", id="cancelled")
+    page = await direct_node.ask("/queue/search", topic="t", text="4711")
     assert (len(page["messages"]), page["scanned"], page["total"]) == (7, 7, 7)
     assert all((match["state"], match["call"]) == (match["id"], "fulfil(4711)") for match in page["messages"])
-    assert set(await found(node, "FULFIL", state="finished")) == {"done", "cancelled"}
+    assert set(await found(direct_node, "FULFIL", state="finished")) == {"done", "cancelled"}
     for state in ("done", "cancelled", "dead"):
-        assert await found(node, "fulfil", state=state) == {state: state}
-    assert await found(node, "fulfil", state="expired") == {}
-    assert set(await found(node, "customer-7")) == {"inflight", "waiting"}
+        assert await found(direct_node, "fulfil", state=state) == {state: state}
+    assert await found(direct_node, "fulfil", state="expired") == {}
+    assert set(await found(direct_node, "customer-7")) == {"inflight", "waiting"}
     for text in ("no paper", "reject", "dea", "dead"):
-        assert set(await found(node, text)) == {"dead"}
+        assert set(await found(direct_node, text)) == {"dead"}
     for text in ("args", ".*", "%d", "47?1", "\1dead", "dead\0done", "\0"):
-        assert await found(node, text) == {}
+        assert await found(direct_node, text) == {}
 
 
-async def test_search_ignores_how_the_payload_spells_a_text(node: DirectNode) -> None:
+async def test_search_ignores_how_the_payload_spells_a_text(direct_node: DirectNode) -> None:
     name = 'Zoë😀 "a/b\\c"'
     payloads = [
         json.dumps(job(name)),
@@ -93,12 +93,12 @@ async def test_search_ignores_how_the_payload_spells_a_text(node: DirectNode) ->
         json.dumps({name: 1}, indent=2),
         json.dumps(celery([[name], {}, {}], task="t", argsrepr="(...)")),
     ]
-    await node.ask("/queue/publish", topic="t", messages=[{"data": Raw(payload)} for payload in payloads])
+    await direct_node.ask("/queue/publish", topic="t", messages=[{"data": Raw(payload)} for payload in payloads])
     for text in (name, "ZOË", "Zoe\u0308"):
-        assert len(await found(node, text)) == len(payloads)
+        assert len(await found(direct_node, text)) == len(payloads)
 
 
-async def test_search_finds_arguments_as_lists_and_peek_print_them(node: DirectNode) -> None:
+async def test_search_finds_arguments_as_lists_and_peek_print_them(direct_node: DirectNode) -> None:
     args = ["x" * 600, 7]
     kwargs = {"user_id": 4712, "to": 'Zoë "Z"', "city": "Ulm", "items": [1, None], "note": "a null, b"}
     payloads = {
@@ -109,7 +109,7 @@ async def test_search_finds_arguments_as_lists_and_peek_print_them(node: DirectN
         "other": job(4712, user_id=47, then=12),
     }
     messages = [{"id": name, "data": Raw(json.dumps(data))} for name, data in payloads.items()]
-    await node.ask("/queue/publish", topic="t", messages=messages)
+    await direct_node.ask("/queue/publish", topic="t", messages=messages)
     expected = {
         "user_id=4712": "celery job pickle",
         "7, user_id=4712,": "celery job pickle",
@@ -127,97 +127,101 @@ async def test_search_finds_arguments_as_lists_and_peek_print_them(node: DirectN
         "user_id=47,12": "",
         r"\ud800 \x": "",
     }
-    assert {text: " ".join(sorted(await found(node, text))) for text in expected} == expected
+    assert {text: " ".join(sorted(await found(direct_node, text))) for text in expected} == expected
 
 
-async def test_search_finds_header_values_except_those_of_simpul_celery_and_tracing(node: DirectNode) -> None:
+async def test_search_finds_header_values_except_those_of_simpul_celery_and_tracing(direct_node: DirectNode) -> None:
     tracing = dict.fromkeys(("traceparent", "Baggage", "sentry-trace", "X-B3-TraceId"), "4712")
     own = dict.fromkeys(("parent-id", "scheduled-ms", "batch-total", "cleanup-name"), "4712")
     task = celery([[], {}, {}], task="t", tenant="Acmé", root_id="4712", **tracing)
-    await node.ask("/queue/publish", topic="t", id="job", data=job(), headers={"tenant": "Acmé", **tracing, **own})
-    await node.ask("/queue/publish", topic="t", id="celery", data=Raw(json.dumps(task)))
-    assert set(await found(node, "acmé")) == {"job", "celery"}
-    assert await found(node, "4712") == await found(node, "tenant") == {}
+    await direct_node.ask(
+        "/queue/publish", topic="t", id="job", data=job(), headers={"tenant": "Acmé", **tracing, **own}
+    )
+    await direct_node.ask("/queue/publish", topic="t", id="celery", data=Raw(json.dumps(task)))
+    assert set(await found(direct_node, "acmé")) == {"job", "celery"}
+    assert await found(direct_node, "4712") == await found(direct_node, "tenant") == {}
 
 
 async def test_search_finds_jobs_that_change_state_during_the_scan(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(search, "_CALLS_MAX", 1)
     jobs = [{"id": f"j{number}", "data": job(), "keep_finished_ms": HOUR_MS} for number in range(600)]
-    await node.ask("/queue/publish", topic="t", messages=jobs)
-    assert (await node.ask("/queue/search", topic="t", text="j5"))["messages"][0]["id"] == "j5"
-    first = await node.ask("/queue/search", topic="t", text="fulfil")
+    await direct_node.ask("/queue/publish", topic="t", messages=jobs)
+    assert (await direct_node.ask("/queue/search", topic="t", text="j5"))["messages"][0]["id"] == "j5"
+    first = await direct_node.ask("/queue/search", topic="t", text="fulfil")
     assert first["scanned"] < 300
-    taken = (await node.ask("/queue/consume", topic="t", max=500))["messages"]
-    await node.ask("/queue/ack", topic="t", receipts=[message["receipt"] for message in taken[::2]])
-    rest = await found(node, "fulfil", cursor=first["cursor"])
+    taken = (await direct_node.ask("/queue/consume", topic="t", max=500))["messages"]
+    await direct_node.ask("/queue/ack", topic="t", receipts=[message["receipt"] for message in taken[::2]])
+    rest = await found(direct_node, "fulfil", cursor=first["cursor"])
     assert len({*rest, *(match["id"] for match in first["messages"])}) == 600
-    assert (await node.refusal("/queue/search", topic="t", text="a", cursor="abc")).code == "field_invalid"
+    assert (await direct_node.refusal("/queue/search", topic="t", text="a", cursor="abc")).code == "field_invalid"
 
 
 async def test_search_of_a_subscription_is_paged_by_the_bytes_of_shared_payloads(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(search, "_CALLS_MAX", 1)
-    assert (await node.refusal("/queue/search", topic="t", subscription="s", text="x")).code == "subscription_unknown"
-    await node.ask("/queue/subscribe", topic="t", subscription="s")
-    await node.ask("/queue/publish", topic="t", messages=[{"id": name, "data": "x" * 150_000} for name in "cab"])
-    assert (await node.ask("/queue/search", topic="t", subscription="s", text="x"))["scanned"] == 2
-    assert set(await found(node, "x", subscription="s")) == set("abc")
+    assert (
+        await direct_node.refusal("/queue/search", topic="t", subscription="s", text="x")
+    ).code == "subscription_unknown"
+    await direct_node.ask("/queue/subscribe", topic="t", subscription="s")
+    await direct_node.ask("/queue/publish", topic="t", messages=[{"id": name, "data": "x" * 150_000} for name in "cab"])
+    assert (await direct_node.ask("/queue/search", topic="t", subscription="s", text="x"))["scanned"] == 2
+    assert set(await found(direct_node, "x", subscription="s")) == set("abc")
 
 
 @pytest.mark.parametrize(("sorted_max", "expected"), [(10, "edcba"), (4, "dcbae")])
 async def test_newest_finished_jobs_come_first_whatever_their_retention(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch, sorted_max: int, expected: str
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch, sorted_max: int, expected: str
 ) -> None:
     monkeypatch.setattr(peek, "_SORTED_MAX", sorted_max)
     monkeypatch.setattr(peek, "_TIMES_PER_CALL", 2)
     request: dict[str, Any] = {"topic": "t", "state": "finished", "newest_first": True, "max": 3}
-    await node.ask("/queue/publish", topic="t", data="ready")
-    empty = await node.ask("/queue/peek", **request)
+    await direct_node.ask("/queue/publish", topic="t", data="ready")
+    empty = await direct_node.ask("/queue/peek", **request)
     assert (empty["messages"], empty["next"]) == ([], None)
     done = {"state": "finished", "ended": "done", "published_ms": 1, "data": 0}
     jobs = [
         done | {"id": name, "finished_ms": 1 + at, "until_ms": empty["now_ms"] + (9 - at) * HOUR_MS}
         for at, name in enumerate("abcde")
     ]
-    await node.ask("/queue/import", topic="t", messages=jobs)
+    await direct_node.ask("/queue/import", topic="t", messages=jobs)
     names, offset = "", 0
     while offset is not None:
-        page = await node.ask("/queue/peek", **request, offset=offset)
+        page = await direct_node.ask("/queue/peek", **request, offset=offset)
         names, offset = names + "".join(message["id"] for message in page["messages"]), page["next"]
     assert names == expected
-    assert (await node.refusal("/queue/peek", topic="t", newest_first=True)).code == "field_invalid"
+    assert (await direct_node.refusal("/queue/peek", topic="t", newest_first=True)).code == "field_invalid"
 
 
-async def test_peek_describes_what_a_job_waits_for_only_if_asked(node: DirectNode) -> None:
-    delivery = await start(node)
-    await node.ask("/queue/step", **delivery, name="charge", result=1)
-    await node.ask("/queue/suspend", **delivery, name="approved", kind="wait")
-    (described,) = (await node.ask("/queue/peek", topic="t", ids=["unknown", "j"], describe=True))["messages"]
+async def test_peek_describes_what_a_job_waits_for_only_if_asked(direct_node: DirectNode) -> None:
+    delivery = await start(direct_node)
+    await direct_node.ask("/queue/step", **delivery, name="charge", result=1)
+    await direct_node.ask("/queue/suspend", **delivery, name="approved", kind="wait")
+    (described,) = (await direct_node.ask("/queue/peek", topic="t", ids=["unknown", "j"], describe=True))["messages"]
     assert [step["name"] for step in described.pop("waits")] == ["approved"]
-    assert (await node.ask("/queue/peek", topic="t", state="delayed"))["messages"] == [described]
+    assert (await direct_node.ask("/queue/peek", topic="t", state="delayed"))["messages"] == [described]
 
 
-async def test_search_finds_a_job_by_the_error_of_the_step_that_it_retries(node: DirectNode) -> None:
-    delivery = await start(node)
+async def test_search_finds_a_job_by_the_error_of_the_step_that_it_retries(direct_node: DirectNode) -> None:
+    delivery = await start(direct_node)
     failure = {"attempt": 1, "type": "OSError", "error": 'no "label"' + "." * 600, "retry_in_ms": HOUR_MS}
-    await node.ask("/queue/fail-step", **delivery, name="ship", **failure)
-    await node.ask("/queue/step", **delivery, name="charge", result="paid")
-    await node.ask("/queue/suspend", **delivery, name="ship", kind="retry")
-    assert await found(node, 'OSError: no "label"') == {"j": "delayed"}
-    assert await found(node, "paid") == {}
+    await direct_node.ask("/queue/fail-step", **delivery, name="ship", **failure)
+    await direct_node.ask("/queue/step", **delivery, name="charge", result="paid")
+    await direct_node.ask("/queue/suspend", **delivery, name="ship", kind="retry")
+    assert await found(direct_node, 'OSError: no "label"') == {"j": "delayed"}
+    assert await found(direct_node, "paid") == {}
 
 
-async def test_matches_in_other_states_do_not_end_a_search_page(node: DirectNode) -> None:
-    await node.ask("/queue/publish", topic="t", messages=[{"data": job()}] * 600)
-    page = await node.ask("/queue/search", topic="t", text="fulfil", state="dead")
+async def test_matches_in_other_states_do_not_end_a_search_page(direct_node: DirectNode) -> None:
+    await direct_node.ask("/queue/publish", topic="t", messages=[{"data": job()}] * 600)
+    page = await direct_node.ask("/queue/search", topic="t", text="fulfil", state="dead")
     assert (page["messages"], page["cursor"]) == ([], None)
 
 
 async def test_search_and_describe_yield_to_the_event_loop_between_payloads(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     events = list[str]()
 
@@ -226,19 +230,19 @@ async def test_search_and_describe_yield_to_the_event_loop_between_payloads(
         asyncio.get_running_loop().call_soon(events.append, "other request")
         return call_of(data)
 
-    await node.ask("/queue/publish", topic="t", messages=[{"data": job()}] * 3)
+    await direct_node.ask("/queue/publish", topic="t", messages=[{"data": job()}] * 3)
     monkeypatch.setattr(TimeSlice, "is_over", True)
     for module in (peek, search_text):
         monkeypatch.setattr(module, "call_of", record)
-    await node.ask("/queue/peek", topic="t", describe=True)
-    await found(node, "fulfil")
+    await direct_node.ask("/queue/peek", topic="t", describe=True)
+    await found(direct_node, "fulfil")
     assert events == ["payload", "other request"] * 9
 
 
 async def test_search_for_none_does_not_format_calls_with_another_null_argument(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    await node.ask("/queue/publish", topic="t", data=job(user_id=7, coupon=None))
-    assert await found(node, "coupon=None")
+    await direct_node.ask("/queue/publish", topic="t", data=job(user_id=7, coupon=None))
+    assert await found(direct_node, "coupon=None")
     monkeypatch.delattr(Call, "text")
-    assert await found(node, "user_id=None") == {}
+    assert await found(direct_node, "user_id=None") == {}

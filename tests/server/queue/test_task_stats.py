@@ -28,86 +28,90 @@ async def bury(node: DirectNode, *payloads: Any, topic: str = "t") -> None:
         await node.ask("/queue/bury", topic=topic, receipt=(await node.ask("/queue/consume", topic=topic))["receipt"])
 
 
-async def test_reports_of_workers_add_up_and_a_retry_counts_once(node: DirectNode) -> None:
-    node.queues.task_counters.series_max = 1
+async def test_reports_of_workers_add_up_and_a_retry_counts_once(direct_node: DirectNode) -> None:
+    direct_node.queues.task_counters.series_max = 1
     fast = heartbeat({"task": "ship", "done": 94, "run_times": [{"mean_ms": 20, "count": 94}]})
     slow = heartbeat({"task": "ship", "done": 1, "failed": 5, "run_times": [{"mean_ms": 900.5, "count": 6}]})
     for request in (fast, slow, fast, slow | {"leaving": True}, slow):
-        await node.ask("/queue/heartbeat", **request)
+        await direct_node.ask("/queue/heartbeat", **request)
     for minutes in (15, 1440):
-        assert await table(node, "done", "failed", "median_ms", "p95_ms", minutes=minutes) == {
+        assert await table(direct_node, "done", "failed", "median_ms", "p95_ms", minutes=minutes) == {
             "ship": [95, 5, 20, 900.5]
         }
-    assert attempts(node.queues.task_counters) == {"ship": 95}
+    assert attempts(direct_node.queues.task_counters) == {"ship": 95}
 
 
-async def test_task_names_are_any_text_and_their_number_is_bounded(node: DirectNode) -> None:
+async def test_task_names_are_any_text_and_their_number_is_bounded(direct_node: DirectNode) -> None:
     names = ["", "1", 'Zoë\0\n"<b>', *map("task-{}".format, range(197))]
     for some in (names[:100], names[100:]):
-        await node.ask("/queue/heartbeat", **heartbeat(*({"task": name, "done": 1} for name in some)))
-    assert await table(node, "done") == {name: [1] for name in names[:100]} | {"(other)": [100]}
-    await bury(node, {"task": "only dead"})
-    found = await table(node, "done")
+        await direct_node.ask("/queue/heartbeat", **heartbeat(*({"task": name, "done": 1} for name in some)))
+    assert await table(direct_node, "done") == {name: [1] for name in names[:100]} | {"(other)": [100]}
+    await bury(direct_node, {"task": "only dead"})
+    found = await table(direct_node, "done")
     assert (len(found), found["(other)"]) == (101, [101])
 
 
-async def test_report_about_a_topic_outside_the_checked_scopes_is_refused(node: DirectNode) -> None:
+async def test_report_about_a_topic_outside_the_checked_scopes_is_refused(direct_node: DirectNode) -> None:
     request = heartbeat({"task": "ship"}) | {"topics": ["own"]}
-    assert (await node.refusal("/queue/heartbeat", **request)).code == "field_invalid"
+    assert (await direct_node.refusal("/queue/heartbeat", **request)).code == "field_invalid"
 
 
 async def is_exact(node: DirectNode) -> bool:
     return bool((await node.ask("/tasks", topic="t"))["dead_is_exact"])
 
 
-async def test_dead_letters_count_by_task_without_a_report(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_dead_letters_count_by_task_without_a_report(
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
     celery = {"headers": {"task": "celery"}, "body": "", "properties": {}}
     no_jobs = 1, {"task": 2}, {"task": "call the doctor", "user": 7}, {"headers": {"task": "private"}}
-    await bury(node, {"task": "ship"}, {"args": [], "task": "ship"}, celery, *no_jobs)
-    assert await table(node, "dead", "median_ms") == {"ship": [2, None], "celery": [1, None], "": [4, None]}
-    assert await is_exact(node)
+    await bury(direct_node, {"task": "ship"}, {"args": [], "task": "ship"}, celery, *no_jobs)
+    assert await table(direct_node, "dead", "median_ms") == {"ship": [2, None], "celery": [1, None], "": [4, None]}
+    assert await is_exact(direct_node)
     monkeypatch.setattr(dead_tasks, "EXAMINED_MAX", 1)
-    await bury(node, {"task": "newest"})
-    assert (await table(node, "dead"), await is_exact(node)) == ({"newest": [1], "(other)": [7]}, False)
-    await node.ask("/queue/purge", topic="t", state="dead")
-    assert await table(node) == {}
+    await bury(direct_node, {"task": "newest"})
+    assert (await table(direct_node, "dead"), await is_exact(direct_node)) == ({"newest": [1], "(other)": [7]}, False)
+    await direct_node.ask("/queue/purge", topic="t", state="dead")
+    assert await table(direct_node) == {}
 
 
 async def test_dead_letters_are_read_again_only_after_a_change(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(dead_tasks, "TRUSTED_S", 0)
     monkeypatch.setattr(dead_tasks, "_task_of", task_of := Mock(wraps=dead_tasks._task_of))
-    await bury(node, {"task": "first"})
-    assert await table(node) == await table(node) == {"first": []}
+    await bury(direct_node, {"task": "first"})
+    assert await table(direct_node) == await table(direct_node) == {"first": []}
     assert task_of.call_count == 1
-    await node.ask("/queue/purge", topic="t", state="dead")
-    await bury(node, {"task": "second"})
-    assert await table(node) == {"second": []}
+    await direct_node.ask("/queue/purge", topic="t", state="dead")
+    await bury(direct_node, {"task": "second"})
+    assert await table(direct_node) == {"second": []}
 
 
-async def test_letters_in_a_shared_dead_letter_topic_count_where_they_died(node: DirectNode) -> None:
+async def test_letters_in_a_shared_dead_letter_topic_count_where_they_died(direct_node: DirectNode) -> None:
     for topic in ("other", "t", "t"):
-        await node.ask("/queue/settings", topic=topic, dead_letter_topic="graves")
-        await bury(node, {"task": "ship"}, topic=topic)
-        await node.queues.moves.send_dead(node.queues.topics.get(topic), "graves")
-    assert (await table(node, "dead"), await is_exact(node)) == ({"ship": [2]}, True)
-    hidden = await node.ask("/tasks", Mock(**{"access.allows": lambda _, name: name == "t"}), topic="t")
+        await direct_node.ask("/queue/settings", topic=topic, dead_letter_topic="graves")
+        await bury(direct_node, {"task": "ship"}, topic=topic)
+        await direct_node.queues.moves.send_dead(direct_node.queues.topics.get(topic), "graves")
+    assert (await table(direct_node, "dead"), await is_exact(direct_node)) == ({"ship": [2]}, True)
+    hidden = await direct_node.ask("/tasks", Mock(**{"access.allows": lambda _, name: name == "t"}), topic="t")
     assert (hidden["tasks"], hidden["dead_is_exact"]) == ([], False)
-    await node.ask("/queue/consume", topic="graves", max=2, visibility_ms=3_600_000)
-    assert (await table(node, "dead"), await is_exact(node)) == ({"ship": [1]}, False)
+    await direct_node.ask("/queue/consume", topic="graves", max=2, visibility_ms=3_600_000)
+    assert (await table(direct_node, "dead"), await is_exact(direct_node)) == ({"ship": [1]}, False)
 
 
-async def test_task_is_failing_while_most_attempts_fail(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_task_is_failing_while_most_attempts_fail(
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
     tasks = {"task": "ship", "done": 25, "failed": 50}, {"task": "rare", "failed": 4}, {"task": "mail", "done": 900}
-    await node.ask("/queue/heartbeat", **heartbeat(*tasks))
+    await direct_node.ask("/queue/heartbeat", **heartbeat(*tasks))
     failing = {"topic": "t", "subscription": None, **tasks[0]}
-    assert await node.ask("/tasks/failing") == {"tasks": [failing], "more": False}
-    await node.ask("/queue/heartbeat", **heartbeat({"task": "ship", "done": 25}))
-    assert (await node.ask("/tasks/failing"))["tasks"] == []
+    assert await direct_node.ask("/tasks/failing") == {"tasks": [failing], "more": False}
+    await direct_node.ask("/queue/heartbeat", **heartbeat({"task": "ship", "done": 25}))
+    assert (await direct_node.ask("/tasks/failing"))["tasks"] == []
     monkeypatch.setattr(list_tasks, "FAILING_MAX", 1)
-    await node.ask("/queue/heartbeat", **heartbeat(*tasks, topic="second"))
-    assert (await node.ask("/tasks/failing"))["more"]
+    await direct_node.ask("/queue/heartbeat", **heartbeat(*tasks, topic="second"))
+    assert (await direct_node.ask("/tasks/failing"))["more"]
 
 
 def test_task_series_are_bounded_and_expire(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -129,27 +133,29 @@ def test_task_series_are_bounded_and_expire(monkeypatch: pytest.MonkeyPatch) -> 
 
 @pytest.mark.parametrize("obstacle", ["full Redis", "old scripts"])
 async def test_heartbeat_returns_cancellations_when_its_report_cannot_be_stored(
-    node: DirectNode, obstacle: str
+    direct_node: DirectNode, obstacle: str
 ) -> None:
-    await node.ask("/queue/publish", topic="t", id="job", data=1)
-    await node.ask("/queue/consume", topic="t", consumer="w")
-    await node.ask("/queue/cancel", topic="t", id="job")
+    await direct_node.ask("/queue/publish", topic="t", id="job", data=1)
+    await direct_node.ask("/queue/consume", topic="t", consumer="w")
+    await direct_node.ask("/queue/cancel", topic="t", id="job")
     if obstacle == "old scripts":
-        node.scripts._active = {name: script for name, script in node.scripts._active.items() if "add_task" not in name}
-    await node.link.execute("CONFIG", "SET", "maxmemory", "1" if obstacle == "full Redis" else "0")
+        direct_node.scripts._active = {
+            name: script for name, script in direct_node.scripts._active.items() if "add_task" not in name
+        }
+    await direct_node.link.execute("CONFIG", "SET", "maxmemory", "1" if obstacle == "full Redis" else "0")
     try:
-        response = await node.ask("/queue/heartbeat", **heartbeat({"task": "ship", "done": 1}))
+        response = await direct_node.ask("/queue/heartbeat", **heartbeat({"task": "ship", "done": 1}))
     finally:
-        await node.link.execute("CONFIG", "SET", "maxmemory", "0")
-    assert (response["cancelling"], await table(node)) == ([{"topic": "t", "id": "job"}], {})
+        await direct_node.link.execute("CONFIG", "SET", "maxmemory", "0")
+    assert (response["cancelling"], await table(direct_node)) == ([{"topic": "t", "id": "job"}], {})
 
 
-async def test_removed_subscription_and_topic_lose_their_own_counts(node: DirectNode) -> None:
-    await node.ask("/queue/subscribe", topic="t", subscription="s")
-    await node.ask("/queue/heartbeat", **heartbeat({"task": "own", "failed": 5}))
-    await node.ask("/queue/heartbeat", **heartbeat({"task": "copy", "failed": 5}), subscription="s")
-    assert await table(node, subscription="s") == {"copy": []}
-    await node.ask("/queue/unsubscribe", topic="t", subscription="s")
-    assert [row["task"] for row in (await node.ask("/tasks/failing"))["tasks"]] == ["own"]
-    await node.ask("/queue/delete", topic="t")
-    assert (await table(node), (await node.ask("/tasks/failing"))["tasks"]) == ({}, [])
+async def test_removed_subscription_and_topic_lose_their_own_counts(direct_node: DirectNode) -> None:
+    await direct_node.ask("/queue/subscribe", topic="t", subscription="s")
+    await direct_node.ask("/queue/heartbeat", **heartbeat({"task": "own", "failed": 5}))
+    await direct_node.ask("/queue/heartbeat", **heartbeat({"task": "copy", "failed": 5}), subscription="s")
+    assert await table(direct_node, subscription="s") == {"copy": []}
+    await direct_node.ask("/queue/unsubscribe", topic="t", subscription="s")
+    assert [row["task"] for row in (await direct_node.ask("/tasks/failing"))["tasks"]] == ["own"]
+    await direct_node.ask("/queue/delete", topic="t")
+    assert (await table(direct_node), (await direct_node.ask("/tasks/failing"))["tasks"]) == ({}, [])

@@ -33,24 +33,29 @@ async def publish_one_by_one(node: DirectNode) -> None:
 @pytest.mark.parametrize(
     ("ask", "steps"),
     [
-        (lambda node: node.ask("/queue/publish", messages=[{"data": 1}] * MANY), MANY),
-        (lambda node: node.ask("/cache/mput", items=[{"key": f"k{n}", "value": 1} for n in range(MANY)]), MANY),
-        (lambda node: node.ask("/queues"), 2 * PARTITIONS_OF_MANY),
-        (lambda node: node.topics.totals(), PARTITIONS_OF_MANY),
+        (lambda direct_node: direct_node.ask("/queue/publish", messages=[{"data": 1}] * MANY), MANY),
+        (
+            lambda direct_node: direct_node.ask(
+                "/cache/mput", items=[{"key": f"k{n}", "value": 1} for n in range(MANY)]
+            ),
+            MANY,
+        ),
+        (lambda direct_node: direct_node.ask("/queues"), 2 * PARTITIONS_OF_MANY),
+        (lambda direct_node: direct_node.topics.totals(), PARTITIONS_OF_MANY),
     ],
     ids=["publish", "mput", "queues", "totals"],
 )
 async def test_slow_request_yields_after_each_step(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch, ask: Callable[[DirectNode], Awaitable[Any]], steps: int
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch, ask: Callable[[DirectNode], Awaitable[Any]], steps: int
 ) -> None:
-    await publish_one_by_one(node)
+    await publish_one_by_one(direct_node)
     monkeypatch.setattr(time_slices, "steady_s", lambda: 0)
-    fast = await iterations_of(ask(node))
+    fast = await iterations_of(ask(direct_node))
     monkeypatch.setattr(time_slices, "steady_s", count().__next__)  # a second for every read of the clock
-    assert await iterations_of(ask(node)) >= fast + steps
+    assert await iterations_of(ask(direct_node)) >= fast + steps
 
 
-async def test_one_cron_search_runs_per_loop_iteration(node: DirectNode) -> None:
+async def test_one_cron_search_runs_per_loop_iteration(direct_node: DirectNode) -> None:
     asked = {"topic": "t", "data": 1, "cron": "0 3 * * *"}
-    both = [node.ask("/queue/schedule", name=str(number), **asked) for number in range(MANY)]
+    both = [direct_node.ask("/queue/schedule", name=str(number), **asked) for number in range(MANY)]
     assert await iterations_of(asyncio.gather(*both)) >= 2 * MANY - 2

@@ -20,13 +20,13 @@ KEY = "{p}k"
 
 
 @pytest.fixture
-async def elsewhere(node: DirectNode) -> Any:
+async def elsewhere(direct_node: DirectNode) -> Any:
     """Another node. The first one serves copies, and has one of a value."""
-    node.caches.subscribe()
-    other = await DirectNode(node.link, node.keys).begin()
+    direct_node.caches.subscribe()
+    other = await DirectNode(direct_node.link, direct_node.keys).begin()
     await other.ask("/cache/put", key=KEY, value=1)
-    node.subscriber.deliver()
-    await node.ask("/cache/get", key=KEY)
+    direct_node.subscriber.deliver()
+    await direct_node.ask("/cache/get", key=KEY)
     yield other
     other.subscriber.close()
 
@@ -36,44 +36,46 @@ async def source(node: DirectNode, **more: Any) -> str | None:
     return found["source"] if found["found"] else None
 
 
-async def test_copy_is_dropped_when_redis_no_longer_has_the_value(node: DirectNode, elsewhere: DirectNode) -> None:
+async def test_copy_is_dropped_when_redis_no_longer_has_the_value(
+    direct_node: DirectNode, elsewhere: DirectNode
+) -> None:
     """Its message may never come."""
     await elsewhere.ask("/cache/invalidate", key=KEY)
-    assert await source(node) == "local"
-    assert await source(node, consistency="strong") is None
-    assert await source(node) is None
+    assert await source(direct_node) == "local"
+    assert await source(direct_node, consistency="strong") is None
+    assert await source(direct_node) is None
 
 
 @pytest.mark.parametrize("more", [{}, {"fill_ms": 5_000}])
 async def test_a_value_whose_message_comes_while_it_is_read_is_kept(
-    node: DirectNode, elsewhere: DirectNode, more: dict[str, int]
+    direct_node: DirectNode, elsewhere: DirectNode, more: dict[str, int]
 ) -> None:
     async def deliver() -> None:
-        node.subscriber.deliver()
+        direct_node.subscriber.deliver()
 
     await elsewhere.ask("/cache/put", key=KEY, value=2)
-    node.scripts.after["cache.get_or_lease" if more else "cache.get"] = deliver
-    assert (await node.ask("/cache/get", key=KEY, consistency="strong", **more))["value"] == 2
-    assert await source(node) == "local"
+    direct_node.scripts.after["cache.get_or_lease" if more else "cache.get"] = deliver
+    assert (await direct_node.ask("/cache/get", key=KEY, consistency="strong", **more))["value"] == 2
+    assert await source(direct_node) == "local"
 
 
 async def test_a_copy_that_redis_confirms_is_served_though_other_messages_are_missing(
-    node: DirectNode, elsewhere: DirectNode, monkeypatch: pytest.MonkeyPatch
+    direct_node: DirectNode, elsewhere: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     now = steady_s() + BOUND_S
     monkeypatch.setattr(near_cache, "steady_s", lambda: now)
     await elsewhere.ask("/cache/put", key="{p}another", value=1)
-    assert [await source(node) for _ in range(2)] == ["redis", "local"]
+    assert [await source(direct_node) for _ in range(2)] == ["redis", "local"]
 
 
-async def test_reads_are_counted_by_the_source_of_the_value(node: DirectNode, elsewhere: DirectNode) -> None:
-    await source(node)
-    await source(node, consistency="strong")
+async def test_reads_are_counted_by_the_source_of_the_value(direct_node: DirectNode, elsewhere: DirectNode) -> None:
+    await source(direct_node)
+    await source(direct_node, consistency="strong")
     for more in ({}, {"fill_ms": 5_000}, {"stale_ms": 5}):
-        await node.ask("/cache/get", key="{p}none", **more)
+        await direct_node.ask("/cache/get", key="{p}none", **more)
     await elsewhere.ask("/cache/put", key="{p}other", value=1)
-    await node.ask("/cache/get", key="{p}other", fill_ms=5_000)
-    families = {family.name: family for family in cache_metrics(node.caches, node.auditor)}
+    await direct_node.ask("/cache/get", key="{p}other", fill_ms=5_000)
+    families = {family.name: family for family in cache_metrics(direct_node.caches, direct_node.auditor)}
     counts = {one.labels["source"]: one.value for one in families["simpul_cache_reads"].samples if one.value}
     assert counts == {"local": 1, "unchanged": 1, "none": 3, "redis": 2}
 

@@ -99,30 +99,32 @@ def raised(number: int, *primaries: Blessed) -> RaiseGeneration:
 
 
 @pytest.fixture
-async def node(servers: dict[str, RedisServer]) -> AsyncIterator[Node]:
+async def fenced_node(servers: dict[str, RedisServer]) -> AsyncIterator[Node]:
     redis = FencedRedis(servers[DEFAULT_FLAVOUR].port)
     yield Node(redis)
     redis.close()
 
 
 class TestAdmission:
-    async def test_traffic_begins_when_the_log_names_the_process_and_redis_has_the_scripts(self, node: Node) -> None:
-        node.connect()
-        waiting = asyncio.create_task(node.admit())
+    async def test_traffic_begins_when_the_log_names_the_process_and_redis_has_the_scripts(
+        self, fenced_node: Node
+    ) -> None:
+        fenced_node.connect()
+        waiting = asyncio.create_task(fenced_node.admit())
         await asyncio.sleep(1)
         assert not waiting.done()
-        node.log.decide(raised(1, ACCEPTED))
+        fenced_node.log.decide(raised(1, ACCEPTED))
         assert await waiting == "ok"
-        assert node.fence.loaded() == {SET.version: ""}
+        assert fenced_node.fence.loaded() == {SET.version: ""}
         (script,) = SET.scripts.values()
-        assert node.link.ask("SCRIPT", "EXISTS", script.sha) == [1]
-        assert node.asked == 1
+        assert fenced_node.link.ask("SCRIPT", "EXISTS", script.sha) == [1]
+        assert fenced_node.asked == 1
 
-    async def test_decision_made_before_the_leaders_response_takes_effect_at_once(self, node: Node) -> None:
-        node.connect()
-        node.decides = [raised(1, ACCEPTED)]
+    async def test_decision_made_before_the_leaders_response_takes_effect_at_once(self, fenced_node: Node) -> None:
+        fenced_node.connect()
+        fenced_node.decides = [raised(1, ACCEPTED)]
         began_s = asyncio.get_running_loop().time()
-        assert await node.admit() == "ok"
+        assert await fenced_node.admit() == "ok"
         assert asyncio.get_running_loop().time() == began_s
 
     @pytest.mark.parametrize(
@@ -136,103 +138,111 @@ class TestAdmission:
         ],
     )
     async def test_a_process_that_the_cluster_does_not_accept_is_refused_with_the_reason(
-        self, node: Node, answer: Answer | None, why: str
+        self, fenced_node: Node, answer: Answer | None, why: str
     ) -> None:
-        node.log.decide(raised(1, Blessed("other", "data")))
-        node.connect()
-        node.answer = answer
+        fenced_node.log.decide(raised(1, Blessed("other", "data")))
+        fenced_node.connect()
+        fenced_node.answer = answer
         began_s = asyncio.get_running_loop().time()
-        assert why in await node.admit()
+        assert why in await fenced_node.admit()
         assert asyncio.get_running_loop().time() - began_s == pytest.approx(BLESSING_S)
 
-    async def test_requests_during_admission_get_the_reason_why_redis_refuses_the_fence(self, node: Node) -> None:
-        node.connect()
-        node.answer = Answer(0, 0, "", "", refused(READ_ONLY))
-        await node.admit()
-        assert [type(one) for one in node.link.explained] == [StoreReadOnly]
+    async def test_requests_during_admission_get_the_reason_why_redis_refuses_the_fence(
+        self, fenced_node: Node
+    ) -> None:
+        fenced_node.connect()
+        fenced_node.answer = Answer(0, 0, "", "", refused(READ_ONLY))
+        await fenced_node.admit()
+        assert [type(one) for one in fenced_node.link.explained] == [StoreReadOnly]
 
-    async def test_data_that_went_back_in_time_is_not_used(self, node: Node) -> None:
-        node.log.decide(raised(1, ACCEPTED))
-        node.connect()
-        node.fence.tokens.note(node.redis.keys.partitions[7], (1 << COUNTER_BITS) + 9)
-        assert "the leader reaches a different Redis" in await node.admit()
+    async def test_data_that_went_back_in_time_is_not_used(self, fenced_node: Node) -> None:
+        fenced_node.log.decide(raised(1, ACCEPTED))
+        fenced_node.connect()
+        fenced_node.fence.tokens.note(fenced_node.redis.keys.partitions[7], (1 << COUNTER_BITS) + 9)
+        assert "the leader reaches a different Redis" in await fenced_node.admit()
 
-    async def test_a_redis_that_cannot_load_the_active_scripts_is_refused(self, node: Node) -> None:
-        node.log.decide(raised(1, ACCEPTED))
-        node.connect()
-        node.link.errors["SCRIPT"] = "NOPERM this user has no permissions to run the 'script|load' command"
-        assert "lacks a permission" in await node.admit()
-        assert "cache.get at redis1" in node.fence.loaded()[SET.version]
-        node.link.errors["SCRIPT"] = StoreUnavailable(address="redis1", reason="it is lost")
-        assert "it is lost" in await node.admit()
-        assert "it is lost" in node.fence.loaded()[SET.version]
+    async def test_a_redis_that_cannot_load_the_active_scripts_is_refused(self, fenced_node: Node) -> None:
+        fenced_node.log.decide(raised(1, ACCEPTED))
+        fenced_node.connect()
+        fenced_node.link.errors["SCRIPT"] = "NOPERM this user has no permissions to run the 'script|load' command"
+        assert "lacks a permission" in await fenced_node.admit()
+        assert "cache.get at redis1" in fenced_node.fence.loaded()[SET.version]
+        fenced_node.link.errors["SCRIPT"] = StoreUnavailable(address="redis1", reason="it is lost")
+        assert "it is lost" in await fenced_node.admit()
+        assert "it is lost" in fenced_node.fence.loaded()[SET.version]
 
     async def test_script_with_a_syntax_error_is_named_in_the_log(
-        self, node: Node, caplog: pytest.LogCaptureFixture
+        self, fenced_node: Node, caplog: pytest.LogCaptureFixture
     ) -> None:
-        node.log.decide(raised(1, ACCEPTED))
-        node.connect()
-        node.link.errors["SCRIPT"] = "ERR Error compiling script (new function): user_script:86: '<eof>' expected"
-        assert "see this node's log" in await node.admit()
+        fenced_node.log.decide(raised(1, ACCEPTED))
+        fenced_node.connect()
+        fenced_node.link.errors["SCRIPT"] = (
+            "ERR Error compiling script (new function): user_script:86: '<eof>' expected"
+        )
+        assert "see this node's log" in await fenced_node.admit()
         assert "'<eof>' expected (in the script cache.get, at lua/cache/get.lua:" in caplog.text
 
-    async def test_a_removed_node_uses_no_redis_until_it_is_a_member_again(self, node: Node) -> None:
-        node.log.decide(raised(1, ACCEPTED))
-        node.connect()
+    async def test_a_removed_node_uses_no_redis_until_it_is_a_member_again(self, fenced_node: Node) -> None:
+        fenced_node.log.decide(raised(1, ACCEPTED))
+        fenced_node.connect()
         removed = NodeRemoved(url="http://n1")
-        node.fence.refuse_all(removed)
-        assert await node.admit() == removed.detail
-        node.fence.refuse_all(None)
-        assert await node.admit() == "ok"
-        assert node.link.ended == [removed.detail, "this node is a member again"]
+        fenced_node.fence.refuse_all(removed)
+        assert await fenced_node.admit() == removed.detail
+        fenced_node.fence.refuse_all(None)
+        assert await fenced_node.admit() == "ok"
+        assert fenced_node.link.ended == [removed.detail, "this node is a member again"]
 
 
 class TestFollowing:
-    async def test_generation_and_scripts_change_together_and_parts_learn_of_generations(self, node: Node) -> None:
-        node.log.decide(raised(1, ACCEPTED))
-        node.connect()
+    async def test_generation_and_scripts_change_together_and_parts_learn_of_generations(
+        self, fenced_node: Node
+    ) -> None:
+        fenced_node.log.decide(raised(1, ACCEPTED))
+        fenced_node.connect()
         for command in (StageScripts(NEXT.version, pack(NEXT)), ActivateScripts(NEXT.version, SET.version)):
-            node.log.decide(command)
-        node.log.decide(raised(2, ACCEPTED))
-        assert node.active == [
+            fenced_node.log.decide(command)
+        fenced_node.log.decide(raised(2, ACCEPTED))
+        assert fenced_node.active == [
             (SET.version, 1, f"1.{SET.version}".encode()),
             (NEXT.version, 1, f"1.{NEXT.version}".encode()),
             (NEXT.version, 2, f"2.{NEXT.version}".encode()),
         ]
-        assert node.changes == [1, 2]
+        assert fenced_node.changes == [1, 2]
 
-    async def test_connections_to_processes_that_are_no_longer_accepted_end(self, node: Node) -> None:
-        node.log.decide(raised(1, ACCEPTED))
-        node.connect()
-        node.log.decide(raised(2, ACCEPTED))
-        assert node.link.ended == []
-        node.log.decide(raised(3, Blessed("other", "data")))
-        assert node.link.ended == ["the cluster now uses a different Redis"]
+    async def test_connections_to_processes_that_are_no_longer_accepted_end(self, fenced_node: Node) -> None:
+        fenced_node.log.decide(raised(1, ACCEPTED))
+        fenced_node.connect()
+        fenced_node.log.decide(raised(2, ACCEPTED))
+        assert fenced_node.link.ended == []
+        fenced_node.log.decide(raised(3, Blessed("other", "data")))
+        assert fenced_node.link.ended == ["the cluster now uses a different Redis"]
 
-    async def test_staged_set_is_loaded_at_once_and_reported_to_the_leader(self, node: Node) -> None:
-        node.log.decide(raised(1, ACCEPTED))
-        node.connect()
-        node.log.decide(StageScripts(NEXT.version, pack(NEXT)))
-        assert node.fence.loaded()[NEXT.version] == "not loaded at redis1 yet"
-        load_notifications = node.load_notifications
-        await until(lambda: node.fence.loaded()[NEXT.version] == "")
-        assert node.load_notifications > load_notifications
-        assert {*node.fence.known_sets()} == {SET.version, NEXT.version}
+    async def test_staged_set_is_loaded_at_once_and_reported_to_the_leader(self, fenced_node: Node) -> None:
+        fenced_node.log.decide(raised(1, ACCEPTED))
+        fenced_node.connect()
+        fenced_node.log.decide(StageScripts(NEXT.version, pack(NEXT)))
+        assert fenced_node.fence.loaded()[NEXT.version] == "not loaded at redis1 yet"
+        load_notifications = fenced_node.load_notifications
+        await until(lambda: fenced_node.fence.loaded()[NEXT.version] == "")
+        assert fenced_node.load_notifications > load_notifications
+        assert {*fenced_node.fence.known_sets()} == {SET.version, NEXT.version}
 
     async def test_sets_that_the_cluster_forgot_are_forgotten(
-        self, node: Node, monkeypatch: pytest.MonkeyPatch
+        self, fenced_node: Node, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         monkeypatch.setattr(script_sets, "SETS_KEPT", 2)
-        node.log.decide(raised(1, ACCEPTED))
-        node.connect()
+        fenced_node.log.decide(raised(1, ACCEPTED))
+        fenced_node.connect()
         later = small_set(3)
         for one in (NEXT, later):
-            node.log.decide(StageScripts(one.version, pack(one)))
+            fenced_node.log.decide(StageScripts(one.version, pack(one)))
         await asyncio.sleep(0.1)
-        assert {*node.fence.known_sets()} == {*node.fence.loaded()} == {SET.version, later.version}
+        assert {*fenced_node.fence.known_sets()} == {*fenced_node.fence.loaded()} == {SET.version, later.version}
         for one in (NEXT, later):
-            node.log.decide(StageScripts(one.version, pack(one)))
-        assert node.fence.loaded()[later.version] == "not loaded at redis1 yet", "Redis may have been restarted since"
+            fenced_node.log.decide(StageScripts(one.version, pack(one)))
+        assert fenced_node.fence.loaded()[later.version] == "not loaded at redis1 yet", (
+            "Redis may have been restarted since"
+        )
 
 
 class TestRefusedCalls:
@@ -241,35 +251,35 @@ class TestRefusedCalls:
         node.connect()
         return node.fence
 
-    async def test_a_node_that_has_caught_up_since_sends_the_call_again(self, node: Node) -> None:
-        fence = await self.begun(node)
+    async def test_a_node_that_has_caught_up_since_sends_the_call_again(self, fenced_node: Node) -> None:
+        fence = await self.begun(fenced_node)
         assert await fence.resolve_mismatch(fence.text.encode(), 0)
-        assert node.asked == 0
+        assert fenced_node.asked == 0
 
-    async def test_concurrently_refused_calls_ask_the_leader_once(self, node: Node) -> None:
-        fence = await self.begun(node)
-        node.takes_s = 0.1
+    async def test_concurrently_refused_calls_ask_the_leader_once(self, fenced_node: Node) -> None:
+        fence = await self.begun(fenced_node)
+        fenced_node.takes_s = 0.1
         for number in (1, 2):
             assert await asyncio.gather(*(fence.resolve_mismatch(b"0.old", 0) for _ in range(5))) == [True] * 5
-            assert node.asked == number
+            assert fenced_node.asked == number
 
-    async def test_without_a_leader_a_call_is_not_sent_again(self, node: Node) -> None:
-        fence = await self.begun(node)
-        node.answer = None
+    async def test_without_a_leader_a_call_is_not_sent_again(self, fenced_node: Node) -> None:
+        fence = await self.begun(fenced_node)
+        fenced_node.answer = None
         assert not await fence.resolve_mismatch(None, 0)
         assert fence.refusal_of(0) is None
 
-    async def test_leader_is_asked_at_intervals_while_redis_refuses_the_fence(self, node: Node) -> None:
-        fence = await self.begun(node)
-        node.answer = Answer(0, 0, "", "", refused(READ_ONLY))
+    async def test_leader_is_asked_at_intervals_while_redis_refuses_the_fence(self, fenced_node: Node) -> None:
+        fence = await self.begun(fenced_node)
+        fenced_node.answer = Answer(0, 0, "", "", refused(READ_ONLY))
         for _ in range(3):
             assert not await fence.resolve_mismatch(None, 0)
-        assert (node.asked, type(fence.refusal_of(0))) == (1, StoreReadOnly)
+        assert (fenced_node.asked, type(fence.refusal_of(0))) == (1, StoreReadOnly)
         await asyncio.sleep(fences.REFUSAL_CACHE_S)
-        node.decides = [raised(2, ACCEPTED)]
+        fenced_node.decides = [raised(2, ACCEPTED)]
         assert await fence.resolve_mismatch(None, 0), "there is a new fence to try"
-        assert node.asked == 2
-        node.answer = Answer(0, 0, "", "")
+        assert fenced_node.asked == 2
+        fenced_node.answer = Answer(0, 0, "", "")
         await asyncio.sleep(fences.REFUSAL_CACHE_S + 0.01)
         assert await fence.resolve_mismatch(None, 0)
         assert fence.refusal_of(0) is None
@@ -279,10 +289,10 @@ class TestReadiness:
     """GET /readyz reports the errors that clients would get."""
 
     @pytest.fixture(autouse=True)
-    async def _serving(self, node: Node) -> None:
-        node.log.decide(raised(1, ACCEPTED))
-        node.connect()
-        node.redis.be_of("ours", 1)
+    async def _serving(self, fenced_node: Node) -> None:
+        fenced_node.log.decide(raised(1, ACCEPTED))
+        fenced_node.connect()
+        fenced_node.redis.be_of("ours", 1)
         nothing: Any = None
         self.delegation = Delegation(nothing, Leases(), usual_ms=60_000)
         self.delegation.extend(steady_s(), 10_000)
@@ -294,25 +304,27 @@ class TestReadiness:
         found = await node_health.check(primaries, authority)
         return [one.code if one else None for one in (found.store, found.locks)]
 
-    async def test_only_locks_need_a_delegation_and_everything_needs_writes(self, node: Node) -> None:
-        assert await self.refusals(node) == [None, None]
-        node.redis.put("tokens", f"{2**50} {(1 << COUNTER_BITS) + 1}", 7)  # the end of a quarantine, and the counter
-        assert await self.refusals(node) == [None, "locks_held_back"]
+    async def test_only_locks_need_a_delegation_and_everything_needs_writes(self, fenced_node: Node) -> None:
+        assert await self.refusals(fenced_node) == [None, None]
+        fenced_node.redis.put(
+            "tokens", f"{2**50} {(1 << COUNTER_BITS) + 1}", 7
+        )  # the end of a quarantine, and the counter
+        assert await self.refusals(fenced_node) == [None, "locks_held_back"]
         await asyncio.sleep(11)
-        assert await self.refusals(node) == [None, "no_delegation"]
-        node.link.on_call[CHECK_WRITABLE] = lambda: "READONLY You can't write against a read only replica."
-        assert await self.refusals(node) == ["store_read_only"] * 2
+        assert await self.refusals(fenced_node) == [None, "no_delegation"]
+        fenced_node.link.on_call[CHECK_WRITABLE] = lambda: "READONLY You can't write against a read only replica."
+        assert await self.refusals(fenced_node) == ["store_read_only"] * 2
 
-    async def test_a_lost_fence_counts_only_if_the_leader_does_not_repair_it(self, node: Node) -> None:
-        node.redis.forget(7)
-        assert await self.refusals(node) == ["fence_missing"] * 2
-        node.decides = [raised(2, ACCEPTED)]
-        node.fence.on_generation(lambda: node.redis.be_of("ours", 2))
-        assert await self.refusals(node) == [None, None]
+    async def test_a_lost_fence_counts_only_if_the_leader_does_not_repair_it(self, fenced_node: Node) -> None:
+        fenced_node.redis.forget(7)
+        assert await self.refusals(fenced_node) == ["fence_missing"] * 2
+        fenced_node.decides = [raised(2, ACCEPTED)]
+        fenced_node.fence.on_generation(lambda: fenced_node.redis.be_of("ours", 2))
+        assert await self.refusals(fenced_node) == [None, None]
 
-    async def test_reachable_redis_is_not_ready_before_it_is_admitted(self, node: Node) -> None:
-        node.link.is_admitted = False
-        assert await self.refusals(node) == ["store_unavailable"] * 2
+    async def test_reachable_redis_is_not_ready_before_it_is_admitted(self, fenced_node: Node) -> None:
+        fenced_node.link.is_admitted = False
+        assert await self.refusals(fenced_node) == ["store_unavailable"] * 2
 
 
 class TestRollback:
@@ -328,24 +340,24 @@ class TestRollback:
         made.start()
         return made
 
-    async def test_node_that_used_redis_raises_a_counter_that_reveals_a_rollback(self, node: Node) -> None:
-        watch = await self.watch(node)
-        partition = node.redis.keys.partitions[3]
+    async def test_node_that_used_redis_raises_a_counter_that_reveals_a_rollback(self, fenced_node: Node) -> None:
+        watch = await self.watch(fenced_node)
+        partition = fenced_node.redis.keys.partitions[3]
         await asyncio.sleep(1.1)
-        first = node.fence.tokens.highest(partition)
+        first = fenced_node.fence.tokens.highest(partition)
         assert first == (1 << COUNTER_BITS) + 1
         await asyncio.sleep(5)
-        assert node.fence.tokens.highest(partition) == first, "nothing was called since"
+        assert fenced_node.fence.tokens.highest(partition) == first, "nothing was called since"
         Calls.made += 1
         await asyncio.sleep(1.1)
-        assert node.fence.tokens.highest(partition) == first + 1
-        assert node.asked == 0
-        node.link.ask("DECR", partition.tokens)  # only the last token is forgotten
+        assert fenced_node.fence.tokens.highest(partition) == first + 1
+        assert fenced_node.asked == 0
+        fenced_node.link.ask("DECR", partition.tokens)  # only the last token is forgotten
         await asyncio.sleep(1.1)
-        assert node.asked == 1
-        node.link.incarnation = None
+        assert fenced_node.asked == 1
+        fenced_node.link.incarnation = None
         await asyncio.sleep(3)
-        assert node.asked == 1
+        assert fenced_node.asked == 1
         await watch.stop()
 
 

@@ -111,7 +111,7 @@ class Node:
 
 
 @pytest.fixture
-async def node(servers: dict[str, RedisServer], tmp_path: Path) -> AsyncIterator[Node]:
+async def reporting_node(servers: dict[str, RedisServer], tmp_path: Path) -> AsyncIterator[Node]:
     redis = FencedRedis(servers[DEFAULT_FLAVOUR].port)
     made = Node(redis, tmp_path)
     made.log.decide(RegisterNode(ME, "n1", "disk"))
@@ -122,58 +122,58 @@ async def node(servers: dict[str, RedisServer], tmp_path: Path) -> AsyncIterator
     redis.close()
 
 
-async def test_a_node_reports_each_second_and_more_often_if_less_is_delegated(node: Node) -> None:
+async def test_a_node_reports_each_second_and_more_often_if_less_is_delegated(reporting_node: Node) -> None:
     await asyncio.sleep(5)
-    assert node.pauses_s()[-3:] == [1.0, 1.0, 1.0]
-    before = await node.report()
-    node.log.decide(ChangeSetting("delegation_ms", 2_000))
+    assert reporting_node.pauses_s()[-3:] == [1.0, 1.0, 1.0]
+    before = await reporting_node.report()
+    reporting_node.log.decide(ChangeSetting("delegation_ms", 2_000))
     await asyncio.sleep(0.05)
-    assert len(node.reports) > before, "at once"
+    assert len(reporting_node.reports) > before, "at once"
     await asyncio.sleep(2)
-    assert node.pauses_s()[-3:] == [0.2, 0.2, 0.2]
+    assert reporting_node.pauses_s()[-3:] == [0.2, 0.2, 0.2]
 
 
-async def test_response_extends_the_delegation_up_to_the_configured_length(node: Node) -> None:
+async def test_response_extends_the_delegation_up_to_the_configured_length(reporting_node: Node) -> None:
     await asyncio.sleep(0.02)
-    assert node.delegation.left_s() == pytest.approx(10, abs=0.1)
-    node.answer = Answer(600_000, 0, "", "", tokens=(7,) * PARTITIONS)
+    assert reporting_node.delegation.left_s() == pytest.approx(10, abs=0.1)
+    reporting_node.answer = Answer(600_000, 0, "", "", tokens=(7,) * PARTITIONS)
     await asyncio.sleep(1.1)
-    assert node.delegation.left_s() == pytest.approx(10, abs=1.1)
-    assert node.fence.tokens.all() == (7,) * PARTITIONS
-    node.is_away = True
+    assert reporting_node.delegation.left_s() == pytest.approx(10, abs=1.1)
+    assert reporting_node.fence.tokens.all() == (7,) * PARTITIONS
+    reporting_node.is_away = True
     await asyncio.sleep(11)
-    assert node.delegation.left_s() == 0
+    assert reporting_node.delegation.left_s() == 0
     with pytest.raises(NoDelegation) as refused:
-        node.delegation.check()
+        reporting_node.delegation.check()
     assert refused.value.fields["silent_ms"] == pytest.approx(11_500, abs=600)
 
 
-async def test_report_has_the_lease_time_of_the_earlier_generation_only(node: Node) -> None:
-    node.leases.granted(b"lock", b"alice", 1, "exclusive", 30_000, sent_at=steady_s())
-    before = await node.report()
-    node.log.decide(RaiseGeneration(0, 1, (ACCEPTED,), "lost"))
-    node.leases.granted(b"lock", b"bob", 2, "exclusive", 90_000, sent_at=steady_s())
+async def test_report_has_the_lease_time_of_the_earlier_generation_only(reporting_node: Node) -> None:
+    reporting_node.leases.granted(b"lock", b"alice", 1, "exclusive", 30_000, sent_at=steady_s())
+    before = await reporting_node.report()
+    reporting_node.log.decide(RaiseGeneration(0, 1, (ACCEPTED,), "lost"))
+    reporting_node.leases.granted(b"lock", b"bob", 2, "exclusive", 90_000, sent_at=steady_s())
     await asyncio.sleep(0.05)
-    assert len(node.reports) == before + 1, "at once"
-    report = node.reports[-1][1]
+    assert len(reporting_node.reports) == before + 1, "at once"
+    report = reporting_node.reports[-1][1]
     assert (report.generation, report.run_ids) == (1, ("run of redis1",))
     assert report.old_leases_ms == pytest.approx(30_000, abs=1_100)
 
 
-async def test_only_decisions_that_the_leader_waits_for_trigger_a_report(node: Node) -> None:
+async def test_only_decisions_that_the_leader_waits_for_trigger_a_report(reporting_node: Node) -> None:
     scripts = small_set(2)
     for command, is_awaited in ((EnforceKeys(True), False), (StageScripts(scripts.version, pack(scripts)), True)):
-        before = await node.report()
-        node.log.decide(command)
+        before = await reporting_node.report()
+        reporting_node.log.decide(command)
         await asyncio.sleep(0.05)
-        assert (len(node.reports) > before) is is_awaited
+        assert (len(reporting_node.reports) > before) is is_awaited
 
 
-async def test_a_longer_lease_is_announced_only_while_it_runs(node: Node) -> None:
+async def test_a_longer_lease_is_announced_only_while_it_runs(reporting_node: Node) -> None:
     await asyncio.sleep(0.05)
-    await node.delegation.obtain(600_000)
-    assert node.log.machine.state.cover(ME).lease_ms == 600_000
-    await until(lambda: node.log.machine.state.cover(ME).lease_ms == 60_000, GRANT_GRACE_S + 2)
+    await reporting_node.delegation.obtain(600_000)
+    assert reporting_node.log.machine.state.cover(ME).lease_ms == 600_000
+    await until(lambda: reporting_node.log.machine.state.cover(ME).lease_ms == 60_000, GRANT_GRACE_S + 2)
 
 
 async def test_leases_of_an_earlier_process_are_reported(servers: dict[str, RedisServer], tmp_path: Path) -> None:
@@ -188,28 +188,31 @@ async def test_leases_of_an_earlier_process_are_reported(servers: dict[str, Redi
 
 
 class TestTrouble:
-    async def test_trouble_returns_the_response_to_a_report_sent_after_the_call(self, node: Node) -> None:
-        await node.report()
+    async def test_trouble_returns_the_response_to_a_report_sent_after_the_call(self, reporting_node: Node) -> None:
+        await reporting_node.report()
         asked_s = steady_s()
-        answers = await asyncio.gather(*(node.reporter.report_trouble() for _ in range(3)))
-        assert answers == [node.answer] * 3
+        answers = await asyncio.gather(*(reporting_node.reporter.report_trouble() for _ in range(3)))
+        assert answers == [reporting_node.answer] * 3
         assert steady_s() - asked_s < 0.1, "at once"
-        assert [(at >= asked_s, one.is_troubled) for at, one in node.reports[-2:]] == [(False, False), (True, True)]
+        assert [(at >= asked_s, one.is_troubled) for at, one in reporting_node.reports[-2:]] == [
+            (False, False),
+            (True, True),
+        ]
         await asyncio.sleep(1.1)
-        assert not node.reports[-1][1].is_troubled
+        assert not reporting_node.reports[-1][1].is_troubled
 
-    async def test_node_catches_up_with_the_leaders_log_before_trouble_returns(self, node: Node) -> None:
+    async def test_node_catches_up_with_the_leaders_log_before_trouble_returns(self, reporting_node: Node) -> None:
         await asyncio.sleep(0.5)
         for applied, catches_up in ((5, 1), (4, 0)):
-            node.applied, node.caught_up = 4, 0
-            node.answer = Answer(0, applied, "", "")
-            await node.reporter.report_trouble()
-            assert node.caught_up == catches_up
+            reporting_node.applied, reporting_node.caught_up = 4, 0
+            reporting_node.answer = Answer(0, applied, "", "")
+            await reporting_node.reporter.report_trouble()
+            assert reporting_node.caught_up == catches_up
 
-    async def test_trouble_returns_none_without_a_leader(self, node: Node) -> None:
-        node.is_away, node.soft_state.leader = True, None
+    async def test_trouble_returns_none_without_a_leader(self, reporting_node: Node) -> None:
+        reporting_node.is_away, reporting_node.soft_state.leader = True, None
         asked_s = steady_s()
-        assert await node.reporter.report_trouble() is None
+        assert await reporting_node.reporter.report_trouble() is None
         assert steady_s() - asked_s == pytest.approx(LEADERLESS_S, abs=0.1)
 
 

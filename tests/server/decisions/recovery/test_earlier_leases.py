@@ -61,7 +61,7 @@ def _time_stands_still(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.fixture
-def node(tmp_path: Path) -> Node:
+def registered_node(tmp_path: Path) -> Node:
     made = Node(tmp_path)
     asyncio.run(made.register())
     return made
@@ -74,53 +74,55 @@ def left_ms(node: Node, *, is_disk_new: bool = False) -> int:
     return leases.left_ms()
 
 
-def test_node_without_a_lease_file_assumes_the_announced_length(node: Node) -> None:
-    lives, leases = node.start()
+def test_node_without_a_lease_file_assumes_the_announced_length(registered_node: Node) -> None:
+    lives, leases = registered_node.start()
     asyncio.run(lives.settle())
-    asyncio.run(node.announcement().replace(3_600_000))
+    asyncio.run(registered_node.announcement().replace(3_600_000))
     assert leases.left_ms() == pytest.approx(WORST_MS, abs=1), "announcements of this process do not count"
 
 
 def test_start_catches_up_with_the_log_before_reading_the_announcement(
-    node: Node, monkeypatch: pytest.MonkeyPatch
+    registered_node: Node, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def catch_up(_: float) -> None:
-        node.decisions.decide_late()
+        registered_node.decisions.decide_late()
 
-    monkeypatch.setattr(node.decisions, "confirm_read", catch_up)
-    node.decisions.is_late = True
-    asyncio.run(node.announcement().replace(6 * ANNOUNCED_MS))
-    node.decisions.is_late = False
-    assert left_ms(node) == pytest.approx(6 * WORST_MS, abs=1)
+    monkeypatch.setattr(registered_node.decisions, "confirm_read", catch_up)
+    registered_node.decisions.is_late = True
+    asyncio.run(registered_node.announcement().replace(6 * ANNOUNCED_MS))
+    registered_node.decisions.is_late = False
+    assert left_ms(registered_node) == pytest.approx(6 * WORST_MS, abs=1)
 
 
-def test_cleanly_stopped_node_uses_its_lease_file_once(node: Node) -> None:
-    lives, _ = node.start(is_disk_new=True)
+def test_cleanly_stopped_node_uses_its_lease_file_once(registered_node: Node) -> None:
+    lives, _ = registered_node.start(is_disk_new=True)
     asyncio.run(lives.settle())
     lives.store()
-    assert left_ms(node) == 0
-    assert left_ms(node) == pytest.approx(WORST_MS, abs=1), "the file is gone: this process may have granted more"
+    assert left_ms(registered_node) == 0
+    assert left_ms(registered_node) == pytest.approx(WORST_MS, abs=1), (
+        "the file is gone: this process may have granted more"
+    )
 
 
 @pytest.mark.parametrize("is_interrupted", [False, True], ids=["started", "stopped again without a leader"])
 def test_after_a_reboot_stored_leases_count_from_the_new_start(
-    node: Node, monkeypatch: pytest.MonkeyPatch, *, is_interrupted: bool
+    registered_node: Node, monkeypatch: pytest.MonkeyPatch, *, is_interrupted: bool
 ) -> None:
-    lives, leases = node.start(is_disk_new=True)
+    lives, leases = registered_node.start(is_disk_new=True)
     asyncio.run(lives.settle())
     leases.forget(steady_s() + 100)
     lives.store()
     monkeypatch.setattr(lease_file, "boot_id", lambda: "another")
     monkeypatch.setattr(earlier_leases, "steady_s", lambda: steady_s() + 50)
     if is_interrupted:
-        node.start()[0].store()
-    assert left_ms(node) == pytest.approx(150_000, abs=1)
+        registered_node.start()[0].store()
+    assert left_ms(registered_node) == pytest.approx(150_000, abs=1)
 
 
-def test_after_a_reboot_a_lease_file_of_release_0_4_0_counts_as_a_crash(node: Node) -> None:
+def test_after_a_reboot_a_lease_file_of_release_0_4_0_counts_as_a_crash(registered_node: Node) -> None:
     stored = {"boot": "another", "ends_at": 0.0, "forgotten_end_at": 0.0, "known_at": 5.0, "holds": []}
-    node.path.write_text(json.dumps(stored))
-    assert left_ms(node) == pytest.approx(WORST_MS, abs=1)
+    registered_node.path.write_text(json.dumps(stored))
+    assert left_ms(registered_node) == pytest.approx(WORST_MS, abs=1)
 
 
 def test_a_node_that_registers_again_announces_before_its_first_grant(tmp_path: Path) -> None:
@@ -136,71 +138,71 @@ def test_a_node_that_registers_again_announces_before_its_first_grant(tmp_path: 
     assert announcement.lease_ms == 60_000
 
 
-def test_leases_expire_only_under_the_suspension_that_the_leader_saw(node: Node) -> None:
+def test_leases_expire_only_under_the_suspension_that_the_leader_saw(registered_node: Node) -> None:
     def decide(*commands: Command) -> None:
         for command in commands:
-            asyncio.run(node.decisions.propose(command))
+            asyncio.run(registered_node.decisions.propose(command))
 
     decide(SuspendNode(ME))
-    decide(ResumeNode(ME), SuspendNode(ME), ExpireLeases(ME, node.machine.state.suspensions[ME].index))
-    assert left_ms(node) == pytest.approx(WORST_MS, abs=1)
-    decide(ExpireLeases(ME, node.machine.state.suspensions[ME].index))
-    lives, leases = node.start()
+    decide(ResumeNode(ME), SuspendNode(ME), ExpireLeases(ME, registered_node.machine.state.suspensions[ME].index))
+    assert left_ms(registered_node) == pytest.approx(WORST_MS, abs=1)
+    decide(ExpireLeases(ME, registered_node.machine.state.suspensions[ME].index))
+    lives, leases = registered_node.start()
     asyncio.run(lives.settle())
     assert leases.left_ms() == 0
     with pytest.raises(NotCommitted, match="do not count the leader's leases"):
         asyncio.run(lives.adopt_leases(1_000))
 
 
-def test_node_stopped_before_it_knew_its_earlier_leases_writes_no_lease_file(node: Node) -> None:
-    lives, _ = node.start()
+def test_node_stopped_before_it_knew_its_earlier_leases_writes_no_lease_file(registered_node: Node) -> None:
+    lives, _ = registered_node.start()
     lives.store()
-    assert left_ms(node) == pytest.approx(WORST_MS, abs=1)
+    assert left_ms(registered_node) == pytest.approx(WORST_MS, abs=1)
 
 
-def test_new_disk_has_earlier_leases_only_if_it_replaces_another(node: Node) -> None:
-    assert left_ms(node, is_disk_new=True) == 0
-    asyncio.run(node.decisions.propose(ReplaceDisk(ME, "disk")))
-    assert left_ms(node, is_disk_new=True) == pytest.approx(WORST_MS, abs=1)
+def test_new_disk_has_earlier_leases_only_if_it_replaces_another(registered_node: Node) -> None:
+    assert left_ms(registered_node, is_disk_new=True) == 0
+    asyncio.run(registered_node.decisions.propose(ReplaceDisk(ME, "disk")))
+    assert left_ms(registered_node, is_disk_new=True) == pytest.approx(WORST_MS, abs=1)
 
 
-def test_late_shorter_announcement_of_an_earlier_process_is_void(node: Node) -> None:
+def test_late_shorter_announcement_of_an_earlier_process_is_void(registered_node: Node) -> None:
     async def restart_beside_a_late_decision() -> int:
-        node.decisions.is_late = True
-        await node.announcement().replace(60_000)
-        node.decisions.is_late = False
-        lives, _ = node.start()
+        registered_node.decisions.is_late = True
+        await registered_node.announcement().replace(60_000)
+        registered_node.decisions.is_late = False
+        lives, _ = registered_node.start()
         await lives.settle()
-        node.decisions.decide_late()
-        return node.announcement().lease_ms
+        registered_node.decisions.decide_late()
+        return registered_node.announcement().lease_ms
 
     assert asyncio.run(restart_beside_a_late_decision()) == ANNOUNCED_MS
 
 
-def test_leases_of_a_former_cluster_are_announced_and_outlive_a_crash(node: Node) -> None:
-    lives, leases = node.start(is_disk_new=True)
+def test_leases_of_a_former_cluster_are_announced_and_outlive_a_crash(registered_node: Node) -> None:
+    lives, leases = registered_node.start(is_disk_new=True)
     with pytest.raises(NotCommitted):
         asyncio.run(lives.adopt_leases(3_600_000))
     asyncio.run(lives.settle())
     asyncio.run(lives.adopt_leases(3_600_000))
     assert leases.left_ms() == pytest.approx(3_600_000 * 1.01 / 0.99, abs=1)
-    assert node.announcement().lease_ms == 3_600_000, "so that a silent node counts with them"
-    announced = node.announcement().decided
+    assert registered_node.announcement().lease_ms == 3_600_000, "so that a silent node counts with them"
+    announced = registered_node.announcement().decided
     asyncio.run(lives.adopt_leases(3_600_000))
-    assert node.announcement().decided == announced, "a repeat needs no decision"
-    assert left_ms(node) == pytest.approx(3_600_000 * 1.01 / 0.99, abs=1)
+    assert registered_node.announcement().decided == announced, "a repeat needs no decision"
+    assert left_ms(registered_node) == pytest.approx(3_600_000 * 1.01 / 0.99, abs=1)
 
 
-def test_nothing_is_settled_while_no_leader_decides(node: Node) -> None:
+def test_nothing_is_settled_while_no_leader_decides(registered_node: Node) -> None:
     async def decide_nothing() -> None:
-        node.decisions.is_late = True
-        lives, _ = node.start()
+        registered_node.decisions.is_late = True
+        lives, _ = registered_node.start()
         with pytest.raises(NotCommitted, match="which leases this node may grant"):
             await lives.settle()
         assert not lives.is_settled
-        node.decisions.is_late = False
+        registered_node.decisions.is_late = False
         await lives.settle()
-        node.decisions.is_late = True
+        registered_node.decisions.is_late = True
         with pytest.raises(NotCommitted, match="leases of the former cluster"):
             await lives.adopt_leases(3_600_000)
 

@@ -38,39 +38,39 @@ def authorization(node: LoopNode, *allow: str, **options: Any) -> dict[str, str]
 
 
 @pytest.fixture
-def node(loop_node: LoopNode, name: Name) -> LoopNode:
+def combining_node(loop_node: LoopNode, name: Name) -> LoopNode:
     wait_until(lambda: is_offered(loop_node, name()), "the offer")
     return loop_node
 
 
-def test_request_without_the_header_sees_nothing_of_combined_puts(node: LoopNode, name: Name) -> None:
-    assert list(node.ok("/cache/put", key=name(), value=1)) == ["ok", "version"]
-    assert node.post("/cache/put", {"puts": [{"key": name(), "value": 1}]}).json["code"] == "field_unknown"
+def test_request_without_the_header_sees_nothing_of_combined_puts(combining_node: LoopNode, name: Name) -> None:
+    assert list(combining_node.ok("/cache/put", key=name(), value=1)) == ["ok", "version"]
+    assert combining_node.post("/cache/put", {"puts": [{"key": name(), "value": 1}]}).json["code"] == "field_unknown"
 
 
-def test_puts_of_several_partitions_replace_the_copies_of_the_near_cache(node: LoopNode, name: Name) -> None:
+def test_puts_of_several_partitions_replace_the_copies_of_the_near_cache(combining_node: LoopNode, name: Name) -> None:
     keys = [name() for _ in range(20)]
-    combined(node, dict.fromkeys(keys, "old"))
-    node.ok("/cache/mget", keys=keys)
-    versions = combined(node, {key: key for key in keys}).json["versions"]
-    entries = node.ok("/cache/mget", keys=keys)["entries"]
+    combined(combining_node, dict.fromkeys(keys, "old"))
+    combining_node.ok("/cache/mget", keys=keys)
+    versions = combined(combining_node, {key: key for key in keys}).json["versions"]
+    entries = combining_node.ok("/cache/mget", keys=keys)["entries"]
     assert [(entry["value"], entry["version"]) for entry in entries] == list(zip(keys, versions, strict=True))
 
 
-def test_retry_gets_the_first_versions_and_keeps_a_newer_value(node: LoopNode, name: Name) -> None:
+def test_retry_gets_the_first_versions_and_keeps_a_newer_value(combining_node: LoopNode, name: Name) -> None:
     first, second, request_id = name(), name(), name()
-    response = combined(node, {first: 1, second: 2}, request_id=request_id).json
-    node.ok("/cache/put", key=first, value="newer")
-    assert combined(node, {first: 1, second: 2}, request_id=request_id, cancelled=[0]).json == response
-    assert combined(node, {first: 1, second: 3}, request_id=request_id).json["code"] == "request_id_reused"
-    assert stored(node, first, second) == ["newer", 2]
+    response = combined(combining_node, {first: 1, second: 2}, request_id=request_id).json
+    combining_node.ok("/cache/put", key=first, value="newer")
+    assert combined(combining_node, {first: 1, second: 2}, request_id=request_id, cancelled=[0]).json == response
+    assert combined(combining_node, {first: 1, second: 3}, request_id=request_id).json["code"] == "request_id_reused"
+    assert stored(combining_node, first, second) == ["newer", 2]
 
 
-def test_late_first_attempt_does_not_store_a_put_that_its_retry_left_out(node: LoopNode, name: Name) -> None:
+def test_late_first_attempt_does_not_store_a_put_that_its_retry_left_out(combining_node: LoopNode, name: Name) -> None:
     first, second, request_id = name(), name(), name()
-    response = combined(node, {first: 1, second: 2}, request_id=request_id, cancelled=[0]).json
-    assert combined(node, {first: 1, second: 2}, request_id=request_id).json == response
-    assert (response["versions"][0], stored(node, first, second)) == (0, [None, 2])
+    response = combined(combining_node, {first: 1, second: 2}, request_id=request_id, cancelled=[0]).json
+    assert combined(combining_node, {first: 1, second: 2}, request_id=request_id).json == response
+    assert (response["versions"][0], stored(combining_node, first, second)) == (0, [None, 2])
 
 
 @pytest.mark.parametrize(
@@ -82,61 +82,61 @@ def test_late_first_attempt_does_not_store_a_put_that_its_retry_left_out(node: L
     ],
     ids=["invalid key", "too many puts", "too many bytes"],
 )
-def test_refused_request_stores_none_of_its_puts(node: LoopNode, name: Name, others: dict, code: str) -> None:
+def test_refused_request_stores_none_of_its_puts(combining_node: LoopNode, name: Name, others: dict, code: str) -> None:
     key = name()
-    assert combined(node, {key: 1, **others}).json["code"] == code
-    assert stored(node, key) == [None]
+    assert combined(combining_node, {key: 1, **others}).json["code"] == code
+    assert stored(combining_node, key) == [None]
 
 
-def test_each_put_needs_the_scope_of_its_key(node: LoopNode, name: Name) -> None:
+def test_each_put_needs_the_scope_of_its_key(combining_node: LoopNode, name: Name) -> None:
     prefix = f"{name()}/"
-    headers = authorization(node, f"cache:write:{prefix}")
-    assert combined(node, {f"{prefix}a": 1, name(): 2}, headers).json["code"] == "scope_missing"
-    assert stored(node, f"{prefix}a") == [None]
-    assert combined(node, {f"{prefix}a": 1, f"{prefix}b": 2}, headers).status == 200
+    headers = authorization(combining_node, f"cache:write:{prefix}")
+    assert combined(combining_node, {f"{prefix}a": 1, name(): 2}, headers).json["code"] == "scope_missing"
+    assert stored(combining_node, f"{prefix}a") == [None]
+    assert combined(combining_node, {f"{prefix}a": 1, f"{prefix}b": 2}, headers).status == 200
 
 
-def test_metrics_count_each_put(node: LoopNode, name: Name) -> None:
-    traffic = node.context.traffic
+def test_metrics_count_each_put(combining_node: LoopNode, name: Name) -> None:
+    traffic = combining_node.context.traffic
 
     def counts() -> tuple[int, int]:
         return traffic.responses["/cache/put"][200], sum(traffic.latency["/cache/put"].counts)
 
     responses, timed = counts()
-    combined(node, {name(): 1 for _ in range(5)})
+    combined(combining_node, {name(): 1 for _ in range(5)})
     assert (counts(), traffic.in_flight) == ((responses + 5, timed + 5), 0)
 
 
-def test_quota_counts_each_put_and_ends_the_offer(node: LoopNode, name: Name, monkeypatch) -> None:
+def test_quota_counts_each_put_and_ends_the_offer(combining_node: LoopNode, name: Name, monkeypatch) -> None:
     tenant, admissions, admit = name(), [], TenantUse.admit
-    node.ok("/access/set-tenant", tenant=tenant, prefix=f"{tenant}/")
-    headers = authorization(node, f"cache:write:{tenant}/", tenant=tenant)
-    assert is_offered(node, f"{tenant}/a", **headers)
-    node.ok("/access/set-tenant", tenant=tenant, prefix=f"{tenant}/", requests_per_s=1_000)
+    combining_node.ok("/access/set-tenant", tenant=tenant, prefix=f"{tenant}/")
+    headers = authorization(combining_node, f"cache:write:{tenant}/", tenant=tenant)
+    assert is_offered(combining_node, f"{tenant}/a", **headers)
+    combining_node.ok("/access/set-tenant", tenant=tenant, prefix=f"{tenant}/", requests_per_s=1_000)
     monkeypatch.setattr(TenantUse, "admit", lambda *args, **options: admissions.append(1) or admit(*args, **options))
-    response = combined(node, {f"{tenant}/{number}": 1 for number in range(5)}, headers).json
+    response = combined(combining_node, {f"{tenant}/{number}": 1 for number in range(5)}, headers).json
     assert (len(admissions), list(response)) == (5, ["ok", "versions"])
 
 
-def test_combining_is_not_offered_with_earlier_scripts(node: LoopNode, name: Name, monkeypatch) -> None:
-    scripts = node.context.scripts
+def test_combining_is_not_offered_with_earlier_scripts(combining_node: LoopNode, name: Name, monkeypatch) -> None:
+    scripts = combining_node.context.scripts
     earlier = {script: arguments for script, arguments in scripts._arguments.items() if script != "cache.put_combined"}
     monkeypatch.setattr(scripts, "_arguments", earlier)
-    assert not is_offered(node, name())
+    assert not is_offered(combining_node, name())
 
 
-def test_combining_is_not_offered_on_a_redis_cluster(node: LoopNode, name: Name, monkeypatch) -> None:
+def test_combining_is_not_offered_on_a_redis_cluster(combining_node: LoopNode, name: Name, monkeypatch) -> None:
     monkeypatch.setattr(Scripts, "may_span_partitions", False)
-    assert not is_offered(node, name())
+    assert not is_offered(combining_node, name())
 
 
-def test_names_of_combined_puts_are_added_to_the_index_of_keys(node: LoopNode, name: Name) -> None:
+def test_names_of_combined_puts_are_added_to_the_index_of_keys(combining_node: LoopNode, name: Name) -> None:
     prefix = f"{name()}/"
-    wait_until(lambda: not node.ok("/cache/invalidate", prefix=prefix).get("more"), "the index")
+    wait_until(lambda: not combining_node.ok("/cache/invalidate", prefix=prefix).get("more"), "the index")
     keys = [f"{prefix}{number}" for number in range(10)]
-    combined(node, dict.fromkeys(keys, 1))
-    node.ok("/cache/invalidate", prefix=prefix)
-    assert stored(node, *keys) == [None] * len(keys)
+    combined(combining_node, dict.fromkeys(keys, 1))
+    combining_node.ok("/cache/invalidate", prefix=prefix)
+    assert stored(combining_node, *keys) == [None] * len(keys)
 
 
 @pytest.mark.slow

@@ -65,10 +65,10 @@ def fails(error: type[StoreLoading] | type[OutcomeUnknown]) -> Callable[[], None
 # -- to the dead-letter topic
 
 
-async def test_a_letter_says_where_and_why_it_died(node: DirectNode) -> None:
-    await bury(node, "m", error="no paper", headers={"trace": "a1"})
-    await send(node)
-    assert await headers(node) == {
+async def test_a_letter_says_where_and_why_it_died(direct_node: DirectNode) -> None:
+    await bury(direct_node, "m", error="no paper", headers={"trace": "a1"})
+    await send(direct_node)
+    assert await headers(direct_node) == {
         "trace": "a1",
         "dead-topic": "t",
         "dead-id": "m",
@@ -77,186 +77,188 @@ async def test_a_letter_says_where_and_why_it_died(node: DirectNode) -> None:
         "dead-consumer": "c",
         "dead-error": "no paper",
     }
-    assert await found(node, "t", "dead") == []
+    assert await found(direct_node, "t", "dead") == []
 
 
-async def test_a_letter_that_dies_again_remembers_where_it_died_first(node: DirectNode) -> None:
-    await bury(node, "m")
-    await send(node)
-    first_headers = await headers(node)
+async def test_a_letter_that_dies_again_remembers_where_it_died_first(direct_node: DirectNode) -> None:
+    await bury(direct_node, "m")
+    await send(direct_node)
+    first_headers = await headers(direct_node)
     assert "dead-error" not in first_headers
-    taken = await node.ask("/queue/consume", topic=GRAVE)
-    await node.ask("/queue/bury", topic=GRAVE, receipt=taken["receipt"])
-    await send(node, GRAVE, to="second")
-    assert await headers(node, "second") == first_headers
+    taken = await direct_node.ask("/queue/consume", topic=GRAVE)
+    await direct_node.ask("/queue/bury", topic=GRAVE, receipt=taken["receipt"])
+    await send(direct_node, GRAVE, to="second")
+    assert await headers(direct_node, "second") == first_headers
 
 
-async def test_a_letter_of_a_subscription_names_it_and_goes_back_to_it(node: DirectNode) -> None:
+async def test_a_letter_of_a_subscription_names_it_and_goes_back_to_it(direct_node: DirectNode) -> None:
     for own in ("a", "b"):
-        await node.ask("/queue/subscribe", topic="t", subscription=own)
-    await node.ask("/queue/publish", topic="t", id="m", data="m")
-    taken = await node.ask("/queue/consume", topic="t", subscription="a")
-    await node.ask("/queue/bury", topic="t", subscription="a", receipt=taken["receipt"])
-    await send(node, "t", "a")
-    assert (await headers(node))["dead-subscription"] == "a"
-    assert await node.ask("/queue/redrive", topic=GRAVE) == {"redriven": 1, "left": 0}
-    counts = (await node.ask("/queue/{topic}", topic="t"))["subscriptions"]
+        await direct_node.ask("/queue/subscribe", topic="t", subscription=own)
+    await direct_node.ask("/queue/publish", topic="t", id="m", data="m")
+    taken = await direct_node.ask("/queue/consume", topic="t", subscription="a")
+    await direct_node.ask("/queue/bury", topic="t", subscription="a", receipt=taken["receipt"])
+    await send(direct_node, "t", "a")
+    assert (await headers(direct_node))["dead-subscription"] == "a"
+    assert await direct_node.ask("/queue/redrive", topic=GRAVE) == {"redriven": 1, "left": 0}
+    counts = (await direct_node.ask("/queue/{topic}", topic="t"))["subscriptions"]
     assert [counts[own]["ready"] for own in ("a", "b")] == [1, 1]
 
 
-async def test_a_move_within_one_server_needs_no_free_memory(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
-    await bury(node, "m")
-    monkeypatch.setattr(node.link.memory, "take", lambda _: pytest.fail("a nearly full Redis would refuse this"))
-    await send(node)
-    assert await found(node, GRAVE) == ["m"]
+async def test_a_move_within_one_server_needs_no_free_memory(
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    await bury(direct_node, "m")
+    monkeypatch.setattr(direct_node.link.memory, "take", lambda _: pytest.fail("a nearly full Redis would refuse this"))
+    await send(direct_node)
+    assert await found(direct_node, GRAVE) == ["m"]
 
 
-async def test_letters_that_a_topic_refuses_stay_and_can_be_moved_at_once(node: DirectNode) -> None:
-    await bury(node, "a", "b")
-    await node.ask("/queue/pause", topic=GRAVE, publish=True)
+async def test_letters_that_a_topic_refuses_stay_and_can_be_moved_at_once(direct_node: DirectNode) -> None:
+    await bury(direct_node, "a", "b")
+    await direct_node.ask("/queue/pause", topic=GRAVE, publish=True)
     with pytest.raises(Exception, match="topic_paused"):
-        await send(node)
-    assert await found(node, "t", "dead") == ["a", "b"]
-    await node.ask("/queue/pause", topic=GRAVE, publish=False)
-    await send(node)
-    assert await found(node, GRAVE) == ["a", "b"]
+        await send(direct_node)
+    assert await found(direct_node, "t", "dead") == ["a", "b"]
+    await direct_node.ask("/queue/pause", topic=GRAVE, publish=False)
+    await send(direct_node)
+    assert await found(direct_node, GRAVE) == ["a", "b"]
 
 
-async def test_a_topic_with_little_room_takes_the_first_letters(node: DirectNode) -> None:
-    await bury(node, *"abcde")
-    await node.ask("/queue/settings", topic=GRAVE, max_length=3)
+async def test_a_topic_with_little_room_takes_the_first_letters(direct_node: DirectNode) -> None:
+    await bury(direct_node, *"abcde")
+    await direct_node.ask("/queue/settings", topic=GRAVE, max_length=3)
     with pytest.raises(Exception, match="topic_full"):
-        await send(node)
-    assert (await found(node, GRAVE), await found(node, "t", "dead")) == (["a", "b", "c"], ["d", "e"])
+        await send(direct_node)
+    assert (await found(direct_node, GRAVE), await found(direct_node, "t", "dead")) == (["a", "b", "c"], ["d", "e"])
 
 
 @pytest.mark.parametrize("script", ["queue.move_in", "queue.end_claim"])
 async def test_a_move_whose_outcome_is_unknown_keeps_its_letters_until_it_cannot_take_effect(
-    node: DirectNode, script: str
+    direct_node: DirectNode, script: str
 ) -> None:
-    await bury(node, "a")
-    node.scripts.after[script] = fails(OutcomeUnknown)
+    await bury(direct_node, "a")
+    direct_node.scripts.after[script] = fails(OutcomeUnknown)
     with pytest.raises(OutcomeUnknown):
-        await send(node)
-    assert await node.ask("/queue/redrive", topic="t") == {"redriven": 0, "left": int(script == "queue.move_in")}
-    assert await found(node, GRAVE) == ["a"]
+        await send(direct_node)
+    assert await direct_node.ask("/queue/redrive", topic="t") == {"redriven": 0, "left": int(script == "queue.move_in")}
+    assert await found(direct_node, GRAVE) == ["a"]
 
 
 @pytest.mark.parametrize("to", [{}, {"to": "elsewhere"}])
 @pytest.mark.slow
 async def test_no_redrive_takes_a_letter_whose_move_to_the_dead_letter_topic_was_interrupted(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch, to: dict[str, str]
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch, to: dict[str, str]
 ) -> None:
     monkeypatch.setattr(dead_letter_moves, "CLAIM_MS", 2_000)
-    await node.ask("/queue/settings", topic="t", dead_letter_topic=GRAVE)
-    await bury(node, "a")
-    node.scripts.after["queue.move_in"] = fails(OutcomeUnknown)
+    await direct_node.ask("/queue/settings", topic="t", dead_letter_topic=GRAVE)
+    await bury(direct_node, "a")
+    direct_node.scripts.after["queue.move_in"] = fails(OutcomeUnknown)
     with pytest.raises(OutcomeUnknown):
-        await send(node)
-    del node.scripts.after["queue.move_in"]
-    await outlast_claim(node, 2_000)
-    assert await node.ask("/queue/redrive", topic="t", **to) == {"redriven": 0, "left": 1}
-    await send(node)
-    assert (await found(node, "t", "dead"), await found(node, GRAVE)) == ([], ["a"])
+        await send(direct_node)
+    del direct_node.scripts.after["queue.move_in"]
+    await outlast_claim(direct_node, 2_000)
+    assert await direct_node.ask("/queue/redrive", topic="t", **to) == {"redriven": 0, "left": 1}
+    await send(direct_node)
+    assert (await found(direct_node, "t", "dead"), await found(direct_node, GRAVE)) == ([], ["a"])
 
 
 async def test_a_move_that_stopped_in_the_middle_is_completed_by_the_next(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The letter is stored there, the node ends, and after its claim another node finds the letter here."""
-    await bury(node, "a")
-    node.scripts.after["queue.move_in"] = fails(OutcomeUnknown)
+    await bury(direct_node, "a")
+    direct_node.scripts.after["queue.move_in"] = fails(OutcomeUnknown)
     with monkeypatch.context() as patched:
         patched.setattr(dead_letter_moves, "CLAIM_MS", 1)
         with pytest.raises(OutcomeUnknown):
-            await send(node)
-    node.scripts.after.clear()
-    await outlast_claim(node, 1)
-    assert await found(node, "t", "dead") == ["a"]
-    await send(node)
-    assert (await found(node, GRAVE), await found(node, "t", "dead")) == (["a"], [])
+            await send(direct_node)
+    direct_node.scripts.after.clear()
+    await outlast_claim(direct_node, 1)
+    assert await found(direct_node, "t", "dead") == ["a"]
+    await send(direct_node)
+    assert (await found(direct_node, GRAVE), await found(direct_node, "t", "dead")) == (["a"], [])
 
 
 @pytest.mark.parametrize("is_near", [True, False])
 async def test_nothing_is_moved_after_its_claim_has_ended(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch, is_near: bool
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch, is_near: bool
 ) -> None:
-    monkeypatch.setattr(node.scripts, "are_on_one_server", lambda *_: is_near)
-    await bury(node, "a")
+    monkeypatch.setattr(direct_node.scripts, "are_on_one_server", lambda *_: is_near)
+    await bury(direct_node, "a")
     with monkeypatch.context() as patched:
         patched.setattr(dead_letter_moves, "CLAIM_MS", -1)
         patched.setattr(dead_letter_moves, "_REMOTE_CLAIM_MS", -1)
         with pytest.raises(Exception, match="claim_expired"):
-            await send(node)
-    assert (await found(node, GRAVE), await found(node, "t", "dead")) == ([], ["a"])
-    await send(node)
-    assert await found(node, GRAVE) == ["a"]
+            await send(direct_node)
+    assert (await found(direct_node, GRAVE), await found(direct_node, "t", "dead")) == ([], ["a"])
+    await send(direct_node)
+    assert await found(direct_node, GRAVE) == ["a"]
 
 
 # -- redriven
 
 
-async def test_letters_go_back_as_they_were_published(node: DirectNode) -> None:
-    await bury(node, "m", headers={"trace": "a1"}, priority=3)
-    await bury(node, "n", topic="u")
-    await send(node)
-    await send(node, "u")
-    assert await node.ask("/queue/redrive", topic=GRAVE) == {"redriven": 2, "left": 0}
-    (back,) = (await node.ask("/queue/consume", topic="t", max=9))["messages"]
+async def test_letters_go_back_as_they_were_published(direct_node: DirectNode) -> None:
+    await bury(direct_node, "m", headers={"trace": "a1"}, priority=3)
+    await bury(direct_node, "n", topic="u")
+    await send(direct_node)
+    await send(direct_node, "u")
+    assert await direct_node.ask("/queue/redrive", topic=GRAVE) == {"redriven": 2, "left": 0}
+    (back,) = (await direct_node.ask("/queue/consume", topic="t", max=9))["messages"]
     assert (back["id"], back["attempt"], back["message"]["priority"]) == ("m", 1, 3)
     assert back["message"]["headers"] == {"trace": "a1"}
-    (other,) = (await node.ask("/queue/consume", topic="u", max=9))["messages"]
+    (other,) = (await direct_node.ask("/queue/consume", topic="u", max=9))["messages"]
     assert (other["id"], "headers" in other["message"]) == ("n", False)
 
 
-async def test_a_topics_own_dead_letters_are_ready_again_beside_those_that_go_back(node: DirectNode) -> None:
-    await bury(node, "m")
-    await send(node)
-    await bury(node, "own", topic=GRAVE)  # and with it the one that came from t
-    assert await node.ask("/queue/redrive", topic=GRAVE) == {"redriven": 2, "left": 0}
-    assert (await found(node, GRAVE), await found(node, "t")) == (["own"], ["m"])
+async def test_a_topics_own_dead_letters_are_ready_again_beside_those_that_go_back(direct_node: DirectNode) -> None:
+    await bury(direct_node, "m")
+    await send(direct_node)
+    await bury(direct_node, "own", topic=GRAVE)  # and with it the one that came from t
+    assert await direct_node.ask("/queue/redrive", topic=GRAVE) == {"redriven": 2, "left": 0}
+    assert (await found(direct_node, GRAVE), await found(direct_node, "t")) == (["own"], ["m"])
 
 
-async def test_letters_redriven_to_another_topic_say_where_they_died_and_not_why(node: DirectNode) -> None:
-    await bury(node, "m")
-    assert await node.ask("/queue/redrive", topic="t", to="u") == {"redriven": 1, "left": 0}
-    assert await headers(node, "u") == {"dead-topic": "t", "dead-id": "m"}
+async def test_letters_redriven_to_another_topic_say_where_they_died_and_not_why(direct_node: DirectNode) -> None:
+    await bury(direct_node, "m")
+    assert await direct_node.ask("/queue/redrive", topic="t", to="u") == {"redriven": 1, "left": 0}
+    assert await headers(direct_node, "u") == {"dead-topic": "t", "dead-id": "m"}
 
 
-async def test_redrive_in_place_resets_the_attempt_count(node: DirectNode) -> None:
-    await bury(node, "a", "b", "c")
-    assert await node.ask("/queue/redrive", topic="t", to="t", max=2) == {"redriven": 2, "left": 1}
-    again = await node.ask("/queue/consume", topic="t")
+async def test_redrive_in_place_resets_the_attempt_count(direct_node: DirectNode) -> None:
+    await bury(direct_node, "a", "b", "c")
+    assert await direct_node.ask("/queue/redrive", topic="t", to="t", max=2) == {"redriven": 2, "left": 1}
+    again = await direct_node.ask("/queue/consume", topic="t")
     assert (again["id"], again["attempt"]) == ("a", 1)
 
 
-async def test_a_letter_that_dies_during_a_redrive_stays_where_it_died(node: DirectNode) -> None:
+async def test_a_letter_that_dies_during_a_redrive_stays_where_it_died(direct_node: DirectNode) -> None:
     async def another_dies() -> None:
-        await bury(node, "late", topic=GRAVE)
+        await bury(direct_node, "late", topic=GRAVE)
 
-    await bury(node, "m")
-    await send(node)
-    node.scripts.after["queue.kick"] = another_dies
-    assert await node.ask("/queue/redrive", topic=GRAVE) == {"redriven": 1, "left": 1}
-    assert await found(node, GRAVE, "dead") == ["late"]
+    await bury(direct_node, "m")
+    await send(direct_node)
+    direct_node.scripts.after["queue.kick"] = another_dies
+    assert await direct_node.ask("/queue/redrive", topic=GRAVE) == {"redriven": 1, "left": 1}
+    assert await found(direct_node, GRAVE, "dead") == ["late"]
 
 
 @pytest.mark.parametrize("ids", [None, ["b", "c", "d"]])
 async def test_a_redrive_in_several_steps_takes_as_many_as_were_asked_for(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch, ids: list[str] | None
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch, ids: list[str] | None
 ) -> None:
     monkeypatch.setattr(dead_letter_moves, "COPIED_AT_ONCE_MAX", 2)
-    await bury(node, *"abcde")
+    await bury(direct_node, *"abcde")
     asked = {"ids": ids} if ids else {"max": 3}
     for _ in range(2):
-        response = await node.ask("/queue/redrive", topic="t", to="u", request_id="r", **asked)
+        response = await direct_node.ask("/queue/redrive", topic="t", to="u", request_id="r", **asked)
         assert response == {"redriven": 3, "left": 2}
-        assert node.scripts.calls.count("queue.claim") == 2
-        node.scripts.calls.clear()
-    assert await found(node, "u") == (ids or ["a", "b", "c"])
-    assert (await node.ask("/queue/redrive", topic="t", to="u"))["redriven"] == 2
-    assert node.scripts.calls.count("queue.claim") == 1, "there are no others"
-    other = await node.refusal("/queue/redrive", topic="t", to="v", request_id="r", **asked)
+        assert direct_node.scripts.calls.count("queue.claim") == 2
+        direct_node.scripts.calls.clear()
+    assert await found(direct_node, "u") == (ids or ["a", "b", "c"])
+    assert (await direct_node.ask("/queue/redrive", topic="t", to="u"))["redriven"] == 2
+    assert direct_node.scripts.calls.count("queue.claim") == 1, "there are no others"
+    other = await direct_node.refusal("/queue/redrive", topic="t", to="v", request_id="r", **asked)
     assert other.code == "request_id_reused"
 
 
@@ -269,52 +271,52 @@ async def two_homes(node: DirectNode) -> None:
 
 
 async def test_a_redrive_passes_over_the_letters_of_a_topic_that_takes_none(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    await two_homes(node)
+    await two_homes(direct_node)
     monkeypatch.setattr(dead_letter_moves, "COPIED_AT_ONCE_MAX", 1)
-    await node.ask("/queue/pause", topic="one", publish=True)
-    assert await node.ask("/queue/redrive", topic=GRAVE) == {"redriven": 1, "left": 2}
-    assert (await found(node, GRAVE), await found(node, "two")) == (["a", "b"], ["c"])
-    refused = await node.refusal("/queue/redrive", topic=GRAVE)
+    await direct_node.ask("/queue/pause", topic="one", publish=True)
+    assert await direct_node.ask("/queue/redrive", topic=GRAVE) == {"redriven": 1, "left": 2}
+    assert (await found(direct_node, GRAVE), await found(direct_node, "two")) == (["a", "b"], ["c"])
+    refused = await direct_node.refusal("/queue/redrive", topic=GRAVE)
     assert refused.code == "topic_paused"
 
 
-async def test_redrive_moves_only_letters_of_topics_that_the_caller_may_publish_to(node: DirectNode) -> None:
-    await two_homes(node)
-    assert await node.ask("/queue/redrive", MayPublishToOne(), topic=GRAVE) == {"redriven": 2, "left": 1}
-    assert (await node.refusal("/queue/redrive", MayPublishToOne(), topic=GRAVE)).code == "scope_missing"
-    assert await found(node, GRAVE) == ["c"]
+async def test_redrive_moves_only_letters_of_topics_that_the_caller_may_publish_to(direct_node: DirectNode) -> None:
+    await two_homes(direct_node)
+    assert await direct_node.ask("/queue/redrive", MayPublishToOne(), topic=GRAVE) == {"redriven": 2, "left": 1}
+    assert (await direct_node.refusal("/queue/redrive", MayPublishToOne(), topic=GRAVE)).code == "scope_missing"
+    assert await found(direct_node, GRAVE) == ["c"]
 
 
-async def test_a_letter_whose_subscription_is_gone_stays(node: DirectNode) -> None:
+async def test_a_letter_whose_subscription_is_gone_stays(direct_node: DirectNode) -> None:
     asked = {"topic": "t", "subscription": "s"}
-    await node.ask("/queue/subscribe", **asked)
-    await node.ask("/queue/publish", topic="t", data="m")
-    await node.ask("/queue/bury", **asked, receipt=(await node.ask("/queue/consume", **asked))["receipt"])
-    await send(node, "t", "s")
-    await node.ask("/queue/unsubscribe", **asked)
-    refused = await node.refusal("/queue/redrive", topic=GRAVE)
+    await direct_node.ask("/queue/subscribe", **asked)
+    await direct_node.ask("/queue/publish", topic="t", data="m")
+    await direct_node.ask("/queue/bury", **asked, receipt=(await direct_node.ask("/queue/consume", **asked))["receipt"])
+    await send(direct_node, "t", "s")
+    await direct_node.ask("/queue/unsubscribe", **asked)
+    refused = await direct_node.refusal("/queue/redrive", topic=GRAVE)
     assert (refused.code, refused.fields) == ("subscription_unknown", {"topic": "t", "subscription": "s"})
-    assert await found(node, GRAVE) == ["m"]
+    assert await found(direct_node, GRAVE) == ["m"]
 
 
 async def test_a_topic_that_refuses_the_first_letters_is_not_asked_again(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    await bury(node, "a", "b", "c")
+    await bury(direct_node, "a", "b", "c")
     monkeypatch.setattr(dead_letter_moves, "COPIED_AT_ONCE_MAX", 1)
-    await node.ask("/queue/pause", topic="u", publish=True)
-    assert (await node.refusal("/queue/redrive", topic="t", to="u")).code == "topic_paused"
-    assert node.scripts.calls.count("queue.claim") == 1
+    await direct_node.ask("/queue/pause", topic="u", publish=True)
+    assert (await direct_node.refusal("/queue/redrive", topic="t", to="u")).code == "topic_paused"
+    assert direct_node.scripts.calls.count("queue.claim") == 1
 
 
-async def test_letters_behind_many_other_messages_are_counted_as_left(node: DirectNode) -> None:
+async def test_letters_behind_many_other_messages_are_counted_as_left(direct_node: DirectNode) -> None:
     for _ in range(2):
-        await node.ask("/queue/publish", topic=GRAVE, messages=[{"data": "own"}] * 500)
-    await bury(node, "m")
-    await send(node)
-    assert await node.ask("/queue/redrive", topic=GRAVE) == {"redriven": 0, "left": 1_001}
+        await direct_node.ask("/queue/publish", topic=GRAVE, messages=[{"data": "own"}] * 500)
+    await bury(direct_node, "m")
+    await send(direct_node)
+    assert await direct_node.ask("/queue/redrive", topic=GRAVE) == {"redriven": 0, "left": 1_001}
 
 
 @pytest.mark.parametrize(
@@ -329,42 +331,46 @@ async def test_letters_behind_many_other_messages_are_counted_as_left(node: Dire
     ],
 )
 async def test_a_redrive_is_refused_only_if_it_has_moved_nothing(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch, failing: tuple[str, int], is_paused: bool, code: str
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch, failing: tuple[str, int], is_paused: bool, code: str
 ) -> None:
     script, call = failing
 
     def fail() -> None:
-        if node.scripts.calls.count(script) == call:
+        if direct_node.scripts.calls.count(script) == call:
             raise StoreLoading()
 
-    await two_homes(node)
+    await two_homes(direct_node)
     monkeypatch.setattr(dead_letter_moves, "COPIED_AT_ONCE_MAX", 1)
     if is_paused:
-        await node.ask("/queue/pause", topic="one", publish=True)
-    node.scripts.calls.clear()
-    node.scripts.before[script] = fail
+        await direct_node.ask("/queue/pause", topic="one", publish=True)
+    direct_node.scripts.calls.clear()
+    direct_node.scripts.before[script] = fail
     if code:
-        assert (await node.refusal("/queue/redrive", topic=GRAVE)).code == code
+        assert (await direct_node.refusal("/queue/redrive", topic=GRAVE)).code == code
     else:
-        assert (await node.ask("/queue/redrive", topic=GRAVE))["redriven"] == 1
+        assert (await direct_node.ask("/queue/redrive", topic=GRAVE))["redriven"] == 1
 
 
-async def test_a_redrive_of_nothing_that_cannot_count_is_refused(node: DirectNode) -> None:
-    node.scripts.before["queue.inspect"] = fails(StoreLoading)
-    assert (await node.refusal("/queue/redrive", topic="t")).code == "store_loading"
+async def test_a_redrive_of_nothing_that_cannot_count_is_refused(direct_node: DirectNode) -> None:
+    direct_node.scripts.before["queue.inspect"] = fails(StoreLoading)
+    assert (await direct_node.refusal("/queue/redrive", topic="t")).code == "store_loading"
 
 
 async def test_redrive_reports_an_unknown_outcome_even_after_partial_progress(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    await two_homes(node)
+    await two_homes(direct_node)
     monkeypatch.setattr(dead_letter_moves, "COPIED_AT_ONCE_MAX", 1)
 
     def fail_last() -> None:
-        if node.scripts.calls.count("queue.move_in") == 3:
+        if direct_node.scripts.calls.count("queue.move_in") == 3:
             raise OutcomeUnknown(reason="the connection was lost")
 
-    node.scripts.calls.clear()
-    node.scripts.after["queue.move_in"] = fail_last
-    assert (await node.refusal("/queue/redrive", topic=GRAVE)).code == "outcome_unknown"
-    assert (await found(node, "one"), await found(node, "two"), await found(node, GRAVE)) == (["a", "b"], ["c"], [])
+    direct_node.scripts.calls.clear()
+    direct_node.scripts.after["queue.move_in"] = fail_last
+    assert (await direct_node.refusal("/queue/redrive", topic=GRAVE)).code == "outcome_unknown"
+    assert (await found(direct_node, "one"), await found(direct_node, "two"), await found(direct_node, GRAVE)) == (
+        ["a", "b"],
+        ["c"],
+        [],
+    )

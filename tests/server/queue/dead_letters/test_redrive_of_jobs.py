@@ -41,63 +41,65 @@ async def request_for(node: DirectNode, route: str) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize("route", ROUTES)
-async def test_job_whose_cleanup_was_released_is_skipped_until_it_is_restarted(node: DirectNode, route: str) -> None:
-    delivery = await start(node)
-    await hold(node, delivery, "a")
-    await node.ask("/queue/step", **delivery, name="a", result="x" * 1000)
-    await signal(node)
-    await bury(node, delivery)
-    request = await request_for(node, route)
-    response = await node.ask("/queue/redrive", **request)
+async def test_job_whose_cleanup_was_released_is_skipped_until_it_is_restarted(
+    direct_node: DirectNode, route: str
+) -> None:
+    delivery = await start(direct_node)
+    await hold(direct_node, delivery, "a")
+    await direct_node.ask("/queue/step", **delivery, name="a", result="x" * 1000)
+    await signal(direct_node)
+    await bury(direct_node, delivery)
+    request = await request_for(direct_node, route)
+    response = await direct_node.ask("/queue/redrive", **request)
     assert [job["reason"] for job in response.pop("skipped_jobs")] == ["cleanup_released"]
     assert response == {"redriven": 0, "left": 1, "skipped": 1}
-    assert await drain(node) == [["a"]]
-    assert await node.ask("/queue/redrive", **request, restart=True) == {"redriven": 1, "left": 0}
-    delivery = await deliver(node, request.get("to", "t"))
+    assert await drain(direct_node) == [["a"]]
+    assert await direct_node.ask("/queue/redrive", **request, restart=True) == {"redriven": 1, "left": 0}
+    delivery = await deliver(direct_node, request.get("to", "t"))
     empty = {"steps": [], "signals": [], "errors": [], "concurrent_waits": False}
-    assert await node.ask("/queue/steps", **delivery) == empty
-    await hold(node, delivery, "a")
-    await bury(node, delivery)
-    assert await drain(node, delivery["topic"]) == [["a"]]
+    assert await direct_node.ask("/queue/steps", **delivery) == empty
+    await hold(direct_node, delivery, "a")
+    await bury(direct_node, delivery)
+    assert await drain(direct_node, delivery["topic"]) == [["a"]]
 
 
 @pytest.mark.parametrize("went_on", [False, True])
 @pytest.mark.parametrize("route", ["in place", "to another topic", "from a dead-letter topic"])
 async def test_redrive_forgets_a_stored_failure_unless_a_step_followed_it(
-    node: DirectNode, route: str, went_on: bool
+    direct_node: DirectNode, route: str, went_on: bool
 ) -> None:
-    delivery = await start(node)
-    await node.ask("/queue/step", **delivery, name="charge", result="x" * 1000)
-    await node.ask("/queue/fail-step", **delivery, name="ship", attempt=1, type="OSError", error="down")
+    delivery = await start(direct_node)
+    await direct_node.ask("/queue/step", **delivery, name="charge", result="x" * 1000)
+    await direct_node.ask("/queue/fail-step", **delivery, name="ship", attempt=1, type="OSError", error="down")
     if went_on:
-        await node.ask("/queue/step", **delivery, name="refund", result=1)
-    await bury(node, delivery)
-    request = await request_for(node, route)
-    response = await node.ask("/queue/redrive", **request)
+        await direct_node.ask("/queue/step", **delivery, name="refund", result=1)
+    await bury(direct_node, delivery)
+    request = await request_for(direct_node, route)
+    response = await direct_node.ask("/queue/redrive", **request)
     if went_on:
         assert (response["redriven"], response["skipped_jobs"][0]["reason"]) == (0, "continued_after_failure")
         return
-    delivery = await deliver(node, request.get("to", "t"))
-    await node.ask("/queue/step", **delivery, name="ship", result=1)
-    steps = (await node.ask("/queue/steps", **delivery))["steps"]
+    delivery = await deliver(direct_node, request.get("to", "t"))
+    await direct_node.ask("/queue/step", **delivery, name="ship", result=1)
+    steps = (await direct_node.ask("/queue/steps", **delivery))["steps"]
     assert [(step["name"], step["state"]) for step in steps] == [("charge", "done"), ("ship", "done")]
 
 
 @pytest.mark.parametrize("route", ["in place", "from a dead-letter topic"])
-async def test_restarted_job_waits_for_its_released_cleanups(node: DirectNode, route: str) -> None:
-    delivery = await start(node)
-    await hold(node, delivery, "ab")
-    await bury(node, delivery)
-    await node.ask("/queue/redrive", **await request_for(node, route), restart=True)
-    assert (await find(node))["state"] == "waiting"
-    assert await drain(node) == [["b"], ["a"], [0]]
-    assert_nothing_is_left(node)
+async def test_restarted_job_waits_for_its_released_cleanups(direct_node: DirectNode, route: str) -> None:
+    delivery = await start(direct_node)
+    await hold(direct_node, delivery, "ab")
+    await bury(direct_node, delivery)
+    await direct_node.ask("/queue/redrive", **await request_for(direct_node, route), restart=True)
+    assert (await find(direct_node))["state"] == "waiting"
+    assert await drain(direct_node) == [["b"], ["a"], [0]]
+    assert_nothing_is_left(direct_node)
 
 
 @pytest.mark.parametrize(
     "route", ["in place", "by group", *(pytest.param(route, marks=pytest.mark.slow) for route in ROUTES[-2:])]
 )
-async def test_skipped_jobs_do_not_hide_the_dead_letters_behind_them(node: DirectNode, route: str) -> None:
+async def test_skipped_jobs_do_not_hide_the_dead_letters_behind_them(direct_node: DirectNode, route: str) -> None:
     count, died_ms = 5 if route == "by group" else QUEUE_MOVE_MAX + 5, int(wall_s() * 1000) - HOUR_MS
     cleanup = {"name": "a", "id": "c", "at_ms": 1, "released": True}
     undone = {"journal": {"steps": [], "signals": [], "errors": [], "cleanups": [cleanup]}}
@@ -107,10 +109,10 @@ async def test_skipped_jobs_do_not_hide_the_dead_letters_behind_them(node: Direc
         for number in range(count + 3)
     ]
     for first in range(0, len(letters), 100):
-        await node.ask("/queue/import", topic="t", messages=letters[first : first + 100])
-    request = await request_for(node, route)
+        await direct_node.ask("/queue/import", topic="t", messages=letters[first : first + 100])
+    request = await request_for(direct_node, route)
     for _ in range(2):  # the second is a retry
-        response = await node.ask("/queue/redrive", **request, max=2, request_id="r")
+        response = await direct_node.ask("/queue/redrive", **request, max=2, request_id="r")
         assert (response["redriven"], response["skipped"], response["left"]) == (2, count, count + 1)
     assert len(response["skipped_jobs"]) == min(count, 100)
-    assert await drain(node, request.get("to", "t")) == [[count, count + 1]]
+    assert await drain(direct_node, request.get("to", "t")) == [[count, count + 1]]

@@ -38,197 +38,200 @@ async def counts(node: DirectNode) -> tuple[int, int]:
     return state["ready"], state["consumers"]
 
 
-async def test_a_message_wakes_a_consumer(node: DirectNode) -> None:
-    asking = await begin(node)
-    assert await counts(node) == (0, 1)
-    await publish(node)
-    node.subscriber.deliver()
+async def test_a_message_wakes_a_consumer(direct_node: DirectNode) -> None:
+    asking = await begin(direct_node)
+    assert await counts(direct_node) == (0, 1)
+    await publish(direct_node)
+    direct_node.subscriber.deliver()
     assert (await asking)["message"]["data"] == 1
-    assert (await counts(node), node.queues.waiting_consumers.parked) == ((0, 0), 0)
+    assert (await counts(direct_node), direct_node.queues.waiting_consumers.parked) == ((0, 0), 0)
 
 
 @pytest.mark.parametrize("body", [{"data": 1}, {"messages": [{"data": 1}]}])
 async def test_a_publish_on_the_same_node_wakes_the_first_consumer_without_a_notification(
-    node: DirectNode, body: dict[str, Any]
+    direct_node: DirectNode, body: dict[str, Any]
 ) -> None:
-    first, second = await begin(node), await begin(node)
-    node.scripts.calls.clear()
-    await node.ask("/queue/publish", topic="t", **body)
+    first, second = await begin(direct_node), await begin(direct_node)
+    direct_node.scripts.calls.clear()
+    await direct_node.ask("/queue/publish", topic="t", **body)
     assert (await first)["message"]["data"] == 1
-    assert node.scripts.calls.count("queue.consume") == 1
+    assert direct_node.scripts.calls.count("queue.consume") == 1
     second.cancel()
 
 
-async def test_an_early_wake_up_takes_no_message_of_another_node_and_is_not_repeated(node: DirectNode) -> None:
-    other = DirectNode(node.link, node.keys)
-    earlier, later = await begin(other), await begin(node)
+async def test_an_early_wake_up_takes_no_message_of_another_node_and_is_not_repeated(direct_node: DirectNode) -> None:
+    other = DirectNode(direct_node.link, direct_node.keys)
+    earlier, later = await begin(other), await begin(direct_node)
     for consumes in (1, 0):
-        node.scripts.calls.clear()
-        await node.ask("/queue/publish", topic="t", data=consumes)
+        direct_node.scripts.calls.clear()
+        await direct_node.ask("/queue/publish", topic="t", data=consumes)
         await settled()
-        assert (node.scripts.calls.count("queue.consume"), later.done()) == (consumes, False)
-    for waiting_node, waiting, data in ((other, earlier, 1), (node, later, 0)):
+        assert (direct_node.scripts.calls.count("queue.consume"), later.done()) == (consumes, False)
+    for waiting_node, waiting, data in ((other, earlier, 1), (direct_node, later, 0)):
         waiting_node.subscriber.deliver()
         assert (await waiting)["message"]["data"] == data
     other.subscriber.close()
 
 
 async def test_a_refused_take_ends_the_wait_of_an_early_woken_consumer_that_redis_has_woken_too(
-    node: DirectNode,
+    direct_node: DirectNode,
 ) -> None:
     """Otherwise its only wake-up would be lost."""
 
     async def fail() -> None:
         raise StoreLoading()
 
-    asking = await begin(node)
-    node.scripts.before["queue.consume"] = fail
-    await node.ask("/queue/publish", topic="t", data=1)
-    node.subscriber.deliver()
+    asking = await begin(direct_node)
+    direct_node.scripts.before["queue.consume"] = fail
+    await direct_node.ask("/queue/publish", topic="t", data=1)
+    direct_node.subscriber.deliver()
     with pytest.raises(StoreLoading):
         await asking
-    await node.queues.waiting_consumers.rollbacks.stop()
+    await direct_node.queues.waiting_consumers.rollbacks.stop()
 
 
-async def test_consumer_waits_again_after_a_spurious_wakeup(node: DirectNode) -> None:
-    asking = await begin(node)
-    node.scripts.calls.clear()
-    node.queues.waiting_consumers.wake_all()
-    node.queues.waiting_consumers.on_message(b"somebody who has left")
+async def test_consumer_waits_again_after_a_spurious_wakeup(direct_node: DirectNode) -> None:
+    asking = await begin(direct_node)
+    direct_node.scripts.calls.clear()
+    direct_node.queues.waiting_consumers.wake_all()
+    direct_node.queues.waiting_consumers.on_message(b"somebody who has left")
     await settled()
     assert not asking.done()
-    assert node.scripts.calls == ["queue.consume"]
+    assert direct_node.scripts.calls == ["queue.consume"]
     asking.cancel()
 
 
-async def test_consumer_of_an_idle_topic_joins_the_wait_queue_with_its_first_call(node: DirectNode) -> None:
-    await node.ask("/queue/settings", topic="t", max_length=10)
-    await node.ask("/queue/consume", topic="t", wait_ms=10)
-    node.scripts.calls.clear()
-    asking = await begin(node)
-    await publish(node)
-    node.subscriber.deliver()
+async def test_consumer_of_an_idle_topic_joins_the_wait_queue_with_its_first_call(direct_node: DirectNode) -> None:
+    await direct_node.ask("/queue/settings", topic="t", max_length=10)
+    await direct_node.ask("/queue/consume", topic="t", wait_ms=10)
+    direct_node.scripts.calls.clear()
+    asking = await begin(direct_node)
+    await publish(direct_node)
+    direct_node.subscriber.deliver()
     assert (await asking)["message"]["data"] == 1
-    assert node.scripts.calls.count("queue.consume") == 2
+    assert direct_node.scripts.calls.count("queue.consume") == 2
 
 
-async def test_ready_message_is_delivered_when_no_more_consumers_may_wait(node: DirectNode) -> None:
-    await node.ask("/queue/consume", topic="t", wait_ms=10)
-    waiting = [await begin(node, topic="other") for _ in range(10)]
-    await publish(node)
-    assert (await node.ask("/queue/consume", topic="t", wait_ms=LONG_MS))["message"]["data"] == 1
-    node.queues.waiting_consumers.close()
+async def test_ready_message_is_delivered_when_no_more_consumers_may_wait(direct_node: DirectNode) -> None:
+    await direct_node.ask("/queue/consume", topic="t", wait_ms=10)
+    waiting = [await begin(direct_node, topic="other") for _ in range(10)]
+    await publish(direct_node)
+    assert (await direct_node.ask("/queue/consume", topic="t", wait_ms=LONG_MS))["message"]["data"] == 1
+    direct_node.queues.waiting_consumers.close()
     await asyncio.gather(*waiting)
 
 
-async def test_retries_on_an_idle_topic_during_an_outage_need_only_one_withdrawal(node: DirectNode) -> None:
+async def test_retries_on_an_idle_topic_during_an_outage_need_only_one_withdrawal(direct_node: DirectNode) -> None:
     async def fail() -> None:
         raise StoreLoading()
 
-    await node.ask("/queue/consume", topic="t", wait_ms=10)
+    await direct_node.ask("/queue/consume", topic="t", wait_ms=10)
     for _ in range(3):
-        node.scripts.before["queue.consume"] = fail
-        assert (await node.refusal("/queue/consume", topic="t", wait_ms=LONG_MS)).code == "store_loading"
-    await node.queues.waiting_consumers.rollbacks.stop()
-    assert node.scripts.calls.count("queue.withdraw") == 1
+        direct_node.scripts.before["queue.consume"] = fail
+        assert (await direct_node.refusal("/queue/consume", topic="t", wait_ms=LONG_MS)).code == "store_loading"
+    await direct_node.queues.waiting_consumers.rollbacks.stop()
+    assert direct_node.scripts.calls.count("queue.withdraw") == 1
 
 
-async def test_wait_times_out_with_no_message(node: DirectNode) -> None:
-    assert await node.ask("/queue/consume", topic="t", wait_ms=10) == {"message": None}
-    assert (await counts(node), node.queues.waiting_consumers.parked) == ((0, 0), 0)
+async def test_wait_times_out_with_no_message(direct_node: DirectNode) -> None:
+    assert await direct_node.ask("/queue/consume", topic="t", wait_ms=10) == {"message": None}
+    assert (await counts(direct_node), direct_node.queues.waiting_consumers.parked) == ((0, 0), 0)
 
 
 @pytest.mark.parametrize("is_unknown", [False, True])
-async def test_cancelled_consumer_leaves_the_wait_queue(node: DirectNode, is_unknown: bool) -> None:
+async def test_cancelled_consumer_leaves_the_wait_queue(direct_node: DirectNode, is_unknown: bool) -> None:
     """Also when the subscription has gone with it."""
     named = {"subscription": "s"} if is_unknown else {}
     if is_unknown:
-        await node.ask("/queue/subscribe", topic="t", subscription="s")
-    asking = await begin(node, **named)
+        await direct_node.ask("/queue/subscribe", topic="t", subscription="s")
+    asking = await begin(direct_node, **named)
     if is_unknown:
-        await node.ask("/queue/unsubscribe", topic="t", subscription="s")
+        await direct_node.ask("/queue/unsubscribe", topic="t", subscription="s")
     asking.cancel()
     await settled()
-    await node.queues.waiting_consumers.rollbacks.stop()
-    assert (await counts(node), node.queues.waiting_consumers.parked) == ((0, 0), 0)
-    assert not node.queues.waiting_consumers.withdrawals._pending
+    await direct_node.queues.waiting_consumers.rollbacks.stop()
+    assert (await counts(direct_node), direct_node.queues.waiting_consumers.parked) == ((0, 0), 0)
+    assert not direct_node.queues.waiting_consumers.withdrawals._pending
 
 
-async def test_a_repeat_gets_the_messages_that_the_first_waited_for(node: DirectNode) -> None:
+async def test_a_repeat_gets_the_messages_that_the_first_waited_for(direct_node: DirectNode) -> None:
     """Whatever the retry's own `wait_ms` is."""
-    asking = await begin(node, request_id="r")
-    await publish(node)
-    node.subscriber.deliver()
+    asking = await begin(direct_node, request_id="r")
+    await publish(direct_node)
+    direct_node.subscriber.deliver()
     got = await asking
-    assert [await node.ask("/queue/consume", topic="t", request_id="r", wait_ms=ms) for ms in (0, 9)] == [got, got]
+    assert [await direct_node.ask("/queue/consume", topic="t", request_id="r", wait_ms=ms) for ms in (0, 9)] == [
+        got,
+        got,
+    ]
     asked = {"receipt": got["receipt"], "then": "consume", "request_id": "s"}
-    acking = await begin(node, "/queue/ack", **asked)
-    await publish(node, 2)
-    node.subscriber.deliver()
+    acking = await begin(direct_node, "/queue/ack", **asked)
+    await publish(direct_node, 2)
+    direct_node.subscriber.deliver()
     response = await acking
     assert response["next"]["messages"][0]["message"]["data"] == 2
-    assert await node.ask("/queue/ack", topic="t", wait_ms=LONG_MS, **asked) == response
-    other = await node.refusal("/queue/consume", topic="t", request_id="r", max=2)
+    assert await direct_node.ask("/queue/ack", topic="t", wait_ms=LONG_MS, **asked) == response
+    other = await direct_node.refusal("/queue/consume", topic="t", request_id="r", max=2)
     assert other.code == "request_id_reused"
 
 
-async def test_number_of_waiting_consumers_is_limited(node: DirectNode) -> None:
-    waiting = [await begin(node) for _ in range(10)]
-    refused = await node.refusal("/queue/consume", topic="t", wait_ms=LONG_MS)
+async def test_number_of_waiting_consumers_is_limited(direct_node: DirectNode) -> None:
+    waiting = [await begin(direct_node) for _ in range(10)]
+    refused = await direct_node.refusal("/queue/consume", topic="t", wait_ms=LONG_MS)
     assert (refused.code, refused.fields) == ("consumers_full", {"limit": 10})
-    node.queues.waiting_consumers.close()
+    direct_node.queues.waiting_consumers.close()
     assert await asyncio.gather(*waiting) == [{"message": None}] * 10, "the node stops"
-    assert await node.ask("/queue/consume", topic="t", wait_ms=LONG_MS) == {"message": None}
+    assert await direct_node.ask("/queue/consume", topic="t", wait_ms=LONG_MS) == {"message": None}
 
 
 async def test_consumers_poll_again_when_redis_has_lost_their_session(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def fail_once() -> None:
         raise StoreLoading()
 
     monkeypatch.setattr(waiting_consumers, "RENEWED_EVERY_S", 0.01)
-    asking = await begin(node)
-    partition = node.keys.partition_of(b"t")
-    await node.link.execute("DEL", partition.sessions, partition.waiting_consumers + b"t")
-    await publish(node)
-    node.scripts.before["queue.renew_session"] = fail_once
-    node.queues.waiting_consumers.start()
+    asking = await begin(direct_node)
+    partition = direct_node.keys.partition_of(b"t")
+    await direct_node.link.execute("DEL", partition.sessions, partition.waiting_consumers + b"t")
+    await publish(direct_node)
+    direct_node.scripts.before["queue.renew_session"] = fail_once
+    direct_node.queues.waiting_consumers.start()
     async with asyncio.timeout(DEADLINE_S):
         assert (await asking)["message"]["data"] == 1
-    node.scripts.calls.clear()
-    await node.queues.waiting_consumers.stop()
-    task = node.queues.waiting_consumers._task
+    direct_node.scripts.calls.clear()
+    await direct_node.queues.waiting_consumers.stop()
+    task = direct_node.queues.waiting_consumers._task
     assert task
     assert task.done()
 
 
-async def test_stopping_node_finishes_its_withdrawals_first(node: DirectNode) -> None:
-    asking = await begin(node)
-    waiting = node.queues.waiting_consumers
+async def test_stopping_node_finishes_its_withdrawals_first(direct_node: DirectNode) -> None:
+    asking = await begin(direct_node)
+    waiting = direct_node.queues.waiting_consumers
     waiting.start()
-    node.scripts.before["queue.withdraw"] = settled  # so the withdrawal is in flight when the node stops
+    direct_node.scripts.before["queue.withdraw"] = settled  # so the withdrawal is in flight when the node stops
     asking.cancel()
     await asyncio.wait([asking])
     await waiting.stop()
-    assert await counts(node) == (0, 0)
+    assert await counts(direct_node) == (0, 0)
 
 
-async def test_unknown_outcome_ends_the_wait_and_leaves_the_wait_queue(node: DirectNode) -> None:
-    asking = await begin(node)
+async def test_unknown_outcome_ends_the_wait_and_leaves_the_wait_queue(direct_node: DirectNode) -> None:
+    asking = await begin(direct_node)
 
     async def fail() -> None:
         raise OutcomeUnknown(reason="the connection was lost")
 
-    node.scripts.after["queue.consume"] = fail
-    node.queues.waiting_consumers.wake_all(node.keys.partition_of(b"t"))
+    direct_node.scripts.after["queue.consume"] = fail
+    direct_node.queues.waiting_consumers.wake_all(direct_node.keys.partition_of(b"t"))
     with pytest.raises(OutcomeUnknown):
         await asking
-    await node.queues.waiting_consumers.rollbacks.stop()
-    assert await counts(node) == (0, 0)
+    await direct_node.queues.waiting_consumers.rollbacks.stop()
+    assert await counts(direct_node) == (0, 0)
 
 
-async def test_a_consumer_whose_key_ended_during_a_call_takes_no_later_message(node: DirectNode) -> None:
+async def test_a_consumer_whose_key_ended_during_a_call_takes_no_later_message(direct_node: DirectNode) -> None:
     class Revoked(RemoteCaller):
         def watch(self, end: Any) -> None:
             end(KeyUnknown())
@@ -237,16 +240,16 @@ async def test_a_consumer_whose_key_ended_during_a_call_takes_no_later_message(n
             return
 
     async def publish_meanwhile() -> None:
-        await publish(node)
-        node.subscriber.deliver()
+        await publish(direct_node)
+        direct_node.subscriber.deliver()
 
     def at_its_join() -> None:
-        if node.queues.waiting_consumers.parked:
-            del node.scripts.before["queue.consume"]
-            node.scripts.after["queue.consume"] = publish_meanwhile
+        if direct_node.queues.waiting_consumers.parked:
+            del direct_node.scripts.before["queue.consume"]
+            direct_node.scripts.after["queue.consume"] = publish_meanwhile
 
-    await node.ask("/queue/settings", topic="t", max_length=10)
-    node.scripts.before["queue.consume"] = at_its_join
-    assert (await node.refusal("/queue/consume", Revoked(), topic="t", wait_ms=LONG_MS)).code == "key_unknown"
-    await node.queues.waiting_consumers.rollbacks.stop()
-    assert await counts(node) == (1, 0)
+    await direct_node.ask("/queue/settings", topic="t", max_length=10)
+    direct_node.scripts.before["queue.consume"] = at_its_join
+    assert (await direct_node.refusal("/queue/consume", Revoked(), topic="t", wait_ms=LONG_MS)).code == "key_unknown"
+    await direct_node.queues.waiting_consumers.rollbacks.stop()
+    assert await counts(direct_node) == (1, 0)

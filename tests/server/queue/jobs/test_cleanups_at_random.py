@@ -88,8 +88,10 @@ class Workload:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(8))
-async def test_each_cleanup_runs_once_and_in_order_exactly_if_its_job_has_failed(node: DirectNode, seed: int) -> None:
-    work = Workload(node, Random(seed), "while_running" if seed % 2 else "until_end")
+async def test_each_cleanup_runs_once_and_in_order_exactly_if_its_job_has_failed(
+    direct_node: DirectNode, seed: int
+) -> None:
+    work = Workload(direct_node, Random(seed), "while_running" if seed % 2 else "until_end")
     await work.configure()
     actions = (work.publish, work.consume, work.finish, work.redrive, work.reimport, work.back_off, work.wake)
     for action in work.rng.choices(actions, weights=(3, 5, 8, 2, 1, 3, 1), k=200):
@@ -101,4 +103,4 @@ async def test_each_cleanup_runs_once_and_in_order_exactly_if_its_job_has_failed
         await work.consume()
     assert not any(work.released.values())
     await work.ask("purge", state="dead")
-    assert_nothing_is_left(node)
+    assert_nothing_is_left(direct_node)

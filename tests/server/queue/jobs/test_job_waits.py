@@ -16,26 +16,28 @@ async def running(node: DirectNode, *ids: str, **more: Any) -> list[str]:
 
 
 @pytest.mark.parametrize("woken_by", ["notice", "gap", "own ack"])
-async def test_a_wait_ends_with_the_job_even_if_the_notice_is_lost(node: DirectNode, woken_by: str) -> None:
-    (receipt,) = await running(node, "j", keep_finished_ms=60_000)
-    waiting, looked = node.queues.waiting_consumers, asyncio.Event()
-    node.subscriber.subscribe(waiting.job_notices.channel, waiting.job_notices.on_message)
-    node.scripts.after["queue.find"] = looked.set
-    found = asyncio.create_task(node.ask("/queue/find", topic="t", id="j", wait_ms=60_000))
+async def test_a_wait_ends_with_the_job_even_if_the_notice_is_lost(direct_node: DirectNode, woken_by: str) -> None:
+    (receipt,) = await running(direct_node, "j", keep_finished_ms=60_000)
+    waiting, looked = direct_node.queues.waiting_consumers, asyncio.Event()
+    direct_node.subscriber.subscribe(waiting.job_notices.channel, waiting.job_notices.on_message)
+    direct_node.scripts.after["queue.find"] = looked.set
+    found = asyncio.create_task(direct_node.ask("/queue/find", topic="t", id="j", wait_ms=60_000))
     await looked.wait()
-    ask = node.ask if woken_by == "own ack" else node.ask_another
+    ask = direct_node.ask if woken_by == "own ack" else direct_node.ask_another
     await ask("/queue/ack", topic="t", receipt=receipt, result=7)
     if woken_by == "notice":
-        node.subscriber.deliver()
+        direct_node.subscriber.deliver()
     elif woken_by == "gap":
         waiting.wake_all()
     assert (await asyncio.wait_for(found, 5))["result"] == 7
-    assert node.scripts.calls.count("queue.find") == 2
+    assert direct_node.scripts.calls.count("queue.find") == 2
 
 
-async def test_what_earlier_scripts_would_misread_is_refused(node: DirectNode) -> None:
+async def test_what_earlier_scripts_would_misread_is_refused(direct_node: DirectNode) -> None:
     earlier = {name: script for name, script in shipped().scripts.items() if name != "queue.cancel"}
-    node.scripts.activate(replace(shipped(), version="earlier", scripts=earlier), GENERATION, b"%d.set" % GENERATION)
+    direct_node.scripts.activate(
+        replace(shipped(), version="earlier", scripts=earlier), GENERATION, b"%d.set" % GENERATION
+    )
     requests: dict[str, dict[str, Any]] = {
         "publish": {"data": 1, "keep_finished_ms": 1},
         "settings": {"keep_finished_ms": 1},
@@ -44,5 +46,5 @@ async def test_what_earlier_scripts_would_misread_is_refused(node: DirectNode) -
         "find": {"id": "j", "wait_ms": 1},
     }
     for route, fields in requests.items():
-        assert (await node.refusal(f"/queue/{route}", topic="t", **fields)).code == "script_absent"
-    assert not node.scripts.calls
+        assert (await direct_node.refusal(f"/queue/{route}", topic="t", **fields)).code == "script_absent"
+    assert not direct_node.scripts.calls

@@ -57,41 +57,41 @@ async def five_topics(node: DirectNode) -> None:
     [("name", "a"), ("depth", "deep"), ("dead", "graves"), ("oldest", "oldest"), ("running", "running")],
 )
 async def test_the_order_decides_which_topic_is_first(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch, sort: str, first: str, is_summed_up: bool
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch, sort: str, first: str, is_summed_up: bool
 ) -> None:
     """Also if the order comes from what the owners of the partitions have counted."""
-    await five_topics(node)
+    await five_topics(direct_node)
     if is_summed_up:
         monkeypatch.setattr(cached_list, "KEPT_FROM", 5)
-        await own(node).count()
-        node.scripts.calls.clear()
-    assert (await listed(node, sort=sort))[0] == first
+        await own(direct_node).count()
+        direct_node.scripts.calls.clear()
+    assert (await listed(direct_node, sort=sort))[0] == first
     pages, cursor = list[str](), cast(str | None, "")
     while cursor is not None:
-        page = await node.ask("/queues", sort=sort, limit=1, cursor=cursor)
+        page = await direct_node.ask("/queues", sort=sort, limit=1, cursor=cursor)
         pages += [one["topic"] for one in page["topics"]]
         cursor = page["cursor"]
     assert (pages[0], sorted(pages)) == (first, ["a", "deep", "graves", "oldest", "running"])
-    assert ("queue.topics" in node.scripts.calls) is not is_summed_up
+    assert ("queue.topics" in direct_node.scripts.calls) is not is_summed_up
 
 
-async def test_last_page_has_no_cursor_and_a_cursor_is_bound_to_its_sort_order(node: DirectNode) -> None:
+async def test_last_page_has_no_cursor_and_a_cursor_is_bound_to_its_sort_order(direct_node: DirectNode) -> None:
     for topic in ("a1", "a2", "b"):
-        await publish(node, topic)
-    page = await node.ask("/queues", prefix="a", limit=2)
+        await publish(direct_node, topic)
+    page = await direct_node.ask("/queues", prefix="a", limit=2)
     assert ([one["topic"] for one in page["topics"]], page["cursor"]) == (["a1", "a2"], None)
-    cursor = (await node.ask("/queues", limit=1))["cursor"]
-    refused = await node.refusal("/queues", limit=1, cursor=cursor, sort="depth")
+    cursor = (await direct_node.ask("/queues", limit=1))["cursor"]
+    refused = await direct_node.refusal("/queues", limit=1, cursor=cursor, sort="depth")
     assert (refused.fields["field"], "sorted by name" in refused.detail) == ("cursor", True)
 
 
-async def test_listed_topic_shows_its_counts_and_ages(node: DirectNode) -> None:
-    await publish(node, "t", 2)
-    await node.ask("/queue/settings", topic="t", max_length=2)
-    (before,) = (await node.ask("/queues"))["topics"]
+async def test_listed_topic_shows_its_counts_and_ages(direct_node: DirectNode) -> None:
+    await publish(direct_node, "t", 2)
+    await direct_node.ask("/queue/settings", topic="t", max_length=2)
+    (before,) = (await direct_node.ask("/queues"))["topics"]
     assert (before["is_full"], before["oldest_age_ms"] is None, before["longest_delivery_ms"]) == (True, False, None)
-    await node.ask("/queue/consume", topic="t", max=2)
-    (after,) = (await node.ask("/queues"))["topics"]
+    await direct_node.ask("/queue/consume", topic="t", max=2)
+    (after,) = (await direct_node.ask("/queues"))["topics"]
     assert (after["inflight"], after["oldest_age_ms"], after["longest_delivery_ms"] is None) == (2, None, False)
 
 
@@ -102,41 +102,43 @@ def test_what_began_in_this_millisecond_has_an_age() -> None:
     assert (summary_of(counted).next_published_ms, summary_of(counted).running_since_ms) == (5, 5)
 
 
-async def test_all_topics_together_have_a_depth_and_dead_letters(node: DirectNode) -> None:
-    await five_topics(node)
-    assert await node.topics.totals() == (6, 2)
+async def test_all_topics_together_have_a_depth_and_dead_letters(direct_node: DirectNode) -> None:
+    await five_topics(direct_node)
+    assert await direct_node.topics.totals() == (6, 2)
 
 
 async def test_history_has_a_depth_only_while_the_topic_is_among_the_largest(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(list_topics, "TOPICS_KEPT", 1)
     for topic, count in (("a", 1), ("b", 2), ("a", 2)):
-        await publish(node, topic, count)
-        await node.topics.totals()
-    days = [await node.topics.day_of(topic, None) for topic in "abc"]
+        await publish(direct_node, topic, count)
+        await direct_node.topics.totals()
+    days = [await direct_node.topics.day_of(topic, None) for topic in "abc"]
     assert [[one.depth for one in day.moments] for day in days] == [[1, None, 3, 3], [2, None, 2], [0]]
 
 
 async def test_partition_owners_store_summaries_if_there_are_many_topics(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(own_topics, "KEYS_FROM", 1)
-    await publish(node, "t")
-    assert await topic_summaries.read(node.scripts, node.keys.partitions) is None
-    assert await own(node).count_if_many() > 0
-    summaries = await topic_summaries.read(node.scripts, node.keys.partitions)
+    await publish(direct_node, "t")
+    assert await topic_summaries.read(direct_node.scripts, direct_node.keys.partitions) is None
+    assert await own(direct_node).count_if_many() > 0
+    summaries = await topic_summaries.read(direct_node.scripts, direct_node.keys.partitions)
     assert summaries
     assert [(one.name, one.depth) for some in summaries for one in some] == [(b"t", 1)]
 
 
-async def test_few_topics_are_not_counted_in_the_background(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
-    keys = int(await node.link.execute("DBSIZE"))
+async def test_few_topics_are_not_counted_in_the_background(
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    keys = int(await direct_node.link.execute("DBSIZE"))
     for least, calls in ((keys + 1, False), (keys, True)):
         monkeypatch.setattr(own_topics, "KEYS_FROM", least)
-        node.scripts.calls.clear()
-        await own(node).count_if_many()
-        assert bool(node.scripts.calls) is calls
+        direct_node.scripts.calls.clear()
+        await own(direct_node).count_if_many()
+        assert bool(direct_node.scripts.calls) is calls
 
 
 # -- lists that are kept
@@ -200,9 +202,9 @@ def shown(metrics: TopicMetrics) -> dict[tuple[str, str], float]:
     }
 
 
-async def test_metrics_show_the_topics_with_the_most_messages(node: DirectNode) -> None:
-    await five_topics(node)
-    metrics = TopicMetrics(own(node), node.queues, 2)
+async def test_metrics_show_the_topics_with_the_most_messages(direct_node: DirectNode) -> None:
+    await five_topics(direct_node)
+    metrics = TopicMetrics(own(direct_node), direct_node.queues, 2)
     assert shown(metrics)["simpul_topics_counted", ""] == 0
     await metrics.refresh()
     found = shown(metrics)
@@ -213,7 +215,7 @@ async def test_metrics_show_the_topics_with_the_most_messages(node: DirectNode) 
     assert (found["simpul_topic_dead_letters", "graves"], found["simpul_topic_oldest_age_seconds", "graves"]) == (2, 0)
     assert found["simpul_topic_longest_delivery_seconds", "deep"] == 0
     assert (found["simpul_topics_counted", ""], found["simpul_topics_left_out", ""]) == (1, 3)
-    node.scripts.before["queue.topics"] = _loading
+    direct_node.scripts.before["queue.topics"] = _loading
     await metrics.refresh()
     assert shown(metrics)["simpul_topics_counted", ""] == 0, "no old numbers"
 
@@ -222,65 +224,69 @@ def _loading() -> None:
     raise StoreLoading()
 
 
-async def test_metrics_without_topics_ask_redis_nothing(node: DirectNode) -> None:
-    metrics = TopicMetrics(own(node), node.queues, 0)
+async def test_metrics_without_topics_ask_redis_nothing(direct_node: DirectNode) -> None:
+    metrics = TopicMetrics(own(direct_node), direct_node.queues, 0)
     await metrics.refresh()
     assert ("simpul_topics_counted", "") not in shown(metrics), "its 0 would raise an alert"
-    assert node.scripts.calls == []
+    assert direct_node.scripts.calls == []
 
 
 @pytest.mark.parametrize(
     ("least", "age_s", "is_kept"), [(2, COUNTED_S - 0.5, True), (2, COUNTED_S, False), (3, 0.0, False)]
 )
 async def test_metrics_use_the_counts_of_the_background(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch, least: int, age_s: float, is_kept: bool
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch, least: int, age_s: float, is_kept: bool
 ) -> None:
     time = Time(monkeypatch)
-    await publish(node, "a")
-    await publish(node, "b")
+    await publish(direct_node, "a")
+    await publish(direct_node, "b")
     monkeypatch.setattr(cached_list, "KEPT_FROM", least)
-    owned = [*node.keys.partitions]
-    topics = OwnTopics(node.scripts, node.scripts.primaries, lambda: owned)
+    owned = [*direct_node.keys.partitions]
+    topics = OwnTopics(direct_node.scripts, direct_node.scripts.primaries, lambda: owned)
     await topics.count()
     time.now += age_s
-    node.scripts.calls.clear()
+    direct_node.scripts.calls.clear()
     assert len(await topics.counted()) == 2
-    assert (node.scripts.calls == []) is is_kept
-    owned.remove(node.keys.partition_of(b"a"))
+    assert (direct_node.scripts.calls == []) is is_kept
+    owned.remove(direct_node.keys.partition_of(b"a"))
     assert [one.name for one in await topics.counted()] == [b"b"]
 
 
 # -- rates
 
 
-async def test_rate_of_slow_jobs_is_steady_between_their_ends(node: DirectNode) -> None:
-    await publish(node, "t", 5)
+async def test_rate_of_slow_jobs_is_steady_between_their_ends(direct_node: DirectNode) -> None:
+    await publish(direct_node, "t", 5)
     shown = []
     for interval in range(12):
         if interval % 3 == 0:  # a job ends every 30 s
-            await node.ask("/queue/ack", topic="t", receipt=(await node.ask("/queue/consume", topic="t"))["receipt"])
-        await node.queues.rates.report(10.0)
-        (listed,) = (await node.ask("/queues"))["topics"]
-        current = (await node.ask("/queues/history", topic="t"))["moments"][-1]
+            await direct_node.ask(
+                "/queue/ack", topic="t", receipt=(await direct_node.ask("/queue/consume", topic="t"))["receipt"]
+            )
+        await direct_node.queues.rates.report(10.0)
+        (listed,) = (await direct_node.ask("/queues"))["topics"]
+        current = (await direct_node.ask("/queues/history", topic="t"))["moments"][-1]
         shown += [listed["acknowledged_per_s"], current["acknowledged_per_s"]]
     assert set(shown[12:]) == {0.033}
 
 
-async def test_rates_are_reported_until_they_reach_zero(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_rates_are_reported_until_they_reach_zero(
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(rates, "REPORT_INTERVAL_S", 0.01)
     monkeypatch.setattr(rates, "WINDOW_S", 0.0)  # only the last interval
-    own_rates = node.queues.rates
+    own_rates = direct_node.queues.rates
     await own_rates.report(1.0)
-    assert node.scripts.calls == []
-    await publish(node, "t", 4)
+    assert direct_node.scripts.calls == []
+    await publish(direct_node, "t", 4)
     await own_rates.report(2.0)
-    (listed,) = (await node.ask("/queues"))["topics"]
+    (listed,) = (await direct_node.ask("/queues"))["topics"]
     assert listed["published_per_s"] == 2
-    node.scripts.calls.clear()
+    direct_node.scripts.calls.clear()
     await own_rates.report(1.0)
     await own_rates.report(1.0)
-    assert node.scripts.calls == ["queue.save_report"]
+    assert direct_node.scripts.calls == ["queue.save_report"]
     own_rates.start()
-    await publish(node, "t", 4)
-    await eventually(lambda: node.scripts.calls.count("queue.save_report") == 3, "the rates and their end")
+    await publish(direct_node, "t", 4)
+    await eventually(lambda: direct_node.scripts.calls.count("queue.save_report") == 3, "the rates and their end")
     await own_rates.stop()

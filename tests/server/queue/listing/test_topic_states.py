@@ -27,16 +27,16 @@ async def state(node: DirectNode, **more: Any) -> Any:
 
 
 async def test_topic_reports_its_oldest_message_age_and_longest_delivery(
-    node: DirectNode,
+    direct_node: DirectNode,
 ) -> None:
     times = ("oldest_age_ms", "longest_delivery_ms")
-    assert [(await state(node))[one] for one in times] == [None, None]
-    assert not (await state(node))["exists"]
-    await publish(node)
-    response = await state(node)
+    assert [(await state(direct_node))[one] for one in times] == [None, None]
+    assert not (await state(direct_node))["exists"]
+    await publish(direct_node)
+    response = await state(direct_node)
     assert ([response[one] is None for one in times], response["exists"]) == ([False, True], True)
-    await node.ask("/queue/consume", topic="t")
-    response = await state(node)
+    await direct_node.ask("/queue/consume", topic="t")
+    response = await state(direct_node)
     assert [response[one] is None for one in times] == [True, False]
 
 
@@ -57,35 +57,35 @@ async def test_a_message_of_this_millisecond_has_an_age(frozen_link: DirectLink)
     assert (await state(node))["oldest_age_ms"] == 0
 
 
-async def test_a_topic_shows_its_last_errors(node: DirectNode) -> None:
-    await publish(node, id="m")
-    taken = await node.ask("/queue/consume", topic="t", consumer="c")
-    await node.ask("/queue/nack", topic="t", receipt=taken["receipt"], error="no paper")
-    (error,) = (await state(node))["errors"]
+async def test_a_topic_shows_its_last_errors(direct_node: DirectNode) -> None:
+    await publish(direct_node, id="m")
+    taken = await direct_node.ask("/queue/consume", topic="t", consumer="c")
+    await direct_node.ask("/queue/nack", topic="t", receipt=taken["receipt"], error="no paper")
+    (error,) = (await state(direct_node))["errors"]
     assert (error["id"], error["consumer"], error["error"]) == ("m", "c", "no paper")
 
 
-async def test_a_message_says_how_many_come_before_it(node: DirectNode) -> None:
+async def test_a_message_says_how_many_come_before_it(direct_node: DirectNode) -> None:
     for message_id in ("a", "b"):
-        await publish(node, id=message_id)
-    await publish(node, id="late", delay_ms=60_000)
-    found = {one: (await node.ask("/queue/find", topic="t", id=one)) for one in ("a", "b", "late")}
+        await publish(direct_node, id=message_id)
+    await publish(direct_node, id="late", delay_ms=60_000)
+    found = {one: (await direct_node.ask("/queue/find", topic="t", id=one)) for one in ("a", "b", "late")}
     assert {one: (response["state"], response["ahead"]) for one, response in found.items()} == {
         "a": ("ready", 0),
         "b": ("ready", 1),
         "late": ("delayed", None),
     }
-    assert (await node.refusal("/queue/find", topic="t", id="c")).code == "message_unknown"
-    with_delivery = await node.ask("/queue/consume", topic="t")
-    response = await node.ask("/queue/find", topic="t", id=with_delivery["id"])
+    assert (await direct_node.refusal("/queue/find", topic="t", id="c")).code == "message_unknown"
+    with_delivery = await direct_node.ask("/queue/consume", topic="t")
+    response = await direct_node.ask("/queue/find", topic="t", id=with_delivery["id"])
     assert ("delivered_ms" in found["a"], response["delivered_ms"] > 0, response["attempts"]) == (False, True, 1)
 
 
-async def test_messages_are_shown_page_by_page(node: DirectNode) -> None:
+async def test_messages_are_shown_page_by_page(direct_node: DirectNode) -> None:
     for _ in range(3):
-        await publish(node)
-    first = await node.ask("/queue/peek", topic="t", max=2)
-    second = await node.ask("/queue/peek", topic="t", max=2, offset=first["next"])
+        await publish(direct_node)
+    first = await direct_node.ask("/queue/peek", topic="t", max=2)
+    second = await direct_node.ask("/queue/peek", topic="t", max=2, offset=first["next"])
     assert (len(first["messages"]), len(second["messages"]), second["next"]) == (2, 1, None)
 
 
@@ -107,19 +107,21 @@ class Watcher:
 
 
 @pytest.fixture
-def watched(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> WatchedTopics:
+def watched(direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> WatchedTopics:
     monkeypatch.setattr(topic_stream, "POLL_INTERVAL_S", 0.001)
-    return WatchedTopics(node.queues, EventStreams(10))
+    return WatchedTopics(direct_node.queues, EventStreams(10))
 
 
-async def test_watcher_receives_every_topic_and_then_each_change(node: DirectNode, watched: WatchedTopics) -> None:
-    await publish(node, "a")
+async def test_watcher_receives_every_topic_and_then_each_change(
+    direct_node: DirectNode, watched: WatchedTopics
+) -> None:
+    await publish(direct_node, "a")
     watcher = Watcher(watched, ["a", "b", "a"])
     assert await watcher.next() == [("a", 1), ("b", 0)]
-    await publish(node, "b")
+    await publish(direct_node, "b")
     assert await watcher.next() == [("b", 1)]
-    node.scripts.before["queue.inspect"] = _fail_once
-    await publish(node, "a")
+    direct_node.scripts.before["queue.inspect"] = _fail_once
+    await publish(direct_node, "a")
     assert await watcher.next() == [("a", 2)]
     watched.streams.close()
     with pytest.raises(StopAsyncIteration):
@@ -131,8 +133,8 @@ async def _fail_once() -> None:
     raise StoreLoading()
 
 
-async def test_a_stream_that_cannot_begin_is_refused(node: DirectNode, watched: WatchedTopics) -> None:
-    node.scripts.before["queue.inspect"] = _fail_once
+async def test_a_stream_that_cannot_begin_is_refused(direct_node: DirectNode, watched: WatchedTopics) -> None:
+    direct_node.scripts.before["queue.inspect"] = _fail_once
     with pytest.raises(StoreLoading):
         await Watcher(watched, ["a"]).next()
     assert not watched._topics
@@ -143,7 +145,7 @@ def _poll_tasks() -> list[Any]:
 
 
 async def test_failed_poll_without_watchers_logs_no_unhandled_exception(
-    node: DirectNode, watched: WatchedTopics
+    direct_node: DirectNode, watched: WatchedTopics
 ) -> None:
     async def fail_later() -> None:
         await has_left.wait()
@@ -151,9 +153,9 @@ async def test_failed_poll_without_watchers_logs_no_unhandled_exception(
 
     has_left, errors = asyncio.Event(), list[Any]()
     asyncio.get_running_loop().set_exception_handler(lambda _, context: errors.append(context))
-    node.scripts.before["queue.inspect"] = fail_later
+    direct_node.scripts.before["queue.inspect"] = fail_later
     beginning = asyncio.ensure_future(Watcher(watched, ["a"]).next())
-    await eventually(lambda: node.scripts.calls, "the poll")
+    await eventually(lambda: direct_node.scripts.calls, "the poll")
     beginning.cancel()
     await asyncio.wait([beginning])
     del beginning
@@ -164,7 +166,7 @@ async def test_failed_poll_without_watchers_logs_no_unhandled_exception(
 
 
 async def test_idle_stream_sends_keepalives(
-    node: DirectNode, watched: WatchedTopics, monkeypatch: pytest.MonkeyPatch
+    direct_node: DirectNode, watched: WatchedTopics, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(topic_stream, "QUIET_S", 0.005)
     watcher = Watcher(watched, ["a"])
@@ -174,23 +176,23 @@ async def test_idle_stream_sends_keepalives(
 
 
 async def test_watchers_of_a_topic_share_one_poll(
-    node: DirectNode, watched: WatchedTopics, monkeypatch: pytest.MonkeyPatch
+    direct_node: DirectNode, watched: WatchedTopics, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(topic_stream, "POLL_INTERVAL_S", 60.0)
     first, second = Watcher(watched, ["a"]), Watcher(watched, ["a"])
     assert list(await asyncio.gather(first.next(), second.next())) == [[("a", 0)]] * 2
     assert await Watcher(watched, ["a"]).next() == [("a", 0)]
-    assert node.scripts.calls == ["queue.inspect"]
+    assert direct_node.scripts.calls == ["queue.inspect"]
     await first.stream.aclose()
     assert watched._topics, "the other one still watches it"
     await second.stream.aclose()
 
 
-async def test_passing_time_alone_sends_no_event(node: DirectNode, watched: WatchedTopics) -> None:
-    await publish(node, "a")
+async def test_passing_time_alone_sends_no_event(direct_node: DirectNode, watched: WatchedTopics) -> None:
+    await publish(direct_node, "a")
     watcher = Watcher(watched, ["a"])
     await watcher.next()
     waiting = asyncio.ensure_future(anext(watcher.stream))
-    await eventually(lambda: node.scripts.calls.count("queue.inspect") > 5, "several polls")
+    await eventually(lambda: direct_node.scripts.calls.count("queue.inspect") > 5, "several polls")
     assert not waiting.done()
     waiting.cancel()
