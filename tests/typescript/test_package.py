@@ -13,12 +13,7 @@ from pathlib import Path
 import pytest
 
 from simpul_server import __version__
-from tests.harness.support import (
-    ROOT,
-    redis_server,
-    shared_cluster,
-    wait_until,
-)
+from tests.harness.support import ROOT, redis_server, shared_cluster, wait_until
 from tests.typescript.package import PATH, SOURCES, built, compile_strictly, install, run
 
 

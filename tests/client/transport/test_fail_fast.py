@@ -12,10 +12,7 @@ from simpul.transport.nodes import Nodes
 from simpul.transport.retry_policy import Exchange
 
 from tests.client.transport.front import serving
-from tests.client.transport.refusals import (
-    URLS,
-    refuse,
-)
+from tests.client.transport.refusals import URLS, refuse
 from tests.harness.scripted_server import no_timeouts  # noqa: F401 - a fixture
 
 GET = Call("/cache/get", b"{}")

@@ -8,14 +8,7 @@ import pytest
 
 from tests.cluster.raft.membership import elsewhere, growing, listed, lock, move
 from tests.harness.raft_cluster import kill
-from tests.harness.support import (
-    START_MOST_S,
-    NodeProcess,
-    RedisServer,
-    cluster,
-    redis_server,
-    wait_until,
-)
+from tests.harness.support import START_MOST_S, NodeProcess, RedisServer, cluster, redis_server, wait_until
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 

@@ -16,14 +16,7 @@ from tests.cluster.write_probes import PUBLISH
 from tests.harness.raft_cluster import complete_replicas
 from tests.harness.redis_proxy import proxied
 from tests.harness.redis_servers import ask, redis_cluster, watched
-from tests.harness.support import (
-    DEFAULT_FLAVOUR,
-    RedisServer,
-    cluster,
-    free_port,
-    redis_server,
-    wait_until,
-)
+from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, cluster, free_port, redis_server, wait_until
 from tests.harness.traffic import ok
 
 pytestmark = pytest.mark.slow

@@ -4,13 +4,7 @@ from typing import Any
 
 import pytest
 
-from simpul_server.limits import (
-    JOURNAL_BYTES_MAX,
-    JOURNAL_ERRORS_MAX,
-    SIGNALS_MAX,
-    STEP_BYTES_MAX,
-    STEPS_MAX,
-)
+from simpul_server.limits import JOURNAL_BYTES_MAX, JOURNAL_ERRORS_MAX, SIGNALS_MAX, STEP_BYTES_MAX, STEPS_MAX
 from tests.harness.direct_jobs import HOUR_MS, deliver, find, signal, start
 from tests.harness.direct_node import DirectNode
 
