@@ -15,6 +15,7 @@ from simpul_server.keys import Keys, Partition
 from simpul_server.settings import config
 from simpul_server.settings.config import Config
 from simpul_server.settings.redis_url import Server, Topology, parse, without_password
+from simpul_server.store.fence_format import suffix_of
 
 if TYPE_CHECKING:
     from simpul_server.development.evalsha import Standing
@@ -151,7 +152,7 @@ class _Redis:
     def running_set(self) -> str:
         """The script set in the fence of the first partition; empty if there is none."""
         first = Keys(self._settings.cluster_name).partitions[0]
-        return self._read(first, first.fence)[0].partition(".")[2]
+        return suffix_of(self._read(first, first.fence)[0])
 
     def standing(self, partition: Partition) -> "Standing":
         from simpul_server.development.evalsha import Standing  # noqa: PLC0415

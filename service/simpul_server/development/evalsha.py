@@ -35,6 +35,7 @@ from simpul_server.queue.delivery import receipt_format
 from simpul_server.queue.delivery.receipt_format import ReceiptParts
 from simpul_server.queue.topics import Topic
 from simpul_server.settings.config import Config
+from simpul_server.store.fence_format import generation_of, open_fence
 from simpul_server.store.lua_build.bundle import LuaScript, ScriptSet
 from simpul_server.store.lua_build.lua_header import Argument
 
@@ -134,7 +135,7 @@ def invocation(
     group = _group(script, keys, given) if script.name == APPLY.name else None
     places = _places(script, keys, given) if group is None else [_place_of_group(group, given)]
     partition = places[0].partition
-    offline = Standing(f"{_OFFLINE_GENERATION}.{script_set.version}", "", "")
+    offline = Standing(open_fence(_OFFLINE_GENERATION, script_set.version), "", "")
     standing = read(partition) if read else offline
     standing = standing._replace(fence=given.get("fence", [standing.fence])[0])
     known = _known_values(keys, config, standing, bool(places[0].request_id))
@@ -285,10 +286,10 @@ def _keys(script: LuaScript, places: list[Place]) -> tuple[bytes, ...]:
 
 def _known_values(keys: Keys, config: Config, standing: Standing, has_request_id: bool) -> dict[str, str]:
     """The values that a node would fill in by itself, as far as they are in Redis."""
-    generation = standing.fence.partition(".")[0]
+    generation = generation_of(standing.fence)
     assignment, _, node = standing.duty.partition(" ")
     stored = {"cluster_id": standing.cluster_id, "assignment": assignment, "node": node}
-    floor = str(int(generation) << COUNTER_BITS) if generation.isdecimal() else ""
+    floor = str(generation << COUNTER_BITS) if generation else ""
     return {
         **{name: value for name, value in stored.items() if value},
         "fence": standing.fence,

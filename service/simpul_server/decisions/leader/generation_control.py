@@ -36,7 +36,6 @@ from simpul_server.decisions.node.fence_scripts import (
     REMOVE,
     FenceScripts,
     Refused,
-    closed_fence,
 )
 from simpul_server.decisions.recovery.earlier_leases import EarlierLeases
 from simpul_server.decisions.recovery.highest_tokens import HighestTokens
@@ -50,6 +49,7 @@ from simpul_server.keys import COUNTER_BITS, Keys, Partition
 from simpul_server.runtime.clock import steady_s, wall_s
 from simpul_server.store.connection.incarnation import Incarnation
 from simpul_server.store.connection.link import Link
+from simpul_server.store.fence_format import closed_fence, open_fence
 from simpul_server.store.scripts.script_reply import Reply
 from simpul_server.store.topology.primaries import Primaries
 
@@ -286,7 +286,7 @@ class GenerationControl:
         return f"{incarnation} {link.connection_number} {self._fence()} {len(self._primaries.partitions_of(link))}"
 
     def _fence(self) -> str:
-        return f"{self._machine.state.generation}.{self._machine.state.script_set}"
+        return open_fence(self._machine.state.generation, self._machine.state.script_set)
 
     async def _find_loss(self, connected: _Connected) -> _Loss | None:
         state = self._machine.state

@@ -25,11 +25,11 @@ from simpul_server.store.all_keys import SCAN_COUNT
 from simpul_server.store.connection.error_replies import refusal
 from simpul_server.store.connection.incarnation import Incarnation
 from simpul_server.store.connection.link import Link
+from simpul_server.store.fence_format import MIGRATING, generation_of, migrating_fence, suffix_of
 from simpul_server.store.topology.primaries import Primaries
 
 log = logging.getLogger("simpul.decisions")
 
-MIGRATING = b"migrating"
 STRETCH_S = 1.5
 """Seconds that a migration runs before the leader does its other work and reports the progress to the nodes."""
 
@@ -100,15 +100,15 @@ class Layouts:
         for partition, (fence, cluster_id, layout) in zip(partitions, replies, strict=True):
             if newer := layout_refusal(max(int(layout or 0), state.layout), link.address):
                 raise Refused(newer)
-            version = (fence or b"").partition(b".")[2]
-            is_old = int(layout or 0) <= layout_2.LAYOUT if version == MIGRATING else version.decode() in old_sets
+            version = suffix_of((fence or b"").decode())
+            is_old = int(layout or 0) <= layout_2.LAYOUT if version == MIGRATING else version in old_sets
             if is_old and (not cluster_id or cluster_id.decode() in (state.cluster_id, *state.adopted)):
                 old[partition] = fence
         return old
 
     async def _close(self, link: Link, partition: Partition, fence: bytes) -> bytes:
         """Installs the fence of a migration, and returns it."""
-        closed = fence.partition(b".")[0] + b"." + MIGRATING
+        closed = migrating_fence(generation_of(fence.decode())).encode()
         if fence != closed:
             writes: list[Write] = [("SET", partition.layout, layout_2.LAYOUT), ("SET", partition.fence, closed)]
             await self._write(link, {partition: fence}, {partition: writes})
@@ -147,7 +147,7 @@ class Layouts:
         ((cursor, flat),) = await self._execute(
             link, [("HSCAN", key, at, "MATCH", layout_2.DELIVERIES, "COUNT", SCAN_COUNT)]
         )
-        generation = int(progress.fences[partition].partition(b".")[0])
+        generation = generation_of(progress.fences[partition].decode())
         records = zip(flat[::2], flat[1::2], strict=True)
         writes = [write for name, record in records for write in layout_2.of_delivery(key, name, record, generation)]
         await self._write(link, progress.fences, {partition: writes})

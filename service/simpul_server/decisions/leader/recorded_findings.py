@@ -12,12 +12,13 @@ from collections.abc import Mapping
 
 import hiredis
 
-from simpul_server.decisions.node.fence_scripts import RECORD_FINDING, FenceScripts, closed_fence
+from simpul_server.decisions.node.fence_scripts import RECORD_FINDING, FenceScripts
 from simpul_server.decisions.replicated.state import Generation
 from simpul_server.error_registry import StoreUnsettled
 from simpul_server.keys import Partition
 from simpul_server.store.connection.error_replies import refusal
 from simpul_server.store.connection.link import Link
+from simpul_server.store.fence_format import closed_fence
 
 Found = Mapping[Partition, int]
 """The generation of each partition's fence; 0 if the fence or a counter is missing."""

@@ -27,7 +27,6 @@ from simpul_server.decisions.node.fence_scripts import (
     RESTORE_HOLD,
     SHORTEN_QUARANTINE,
     FenceScripts,
-    closed_fence,
 )
 from simpul_server.decisions.recovery.known_holds import KnownHolds, Page
 from simpul_server.decisions.recovery.leases import DRIFT_FACTOR, KnownHold
@@ -37,6 +36,7 @@ from simpul_server.error_registry import FenceMissing, NotCommitted, StoreUnavai
 from simpul_server.keys import COUNTER_BITS, Keys, Partition
 from simpul_server.raft.messages import NodeId
 from simpul_server.runtime.clock import steady_s
+from simpul_server.store.fence_format import closed_fence, open_fence
 from simpul_server.store.scripts.script_reply import Reply
 from simpul_server.store.topology.primaries import Primaries
 
@@ -137,7 +137,7 @@ class Restoration:
             await self._shorten(quarantined, fence_when_open)
 
     def _fence(self) -> str:
-        return f"{self._generation}.{self._machine.state.script_set}"
+        return open_fence(self._generation, self._machine.state.script_set)
 
     def _fenced_among(self, partitions: Iterable[Partition]) -> frozenset[Partition]:
         return frozenset(p for p in partitions if self._control.is_fenced(p))

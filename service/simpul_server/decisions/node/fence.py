@@ -31,6 +31,7 @@ from simpul_server.store.connection.error_replies import refusal
 from simpul_server.store.connection.incarnation import Incarnation
 from simpul_server.store.connection.link import Link
 from simpul_server.store.connection.redis_error_texts import explain_error
+from simpul_server.store.fence_format import open_fence
 from simpul_server.store.lua_build.bundle import LuaScript, ScriptSet
 from simpul_server.store.lua_build.lua_header import SYNTAX_ERROR
 from simpul_server.store.scripts.migrating_slots import for_redis_cluster
@@ -138,7 +139,7 @@ class Fence:
     @property
     def text(self) -> str:
         """`generation.script_set`, the form that is stored in Redis."""
-        return f"{self.generation}.{self.script_set}"
+        return open_fence(self.generation, self.script_set)
 
     def known_sets(self) -> dict[str, ScriptSet]:
         return dict(self._sets)

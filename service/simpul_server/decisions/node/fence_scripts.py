@@ -32,11 +32,6 @@ REFUSE_IF_LOST = -1
 """As `lost_ms` of fence.install: install nothing if the fence or a counter is missing."""
 
 
-def closed_fence(generation: int) -> str:
-    """The fence of a partition while its holds are restored. No node works with it."""
-    return f"{generation}.restoring"
-
-
 class Refused(Exception):
     """Redis refuses the fence until somebody solves the problem. `error` is the error for clients whose calls fail
     because of this. Their calls changed nothing."""

@@ -14,6 +14,7 @@ from simpul_server.store.connection.dial import DialError, Line, dial
 from simpul_server.store.connection.error_replies import refusal
 from simpul_server.store.connection.link import Link
 from simpul_server.store.durability.replica_probe import CONNECT_S
+from simpul_server.store.fence_format import generation_of
 from simpul_server.store.topology.primary_rule import Observation
 
 log = logging.getLogger("simpul.store")
@@ -69,11 +70,10 @@ class Observer:
 def _observation(info: bytes, stored: Any) -> Observation:
     fields = incarnation.fields_of(info)
     cluster_id, fence = stored if isinstance(stored, list) else (None, None)
-    generation = (fence or b"").partition(b".")[0]
     return Observation(
         incarnation.parse(info),
         incarnation.was_promoted(fields),
         (cluster_id or b"").decode("utf-8", "replace"),
-        int(generation) if generation.isdigit() else 0,
+        generation_of((fence or b"").decode("utf-8", "replace")),
         lacks_replicas=fields.get("min_slaves_good_slaves") == "0",
     )
