@@ -16,7 +16,7 @@ import redis
 
 from simpul_server.api.names import RequestIdentity
 from simpul_server.cache.near.reading import parsed
-from simpul_server.decisions.leader.hold_batches import batch_items
+from simpul_server.decisions.generations.hold_batches import batch_items
 from simpul_server.decisions.recovery.leases import KnownHold
 from simpul_server.keys import Keys, key_form
 from simpul_server.limits import CLOCK_DRIFT_MAX

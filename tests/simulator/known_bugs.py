@@ -17,7 +17,8 @@ from simpul.aio import combined_puts
 from simpul.cache import local_cache
 from simpul.transport.combined_exchange import CombinedExchange, NothingStored
 
-from simpul_server.decisions.leader import generation_control, raise_limit, restoration
+from simpul_server.decisions.generations import execute, restoration
+from simpul_server.decisions.generations.core import raise_limit, verdict
 from simpul_server.decisions.recovery import announcement, highest_tokens, leases
 from simpul_server.decisions.replicated.rules import forced_releases
 from simpul_server.error_registry import OutcomeUnknown, StoreRefused
@@ -359,8 +360,8 @@ def _no_barrier() -> None:
 def _wasted_generations() -> None:
     async def accept(*_: Any) -> None: ...
 
-    replace(generation_control.GenerationControl, "_try_write", accept)
-    replace(generation_control.GenerationControl, "_is_expected", lambda *_: False)
+    replace(execute.FenceWriter, "try_write", accept)
+    replace(verdict, "_is_expected", lambda *_: False)
     replace(raise_limit.RaiseLimit, "left_s", lambda *_: 0.0)
 
 

@@ -4,7 +4,7 @@ import asyncio
 from functools import partial
 from typing import Any, NamedTuple
 
-from simpul_server.decisions.leader.loss_reason import CLOCK_JUMP
+from simpul_server.decisions.generations.core.cause import Cause
 from tests.chaos.history import NEMESIS, History, Violation, select
 from tests.chaos.recorder import Recorder
 from tests.chaos.run_context import RunContext
@@ -105,7 +105,8 @@ def _had_unprotected_jump(cluster: Cluster, history: History) -> bool:
         return False
     restarted = {event.target for event in select(history, RESTART)}
     logs = [(event.who, str(event.what)) for event in cluster.world.trace.events if event.kind == "log"]
-    has_restored = any(CLOCK_JUMP in line for _, line in logs)
+    jump_prefix = Cause("", is_only_clock_jump=True).text
+    has_restored = any(jump_prefix in line for _, line in logs)
     has_new_leader = any(node in restarted and "became leader" in line for node, line in logs)
     return any("could not be restored" in line for _, line in logs) or (has_new_leader and not has_restored)
 

@@ -8,7 +8,7 @@ import sys
 from importlib import import_module
 
 from simpul_server.cli.startup import node
-from simpul_server.decisions.leader import clean_restart
+from simpul_server.decisions.generations import clean_restart
 from simpul_server.runtime.garbage_collection import permanent_objects
 from simpul_server.store.lua_build import bundle
 

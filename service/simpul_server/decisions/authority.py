@@ -5,16 +5,16 @@ import logging
 from collections.abc import Callable
 from pathlib import Path
 
+from simpul_server.decisions.generations.assembly import create_generation_control
+from simpul_server.decisions.generations.clock_control import ClockControl
+from simpul_server.decisions.generations.execute import Proposer
 from simpul_server.decisions.leader import leader_requests
-from simpul_server.decisions.leader.clock_control import ClockControl
-from simpul_server.decisions.leader.generation_control import GenerationControl
 from simpul_server.decisions.leader.in_sync import InSyncControl, Policy
 from simpul_server.decisions.leader.leader_requests import LeaderClient, LeaderRequests
 from simpul_server.decisions.leader.lost_disks import LostDisks
 from simpul_server.decisions.leader.membership import Membership
 from simpul_server.decisions.leader.node_status import NodeStatuses
 from simpul_server.decisions.leader.reconciler import Reconciler
-from simpul_server.decisions.leader.restoration import Restoration
 from simpul_server.decisions.leader.rollout import Rollout
 from simpul_server.decisions.leader.suspensions import Suspensions
 from simpul_server.decisions.member import Member
@@ -111,15 +111,15 @@ class Authority:
             node_statuses=node_statuses,
             members=lambda: member.members.names,
         )
-        control = GenerationControl(
+        control = create_generation_control(
             machine,
-            decisions,
             primaries,
             self._keys,
             self.fence_scripts,
+            proposer=Proposer(machine, decisions, self._earlier_leases, in_sync),
             tokens=self.fence.tokens,
-            earlier_leases=self._earlier_leases,
-            in_sync=in_sync,
+            node_statuses=node_statuses,
+            known_holds=self._known_holds,
             clocks=ClockControl(
                 machine,
                 primaries,
@@ -134,15 +134,6 @@ class Authority:
             node_statuses=node_statuses,
             generation_control=control,
             in_sync=in_sync,
-            restoration=Restoration(
-                machine,
-                primaries,
-                self._keys,
-                self.fence_scripts,
-                control=control,
-                node_statuses=node_statuses,
-                known_holds=self._known_holds,
-            ),
             rollout=Rollout(machine, decisions, node_statuses, self.shipped, is_automatic=config.scripts_auto),
             membership=Membership(
                 runner, machine, decisions, node_statuses, network=member.network, self_url=config.self_url

@@ -2,7 +2,7 @@
 
 import pytest
 
-from simpul_server.decisions.leader.raise_limit import RAISES_AN_HOUR
+from simpul_server.decisions.generations.core.raise_limit import RAISES_AN_HOUR
 from simpul_server.decisions.node.fence_scripts import INSTALL
 from simpul_server.keys import Keys
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time

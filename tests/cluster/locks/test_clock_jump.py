@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from simpul_server.decisions.leader import clock_control
-from simpul_server.decisions.leader.clock_control import RESTORATIONS_AN_HOUR
+from simpul_server.decisions.generations import clock_control
+from simpul_server.decisions.generations.clock_control import RESTORATIONS_AN_HOUR
 from simpul_server.lock import force_release
 from simpul_server.store.lua_build import movable_time
 from simpul_server.store.scripts.trusted_time import SLEW_MAX

@@ -5,7 +5,7 @@ import logging
 
 import pytest
 
-from simpul_server.decisions.leader.layout_2 import MIGRATION_NOTICE
+from simpul_server.decisions.generations.layout_2 import MIGRATION_NOTICE
 from simpul_server.development import readiness
 from tests.harness.virtual_time import VIRTUAL_TIME, Backend
 

@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from simpul_server.decisions.leader import layout_2, layouts
-from simpul_server.decisions.leader.layouts import Layouts
+from simpul_server.decisions.generations import layout_2, layouts
+from simpul_server.decisions.generations.layouts import Layouts
 from simpul_server.decisions.node.fence_scripts import Refused
 from simpul_server.error_registry import OutcomeUnknown, StoreUnsettled
 from simpul_server.keys import COUNTER_BITS, Keys

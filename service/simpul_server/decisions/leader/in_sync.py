@@ -26,7 +26,7 @@ import msgspec
 from simpul_server.decisions.decide import Decisions
 from simpul_server.decisions.leader.node_status import NodeStatuses
 from simpul_server.decisions.leader.replica_removal import RemovalCheck
-from simpul_server.decisions.node.fence import is_accepted_primary
+from simpul_server.decisions.replicated.accepted import is_accepted_primary
 from simpul_server.decisions.replicated.commands import SINCE, InSync, KeepInSync, Replica
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.raft.messages import NodeId
@@ -134,23 +134,6 @@ class InSyncControl:
             latest[node].report.log_version >= SINCE[KeepInSync] if node in latest else node not in state.nodes
             for node in self._members()
         )
-
-    def has_all_writes(self, promoted: Incarnation) -> bool:
-        """Whether this new primary was a complete replica of an accepted one, and continues its data."""
-        return any(member.is_complete and member.run_id == promoted.run_id for member in self._former_set(promoted))
-
-    def lacks_only_renewals(self, promoted: Incarnation) -> bool:
-        """The same for a replica that was complete until it was excused."""
-        return any(member.excused_run_id == promoted.run_id for member in self._former_set(promoted))
-
-    def _former_set(self, promoted: Incarnation) -> list[Replica]:
-        """The in-sync replicas of the primary whose data this one continues."""
-        return [
-            member
-            for in_sync in self._machine.state.in_sync
-            if promoted.has_both_ids and in_sync.replication_id == promoted.earlier_replication_id
-            for member in in_sync.replicas
-        ]
 
     async def for_new_generation(
         self, connected: Mapping[Link, Incarnation], run_ids: Collection[str]

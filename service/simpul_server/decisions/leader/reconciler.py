@@ -12,12 +12,11 @@ from collections.abc import Collection
 from contextlib import suppress
 
 from simpul_server.decisions.decide import Decisions
+from simpul_server.decisions.generations.control import Disputed, Foreign, GenerationControl
 from simpul_server.decisions.leader.disagreement import Disagreement
-from simpul_server.decisions.leader.generation_control import Disputed, Foreign, GenerationControl
 from simpul_server.decisions.leader.in_sync import InSyncControl
 from simpul_server.decisions.leader.membership import Membership
 from simpul_server.decisions.leader.node_status import NodeStatuses
-from simpul_server.decisions.leader.restoration import Restoration
 from simpul_server.decisions.leader.rollout import Rollout
 from simpul_server.decisions.leader.suspensions import Suspensions
 from simpul_server.decisions.node.fence_scripts import Refused
@@ -60,7 +59,6 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         *,
         node_statuses: NodeStatuses,
         generation_control: GenerationControl,
-        restoration: Restoration,
         in_sync: InSyncControl,
         rollout: Rollout,
         membership: Membership,
@@ -83,7 +81,6 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         self._machine = machine
         self._decisions = decisions
         self._generation_control = generation_control
-        self._restoration = restoration
         self._in_sync = in_sync
         self._suspensions = suspensions
         self._without_redis_since: float | None = None
@@ -106,11 +103,10 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
 
     async def _handle_report(self, report: Report) -> Answer:
         self._must_lead()
-        arrived_at, clocks = steady_s(), self._generation_control.clocks
+        arrived_at = steady_s()
         has_changed = self.node_statuses.record(report, self._machine.state)
         self._disagreement.record(report)
-        self._generation_control.tokens.learn(report.tokens)
-        self._generation_control.primary_guard.record_report(report.run_ids)
+        self._generation_control.record_report(report)
         if report.is_troubled:
             self._generation_control.check_all_again()
             await self._wait_for_fresh_pass()
@@ -128,25 +124,26 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         may_grant = is_counted and report.generation == state.generation
         delegation_ms = state.setting("delegation_ms") if may_grant else 0
         refusal = refused(self.refusal) if self.refusal is not None else None
+        about_redis = self._generation_control.response_fields(arrived_at)
         return Answer(
             delegation_ms,
             self._runner.applied,
             self.foreign,
             self.trouble,
             refusal=refusal,
-            tokens=self._generation_control.tokens.all(),
+            tokens=about_redis.tokens,
             generation=state.generation,
-            doubt_ended_ms_ago=self._restoration.doubt_ended_ms_ago(),
+            doubt_ended_ms_ago=about_redis.doubt_ended_ms_ago,
             partial_refusals=self._partial_refusals,
-            redis_times_ms=clocks.time.times_ms_at(arrived_at),
-            clock_warnings=clocks.warnings(),
+            redis_times_ms=about_redis.redis_times_ms,
+            clock_warnings=about_redis.clock_warnings,
         )
 
     def quarantine_left_s(self) -> float:
         """How many seconds no lock is granted yet, according to what this node last sent to Redis; 0 if this node does
         not lead.
         """
-        return self._restoration.left_s() if self._runner.leads() else 0.0
+        return self._generation_control.quarantine_left_s() if self._runner.leads() else 0.0
 
     def _must_lead(self) -> None:
         if not self._runner.leads():
@@ -176,8 +173,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
             self.refusal, self._partial_refusals = None, ()
             self.node_statuses.take_over()
             self._disagreement.reset()
-            self._generation_control.take_over()
-            self._restoration.take_over(self._is_in_term)
+            self._generation_control.take_over(self._is_in_term)
             with suppress(NotCommitted):
                 # A new leader must know all earlier decisions before it draws conclusions from them.
                 await self._decisions.confirm_read()
@@ -225,7 +221,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         try:
             await self.rollout.settle()
             refusal = await self._fence_and_restore()
-            trouble, partial_refusals = self._partial_failure()
+            trouble, partial_refusals = self._generation_control.partial_failure()
             await self._in_sync.settle()
             await self._assign_partitions()
             await self.membership.tidy()
@@ -249,17 +245,14 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
     async def _fence_and_restore(self) -> SimpulError | None:
         """Brings Redis into agreement with the log. Returns the error if no primary works and one refuses the fence.
 
-        Raises the other errors of `GenerationControl.settle` and `Restoration.settle`, and those of the primaries if
-        none works."""
+        Raises the other errors of `GenerationControl.fence` and `restore`."""
         control = self._generation_control
         if not control.reaches_redis():
             return self.refusal  # no new information
         try:
-            await control.settle(self._restoration.hold_ms, self._objectors)
+            await control.fence(self._objectors)
             self._disagreement.end_dispute()
-            await self._restoration.settle()
-            if not control.has_working_primary():
-                control.failures.raise_first()
+            await control.restore()
         except Refused as error:
             return error.error
         except (StoreUnavailable, OutcomeUnknown):
@@ -267,16 +260,6 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
                 raise
             return self.refusal  # the connection ended before Redis gave a new reason
         return None
-
-    def _partial_failure(self) -> tuple[str, tuple[Refusal, ...]]:
-        """What went wrong at single primaries while others work: a sentence, and the errors that are permanent."""
-        control = self._generation_control
-        if not control.has_working_primary():
-            return "", ()
-        refusals = (
-            Refusal(refused(error), tuple(p.number for p in where)) for error, where in control.refused_partitions()
-        )
-        return control.failures.describe(), tuple(refusals)
 
     def _log(self, trouble: str, *, has_refusal_ended: bool) -> None:
         """Logs each problem once, because the same one comes and goes with every attempt to connect."""

@@ -10,16 +10,16 @@ primary is accepted, its data has not gone back in time, and it has the scripts.
 
 import asyncio
 import logging
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterator
 from typing import Protocol
 
 import hiredis
-import msgspec
 
 from simpul_server.decisions.node.reports import Answer
 from simpul_server.decisions.node.stored_sets import layout_refusal, usable_set
 from simpul_server.decisions.recovery.highest_tokens import HighestTokens
-from simpul_server.decisions.replicated.commands import Blessed, InSync
+from simpul_server.decisions.replicated.accepted import is_accepted_primary
+from simpul_server.decisions.replicated.commands import InSync
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.decisions.replicated.state import State
 from simpul_server.error_registry import ClusterForeign, StoreUnblessed
@@ -65,15 +65,6 @@ class Reporting(Protocol):
     async def report_trouble(self) -> Answer | None:
         """Report a problem to the leader. Returns its response once this node has applied the leader's decisions; None
         if there is no leader."""
-
-
-def as_blessed(incarnation: Incarnation) -> Blessed:
-    """The form in which the log names an accepted primary."""
-    return Blessed(incarnation.run_id, incarnation.replication_id)
-
-
-def is_accepted_primary(incarnation: Incarnation, primaries: Iterable[Blessed]) -> bool:
-    return any(incarnation.is_same(*msgspec.structs.astuple(primary)) for primary in primaries)
 
 
 def accepted_of(state: State) -> Accepted:

@@ -9,7 +9,8 @@ from typing import Any, NamedTuple
 import hiredis
 import msgspec
 
-from simpul_server.decisions.node.fence import Fence, is_accepted_primary
+from simpul_server.decisions.node.fence import Fence
+from simpul_server.decisions.replicated.accepted import is_accepted_primary
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.decisions.status.copy_risks import replicas_to_probe, risks_of
 from simpul_server.errors import SimpulError

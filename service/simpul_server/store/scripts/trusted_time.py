@@ -1,9 +1,9 @@
 """The trusted time of Redis: what its clock would show at most, had it not jumped forwards since the holds were last
 restored. No I/O except for the steady clock.
 
-The leader follows each primary's clock (decisions/leader/clock_control.py), and sends the result with each delegation.
-A call that can grant a lock, or report that a hold has ended, carries the latest time at which it may run. A script
-that reads a later time changes nothing (lua/lib/time_bound.lua).
+The leader follows each primary's clock (decisions/generations/clock_control.py), and sends the result with each
+delegation. A call that can grant a lock, or report that a hold has ended, carries the latest time at which it may run.
+A script that reads a later time changes nothing (lua/lib/time_bound.lua).
 """
 
 from collections.abc import Sequence

@@ -20,12 +20,12 @@ from unittest.mock import patch
 
 import hiredis
 
-from simpul_server.decisions.leader import clean_restart
-from simpul_server.decisions.leader.clock_control import ClockControl
-from simpul_server.decisions.leader.generation_control import Disputed, Foreign, GenerationControl
-from simpul_server.decisions.leader.in_sync import InSyncControl
-from simpul_server.decisions.leader.raise_limit import RAISES_AN_HOUR
-from simpul_server.decisions.leader.restoration import Restoration
+from simpul_server.decisions.generations import clean_restart
+from simpul_server.decisions.generations.assembly import create_generation_control
+from simpul_server.decisions.generations.clock_control import ClockControl
+from simpul_server.decisions.generations.control import Disputed, Foreign
+from simpul_server.decisions.generations.core.raise_limit import RAISES_AN_HOUR
+from simpul_server.decisions.generations.execute import Proposer
 from simpul_server.decisions.node.fence_scripts import Refused
 from simpul_server.decisions.recovery.highest_tokens import HighestTokens
 from simpul_server.decisions.recovery.known_holds import Page
@@ -108,13 +108,10 @@ class _Redis(FencedRedis):
         return tuple(partition for partition in self.keys.partitions if self.table[partition.number] is link)
 
 
-class _Replicas(InSyncControl):
+class _Replicas:
     """Gives each primary a complete, an excused and a lagging replica."""
 
     is_supported_by_all = True
-
-    def __init__(self, machine):
-        self._machine = machine
 
     async def for_new_generation(self, connected, _):
         return tuple(
@@ -142,7 +139,7 @@ class History:
         self.log.decide(RegisterNode(NODE, "node", "disk"))
         self.log.decide(StageScripts(_NEXT_SET.version, pack(_NEXT_SET)))
         self.tokens, self.time = HighestTokens(), TrustedTime()
-        self.replicas = _Replicas(self.log.machine)
+        self.replicas = _Replicas()
         self.replicas.is_supported_by_all = self.random.random() < 0.8
         self.interruption_rate = self.random.choice((0, 0.01, 0.04))
         self.backup = {}
@@ -190,18 +187,16 @@ class History:
         self.now_s += 1
         control, running = self.control, asyncio.all_tasks()
         try:
-            await control.settle(self.restoration.hold_ms, lambda *_: self.objectors)
-            await self.restoration.settle()
-            if not control.has_working_primary():
-                control.failures.raise_first()
+            await control.fence(lambda *_: self.objectors)
+            await control.restore()
         except (Refused, SimpulError, Disputed, Foreign) as error:
             self.record("error:", repr(error))
         await asyncio.gather(*asyncio.all_tasks() - running, return_exceptions=True)
-        working = control.has_working_primary()
-        refused = [[p.number for p in where] for _, where in control.refused_partitions()] if working else []
-        self.record("failures:", control.failures.describe() if working else "", refused)
-        self.record("quarantine:", self.restoration.left_s(), self.restoration.doubt_ended_ms_ago())
-        self.record("clocks:", self.time.times_ms_at(self.now_s)[:PARTITIONS], control.clocks.warnings())
+        trouble, refusals = control.partial_failure()
+        fields = control.response_fields(self.now_s)
+        self.record("failures:", trouble, [list(refusal.partitions) for refusal in refusals])
+        self.record("quarantine:", control.quarantine_left_s(), fields.doubt_ended_ms_ago)
+        self.record("clocks:", fields.redis_times_ms[:PARTITIONS], fields.clock_warnings)
 
     # The log and the node, as the leader sees them
 
@@ -238,25 +233,21 @@ class History:
 
     def change_leader(self):
         machine, redis = self.log.machine, self.redis
-        self.control = GenerationControl(
+        self.control = create_generation_control(
             machine,
-            self,
             redis,
             redis.keys,
             redis.scripts,
+            proposer=Proposer(machine, decisions=self, earlier_leases=self, in_sync=self.replicas),
             tokens=self.tokens,
-            earlier_leases=self,
-            in_sync=self.replicas,
             clocks=ClockControl(machine, redis, self.time, is_on=lambda: True),
-        )
-        self.restoration = Restoration(
-            machine, redis, redis.keys, redis.scripts, control=self.control, node_statuses=self, known_holds=self
+            node_statuses=self,
+            known_holds=self,
         )
         self.begin_term()
 
     def begin_term(self):
-        self.control.take_over()
-        self.restoration.take_over(lambda: self.is_in_term)
+        self.control.take_over(lambda: self.is_in_term)
 
     def repair(self):
         self.is_in_term, self.proposals, self.objectors = True, "succeed", ()

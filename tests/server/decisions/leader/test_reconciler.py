@@ -8,11 +8,11 @@ from typing import Any
 
 import pytest
 
+from simpul_server.decisions.generations.control import Disputed, Foreign, ResponseFields
+from simpul_server.decisions.generations.core.records import Records
+from simpul_server.decisions.generations.restoration import Restoration
 from simpul_server.decisions.leader import reconciler
-from simpul_server.decisions.leader.generation_control import Disputed, Foreign
-from simpul_server.decisions.leader.primary_failures import PrimaryFailures
 from simpul_server.decisions.leader.reconciler import Reconciler
-from simpul_server.decisions.leader.restoration import Restoration
 from simpul_server.decisions.leader.rollout import Rollout
 from simpul_server.decisions.leader.suspensions import Suspensions
 from simpul_server.decisions.node.fence_scripts import Refused
@@ -20,10 +20,8 @@ from simpul_server.decisions.node.reports import Answer, Report, encoder, respon
 from simpul_server.decisions.recovery.highest_tokens import HighestTokens
 from simpul_server.decisions.replicated.commands import AnnounceLongestLease, Blessed, ChangeSetting, RaiseGeneration
 from simpul_server.error_registry import NotCommitted, RaftMessageInvalid, StoreReadOnly, StoreUnavailable
-from simpul_server.errors import SimpulError
-from simpul_server.keys import PARTITIONS, Keys, Partition
+from simpul_server.keys import PARTITIONS, Keys
 from simpul_server.limits import LEASE_MS_MIN
-from simpul_server.store.scripts.trusted_time import TrustedTime
 from tests.harness.raft_members import Member, Members
 from tests.harness.small_script_set import small_set
 from tests.harness.virtual_time import VIRTUAL_TIME, Backend, until
@@ -41,11 +39,20 @@ def anyio_backend() -> Backend:
 class Redis:
     """A fake GenerationControl. Redis accepts the fence at once, unless `trouble` is set."""
 
-    def __init__(self) -> None:
+    def __init__(self, member: Member) -> None:
         self.tokens = HighestTokens()
-        self.clocks = SimpleNamespace(time=TrustedTime(), warnings=tuple)
-        self.failures = PrimaryFailures()
-        self.primary_guard = SimpleNamespace(record_report=lambda *_: None)
+        self.records = Records(Keys("test").partitions)
+        self.restoration = Restoration(
+            member.machine,
+            primaries=None,
+            scripts=None,
+            records=self.records,
+            checks=SimpleNamespace(is_fenced=lambda _: False),
+            clocks=None,
+            node_statuses=member.statuses,
+            known_holds=None,
+        )
+        self.restore, self.quarantine_left_s = self.restoration.settle, self.restoration.left_s
         self.trouble: Exception | None = None
         self.is_reached = True
         self.takes_s = 0.0
@@ -59,8 +66,15 @@ class Redis:
         self.terms = 0
         self.on_check: Callable[[], None] = lambda: None
 
-    def take_over(self) -> None:
+    def take_over(self, is_in_term: Callable[[], bool]) -> None:
         self.terms += 1
+        self.restoration.take_over(is_in_term)
+
+    def record_report(self, report: Report) -> None:
+        self.tokens.learn(report.tokens)
+
+    def response_fields(self, _: float) -> ResponseFields:
+        return ResponseFields(self.tokens.all(), None, (), ())
 
     def check_all_again(self) -> None:
         self.is_to_be_checked = True
@@ -68,15 +82,10 @@ class Redis:
     def reaches_redis(self) -> bool:
         return self.is_reached
 
-    def has_working_primary(self) -> bool:
-        return self.is_reached and self.trouble is None
+    def partial_failure(self):
+        return "", ()
 
-    def refused_partitions(self) -> list[tuple[SimpulError, tuple[Partition, ...]]]:
-        return []
-
-    async def settle(
-        self, hold_ms: Callable[[], int], objectors: Callable[[str, Collection[str]], tuple[str, ...]]
-    ) -> None:
+    async def fence(self, objectors: Callable[[str, Collection[str]], tuple[str, ...]]) -> None:
         self.on_check()
         began_s = asyncio.get_running_loop().time()
         self.checked_at.append(began_s)
@@ -84,7 +93,7 @@ class Redis:
         await asyncio.sleep(self.takes_s)
         if is_whole:
             self.whole_checks.append(began_s)
-        self.held_back_ms = hold_ms()
+        self.held_back_ms = self.restoration.old_leases_ms()
         self.objections = objectors("new", ["new"])
         if self.trouble is not None:
             raise self.trouble
@@ -99,16 +108,13 @@ class Leader:
     """A member with its leader components."""
 
     def __init__(self, cluster: Members, member: Member) -> None:
-        self.cluster, self.member, self.redis = cluster, member, Redis()
+        self.cluster, self.member, self.redis = cluster, member, Redis(member)
         self.statuses = member.statuses
         machine, decisions = member.machine, member.decisions
-        unreached: Any = SimpleNamespace(closed=set(), is_fenced=lambda _: False)
-        of_restoration: Any = {"control": unreached, "node_statuses": member.statuses, "known_holds": None}
         parts: Any = {
             "generation_control": self.redis,
             "membership": self,
             "suspensions": Suspensions(machine, decisions, member.statuses, members=lambda: cluster.all, shipped=""),
-            "restoration": Restoration(machine, unreached, Keys("test"), unreached, **of_restoration),
             "in_sync": SimpleNamespace(settle=lambda: asyncio.sleep(0)),
         }
         self.reconciler = Reconciler(
@@ -316,7 +322,7 @@ class TestTerms:
         lead = cluster.lead
         lead.redis.trouble = Refused(READ_ONLY)
         await lead.report(is_troubled=True)
-        lead.reconciler._restoration._ends_at[Keys("test").partitions[0]] = inf
+        lead.redis.records.on_quarantine_reported(lead.redis.records.partitions[0], inf)
         assert lead.reconciler.quarantine_left_s() > 0
         terms = lead.redis.terms
         assert await lead.member.runner.hand_over(1)

@@ -18,8 +18,8 @@ import msgspec
 import pytest
 
 from simpul_server.api.caller import PRESENT, Caller
-from simpul_server.decisions.leader.hold_batches import batch_items, batch_keys
-from simpul_server.decisions.leader.hold_merge import latest_holds
+from simpul_server.decisions.generations.hold_batches import batch_items, batch_keys
+from simpul_server.decisions.generations.hold_merge import latest_holds
 from simpul_server.decisions.node.catch_up import CatchUp
 from simpul_server.decisions.node.delegation import Delegation
 from simpul_server.decisions.recovery.announcement import LeaseAnnouncement

@@ -11,8 +11,8 @@ from collections.abc import Callable, Collection, Iterable, Mapping
 from contextlib import suppress
 from math import ceil
 
-from simpul_server.decisions.leader.loss_reason import CLOCK_JUMP
-from simpul_server.decisions.leader.raise_limit import RAISES_AN_HOUR
+from simpul_server.decisions.generations.core.cause import Cause, cause_of
+from simpul_server.decisions.generations.core.raise_limit import RAISES_AN_HOUR
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.decisions.replicated.state import Generation
 from simpul_server.errors import SimpulError
@@ -41,14 +41,6 @@ _NOT_RESTORED = (
     "After a jump of the clock of Redis, the holds were not restored, because too many generations had begun within an "
     "hour. Leases ended early, so a lock may have had two holders."
 )
-
-
-def has_only_clock_jumps_since(generations: Collection[Generation], number: int) -> bool:
-    """Whether nothing but jumps of the clock has raised the generation since `number`. Then a partition with a fence of
-    that generation needs no quarantine."""
-    is_in_history = any(generation.number == number for generation in generations)
-    later = [generation for generation in generations if generation.number > number]
-    return is_in_history and all(generation.why.startswith(CLOCK_JUMP) for generation in later)
 
 
 class ClockControl:
@@ -177,7 +169,7 @@ class ClockControl:
     def _recent_restorations(self) -> int:
         # A date in the far future comes from a wall clock that was put right since.
         until_ms = (wall_s() + _HOUR_S) * 1000
-        logged = sum(g.why.startswith(CLOCK_JUMP) and g.at_ms < until_ms for g in self._recent_generations())
+        logged = sum(cause_of(g).is_only_clock_jump and g.at_ms < until_ms for g in self._recent_generations())
         return max(logged, sum(steady_s() - at_s < _HOUR_S for at_s in self._restored_at))
 
     # The restoration
@@ -187,9 +179,9 @@ class ClockControl:
         jumps_s = [self.time.jump_s(p, self._jumps[p]) for p in partitions if p in self._jumps]
         return ceil(max(jumps_s) * 1000) if jumps_s else None
 
-    def on_generation(self, why: str) -> None:
+    def on_generation(self, cause: Cause) -> None:
         """Note that this leader has begun a generation."""
-        if why.startswith(CLOCK_JUMP):
+        if cause.is_only_clock_jump:
             self._restored_at.append(steady_s())
 
     def on_closed(self, partition: Partition) -> None:
@@ -199,7 +191,7 @@ class ClockControl:
 
     def on_restored(self, missing_nodes: Collection[str]) -> None:
         """Note the names of the nodes whose holds could not all be restored in the current generation."""
-        if missing_nodes and self._machine.state.generations[-1].why.startswith(CLOCK_JUMP):
+        if missing_nodes and cause_of(self._machine.state.generations[-1]).is_only_clock_jump:
             self._warn_of_ended_leases(
                 f"After a jump of the clock of Redis, the holds of {', '.join(missing_nodes)} could not be restored. "
                 "Their leases ended early, so a lock may have had two holders."

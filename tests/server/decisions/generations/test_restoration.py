@@ -1,13 +1,11 @@
 """A restoration is finished whatever interrupts it, and no partition is opened before its holds are back."""
 
 from collections.abc import AsyncIterator
-from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
-from simpul_server.decisions.leader.hold_batches import BATCH_HOLDS
-from simpul_server.decisions.leader.restoration import Restoration
+from simpul_server.decisions.generations.hold_batches import BATCH_HOLDS
 from simpul_server.decisions.node.fence_scripts import (
     CHECK_WRITABLE,
     INSTALL,
@@ -21,7 +19,7 @@ from simpul_server.error_registry import NotCommitted, OutcomeUnknown
 from simpul_server.runtime.clock import steady_s
 from tests.harness.fenced_redis import SET, FencedRedis
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer
-from tests.server.decisions.leader.generation_leader import ALL, FIRST, READ_ONLY, Leader
+from tests.server.decisions.generations.generation_leader import ALL, FIRST, READ_ONLY, Leader
 
 LEASE_MS = 600_000
 
@@ -33,16 +31,14 @@ class Restoring(Leader):
         super().begin_term()
         self.locks = [one.lock + self._name_in(one) for one in self.redis.keys.partitions[:2]]
         self.is_silent, self.released = False, []
-        statuses = SimpleNamespace(
-            old_leases_left_ms=lambda _, without: 0 if without else LEASE_MS,
-            working_with=lambda _: ["node"],
-            may_know_holds=lambda _: ["node"],
-            granted_until=lambda *_: 0.0,
-        )
-        parts: Any = (self.log.machine, self.redis, self.redis.keys, self.redis.scripts)
-        named: Any = {"control": self.control, "node_statuses": statuses, "known_holds": self}
-        self.restoration = Restoration(*parts, **named)
-        self.restoration.take_over(lambda: True)
+
+    def working_with(self, _):
+        return ["node"]
+
+    may_know_holds = working_with
+
+    def granted_until(self, *_):
+        return 0.0
 
     def _name_in(self, partition: object) -> bytes:
         return next(b"%d" % n for n in range(9_999) if self.redis.keys.partition_of(b"%d" % n) is partition)
@@ -101,9 +97,7 @@ async def test_a_restoration_that_was_interrupted_is_finished_in_the_same_genera
     assert await leader.settle(LEASE_MS) == "done"
     link.on_call[script], link.answers_lost = lambda: "" if is_done else READ_ONLY, {script}
     await leader.restoration.settle()
-    assert [type(error) for error in leader.control.failures.errors.values()] == [
-        OutcomeUnknown if is_done else Refused
-    ]
+    assert [type(error) for error in leader.checks.errors.values()] == [OutcomeUnknown if is_done else Refused]
     assert (leader.granting() == FIRST) is (script != INSTALL or not is_done), "the other primary is open"
     link.on_call, link.answers_lost = {}, set()
     if is_new_leader:
@@ -155,9 +149,10 @@ async def test_running_leases_are_restored_in_batches(leader: Restoring) -> None
 
 
 async def test_a_node_that_leads_no_more_opens_nothing(leader: Restoring) -> None:
+    assert await leader.settle(LEASE_MS) == "done"
     leader.restoration.take_over(lambda: False)
     with pytest.raises(NotCommitted):
-        await leader.run_pass()
+        await leader.restoration.settle()
     assert leader.granting() == []
 
 

@@ -4,14 +4,17 @@ from types import SimpleNamespace
 from typing import Any
 
 from simpul_server.cluster.data_losses import recent_losses
-from simpul_server.decisions.leader.clock_control import ClockControl
-from simpul_server.decisions.leader.generation_control import Disputed, Foreign, GenerationControl
-from simpul_server.decisions.node.fence_scripts import INSTALL, Refused, closed_fence
+from simpul_server.decisions.generations.assembly import create_generation_control
+from simpul_server.decisions.generations.clock_control import ClockControl
+from simpul_server.decisions.generations.control import Disputed, Foreign
+from simpul_server.decisions.generations.execute import Proposer
+from simpul_server.decisions.node.fence_scripts import INSTALL, Refused
 from simpul_server.decisions.recovery.highest_tokens import HighestTokens
 from simpul_server.decisions.replicated.commands import StageScripts
 from simpul_server.decisions.status.inspection import read_partitions
 from simpul_server.errors import SimpulError
 from simpul_server.keys import PARTITIONS
+from simpul_server.store.fence_format import closed_fence
 from simpul_server.store.lua_build.bundle import pack
 from simpul_server.store.scripts.trusted_time import TrustedTime
 from tests.harness.fenced_redis import SET, FencedRedis, Log
@@ -31,28 +34,39 @@ class Leader:
         self.adopted: list[int] = []
         """The lease lengths that this node has adopted from former clusters."""
         self.tokens = HighestTokens()
+        self.hold_ms = 0
         self.begin_term()
 
     def begin_term(self) -> None:
         """Begin a term as another node would, with a fresh GenerationControl."""
-        parts: Any = (self.log.machine, self.log, self.redis, self.redis.keys, self.redis.scripts)
-        earlier: Any = self
-        no_replicas: Any = SimpleNamespace(
-            is_supported_by_all=False, has_all_writes=lambda _: False, lacks_only_renewals=lambda _: False
+        machine, redis = self.log.machine, self.redis
+        no_replicas = SimpleNamespace(is_supported_by_all=False)
+        self.control = create_generation_control(
+            machine,
+            redis,
+            redis.keys,
+            redis.scripts,
+            proposer=Proposer(machine, self.log, earlier_leases=self, in_sync=no_replicas),
+            tokens=self.tokens,
+            clocks=ClockControl(machine, redis, TrustedTime(), is_on=lambda: False),
+            node_statuses=self,
+            known_holds=self,
         )
-        clocks = ClockControl(parts[0], parts[2], TrustedTime(), is_on=lambda: False)
-        self.control = GenerationControl(
-            *parts, tokens=self.tokens, earlier_leases=earlier, in_sync=no_replicas, clocks=clocks
-        )
+        self.checks, self.restoration = self.control._checks, self.control._restoration
+        self.control.take_over(lambda: True)
+
+    def old_leases_left_ms(self, _, without):
+        return 0 if without else self.hold_ms
 
     async def adopt_leases(self, lease_ms: int) -> None:
         self.adopted.append(lease_ms)
 
     async def settle(self, hold_ms: int = 0, *objections: str) -> str:
         """Run one pass. Return the error that prevented it, or "done" on success."""
+        self.hold_ms = hold_ms
         try:
-            await self.control.settle(lambda: hold_ms, lambda *_: objections)
-            self.control.failures.raise_first()
+            await self.control.fence(lambda *_: objections)
+            self.checks.raise_first()
         except Refused as refused:
             return refused.error.code
         except SimpulError as error:

@@ -20,7 +20,7 @@ from simpul_server.store.connection.error_replies import refusal
 from simpul_server.store.connection.link import Link
 from simpul_server.store.fence_format import closed_fence
 
-Found = Mapping[Partition, int]
+FoundGenerations = Mapping[Partition, int]
 """The generation of each partition's fence; 0 if the fence or a counter is missing."""
 
 
@@ -29,7 +29,9 @@ def _field(generation: int, found: int, is_loss_certain: bool) -> str:
     return f"{generation} {found} {is_loss_certain:d}"
 
 
-async def record(scripts: FenceScripts, link: Link, found: Found, generation: int, *, is_loss_certain: bool) -> bool:
+async def record(
+    scripts: FenceScripts, link: Link, found: FoundGenerations, generation: int, *, is_loss_certain: bool
+) -> bool:
     """Returns False if a partition was skipped because its slot is migrating. Raises the other errors of the call."""
 
     async def record_one(partition: Partition) -> bool:
@@ -43,7 +45,7 @@ async def record(scripts: FenceScripts, link: Link, found: Found, generation: in
     return all(await asyncio.gather(*map(record_one, found)))
 
 
-async def matching(link: Link, found: Found, current: Generation) -> set[Partition]:
+async def matching(link: Link, found: FoundGenerations, current: Generation) -> set[Partition]:
     """The partitions that are as they were recorded for the current generation. Raises the store's errors."""
     replies = await link.execute_all(
         ("HEXISTS", p.findings, _field(current.number, generation, current.is_loss_certain))

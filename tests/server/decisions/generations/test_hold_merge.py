@@ -3,7 +3,7 @@
 from itertools import permutations
 from typing import Any
 
-from simpul_server.decisions.leader.hold_merge import ended, latest_holds
+from simpul_server.decisions.generations.hold_merge import ended, latest_holds
 from simpul_server.decisions.recovery.leases import KnownHold
 
 

@@ -14,13 +14,15 @@ import logging
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping
 from functools import partial
-from math import ceil, inf
-from typing import Any, NamedTuple
+from typing import Any, Protocol
 
-from simpul_server.decisions.leader.generation_control import GenerationControl
-from simpul_server.decisions.leader.hold_batches import BATCH_HOLDS, batch_items, batch_keys
-from simpul_server.decisions.leader.hold_merge import ended, latest_holds
-from simpul_server.decisions.leader.node_status import NodeStatuses
+from simpul_server.decisions.generations.clock_control import ClockControl
+from simpul_server.decisions.generations.core import quarantine
+from simpul_server.decisions.generations.core.quarantine import Restored
+from simpul_server.decisions.generations.core.records import Records
+from simpul_server.decisions.generations.hold_batches import BATCH_HOLDS, batch_items, batch_keys
+from simpul_server.decisions.generations.hold_merge import ended, latest_holds
+from simpul_server.decisions.generations.primary_checks import PrimaryChecks
 from simpul_server.decisions.node.fence_scripts import (
     INSTALL,
     REFUSE_IF_LOST,
@@ -32,8 +34,9 @@ from simpul_server.decisions.recovery.known_holds import KnownHolds, Page
 from simpul_server.decisions.recovery.leases import DRIFT_FACTOR, KnownHold
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.decisions.replicated.rules import forced_releases
+from simpul_server.decisions.replicated.state import State
 from simpul_server.error_registry import FenceMissing, NotCommitted, StoreUnavailable
-from simpul_server.keys import COUNTER_BITS, Keys, Partition
+from simpul_server.keys import COUNTER_BITS, Partition
 from simpul_server.raft.messages import NodeId
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.fence_format import closed_fence, open_fence
@@ -43,20 +46,18 @@ from simpul_server.store.topology.primaries import Primaries
 log = logging.getLogger("simpul.decisions")
 
 LOOKUP_BATCH_MAX = 500
-_WORTHWHILE_S = 0.01
-"""A quarantine is not shortened by less than this many seconds."""
 
 
-class _Restored(NamedTuple):
-    """What one restoration achieved. Times are in seconds of this node's clock."""
+class NodeLeases(Protocol):
+    """The part of leader/node_status.py that a restoration needs."""
 
-    partitions: frozenset[Partition] = frozenset()
-    nodes: frozenset[NodeId] = frozenset()
-    """The nodes that responded."""
-    forgotten_end_at: float = 0.0
-    """When the leases have ended that these nodes no longer track individually."""
-    doubt_until: float = inf
-    """The last moment at which a hold may have had a change that was not restored."""
+    def working_with(self, state: State) -> list[NodeId]: ...
+
+    def may_know_holds(self, state: State) -> list[NodeId]: ...
+
+    def granted_until(self, state: State, without: Collection[NodeId]) -> float: ...
+
+    def old_leases_left_ms(self, state: State, without: Collection[NodeId]) -> int: ...
 
 
 class Restoration:
@@ -66,18 +67,20 @@ class Restoration:
         self,
         machine: DecisionMachine,
         primaries: Primaries,
-        keys: Keys,
         scripts: FenceScripts,
+        records: Records,
         *,
-        control: GenerationControl,
-        node_statuses: NodeStatuses,
+        checks: PrimaryChecks,
+        clocks: ClockControl,
+        node_statuses: NodeLeases,
         known_holds: KnownHolds,
     ) -> None:
         self._machine = machine
         self._primaries = primaries
-        self._keys = keys
         self._scripts = scripts
-        self._control = control
+        self._records = records
+        self._checks = checks
+        self._clocks = clocks
         self._node_statuses = node_statuses
         self._known_holds = known_holds
         self.take_over(lambda: False)
@@ -89,72 +92,69 @@ class Restoration:
 
     def _begin(self, generation: int) -> None:
         self._generation = generation
-        self._restored = _Restored()
-        self._ends_at: dict[Partition, float] = {}
-        """When each partition's quarantine ends, as last reported by Redis. Partitions are absent until then."""
+        self._restored = Restored()
+        self._records.on_restorations_forgotten()
 
     def left_s(self) -> float:
         """How many seconds no lock is granted yet in some partition, as far as this node knows."""
-        return max([0.0, *(ends_at - steady_s() for ends_at in self._ends_at.values())])
+        return quarantine.left_s(self._records, steady_s())
 
     def doubt_ended_ms_ago(self) -> int | None:
         """For how long no hold has had a change that Redis lacks; None if that is not known of all partitions."""
-        has_all_partitions = len(self._ends_at) == len(self._keys.partitions)
-        is_known = self._generation == self._machine.state.generation and has_all_partitions
-        passed_s = steady_s() - self._restored.doubt_until
-        if not is_known or not 0 < passed_s < inf or self._quarantined() - self._restored.partitions:
+        if self._generation != self._machine.state.generation:
             return None
-        return int(passed_s * 1000 / DRIFT_FACTOR)
+        passed_s = quarantine.doubt_ended_s_ago(self._records, self._restored, steady_s())
+        return None if passed_s is None else int(passed_s * 1000 / DRIFT_FACTOR)
 
-    def hold_ms(self) -> int:
+    def old_leases_ms(self) -> int:
         """How long leases of older generations can still run. Raises NotCommitted if that is not known any more."""
-        return self._unrestored_leases_ms(_Restored())
+        return self._unrestored_leases_ms(Restored())
 
     async def settle(self) -> None:
         """Restore and open the closed partitions, and shorten quarantines.
 
-        Errors of single primaries are recorded in the control's `failures`. Raises NotCommitted. After any error, it
-        must be called again.
+        Errors of single primaries are recorded in `PrimaryChecks`. Raises NotCommitted. After any error, it must be
+        called again.
         """
-        state = self._machine.state
+        state, records = self._machine.state, self._records
         if state.generation != self._generation:
             self._begin(state.generation)
         if not state.generation:
             return
-        fence_when_closed, fence_when_open = closed_fence(self._generation), self._fence()
-        no_known_quarantine = self._fenced_among(self._keys.partitions) - self._control.closed - self._quarantined()
+        fence_when_closed = closed_fence(self._generation)
+        fence_when_open = open_fence(self._generation, state.script_set)
+        no_known_quarantine = self._fenced_among(records.partitions) - self._closed() - self._quarantined()
         await self._shorten(no_known_quarantine, fence_when_open)  # Redis reports those that this leader does not know
-        closed = self._fenced_among(self._control.closed)
+        closed = self._fenced_among(self._closed())
         quarantined = self._fenced_among(self._quarantined())
         if closed or (quarantined and await self._can_learn_more(quarantined)):
-            self._control.closed |= quarantined
+            records.on_closing(quarantined)
             closed |= await self._each(quarantined - closed, partial(self._install, fence_when_closed))
             restored = await self._restore(closed)
             ready_to_open = await self._shorten(restored, fence_when_closed)
-            self._control.closed -= await self._each(ready_to_open, partial(self._install, fence_when_open))
+            opened = await self._each(ready_to_open, partial(self._install, fence_when_open))
+            records.on_opened(opened)
         else:
             # Only now: a node that is back may end the quarantine, and its releases must be merged before that.
             await self._shorten(quarantined, fence_when_open)
 
-    def _fence(self) -> str:
-        return open_fence(self._generation, self._machine.state.script_set)
-
     def _fenced_among(self, partitions: Iterable[Partition]) -> frozenset[Partition]:
-        return frozenset(p for p in partitions if self._control.is_fenced(p))
+        return frozenset(filter(self._checks.is_fenced, partitions))
+
+    def _closed(self) -> frozenset[Partition]:
+        return self._records.where(lambda record: record.is_closed)
 
     def _quarantined(self) -> frozenset[Partition]:
-        now = steady_s()
-        return frozenset(p for p, ends_at in self._ends_at.items() if ends_at > now)
+        return quarantine.quarantined(self._records, steady_s())
 
-    def _unrestored_leases_ms(self, restored: _Restored) -> int:
-        """How long leases can still run that were not restored."""
+    def _unrestored_leases_ms(self, restored: Restored) -> int:
         if not self._is_in_term():
             raise NotCommitted(reason="this node is no longer the leader")
-        state = self._machine.state
+        state, now = self._machine.state, steady_s()
         if not state.setting("quarantine"):
             return 0
-        forgotten_ms = ceil((restored.forgotten_end_at - steady_s()) * 1000)
-        return max(forgotten_ms, self._node_statuses.old_leases_left_ms(state, restored.nodes))
+        other_nodes_ms = self._node_statuses.old_leases_left_ms(state, restored.nodes)
+        return quarantine.unrestored_leases_ms(restored, other_nodes_ms, now)
 
     async def _each(
         self, partitions: Iterable[Partition], step: Callable[[Partition], Awaitable[None]]
@@ -163,7 +163,7 @@ class Restoration:
         done: set[Partition] = set()
 
         async def attempt(partition: Partition) -> None:
-            with self._control.failures.isolate(self._primaries.table[partition.number]):
+            with self._checks.isolate(self._primaries.table[partition.number]):
                 await step(partition)
                 done.add(partition)
 
@@ -176,22 +176,22 @@ class Restoration:
 
     async def _shorten(self, partitions: Collection[Partition], fence: str) -> frozenset[Partition]:
         """Returns the partitions whose quarantine is now as short as it can be."""
-        now, restored = steady_s(), self._restored
-        shortened_ms = self._unrestored_leases_ms(restored)
-        full_ms = self.hold_ms()
+        now = steady_s()
+        unrestored_ms = self._unrestored_leases_ms(self._restored)
+        old_leases_ms = self.old_leases_ms()
 
-        async def shorten(p: Partition) -> None:
-            wanted_ms = shortened_ms if p in restored.partitions else full_ms
-            known_s = self._ends_at.get(p, inf) - now
-            if known_s > 0 and (not wanted_ms or wanted_ms / 1000 < known_s - _WORTHWHILE_S):
-                reply = await self._run(SHORTEN_QUARANTINE, p, fence, quarantine_ms=wanted_ms)
-                self._ends_at[p] = now + reply.left_ms / 1000
+        async def shorten(partition: Partition) -> None:
+            record = self._records[partition]
+            wanted_ms = quarantine.shorten_to_ms(record, now, old_leases_ms=old_leases_ms, unrestored_ms=unrestored_ms)
+            if wanted_ms is not None:
+                reply = await self._run(SHORTEN_QUARANTINE, partition, fence, quarantine_ms=wanted_ms)
+                self._records.on_quarantine_reported(partition, now + reply.left_ms / 1000)
 
         return await self._each(partitions, shorten)
 
     async def _can_learn_more(self, quarantined: Collection[Partition]) -> bool:
         """Whether another restoration would know more than the last one. It is worth closing partitions only then."""
-        if not self._restored.partitions.issuperset(quarantined):
+        if not all(self._records[partition].is_restored for partition in quarantined):
             return True
         state = self._machine.state
         back = [node for node in self._node_statuses.working_with(state) if node not in self._restored.nodes]
@@ -211,8 +211,8 @@ class Restoration:
         forgotten = [(came_at, page) for came_at, page in pages if page.forgotten_left_ms]
         if doubtful_ms:
             forgotten.append((known_at, Page([], doubtful_ms, 0)))
-        self._restored = _Restored(
-            restored,
+        self._records.on_restoration(restored)
+        self._restored = Restored(
             nodes,
             forgotten_end_at=max([0.0, *(at + page.forgotten_left_ms / 1000 for at, page in forgotten)]),
             doubt_until=max(
@@ -224,7 +224,7 @@ class Restoration:
         )
         if len(state.generations) > 1:
             missing = ", ".join(state.nodes[node].name for node in queried if node not in nodes and node in state.nodes)
-            self._control.clocks.on_restored(self._without_all_records(queried, responses))
+            self._clocks.on_restored(self._without_all_records(queried, responses))
             took_ms = (steady_s() - began) * 1000
             log.info("holds were restored in %.0f ms%s", took_ms, f", without those of {missing}" if missing else "")
         return restored
@@ -245,7 +245,7 @@ class Restoration:
         them is omitted. The second value is how long the omitted holds last, in ms."""
         state, doubtful_ms = self._machine.state, 0
         by_prefix: defaultdict[bytes, list[KnownHold]] = defaultdict(list)
-        prefix_length = len(self._keys.partitions[0].lock)
+        prefix_length = len(self._records.partitions[0].lock)
         for hold in holds:
             by_prefix[hold.lock[:prefix_length]].append(hold)
         kept = {partition: by_prefix[partition.lock] for partition in partitions}
@@ -291,7 +291,7 @@ class Restoration:
         """Raises StoreUnavailable if the connection has changed since its check, and FenceMissing if the data has. The
         next pass checks it again."""
         link = self._primaries.table[partition.number]
-        if not self._control.is_fenced(partition):
+        if not self._checks.is_fenced(partition):
             raise StoreUnavailable(address=link.address, reason="the connection changed while holds were restored")
         reply = await self._scripts.run(link, script, partition, fence, **arguments)
         if not reply.is_ok:

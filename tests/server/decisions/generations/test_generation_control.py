@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from simpul_server.decisions.leader.generation_control import Foreign
-from simpul_server.decisions.leader.raise_limit import RAISES_AN_HOUR, RaiseLimit
+from simpul_server.decisions.generations.control import Foreign
+from simpul_server.decisions.generations.core.raise_limit import RAISES_AN_HOUR, RaiseLimit
 from simpul_server.decisions.node.fence_scripts import CHECK, INSTALL, RECORD_FINDING
 from simpul_server.decisions.replicated.commands import ActivateScripts, AdoptData, RaiseGeneration
 from simpul_server.decisions.replicated.rules.generations import SKIPPED_TO_MAX
@@ -15,7 +15,7 @@ from simpul_server.error_registry import GenerationMoved
 from simpul_server.keys import COUNTER_BITS, PARTITIONS
 from tests.harness.fenced_redis import SET, FencedRedis
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer
-from tests.server.decisions.leader.generation_leader import ALL, FIRST, NEXT, READ_ONLY, SECOND, Leader
+from tests.server.decisions.generations.generation_leader import ALL, FIRST, NEXT, READ_ONLY, SECOND, Leader
 
 
 @pytest.fixture
@@ -51,7 +51,7 @@ async def test_a_new_redis_gets_the_first_generation_and_is_then_left_alone(lead
     assert await leader.settle() == "done"
     assert (calls, leader.generation) == ([CHECK] * PARTITIONS, 1)
     calls.clear()
-    leader.control.take_over()
+    leader.control.take_over(lambda: True)
     assert await leader.settle() == "done"
     assert calls == [CHECK] * PARTITIONS
 
@@ -223,7 +223,7 @@ class TestOtherClusters:
         leader = Leader(redis)
         redis.be_of("theirs", 5)
         with pytest.raises(Foreign, match="Redis holds the data of the cluster theirs"):
-            await leader.control.settle(lambda: 0, lambda *_: ())
+            await leader.control.fence(lambda *_: ())
         leader.log.decide(AdoptData("theirs", 900_000))
         assert await leader.settle(500_000) == "done"
         assert (leader.generation, leader.why) == (1_006, "took over data of generation 5")
@@ -267,7 +267,7 @@ class TestOtherClusters:
         leader.control.check_all_again()
         assert await leader.settle() == "Foreign"
         leader.log.decide(AdoptData("theirs", 900_000))
-        leader.control.take_over()
+        leader.control.take_over(lambda: True)
         leader.redis.forget()
         assert await leader.settle() == "done"
         assert (leader.generation, leader.adopted) == (2, [])
@@ -362,9 +362,9 @@ class TestRefusals:
 
         leader.control.check_all_again()
         leader.redis.links[0].on_call[INSTALL] = change
-        await leader.control.settle(lambda: 0, lambda *_: ())
+        await leader.control.fence(lambda *_: ())
         with pytest.raises(GenerationMoved) as refused:
-            leader.control.failures.raise_first()
+            leader.checks.raise_first()
         assert refused.value.fields["generation"] == (f"7.{SET.version}" if has_newer else "incomplete")
 
     async def test_a_partition_that_loses_its_data_after_the_check_is_held_back(self, two: FencedRedis) -> None:
@@ -439,7 +439,7 @@ class TestPrimariesAway:
         two.forget(*FIRST)
         leader.control.check_all_again()
         assert await leader.settle() == "done"
-        leader.control.take_over()
+        leader.control.take_over(lambda: True)
         away.incarnation = there
         assert await leader.settle(500_000) == "done"
         assert (leader.generation, leader.fenced(), leader.reports) == (3, ALL, ["lost", "maybe"])

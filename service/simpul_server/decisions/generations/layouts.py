@@ -13,8 +13,8 @@ from typing import Any
 
 import hiredis
 
-from simpul_server.decisions.leader import layout_2
-from simpul_server.decisions.leader.layout_2 import Write
+from simpul_server.decisions.generations import layout_2
+from simpul_server.decisions.generations.layout_2 import Write
 from simpul_server.decisions.node.fence_scripts import Refused
 from simpul_server.decisions.node.stored_sets import layout_refusal
 from simpul_server.decisions.replicated.machine import DecisionMachine

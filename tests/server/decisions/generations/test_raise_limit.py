@@ -1,6 +1,6 @@
 """Sixty generations an hour may begin without delay, then one a minute, whoever leads and whatever clocks say."""
 
-from simpul_server.decisions.leader.raise_limit import RAISES_AN_HOUR, RaiseLimit
+from simpul_server.decisions.generations.core.raise_limit import RAISES_AN_HOUR, RaiseLimit
 from simpul_server.decisions.replicated.rules.generations import GENERATIONS_KEPT
 from simpul_server.decisions.replicated.state import Generation
 

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from simpul_server.decisions.leader import clock_control
+from simpul_server.decisions.generations import clock_control
 from simpul_server.decisions.replicated.state import State
 from simpul_server.keys import Keys
 from simpul_server.store.scripts import trusted_time

@@ -1,0 +1,149 @@
+"""Decides whether a generation begins, what the leader proposes, and which fence each partition gets.
+
+One loss raises the generation only once: a primary that fails gets its fence later, under the same generation. A
+partition that may lack holds gets the closed fence, and a quarantine unless only the clock has jumped.
+"""
+
+from collections.abc import Collection, Iterable
+from typing import NamedTuple
+
+from simpul_server.decisions.generations.core.cause import FIRST_START, Cause, cause_of, describe, describe_takeover
+from simpul_server.decisions.generations.core.partition import PartitionRecord
+from simpul_server.decisions.generations.core.records import Records
+from simpul_server.decisions.generations.core.verdict import Verdict
+from simpul_server.decisions.replicated.accepted import as_blessed
+from simpul_server.decisions.replicated.commands import InSync, RaiseGeneration
+from simpul_server.decisions.replicated.rules.generations import SKIPPED_TO_MAX
+from simpul_server.decisions.replicated.state import LEASE_COVER_MS_DEFAULT, Generation, State
+from simpul_server.keys import Partition
+from simpul_server.store.connection.incarnation import Incarnation
+
+SKIPPED_AT_ADOPTION = 1_000
+"""Adopted data may be a backup, after which its cluster granted tokens in further generations."""
+_LAYOUT_WITH_BEGIN_GENERATION = 4
+"""Every release that can work with this layout also knows the command BeginGeneration."""
+
+
+class NewGeneration(NamedTuple):
+    number: int
+    cause: Cause
+    to_restore: frozenset[Partition] = frozenset()
+    adopted_leases_ms: int = 0
+    """How long leases can still run that another cluster granted on this data."""
+    is_loss_certain: bool = True
+    """False if Redis was only restarted or replaced, and everything that can be checked is there."""
+    is_intact: bool = False
+    """True if there is no loss to report: primaries were added, complete replicas took over, a restart was clean, or
+    a fence was never installed."""
+    is_planned: bool = False
+    """True if nothing but a clean restart has happened, so that the log needs no warning."""
+
+
+class NewFence(NamedTuple):
+    is_closed: bool
+    quarantine_ms: int
+    quarantine_if_lost_ms: int | None
+    """The quarantine of a partition that is empty at the installation. None: it must not get this fence then, because
+    tokens may have been issued in this generation."""
+
+
+# The generation
+
+
+def awaits_first_generation(state: State) -> bool:
+    """The first generation needs every primary at each step, and a later one does not."""
+    return state.generation == 0
+
+
+def next_generation(state: State, records: Records, verdicts: Collection[Verdict]) -> NewGeneration | None:
+    """The generation that must begin, if any. Its number is above all that any cluster may have used on this data."""
+    found = max([state.generation, *(verdict.highest_generation for verdict in verdicts)])
+    to_restore = frozenset(p for verdict in verdicts if verdict.needs_restoration for p in verdict.partitions)
+    adopted = _clusters_to_take_over(state, records)
+    leases_ms = [state.adopted[cluster_id] for cluster_id in adopted]
+    skipped = [_last_skipped(records.other_clusters.get(cluster_id, 0)) for cluster_id in adopted]
+    number = max([found, *skipped]) + 1
+    if number == 1:
+        return NewGeneration(number, FIRST_START)
+    if awaits_first_generation(state):
+        adopted_leases_ms = max(leases_ms, default=LEASE_COVER_MS_DEFAULT)
+        return NewGeneration(number, Cause(describe_takeover(found)), to_restore, adopted_leases_ms)
+
+    affected = [verdict for verdict in verdicts if verdict.needs_new_generation]
+    if not affected:
+        return None
+    has_clock_jump = any(verdict.has_clock_jump for verdict in affected)
+    may_lack_holds = any(verdict.may_lack_holds for verdict in affected)
+    is_intact = all(verdict.is_intact for verdict in affected)
+    return NewGeneration(
+        number,
+        Cause(describe(affected), is_only_clock_jump=has_clock_jump and not may_lack_holds),
+        to_restore,
+        adopted_leases_ms=max(leases_ms, default=0),
+        is_loss_certain=any(verdict.is_loss_certain for verdict in affected),
+        is_intact=is_intact,
+        is_planned=is_intact and all(verdict.origin.was_restarted_cleanly for verdict in affected),
+    )
+
+
+def _clusters_to_take_over(state: State, records: Records) -> Collection[str]:
+    """The data of an adopted cluster may be lost before it is taken over. Its leases still run."""
+    return state.adopted if awaits_first_generation(state) else records.other_clusters.keys() & state.adopted
+
+
+def _last_skipped(adopted_generation: int) -> int:
+    """Stays well below SKIPPED_TO_MAX, because no cluster could adopt this data again above it."""
+    return min(adopted_generation + SKIPPED_AT_ADOPTION, SKIPPED_TO_MAX - SKIPPED_AT_ADOPTION)
+
+
+def with_unreached_partitions(new: NewGeneration) -> NewGeneration:
+    return new._replace(cause=new.cause._replace(has_unreached_partitions=True))
+
+
+def proposal(
+    state: State, new: NewGeneration, inspected: Iterable[Incarnation], *, has_inspected_all: bool
+) -> RaiseGeneration:
+    primaries = set(map(as_blessed, inspected))
+    if not has_inspected_all:
+        # As far as is known, the other primaries keep their data. If another incarnation responds later, that will
+        # be noticed.
+        primaries.update(state.primaries)
+    accepted = tuple(sorted(primaries, key=lambda primary: (primary.run_id, primary.replication_id)))
+    return RaiseGeneration(
+        state.generation, new.number, accepted, new.cause.text, new.adopted_leases_ms, new.is_loss_certain
+    )
+
+
+def needs_begin_generation(
+    state: State, new: NewGeneration, in_sync: Collection[InSync], *, all_support_in_sync: bool
+) -> bool:
+    """A cluster that does not need the command BeginGeneration keeps a log that release 0.1.0 can read."""
+    all_support_begin = all_support_in_sync or state.layout >= _LAYOUT_WITH_BEGIN_GENERATION
+    return bool(in_sync or state.in_sync) or (new.is_intact and all_support_begin)
+
+
+# The fences
+
+
+def fences_to_remove(delayed: NewGeneration, records: Records, partitions: Iterable[Partition]) -> list[Partition]:
+    """Those of the partitions that still serve, and could grant a lost lock again until the generation begins."""
+    return [p for p in partitions if p in delayed.to_restore and not records[p].is_outdated]
+
+
+def next_fence(state: State, record: PartitionRecord, old_leases_ms: int) -> NewFence:
+    """The fence for an outdated partition. `old_leases_ms`: how long leases of older generations can still run."""
+    # A partition that is being restored for the last generation has not been opened yet.
+    is_closed = record.must_close or record.is_closed
+    needs_quarantine = is_closed and not _has_only_clock_jumps_since(state.generations, record.found or 0)
+    if_lost_ms = old_leases_ms if len(state.generations) > 1 else 0
+    return NewFence(
+        is_closed,
+        quarantine_ms=old_leases_ms if needs_quarantine else 0,
+        quarantine_if_lost_ms=if_lost_ms if record.awaits_fence else None,
+    )
+
+
+def _has_only_clock_jumps_since(generations: Collection[Generation], number: int) -> bool:
+    is_in_history = any(generation.number == number for generation in generations)
+    later = [generation for generation in generations if generation.number > number]
+    return is_in_history and all(cause_of(generation).is_only_clock_jump for generation in later)

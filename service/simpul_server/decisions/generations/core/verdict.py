@@ -1,0 +1,180 @@
+"""Judges the observations of one Redis primary: has it lost data, and must its holds be restored?
+
+An unnecessary generation costs only a moment, but to miss a loss would lead to repeated tokens. So every new process
+needs a generation, and so does a fence that the previous leader did not install, although neither proves a loss.
+"""
+
+from collections.abc import Collection, Mapping
+from typing import NamedTuple
+
+from simpul_server.decisions.generations.core.finding import Finding, Found
+from simpul_server.decisions.generations.core.partition import Installation, PartitionRecord
+from simpul_server.decisions.generations.core.records import Records
+from simpul_server.decisions.replicated.accepted import is_accepted_primary
+from simpul_server.decisions.replicated.commands import Replica
+from simpul_server.decisions.replicated.state import State
+from simpul_server.keys import Partition
+from simpul_server.store.connection.incarnation import Incarnation
+
+
+class Origin(NamedTuple):
+    """Where a primary's process comes from."""
+
+    is_new: bool = False
+    """Whether the cluster has not accepted this process yet."""
+    was_complete: bool = False
+    """Whether it was a replica that had every acknowledged write."""
+    lacks_only_renewals: bool = False
+    """The same, except for renewals of leases. There is no loss to report, but the holds must be restored."""
+    was_added: bool = False
+    """Whether it has joined a Redis Cluster without replacing a primary."""
+    was_restarted_cleanly: bool = False
+    """Whether `simpul up` stopped the accepted process with everything saved, and started this one on its files."""
+
+
+class Fences(NamedTuple):
+    """The findings at one primary, compared with this leader's records."""
+
+    highest_generation: int
+    regressed: tuple[Finding, ...]
+    """Those that are older than what this leader has seen in the same partition."""
+    unexplained: Mapping[Partition, Finding]
+    """Those that show a loss, unless the partition never had the current fence."""
+
+
+class Observation(NamedTuple):
+    """Everything that a pass has read from one primary."""
+
+    address: str
+    partitions: tuple[Partition, ...]
+    origin: Origin
+    fences: Fences
+    as_recorded: Collection[Partition] = ()
+    """The unexplained partitions that are as a leader recorded them in Redis before the current generation."""
+    may_lack_records: bool = False
+    """Whether that leader could not reach all partitions."""
+    has_token_rollback: bool = False
+    clock_jump_ms: int | None = None
+
+
+class Verdict(NamedTuple):
+    address: str
+    partitions: tuple[Partition, ...]
+    origin: Origin
+    highest_generation: int = 0
+    """The highest generation in its fences."""
+    losses: tuple[Finding, ...] = ()
+    """The findings that prove a loss."""
+    is_unfenced: bool = False
+    """Whether a partition is known not to have got the fence of the current generation."""
+    is_in_doubt: bool = False
+    """Whether a partition has an older fence, and may or may not have had the current one."""
+    clock_jump_ms: int | None = None
+    """How far its clock has jumped forwards, if it has."""
+
+    @property
+    def has_clock_jump(self) -> bool:
+        return self.clock_jump_ms is not None
+
+    @property
+    def is_loss_certain(self) -> bool:
+        """A server that was only restarted or replaced may also have lost nothing."""
+        return bool(self.losses)
+
+    @property
+    def may_lack_holds(self) -> bool:
+        """Whether it may have lost holds together with its data. This includes an added primary, because nothing
+        proves that it has not restarted since it got its slots."""
+        return self.is_loss_certain or self.is_in_doubt or (self.origin.is_new and not self.origin.was_complete)
+
+    @property
+    def needs_restoration(self) -> bool:
+        return self.may_lack_holds or self.is_unfenced or self.has_clock_jump
+
+    @property
+    def needs_new_generation(self) -> bool:
+        return self.origin.is_new or self.needs_restoration
+
+    @property
+    def is_intact(self) -> bool:
+        """Whether there is no loss to report."""
+        origin = self.origin
+        was_in_sync = origin.was_complete or origin.lacks_only_renewals
+        has_kept_data = not origin.is_new or was_in_sync or origin.was_added or origin.was_restarted_cleanly
+        return has_kept_data and not self.is_loss_certain and not self.is_in_doubt
+
+
+def origin_of(primary: Incarnation, state: State, *, may_be_added: bool, was_restarted_cleanly: bool) -> Origin:
+    """`may_be_added`: no primary was replaced, and this node has never worked with a primary at this address."""
+    if is_accepted_primary(primary, state.primaries):
+        return Origin(was_restarted_cleanly=was_restarted_cleanly)
+    replicas = _former_in_sync_set(primary, state)
+    return Origin(
+        is_new=True,
+        was_complete=any(replica.is_complete and replica.run_id == primary.run_id for replica in replicas),
+        lacks_only_renewals=any(replica.excused_run_id == primary.run_id for replica in replicas),
+        was_added=may_be_added and primary.has_both_ids,
+        was_restarted_cleanly=was_restarted_cleanly,
+    )
+
+
+def _former_in_sync_set(promoted: Incarnation, state: State) -> list[Replica]:
+    """The in-sync replicas of the primary whose data this one continues."""
+    return [
+        replica
+        for in_sync in state.in_sync
+        if promoted.has_both_ids and in_sync.replication_id == promoted.earlier_replication_id
+        for replica in in_sync.replicas
+    ]
+
+
+def is_no_primary_replaced(state: State, records: Records, serving_run_ids: frozenset[str]) -> bool:
+    """A failover or a restart takes all partitions from a process. If none has lost them, a new process was added."""
+    served_before = records.serving_run_ids or {primary.run_id for primary in state.primaries}
+    return served_before <= serving_run_ids
+
+
+def compare_fences(findings: Mapping[Partition, Finding], records: Records, decided_generation: int) -> Fences:
+    regressed: list[Finding] = []
+    unexplained: dict[Partition, Finding] = {}
+    for partition, finding in findings.items():
+        if not finding.suggests_loss:
+            continue
+        if finding.generation < records[partition].highest_found:
+            regressed.append(finding)
+        elif not _is_expected(finding, records[partition], decided_generation):
+            unexplained[partition] = finding
+    highest = max((finding.generation for finding in findings.values()), default=0)
+    return Fences(highest, tuple(regressed), unexplained)
+
+
+def _is_expected(finding: Finding, record: PartitionRecord, decided_generation: int) -> bool:
+    """Whether the partition was not fenced since this leader raised the generation. Then that generation covers
+    whatever it has lost. After a lost reply, only an older fence proves that; a missing one does not."""
+    if not record.awaits_fence or finding.generation >= decided_generation:
+        return False
+    return record.installation is Installation.PENDING or finding.generation > 0
+
+
+def judge(observed: Observation) -> Verdict:
+    losses = list(observed.fences.regressed)
+    is_unfenced = is_in_doubt = False
+    for partition, finding in observed.fences.unexplained.items():
+        if partition in observed.as_recorded:
+            is_unfenced = True
+        elif finding.kind is Found.OLDER and observed.may_lack_records:
+            is_in_doubt = True
+        else:
+            losses.append(finding)
+    if observed.has_token_rollback:
+        losses.append(Finding(Found.OLDER))
+    return Verdict(
+        observed.address,
+        observed.partitions,
+        observed.origin,
+        highest_generation=observed.fences.highest_generation,
+        losses=tuple(losses),
+        is_unfenced=is_unfenced,
+        is_in_doubt=is_in_doubt,
+        clock_jump_ms=observed.clock_jump_ms,
+    )

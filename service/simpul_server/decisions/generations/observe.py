@@ -1,0 +1,138 @@
+"""Reads the fences, token counters and clocks of Redis primaries for the leader. It changes nothing in Redis."""
+
+import asyncio
+from collections.abc import Callable, Collection
+
+from simpul_server.decisions.generations import clean_restart, recorded_findings
+from simpul_server.decisions.generations.clock_control import ClockControl
+from simpul_server.decisions.generations.core.cause import cause_of
+from simpul_server.decisions.generations.core.finding import Finding, Found, of_other_fence
+from simpul_server.decisions.generations.core.records import Records
+from simpul_server.decisions.generations.core.verdict import Fences, Observation, compare_fences, origin_of
+from simpul_server.decisions.generations.primary_checks import Connected
+from simpul_server.decisions.generations.primary_guard import PrimaryGuard
+from simpul_server.decisions.node.fence_scripts import CHECK, FenceScripts
+from simpul_server.decisions.node.reports import Report
+from simpul_server.decisions.recovery.highest_tokens import HighestTokens
+from simpul_server.decisions.replicated.accepted import is_accepted_primary
+from simpul_server.decisions.replicated.machine import DecisionMachine
+from simpul_server.keys import Partition
+from simpul_server.runtime.clock import steady_s
+from simpul_server.store.connection.incarnation import Incarnation
+from simpul_server.store.connection.link import Link
+from simpul_server.store.fence_format import generation_of, open_fence
+from simpul_server.store.scripts.script_reply import Reply
+from simpul_server.store.topology.primaries import Primaries
+
+Objectors = Callable[[str, Collection[str]], tuple[str, ...]]
+"""Returns the names of the nodes that object to accepting a Redis process, given all processes that the leader
+reaches."""
+
+
+class Disputed(Exception):
+    """The leader reaches a different Redis than most other nodes, so it makes no decisions about Redis."""
+
+
+class Inspector:
+    def __init__(
+        self,
+        machine: DecisionMachine,
+        primaries: Primaries,
+        scripts: FenceScripts,
+        records: Records,
+        *,
+        tokens: HighestTokens,
+        clocks: ClockControl,
+    ) -> None:
+        self.tokens = tokens
+        self.clocks = clocks
+        self._machine = machine
+        self._primaries = primaries
+        self._scripts = scripts
+        self._records = records
+        self._guard = PrimaryGuard(machine, steady_s)
+
+    def take_over(self) -> None:
+        self.clocks.take_over()
+        self._guard.take_over()
+
+    def record_report(self, report: Report) -> None:
+        self.tokens.learn(report.tokens)
+        self._guard.record_report(report.run_ids)
+
+    def serving_run_ids(self, connected: Connected) -> frozenset[str]:
+        """The run ids of the accepted primaries that have partitions."""
+        accepted = self._machine.state.primaries
+        return frozenset(
+            incarnation.run_id
+            for link, incarnation in connected.items()
+            if is_accepted_primary(incarnation, accepted) and self._primaries.partitions_of(link)
+        )
+
+    async def check_new_primaries(self, connected: Connected, objectors: Objectors) -> None:
+        """Raises Disputed or Refused if one of them must not be accepted, and the store's errors."""
+        seen = [incarnation.run_id for incarnation in connected.values()]
+        for link, incarnation in connected.items():
+            if is_accepted_primary(incarnation, self._machine.state.primaries):
+                continue
+            if against := objectors(incarnation.run_id, seen):
+                raise Disputed(
+                    f"the leader reaches a different Redis at {link.address} than {', '.join(against)}, which reach "
+                    "the accepted one: check REDIS_URL on every node"
+                )
+        if (address := self._primaries.moving_address) is not None:
+            for link, incarnation in connected.items():
+                await self._guard.check(link, incarnation, address.observer)
+
+    async def observe(self, link: Link, incarnation: Incarnation, *, is_no_primary_replaced: bool) -> Observation:
+        """Reads one primary, and notes its fences in the records. Raises Foreign, Refused and the store's errors."""
+        state, address, partitions = self._machine.state, link.address, self._primaries.partitions_of(link)
+        was_never_admitted = link.connects == 0
+        origin = origin_of(
+            incarnation,
+            state,
+            may_be_added=is_no_primary_replaced and was_never_admitted,
+            was_restarted_cleanly=clean_restart.is_successor(incarnation.run_id, state.primaries),
+        )
+        fences = await self._read_fences(link, partitions)
+        as_recorded: Collection[Partition] = ()
+        may_lack_records = False
+        if fences.unexplained and state.generations:
+            found = {partition: finding.generation for partition, finding in fences.unexplained.items()}
+            as_recorded = await recorded_findings.matching(link, found, state.generations[-1])
+            may_lack_records = cause_of(state.generations[-1]).has_unreached_partitions
+        rolled_back = await self.tokens.find_rollback(link, partitions, state.generation)
+        await self.clocks.read(link)
+        # The holds of a partition that awaits its fence are restored anyway, under the current generation.
+        fenced = [partition for partition in partitions if not self._records[partition].awaits_fence]
+        return Observation(
+            address,
+            partitions,
+            origin,
+            fences,
+            as_recorded,
+            may_lack_records,
+            has_token_rollback=rolled_back is not None,
+            clock_jump_ms=self.clocks.jump_ms(fenced),
+        )
+
+    async def _read_fences(self, link: Link, partitions: tuple[Partition, ...]) -> Fences:
+        state = self._machine.state
+        fence = open_fence(state.generation, state.script_set)
+        replies = await asyncio.gather(
+            *(self._scripts.run(link, CHECK, partition, fence, cluster_id=state.cluster_id) for partition in partitions)
+        )
+        findings = {p: _finding(reply, state.generation) for p, reply in zip(partitions, replies, strict=True)}
+        self._records.on_findings(findings, state.adopted)
+        return compare_fences(findings, self._records, state.generation)
+
+
+def _finding(reply: Reply, decided_generation: int) -> Finding:
+    """Interprets a reply of fence.check."""
+    if reply.code == "cluster_foreign":
+        return Finding(Found.OTHER_CLUSTER, generation_of(reply.fence), reply.cluster_id)
+    if reply.code == "fence_missing":
+        return Finding(Found.MISSING)
+    if reply.code == "fence_stale":
+        return of_other_fence(reply.fence, decided_generation)
+    return Finding(Found.OPEN, decided_generation)
