@@ -138,6 +138,18 @@ def test_the_section_of_an_operation_has_its_fields_and_its_errors(operation: Op
     assert own == {error.code for error in operation.errors}
 
 
+def test_each_request_lists_every_field_once_as_common_or_in_its_table() -> None:
+    for operation in OPERATIONS:
+        for kind in operation.requests:
+            below = API.text.partition(f"<!-- fields of {kind.__name__} -->\n\n")[2]
+            common = []
+            if below.startswith("[Common fields]"):
+                line, _, below = below.partition("\n\n")
+                common = re.findall(r"`(\w+)`", line)
+            own = re.findall(r"^\| \[?`(\w+)`", below.partition("\n\n")[0], re.MULTILINE)
+            assert sorted(common + own) == sorted(kind.__struct_encode_fields__), operation.path
+
+
 def test_every_endpoint_is_described() -> None:
     for operation in OPERATIONS:
         assert f"`POST {operation.path}`" in API.text
@@ -160,10 +172,6 @@ def test_every_answer_stands_in_the_row_that_says_what_it_promises() -> None:
     for operation in OPERATIONS:
         (row,) = (name for name, paths in successes.items() if operation.path in paths)
         assert ("You hold the lock until" in promises[row]) == _grants_a_lease(operation), operation.path
-    for retry in ("later", "no", "same-id"):
-        rows = ANSWERS.text.partition(f"<!-- refusals with retry {retry} -->")[2].partition("\n#")[0]
-        codes = [code for code, _ in ERROR_LINK.findall(rows)]
-        assert codes == [code for code, error in BY_CODE.items() if error.retry == retry]
 
 
 def _grants_a_lease(operation: Operation) -> bool:

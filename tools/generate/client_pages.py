@@ -7,14 +7,12 @@ import textwrap
 from collections.abc import Iterator
 from typing import Any
 
-import click
 from simpul import error
 from simpul.blocking import Batch, Held, Job, Lock, Message, Simpul, Task, Topic
 from simpul.blocking.atomic import Atomic
 from simpul.blocking.cached import Cached
 from simpul.cache.cache_calls import Entry
 from simpul.cache.rate_limit import RateLimit, RateLimitsVerdict, RateVerdict
-from simpul.cli.main import cli
 from simpul.queue.failure import Reject, Retry, UnknownTask
 from simpul.queue.publish_options import JobOptions, PublishOptions
 from simpul.queue.publishing import Published
@@ -33,9 +31,9 @@ from simpul.tasks.jobs import BatchStatus, JobStatus
 from simpul.worker.hooks import around_every_job
 from simpul.worker_program.program import run_worker
 
+from tools.generate.commands_page import commands_page
 from tools.generate.page_parts import with_parts
 
-_HELP_WIDTH = 100
 _CLASSES: tuple[type[Any], ...] = (
     Simpul,
     Lock,
@@ -99,6 +97,11 @@ def _about(kind: type[Any]) -> str:
     made_by_users = f"**`{kind.__name__}{_signature(kind.__init__)}`**\n\n" if kind in _MADE_BY_USERS else ""
     lines = [f"### {kind.__name__}\n\n{made_by_users}{_doc(kind)}\n\n"]
     described = {name: text for base in reversed(kind.__mro__) for name, text in _attributes(base)}
+    if error.SimpulError in kind.__mro__[1:]:
+        lines.append("It has the attributes of [SimpulError](#simpulerror).\n\n")
+        for name, text in dict(_attributes(error.SimpulError)).items():
+            if described[name] in ("", text):
+                del described[name]
     lines += [f"* `{name}`{': ' * bool(text)}{text}\n" for name, text in described.items() if name[0] != "_"]
     lines += [
         f"\n**`{name}{_signature(member)}`**\n\n{_doc(member)}\n"
@@ -155,29 +158,4 @@ def _line(text: object) -> str:
     return " ".join(str(text).split())
 
 
-def _commands_page() -> str:
-    return with_parts("docs/reference/command-line.md", {"commands": "\n".join(_commands(cli, "simpul"))})
-
-
-def _commands(group: click.Group, name: str) -> Iterator[str]:
-    context = click.Context(group)
-    for word in group.list_commands(context):
-        command = group.get_command(context, word)
-        if isinstance(command, click.Group) and command.list_commands(context):
-            yield from _commands(command, f"{name} {word}")
-        elif command is not None:
-            yield f"### {name} {word}\n\n```text\n{_help(command, f'{name} {word}')}\n```\n"
-
-
-def _help(command: click.Command, name: str) -> str:
-    context = click.Context(
-        command,
-        info_name=name,
-        terminal_width=_HELP_WIDTH,
-        max_content_width=_HELP_WIDTH,
-        help_option_names=["-h", "--help"],
-    )
-    return "\n".join(line.rstrip() for line in command.get_help(context).splitlines())
-
-
-FILES = {"docs/reference/client.md": _client_page, "docs/reference/command-line.md": _commands_page}
+FILES = {"docs/reference/client.md": _client_page, "docs/reference/command-line.md": commands_page}

@@ -8,19 +8,25 @@ from tools.generate import ROOT
 _BLOCK = re.compile(r"(?:\|[^\n]*\n)+|```.*?\n```\n", re.DOTALL)
 
 
-def with_parts(page: str, parts: Mapping[str, str]) -> str:
+def with_parts(page: str, parts: Mapping[str, str], block: re.Pattern[str] = _BLOCK) -> str:
     """The page with its parts made anew.
 
-    A table or a code block replaces the one below its comment. Any other text replaces everything below it.
+    A part that matches `block`, by default a table or a code block, replaces the one below its comment. Any other text
+    replaces everything below it.
     """
     text = (ROOT / page).read_text(encoding="utf-8")
     for name, part in parts.items():
         above, comment, below = text.partition(f"<!-- {name} -->\n\n")
         assert comment, f"{page} has no comment <!-- {name} -->"  # noqa: S101 - a mistake of ours
-        earlier = _BLOCK.match(below)  # none below a new comment
-        rest = below[earlier.end() if earlier else 0 :] if _BLOCK.match(part) else ""
+        earlier = block.match(below)  # none below a new comment
+        rest = below[earlier.end() if earlier else 0 :] if block.match(part) else ""
         text = above + comment + part + rest
     return text
+
+
+def with_urls_as_code(text: str) -> str:
+    """Markdown would turn an example address into a link."""
+    return re.sub(r"(?<!\S)https?://\S*[\w/]", r"`\g<0>`", text)
 
 
 def table(head: Iterable[str], rows: Iterable[Iterable[object]]) -> str:

@@ -1,7 +1,6 @@
 """The pages in docs/reference that repeat what the code says, and the OpenAPI document."""
 
 import json
-import re
 import shlex
 import textwrap
 from collections.abc import Iterable, Iterator
@@ -16,15 +15,9 @@ from simpul_server.keys import Keys
 from simpul_server.settings.definitions import SETTINGS
 from simpul_server.store.connection.redis_permissions import OF_SENTINEL, Rights
 from tools.generate.data_page import data_page
-from tools.generate.errors import ENTRIES
 from tools.generate.memory_page import memory_page
-from tools.generate.page_parts import table, with_parts
+from tools.generate.page_parts import table, with_parts, with_urls_as_code
 from tools.generate.request_tables import api_page
-
-
-def _with_urls_as_code(text: str) -> str:
-    """Markdown would turn an example address into a link."""
-    return re.sub(r"(?<!\S)https?://\S*[\w/]", r"`\g<0>`", text)
 
 
 def _configuration_page() -> str:
@@ -33,8 +26,8 @@ def _configuration_page() -> str:
             f"`{setting.env}`",
             f"`{setting.default}`" if setting.default else "empty",
             setting.unit,
-            _with_urls_as_code(setting.accepts),
-            _with_urls_as_code(setting.about),
+            with_urls_as_code(setting.accepts),
+            with_urls_as_code(setting.about),
         )
         for setting in SETTINGS
     )
@@ -65,13 +58,6 @@ def _answers_page() -> str:
             ("answer", "requests"), ((item.name, ", ".join(_with(item))) for item in response_guarantees.SUCCESSES)
         ),
     }
-    for retry in ("later", "no", "same-id"):
-        rows = (
-            (f"[{item.code}](errors.md#{item.code})", item.status, item.title)
-            for item in ENTRIES
-            if item.retry == retry
-        )
-        parts[f"refusals with retry {retry}"] = table(("code", "status", "what it is"), rows)
     return with_parts("docs/reference/answers.md", parts)
 
 

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable
+from statistics import mode
 from typing import Any, cast
 
 import msgspec
@@ -24,6 +25,15 @@ _EXPLAINED_IN = {
     "dead_letter_topic": "queue.md#moving-to-another-topic",
 }
 """Pages that explain a field in more detail."""
+_COMMON_FIELDS = ("topic", "subscription", "request_id")
+"""Their usual row is shown once. A request in which one of them differs keeps its own row."""
+_COMMON_LINK = "[Common fields](#common-fields)"
+_COLUMNS = ("field", "type", "range", "default", "meaning")
+_TABLE = r"(?:\|.*\n)+"
+_PART = re.compile(rf"{re.escape(_COMMON_LINK)}.*\n(?:\n{_TABLE})?|{_TABLE}")
+
+Rows = dict[str, tuple[str, ...]]
+"""The cells of a table, by the name of the field."""
 
 
 def api_page() -> str:
@@ -36,14 +46,27 @@ def api_page() -> str:
         "cluster settings": table(("setting", "range", "default"), settings),
         "limits": table(("limit", "value"), bounds),
     }
-    for name in re.findall(r"<!-- fields of (\w+) -->", (ROOT / _PAGE).read_text(encoding="utf-8")):
-        parts[f"fields of {name}"] = _table(kinds[name], schemas[name])
-    return with_parts(_PAGE, parts)
+    shown = re.findall(r"<!-- fields of (\w+) -->", (ROOT / _PAGE).read_text(encoding="utf-8"))
+    tables = {name: _rows(kinds[name], schemas[name]) for name in shown}
+    common = {field: mode(rows[field] for rows in tables.values() if field in rows) for field in _COMMON_FIELDS}
+    parts["common fields"] = table(_COLUMNS, common.values())
+    for name, rows in tables.items():
+        parts[f"fields of {name}"] = _fields(rows, common)
+    return with_parts(_PAGE, parts, _PART)
 
 
-def _table(kind: descriptions.Struct, schema: dict[str, Any]) -> str:
-    rows = (_row(kind, name, about, schema.get("required", ())) for name, about in schema["properties"].items())
-    return table(("field", "type", "range", "default", "meaning"), rows)
+def _fields(rows: Rows, common: Rows) -> str:
+    """A line that names the request's common fields, and a table of the others."""
+    shared = [f"`{name}`" for name, row in common.items() if rows.get(name) == row]
+    own = [row for name, row in rows.items() if common.get(name) != row]
+    if not shared:
+        return table(_COLUMNS, own)
+    line = f"{_COMMON_LINK}: {', '.join(shared)}.\n"
+    return f"{line}\n{table(_COLUMNS, own)}" if own else line
+
+
+def _rows(kind: descriptions.Struct, schema: dict[str, Any]) -> Rows:
+    return {name: _row(kind, name, about, schema.get("required", ())) for name, about in schema["properties"].items()}
 
 
 def _row(kind: descriptions.Struct, name: str, about: dict[str, Any], required: Iterable[str]) -> tuple[str, ...]:
