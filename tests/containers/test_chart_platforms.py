@@ -9,13 +9,14 @@ import pytest
 import yaml
 
 from tests.containers.rendered_chart import CHART, HELM_MARKS, OWN_SECRETS, helm, manifests_of, pods, render
+from tests.harness.releases import COMMITS
 from tests.harness.support import ROOT
 
 pytestmark = HELM_MARKS
 
 __all__ = ["pytestmark"]
 
-FIRST_RELEASE = "f4f14a40"
+FIRST_RELEASE = COMMITS["0.11.0"]
 
 
 @pytest.fixture(scope="module")

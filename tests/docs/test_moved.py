@@ -6,16 +6,11 @@ import pytest
 
 from simpul_server.console import documents, moved
 from tests.harness.manual_pages import Page, page
-from tests.harness.releases import require_commit
+from tests.harness.releases import COMMITS, LATEST, commits_since, require_commit
 from tests.harness.support import ROOT
 
-LAST_RELEASE = "f4f14a40"
-"""0.11.0."""
 
-
-@pytest.mark.parametrize(
-    "release", ["9a45cce3", "536836cf", "a41d4839", "6bc2e899", "687f234a", "db025306", LAST_RELEASE]
-)
+@pytest.mark.parametrize("release", [COMMITS["0.2.0"], *commits_since("0.6.0")])
 def test_every_page_of_a_release_exists_or_has_moved(release: str) -> None:
     require_commit(release)
     assert _pages_of(release) - set(documents()) - set(moved()) == set()
@@ -30,10 +25,10 @@ def test_every_new_place_exists() -> None:
 
 def test_every_heading_of_the_last_release_keeps_its_anchor() -> None:
     """GitHub does not read moved.json, so a heading that has moved leaves an `<a id>` beside a link."""
-    require_commit(LAST_RELEASE)
+    require_commit(LATEST)
     lost = []
-    for name in _pages_of(LAST_RELEASE):
-        before = Page(ROOT / "docs" / name, _git("show", f"{LAST_RELEASE}:docs/{name}"))
+    for name in _pages_of(LATEST):
+        before = Page(ROOT / "docs" / name, _git("show", f"{LATEST}:docs/{name}"))
         if name in documents():
             removed = before.anchors - page(f"docs/{name}").anchors
             lost += [f"{name}#{heading}" for heading in removed]
@@ -41,9 +36,11 @@ def test_every_heading_of_the_last_release_keeps_its_anchor() -> None:
 
 
 def test_the_split_page_forwards_each_old_heading_on_github_and_in_the_viewer() -> None:
-    require_commit("536836cf")
+    require_commit(COMMITS["0.6.0"])
     now = page("docs/operate/change.md")
-    for heading in Page(now.path, _git("show", f"536836cf:{now.name}")).anchors - {"change-a-running-cluster"}:
+    for heading in Page(now.path, _git("show", f"{COMMITS['0.6.0']}:{now.name}")).anchors - {
+        "change-a-running-cluster"
+    }:
         assert moved()[f"operate/change.md#{heading}"].removeprefix("operate/") in now.links
 
 

@@ -12,8 +12,29 @@ import pytest
 
 from tests.harness.support import ROOT, NodeProcess
 
-LATEST = "f4f14a40"
+COMMITS = {
+    "0.1.0": "546abae0",
+    "0.2.0": "9a45cce3",
+    "0.3.0": "272d12dd",
+    "0.4.0": "b116ad40",
+    "0.5.0": "3c2a413c",
+    "0.6.0": "536836cf",
+    "0.7.0": "a41d4839",
+    "0.8.0": "6bc2e899",
+    "0.9.0": "687f234a",
+    "0.10.0": "db025306",
+    "0.11.0": "f4f14a40",
+}
+"""The commit of each release, oldest first. No other test file names one."""
+LAYOUT_2_BUILD = "15a6938d"
+"""A build before 0.1.0 that had the same version, and wrote Redis layout 2."""
+LATEST = list(COMMITS.values())[-1]
 """The release from which the checkout must be reached node by node."""
+
+
+def commits_since(version: str) -> list[str]:
+    """The commits of this release and of all later ones."""
+    return list(COMMITS.values())[list(COMMITS).index(version) :]
 
 
 def node_command(tree: Path) -> tuple[str, ...]:
@@ -47,8 +68,9 @@ class Release:
         return node
 
     def run(self, program: str, *arguments: str) -> bytes:
-        """The output of Python code. PACKAGE in it stands for the server of this release."""
-        command = [sys.executable, "-P", "-c", program.replace("PACKAGE", self.package), *arguments]
+        """The output of Python code, in which PACKAGE is this release's server, and RELEASE_TREE its folder."""
+        program = program.replace("PACKAGE", self.package).replace("RELEASE_TREE", repr(str(self.tree)))
+        command = [sys.executable, "-P", "-c", program, *arguments]
         env = {**os.environ, "PYTHONPATH": self.python_path}
         return subprocess.run(command, env=env, stdout=subprocess.PIPE, check=True).stdout
 

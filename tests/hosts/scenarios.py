@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 from simpul_server.tls import private_authority
-from tests.harness.releases import Release
+from tests.harness.releases import COMMITS, Release
 from tests.harness.support import wait_until
 from tests.hosts import image
 from tests.hosts.containers import Container
@@ -31,8 +31,7 @@ from tests.hosts.site import Site, bare_site, blocks, copy_work_tree
 
 pytestmark = pytest.mark.timeout(3600)
 
-RELEASE_0_5_0 = "3c2a413c"
-RELEASE_0_9_0 = "687f234a"
+RELEASE_0_9_0 = COMMITS["0.9.0"]
 """The last one whose units start Redis directly."""
 BUILD, UPGRADE, ACTIVATE = blocks("upgrade.md", "Upgrade three hosts")
 RENEW, INSTALL_CERTIFICATES = blocks("secure.md", "Renew certificates")
@@ -43,7 +42,7 @@ COPY_SNAPSHOT, REPLACE_DATA, START_REDIS = blocks("backup.md", "Restore Redis")
 
 @pytest.fixture(scope="module")
 def old(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    return Release(RELEASE_0_5_0, tmp_path_factory.mktemp("old")).tree
+    return Release(COMMITS["0.5.0"], tmp_path_factory.mktemp("old")).tree
 
 
 @pytest.fixture(scope="module")

@@ -18,13 +18,13 @@ import pytest
 
 from simpul_server import __version__
 from tests.harness.manual_pages import page
-from tests.harness.releases import require_commit
+from tests.harness.releases import COMMITS, LAYOUT_2_BUILD, require_commit
 from tests.harness.support import DEFAULT_FLAVOUR, ROOT, START_MOST_S, call, free_port, require
 from tests.install.metadata import CLIENT, WHOLE, lowest
 
 pytestmark = pytest.mark.timeout(600)
 
-RELEASES = {"15a6938d": ["."], "546abae0": ["client", "."]}
+RELEASES = {LAYOUT_2_BUILD: ["."], COMMITS["0.1.0"]: ["client", "."]}
 """The folders of the distributions of each release."""
 IMPORT_ALL = """
 import importlib, pkgutil, sys

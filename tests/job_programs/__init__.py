@@ -2,7 +2,7 @@
 
     python -m tests.job_programs --seeds 100            # a batch
     python -m tests.job_programs --seed 17 --show       # one scenario, with its history
-    python -m tests.job_programs --release 3c2a413c     # on the Python workers of a release
+    python -m tests.job_programs --release COMMIT       # on the Python workers of a release
 
     scenario.py   makes the jobs, the workers and the faults of a seed. A program is JSON
     workers/      the interpreters of programs, for each kind of worker

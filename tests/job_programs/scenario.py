@@ -25,11 +25,13 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 
+from tests.harness.releases import COMMITS
+
 Operation = dict[str, Any]
 Program = list[Operation]
 
-RELEASE = "3c2a413c"
-"""0.5.0, whose workers run beside new ones."""
+RELEASE = COMMITS["0.5.0"]
+"""Its workers run beside new ones."""
 PYTHON_WORKERS = ("async", "threads", "processes", "async-processes")
 FEATURES = frozenset({"group", "pause_in_lock", "batch", "wait_any", "typescript", "full", "sagas"})
 _OF_RELEASE = frozenset({"group", "pause_in_lock"})

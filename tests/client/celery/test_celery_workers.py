@@ -9,7 +9,7 @@ import pytest
 from celery import chord, group
 
 from tests.celery.workers import EXTENDS_EARLY, LONG_VISIBILITY, Project, url_of, wait_for_extensions
-from tests.harness.releases import Release
+from tests.harness.releases import COMMITS, Release
 from tests.harness.support import ROOT, wait_until
 
 WITHIN_S = 60
@@ -60,12 +60,13 @@ def test_commands_and_settings_work_without_importing_simpul(nodes, tmp_path):
 
 def test_workers_and_senders_of_this_release_and_of_0_4_0_finish_each_others_work(nodes, tmp_path, sp):
     url, gate = url_of(nodes), tmp_path / "gate"
-    project, old = Project(tmp_path, url), {"PYTHONPATH": Release("b116ad40", tmp_path).python_path}
+    project, old = Project(tmp_path, url), {"PYTHONPATH": Release(COMMITS["0.4.0"], tmp_path).python_path}
     task, app = project.task, project.app
 
     def old_program(code):
         settings = json.dumps({"broker_url": url, "result_backend": url})
-        start = f"import simpul; assert 'b116ad40' in simpul.__file__\nfrom tests.celery.tasks import app\n{code}"
+        check = f"import simpul; assert {COMMITS['0.4.0']!r} in simpul.__file__"
+        start = f"{check}\nfrom tests.celery.tasks import app\n{code}"
         return python("-c", start, CELERY_SETTINGS=settings, **old)
 
     with (

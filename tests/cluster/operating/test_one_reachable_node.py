@@ -17,7 +17,7 @@ from simpul.cli.main import cli
 
 from simpul_server.store.lua_build.bundle import shipped
 from tests.harness.edited_releases import STEP_OF_TWO, active, release, scripts_of, upgrade
-from tests.harness.releases import Release
+from tests.harness.releases import COMMITS, Release
 from tests.harness.support import (
     DEADLINE_S,
     NodeProcess,
@@ -262,7 +262,7 @@ def test_data_of_a_lost_cluster_is_adopted(
 def test_node_of_0_7_0_activates_and_the_list_names_the_line_that_works(
     shell: Shell, tmp_path: Path, server: RedisServer
 ) -> None:
-    node = Release("a41d4839", tmp_path).install(NodeProcess(tmp_path, server.url, METRICS_PORT="0"))
+    node = Release(COMMITS["0.7.0"], tmp_path).install(NodeProcess(tmp_path, server.url, METRICS_PORT="0"))
     with running([node]):
         keep_delegation(node, {})
         shell.forward(node)

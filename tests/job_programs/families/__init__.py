@@ -1,7 +1,7 @@
 """Generated families of sagas, with an operator's commands and deploys. Only the order of their effects is checked.
 
     python -m tests.job_programs --families --seeds 100
-    python -m tests.job_programs --families --seeds 20 --release a41d4839    # on the node and workers of 0.7.0
+    python -m tests.job_programs --families --seeds 20 --release COMMIT    # on the node and workers of a release
 
     scenario.py   makes orders with children, grandchildren and cleanups, and decides how they fail
     driver.py     enqueues the orders, and redrives, restarts, cancels or purges their dead letters

@@ -7,7 +7,7 @@ import pytest
 from simpul import Simpul
 
 from tests.client.worker import drained
-from tests.harness.releases import Release
+from tests.harness.releases import COMMITS, Release
 from tests.harness.support import NodeProcess, RedisServer, running
 from tests.job_programs.races.oracle import expected_of
 from tests.job_programs.races.pitfalls import with_pitfall
@@ -18,7 +18,7 @@ from tests.typescript.package import built
 pytestmark = pytest.mark.timeout(600)
 movable_url = drained.movable_url
 
-ONE_WAIT_AT_A_TIME = "6bc2e899"
+ONE_WAIT_AT_A_TIME = COMMITS["0.8.0"]
 DECISION = race("decision", [wait("approved")], [wait("rejected")])
 SLEEPS = gather(*([sleep(str(hours), hours)] for hours in (12, 8, 4)))
 EXAMPLES = {

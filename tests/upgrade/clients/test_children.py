@@ -6,12 +6,12 @@ from pathlib import Path
 import pytest
 from simpul import JobFailed, Retry, Simpul, current_job
 
-from tests.harness.releases import Release
+from tests.harness.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, RedisServer, shared_cluster, wait_until
 
 _OLD_PROGRAM = f"""
 import json, sys, simpul
-assert "536836cf" in simpul.__file__
+assert RELEASE_TREE in simpul.__file__
 sp = simpul.Simpul(sys.argv[1], timeout={DEADLINE_S})
 
 @sp.task("photos")
@@ -52,6 +52,6 @@ def test_worker_of_0_6_0_runs_children_and_its_client_reads_their_parent(tmp_pat
         parent = publish.options(id="j").enqueue()
         with sp.running_workers():
             wait_until(lambda: "scans" in parent.status().steps, "the children")
-            before, result, after = json.loads(Release("536836cf", tmp_path).run(_OLD_PROGRAM, node.url))
+            before, result, after = json.loads(Release(COMMITS["0.6.0"], tmp_path).run(_OLD_PROGRAM, node.url))
     assert result == [2, "blurred", 6]
     assert (before, after) == ({"list": "done", "scans": "waiting"}, {"list": "done", "scans": "done"})

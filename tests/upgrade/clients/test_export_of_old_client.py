@@ -10,12 +10,12 @@ from simpul import Simpul, StepFailed, current_job
 from simpul.tasks.jobs import finding
 from simpul.testing.server import server
 
-from tests.harness.releases import Release
+from tests.harness.releases import COMMITS, Release
 from tests.harness.support import wait_until
 
 _OLD_CLIENT = """
 import sys, simpul
-assert "536836cf" in simpul.__file__
+assert RELEASE_TREE in simpul.__file__
 with open(sys.argv[2], "w+b") as file:
     simpul.Simpul(sys.argv[1]).topic("jobs").export_to(file)
     file.seek(0)
@@ -44,6 +44,6 @@ def test_export_of_0_6_0_keeps_cleanups_failed_steps_and_children(tmp_path: Path
         job = main.enqueue()
         with sp.running_workers():
             wait_until(lambda: b"never" in sp._run(finding(main._topic, job.id, 0)), "the wait")
-        Release("536836cf", tmp_path).run(_OLD_CLIENT, url, str(tmp_path / "export"))
+        Release(COMMITS["0.6.0"], tmp_path).run(_OLD_CLIENT, url, str(tmp_path / "export"))
         sp.topic("by new").import_from(io.BytesIO((tmp_path / "export").read_bytes()))
         assert exported_job("by old") == exported_job("by new") == (exported_job("jobs")[0], None)

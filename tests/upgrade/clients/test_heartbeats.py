@@ -10,7 +10,7 @@ from simpul.transport.call import Call, Reply
 from simpul.worker import heartbeat
 
 from tests.client.worker.running import workers_of
-from tests.harness.releases import Release
+from tests.harness.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, PATIENT, NodeProcess, RedisServer, keep_delegation, running
 
 
@@ -49,7 +49,7 @@ async def test_reporting_worker_gets_cancellations_from_each_node_of_a_mixed_clu
     for constant in ("REPORT_EVERY_S", "_WAIT_S", "_SHORT_WAIT_S"):
         monkeypatch.setattr(heartbeat, constant, 0.05)
     env = PATIENT | {"METRICS_PORT": "0"}
-    old = Release("536836cf", tmp_path).install(NodeProcess(tmp_path, server.url, **env))
+    old = Release(COMMITS["0.6.0"], tmp_path).install(NodeProcess(tmp_path, server.url, **env))
     with running([old]):
         keep_delegation(old, env)
         with running([NodeProcess(tmp_path, server.url, NODE_ID="n2", SIMPUL_JOIN=old.url, **env)]) as (new,):

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.harness.releases import Release
+from tests.harness.releases import COMMITS, Release
 from tests.harness.support import NodeProcess, redis_server, running
 from tests.typescript.package import install, run
 
@@ -27,7 +27,7 @@ def test_batches_and_evictable_values_work_with_a_node_of_release_0_4_0(tmp_path
         await sp.close();
     """)
     with redis_server(tmp_path / "redis") as redis:
-        node = Release("b116ad40", tmp_path).install(NodeProcess(tmp_path / "node", redis.url))
+        node = Release(COMMITS["0.4.0"], tmp_path).install(NodeProcess(tmp_path / "node", redis.url))
         with running([node]):
             printed = run("node", "old-node.js", cwd=folder, env={"PATH": os.environ["PATH"], "SIMPUL_URL": node.url})
     assert printed.split() == ["1", "2"]
@@ -59,7 +59,7 @@ def test_durable_jobs_work_with_a_node_of_release_0_5_0_and_new_features_say_wha
         await sp.close();
     """)
     with redis_server(tmp_path / "redis") as redis:
-        node = Release("3c2a413c", tmp_path).install(NodeProcess(tmp_path / "node", redis.url))
+        node = Release(COMMITS["0.5.0"], tmp_path).install(NodeProcess(tmp_path / "node", redis.url))
         with running([node]):
             printed = run("node", "old-node.js", cwd=folder, env={"PATH": os.environ["PATH"], "SIMPUL_URL": node.url})
     assert printed.split() == ["0.7.0"] * 3 + ["1", "a", "b", "0.6.0", "0.6.0"]

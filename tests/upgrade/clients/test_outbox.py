@@ -14,7 +14,7 @@ from simpul.sqlalchemy import Outbox
 from sqlalchemy import MetaData, create_engine, select
 from sqlalchemy.orm import Session
 
-from tests.harness.releases import Release
+from tests.harness.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, NodeProcess, redis_server, running, wait_until
 
 pytestmark = pytest.mark.slow
@@ -28,7 +28,7 @@ from django.core.management import call_command
 from django.db import transaction
 
 release, url, database, command = sys.argv[1:]
-assert ("3c2a413c" in simpul.__file__) == (release == "old")
+assert (RELEASE_TREE in simpul.__file__) == (release == "old")
 backend = {"BACKEND": "simpul.django.tasks.SimpulBackend", "LOCATION": url, "OPTIONS": {"outbox": True, "timeout": 60}}
 settings.configure(
     INSTALLED_APPS=["simpul.django", "simpul.django.outbox"],
@@ -55,7 +55,7 @@ else:
 
 @pytest.fixture(scope="module")
 def release(tmp_path_factory: pytest.TempPathFactory) -> Release:
-    return Release("3c2a413c", tmp_path_factory.mktemp("release"))
+    return Release(COMMITS["0.5.0"], tmp_path_factory.mktemp("release"))
 
 
 @pytest.fixture(scope="module")
@@ -71,7 +71,7 @@ def url(release: Release, tmp_path_factory: pytest.TempPathFactory) -> Iterator[
 def test_django_relays_run_the_rows_of_both_releases(
     release: Release, url: str, tmp_path: Path, workers: list[str]
 ) -> None:
-    (program := tmp_path / "program.py").write_text(_DJANGO_PROGRAM)
+    (program := tmp_path / "program.py").write_text(_DJANGO_PROGRAM.replace("RELEASE_TREE", repr(str(release.tree))))
     engine = create_engine(f"sqlite:///{tmp_path}/shop.db", connect_args={"timeout": DEADLINE_S})
 
     def start(which: str, command: str) -> subprocess.Popen[bytes]:

@@ -9,7 +9,7 @@ from simpul import AsyncSimpul, StepFailed, current_job
 from simpul.steps import activities, retrying, steps
 
 from tests.client.worker.running import workers_of
-from tests.harness.releases import Release
+from tests.harness.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, PATIENT, NodeProcess, RedisServer, running
 
 
@@ -39,7 +39,7 @@ async def run_job(url: str, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("release", "run_times"), [(None, [1000, 2000, 3000, 4000]), ("f4f14a40", [None] * 4)])
+@pytest.mark.parametrize(("release", "run_times"), [(None, [1000, 2000, 3000, 4000]), (COMMITS["0.11.0"], [None] * 4)])
 def test_worker_sends_run_times_to_nodes_that_accept_them(
     tmp_path: Path, server: RedisServer, monkeypatch: pytest.MonkeyPatch, release: str | None, run_times: list[object]
 ) -> None:

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from simpul import Simpul, TopicFull
 
-from tests.harness.releases import Release
+from tests.harness.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, NodeProcess, redis_server, running
 from tests.typescript.package import install, run
 
@@ -20,7 +20,7 @@ pytestmark = pytest.mark.slow
 def old_url(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
     folder = tmp_path_factory.mktemp("old")
     with redis_server(folder / "redis") as redis:
-        node = Release("6bc2e899", folder).install(NodeProcess(folder / "node", redis.url))
+        node = Release(COMMITS["0.8.0"], folder).install(NodeProcess(folder / "node", redis.url))
         with running([node]):
             yield node.url
 

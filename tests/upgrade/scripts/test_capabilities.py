@@ -7,7 +7,7 @@ import pytest
 
 from simpul_server.store.lua_build.bundle import shipped
 from simpul_server.store.scripts import capabilities
-from tests.harness.releases import LATEST, Release
+from tests.harness.releases import COMMITS, Release
 
 CAPABILITIES = {name: value for name, value in vars(capabilities).items() if isinstance(value, capabilities.Capability)}
 _PRINT_ARGUMENTS = """
@@ -38,22 +38,7 @@ def test_shipped_scripts_have_every_capability() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "commit",
-    [
-        "546abae0",
-        "9a45cce3",
-        "272d12dd",
-        "b116ad40",
-        "3c2a413c",
-        "536836cf",
-        "a41d4839",
-        "6bc2e899",
-        "687f234a",
-        "db025306",
-        LATEST,
-    ],
-)
+@pytest.mark.parametrize("commit", COMMITS.values())
 def test_release_has_exactly_the_capabilities_listed_up_to_it(commit: str, tmp_path: Path) -> None:
     release = Release(commit, tmp_path)
     (bundle,) = (release.tree / "service").rglob("bundle.py")

@@ -9,7 +9,7 @@ from simpul.cache import writer
 from simpul_server.keys import Keys
 from simpul_server.store.lua_build.bundle import shipped
 from tests.harness.edited_releases import activate, stage
-from tests.harness.releases import Release
+from tests.harness.releases import COMMITS, Release
 from tests.harness.support import NodeProcess, RedisServer, running, wait_until
 
 
@@ -33,7 +33,7 @@ def test_evictable_writes_fall_back_on_old_nodes_and_old_scripts(
     monkeypatch.setattr(writer, "FALLBACK_S", 0.0)
     node = NodeProcess(tmp_path / "node", server.url)
     own_command, own_env = node.command, dict(node.env)
-    with running([Release("b116ad40", tmp_path).install(node)]), Simpul(node.url) as client:
+    with running([Release(COMMITS["0.4.0"], tmp_path).install(node)]), Simpul(node.url) as client:
         write_in_every_way(client, "old node")
         node.stop()
         node.command, node.env = own_command, own_env

@@ -5,13 +5,13 @@ from pathlib import Path
 import pytest
 from simpul import RateLimit, Simpul, SimpulError
 
-from tests.harness.releases import Release
+from tests.harness.releases import COMMITS, Release
 from tests.harness.support import NodeProcess, RedisServer, running
 from tests.upgrade.stored_data import StoredData
 
 
 def test_old_scripts_serve_an_increment_and_refuse_what_they_lack(tmp_path: Path, server: RedisServer) -> None:
-    stored = StoredData("9a45cce3", tmp_path / "stored")
+    stored = StoredData(COMMITS["0.2.0"], tmp_path / "stored")
     stored.into_redis(lambda _: server.kept_client())
     node = stored.node("log", server.url)
     stored.keep_redis_running(server.kept_client())
@@ -24,7 +24,7 @@ def test_old_scripts_serve_an_increment_and_refuse_what_they_lack(tmp_path: Path
 
 @pytest.mark.slow
 def test_local_cache_keeps_nothing_from_a_node_of_0_4_0(tmp_path: Path, server: RedisServer) -> None:
-    node = Release("b116ad40", tmp_path).install(NodeProcess(tmp_path / "node", server.url))
+    node = Release(COMMITS["0.4.0"], tmp_path).install(NodeProcess(tmp_path / "node", server.url))
     with running([node]), Simpul(node.url, local_cache=10) as one, Simpul(node.url, local_cache=10) as many:
         for value in (1, 2):
             node.ok("/cache/put", key="k", value=value)
@@ -47,7 +47,7 @@ def node_with(older: str, commit: str, tmp_path: Path, server: RedisServer) -> N
 def test_rate_limit_of_0_10_0_works_and_its_wait_and_reset_name_the_release(
     tmp_path: Path, server: RedisServer, older: str
 ) -> None:
-    node = node_with(older, "db025306", tmp_path, server)
+    node = node_with(older, COMMITS["0.10.0"], tmp_path, server)
     with running([node]), Simpul(node.url) as sp:
         for call in (lambda: sp.rate_limit("k", limit=1, per=600, wait=1), lambda: sp.reset_rate_limit("k", per=600)):
             with pytest.raises(SimpulError, match=r"needs release 0\.11\.0"):
@@ -60,7 +60,7 @@ def test_rate_limit_of_0_10_0_works_and_its_wait_and_reset_name_the_release(
 def test_reset_of_0_11_0_works_without_a_result_and_rate_limits_names_the_release(
     tmp_path: Path, server: RedisServer, older: str
 ) -> None:
-    node = node_with(older, "f4f14a40", tmp_path, server)
+    node = node_with(older, COMMITS["0.11.0"], tmp_path, server)
     with running([node]), Simpul(node.url) as sp:
         with pytest.raises(SimpulError, match=r"needs release 0\.12\.0"):
             sp.rate_limits("k", [RateLimit(1, per=600)])

@@ -4,13 +4,14 @@ from pathlib import Path
 
 import pytest
 
+from tests.harness.releases import COMMITS
 from tests.harness.support import RedisServer, running
 from tests.upgrade.stored_data import StoredData
 
 
 @pytest.mark.slow
 def test_old_scripts_refuse_new_features_and_serve_an_import(tmp_path: Path, server: RedisServer) -> None:
-    stored = StoredData("3c2a413c", tmp_path / "stored")
+    stored = StoredData(COMMITS["0.5.0"], tmp_path / "stored")
     stored.into_redis(lambda _: server.kept_client())
     server.kept_client().config_set("maxmemory", "1gb")  # so that an import would reserve
     node = stored.node("log", server.url)

@@ -6,13 +6,13 @@ import pytest
 
 from simpul_server.store.lua_build.bundle import shipped
 from tests.harness.edited_releases import active, simpul, stage, upgrade
-from tests.harness.releases import Release
+from tests.harness.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, ROOT, NodeProcess, RedisServer, founders, running, wait_until
 
 
 @pytest.mark.slow
 def test_cluster_of_0_6_0_activates_the_scripts_after_a_premature_stage(tmp_path: Path, server: RedisServer) -> None:
-    release = Release("536836cf", tmp_path)
+    release = Release(COMMITS["0.6.0"], tmp_path)
     with running([release.install(node) for node in founders(tmp_path, server.url)]) as nodes:
         nodes[0].ok("/queue/publish", topic="mail", data="kept")
         for node in nodes:

@@ -4,14 +4,14 @@ from pathlib import Path
 
 import pytest
 
-from tests.harness.releases import Release
+from tests.harness.releases import COMMITS, Release
 from tests.harness.support import NodeProcess, RedisServer, running
 
 
 @pytest.mark.slow
 def test_topics_and_tags_work_with_the_scripts_of_0_6_0(tmp_path: Path, server: RedisServer) -> None:
     node = NodeProcess(tmp_path / "node", server.url)
-    founder = Release("536836cf", tmp_path).install(
+    founder = Release(COMMITS["0.6.0"], tmp_path).install(
         NodeProcess(tmp_path / "node", server.url, HTTP_PORT=str(node.port))
     )
     with running([founder]):

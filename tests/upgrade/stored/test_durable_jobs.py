@@ -8,13 +8,13 @@ from simpul import Simpul, SimpulError, current_job
 
 from simpul_server.store.lua_build.bundle import shipped
 from tests.harness.edited_releases import activate, stage
-from tests.harness.releases import Release
+from tests.harness.releases import COMMITS, Release
 from tests.harness.support import NodeProcess, RedisServer, running, wait_until
 
 STEPS = 30
 _OLD_PROGRAM = f"""
 import os, signal, sys, simpul
-assert "3c2a413c" in simpul.__file__
+assert RELEASE_TREE in simpul.__file__
 sp = simpul.Simpul(sys.argv[1])
 
 @sp.task("orders", name="fulfil", keep=3600)
@@ -39,7 +39,7 @@ def _assert_send_names_its_release(sp: Simpul, code: str) -> None:
 
 @pytest.mark.slow
 def test_new_worker_finishes_the_job_without_repeating_a_step(tmp_path: Path, server: RedisServer) -> None:
-    release, node = Release("3c2a413c", tmp_path), NodeProcess(tmp_path / "node", server.url)
+    release, node = Release(COMMITS["0.5.0"], tmp_path), NodeProcess(tmp_path / "node", server.url)
     own_command, own_env = node.command, dict(node.env)
     with running([release.install(node)]), Simpul(node.url) as sp:
         export = release.run(_OLD_PROGRAM, node.url)

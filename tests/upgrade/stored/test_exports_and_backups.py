@@ -13,7 +13,7 @@ from click.testing import CliRunner
 from simpul import Simpul
 from simpul.cli.main import cli
 
-from tests.harness.releases import LATEST, Release
+from tests.harness.releases import COMMITS, Release, commits_since
 from tests.harness.support import NodeProcess, RedisServer, redis_server, running, wait_until
 from tests.upgrade.stored_data import StoredData
 
@@ -80,7 +80,9 @@ def _assert_has_all(export: str, earlier_export: str) -> None:
         assert {field: message.get(field) for field in earlier} == earlier
 
 
-@pytest.mark.parametrize(("commit", "version"), [("272d12dd", 1), ("3c2a413c", 2), ("536836cf", 3), ("a41d4839", 4)])
+@pytest.mark.parametrize(
+    ("commit", "version"), [(COMMITS["0.3.0"], 1), (COMMITS["0.5.0"], 2), (COMMITS["0.6.0"], 3), (COMMITS["0.7.0"], 4)]
+)
 def test_topic_export_of_each_format_is_imported_whole(
     tmp_path: Path, server: RedisServer, commit: str, version: int
 ) -> None:
@@ -99,7 +101,7 @@ def test_topic_export_of_each_format_is_imported_whole(
 
 
 @pytest.mark.needs_server("redis-7")
-@pytest.mark.parametrize("commit", ["536836cf", "a41d4839", "6bc2e899", "687f234a", "db025306", LATEST])
+@pytest.mark.parametrize("commit", commits_since("0.6.0"))
 def test_backup_of_a_release_is_restored_into_a_new_cluster(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, commit: str
 ) -> None:

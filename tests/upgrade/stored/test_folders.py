@@ -14,6 +14,7 @@ from simpul_server.raft.disk import storage
 from simpul_server.raft.disk.storage import Identity, StorageRefused
 from simpul_server.raft.disk.writer import Writer
 from simpul_server.runtime import folder_format
+from tests.harness.releases import LAYOUT_2_BUILD
 from tests.harness.support import call, free_port, redis_server, require
 from tests.harness.up_process import Up
 from tests.upgrade.stored_data import StoredData
@@ -24,7 +25,7 @@ def test_simpul_up_opens_the_folder_of_the_first_release_with_its_flag(tmp_path:
     async def store() -> None:
         server = await local_redis.start(tmp_path / "data" / "valkey")
         with redis.Redis.from_url(server.url) as client:
-            StoredData("15a6938d", tmp_path / "stored").into_redis(lambda _: client)
+            StoredData(LAYOUT_2_BUILD, tmp_path / "stored").into_redis(lambda _: client)
         await server.stop()
 
     asyncio.run(store())

@@ -10,17 +10,17 @@ from simpul import Simpul
 
 from simpul_server.store.lua_build.bundle import shipped
 from tests.harness.edited_releases import activate, stage
-from tests.harness.releases import Release
+from tests.harness.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, NodeProcess, RedisServer, running, wait_until
 from tests.typescript.package import install, run
 from tests.upgrade.stored_data import StoredData
 
 pytestmark = pytest.mark.slow
 
-RELEASE = "f4f14a40"
+RELEASE = COMMITS["0.11.0"]
 _USE_OLD_CLIENT = """
 import io, sys, simpul
-assert "f4f14a40" in simpul.__file__
+assert RELEASE_TREE in simpul.__file__
 client, file = simpul.Simpul(sys.argv[1]), io.BytesIO()
 client.topic("documents").configure(max_deliveries=7)
 client.topic("documents").export_to(file)

@@ -8,13 +8,13 @@ import pytest
 
 from simpul_server.store.lua_build.bundle import shipped
 from tests.harness.edited_releases import activate, stage
-from tests.harness.releases import Release
+from tests.harness.releases import COMMITS, Release
 from tests.harness.support import RedisServer, running, wait_until
 from tests.upgrade.stored_data import StoredData
 
 _OLD_CLIENT = """
 import io, json, sys, simpul
-assert "536836cf" in simpul.__file__
+assert RELEASE_TREE in simpul.__file__
 topic = simpul.Simpul(sys.argv[1]).topic("new")
 listed = [message.id for message in topic.peek(state="dead")]
 print(json.dumps([topic.find("j").state, listed, topic.export_to(io.BytesIO()).messages, topic.redrive()]))
@@ -30,7 +30,7 @@ _NEW_STEPS: dict[str, dict[str, Any]] = {
 def test_new_job_features_begin_with_the_activation_and_an_old_client_reads_them(
     tmp_path: Path, server: RedisServer
 ) -> None:
-    stored = StoredData("536836cf", tmp_path / "stored")
+    stored = StoredData(COMMITS["0.6.0"], tmp_path / "stored")
     stored.into_redis(lambda _: server.kept_client())
     node = stored.node("log", server.url)
     stored.keep_redis_running(server.kept_client())
@@ -60,4 +60,4 @@ def test_new_job_features_begin_with_the_activation_and_an_old_client_reads_them
         for path, body in _NEW_STEPS.items():
             node.ok(path, **delivery, **body)
         node.ok("/queue/bury", **delivery)
-        assert json.loads(Release("536836cf", tmp_path).run(_OLD_CLIENT, node.url)) == ["dead", ["j"], 2, 0]
+        assert json.loads(Release(COMMITS["0.6.0"], tmp_path).run(_OLD_CLIENT, node.url)) == ["dead", ["j"], 2, 0]

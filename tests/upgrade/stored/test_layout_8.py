@@ -6,13 +6,13 @@ import pytest
 
 from simpul_server.store.lua_build.bundle import shipped
 from tests.harness.edited_releases import activate, stage
-from tests.harness.releases import Release
+from tests.harness.releases import COMMITS, Release
 from tests.harness.support import RedisServer, running, wait_until
 from tests.upgrade.stored_data import StoredData
 
 _COPY_WITH_OLD_CLIENT = """
 import io, sys, simpul
-assert "a41d4839" in simpul.__file__
+assert RELEASE_TREE in simpul.__file__
 client, file = simpul.Simpul(sys.argv[1]), io.BytesIO()
 client.topic("top").export_to(file)
 file.seek(0)
@@ -24,7 +24,7 @@ client.topic("top copy").import_from(file)
 def test_cleanup_of_an_old_family_waits_for_its_grandchild_also_in_the_export_of_an_old_client(
     tmp_path: Path, server: RedisServer
 ) -> None:
-    stored = StoredData("a41d4839", tmp_path / "stored")
+    stored = StoredData(COMMITS["0.7.0"], tmp_path / "stored")
     stored.into_redis(lambda _: server.kept_client())
     node = stored.node("log", server.url)
     stored.keep_redis_running(server.kept_client())
@@ -59,7 +59,7 @@ def test_cleanup_of_an_old_family_waits_for_its_grandchild_also_in_the_export_of
         wait_until(lambda: node.get("/scripts").json["version"] == shipped().version, "the scripts to be active")
         assert node.post("/scripts/rollback", {}).status == 409
         node.ok("/queue/cancel", topic="top", id=job["id"])
-        Release("a41d4839", tmp_path).run(_COPY_WITH_OLD_CLIENT, node.url)
+        Release(COMMITS["0.7.0"], tmp_path).run(_COPY_WITH_OLD_CLIENT, node.url)
         wait_until(lambda: cleanups() == {("waiting", "bottom")}, "both cleanups to await the grandchild")
         node.ok("/queue/ack", **grandchild)
         wait_until(lambda: cleanups() == {("ready", None)}, "both cleanups to begin")

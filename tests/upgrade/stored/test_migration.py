@@ -14,6 +14,7 @@ from simpul_server.decisions.node.fence_scripts import Refused
 from simpul_server.error_registry import OutcomeUnknown, StoreUnsettled
 from simpul_server.keys import COUNTER_BITS, Keys
 from tests.harness.fenced_redis import FencedRedis, Log
+from tests.harness.releases import LAYOUT_2_BUILD
 from tests.harness.support import RedisServer
 from tests.upgrade.stored_data import StoredData, read_redis
 
@@ -53,7 +54,7 @@ class Migration:
 
 @pytest.fixture
 def migration(server: RedisServer, tmp_path: Path) -> Iterator[Migration]:
-    made = Migration(server, StoredData("15a6938d", tmp_path / "stored"))
+    made = Migration(server, StoredData(LAYOUT_2_BUILD, tmp_path / "stored"))
     yield made
     made.redis.close()
 

@@ -13,7 +13,7 @@ from simpul_server.keys import Keys
 from simpul_server.store.lua_build import bundle
 from tests.harness import edited_releases
 from tests.harness.redis_servers import redis_cluster
-from tests.harness.releases import LATEST
+from tests.harness.releases import LATEST, LAYOUT_2_BUILD
 from tests.harness.support import DEFAULT_FLAVOUR, ROOT, NodeProcess, RedisServer, running, wait_until
 from tests.upgrade import contents
 from tests.upgrade.stored_data import RAFT_FILE, RELEASES, StoredData, unpack
@@ -39,7 +39,7 @@ def test_all_that_a_release_stored_can_be_used(
 
 @pytest.mark.slow
 def test_layout_2_is_migrated_on_a_redis_cluster(tmp_path: Path) -> None:
-    stored = StoredData("15a6938d", tmp_path / "stored")
+    stored = StoredData(LAYOUT_2_BUILD, tmp_path / "stored")
     with redis_cluster(tmp_path, DEFAULT_FLAVOUR) as servers:
         owners = {p.fence.partition(b"}")[0]: servers.owner_of(p) for p in Keys("simpul").partitions}
         stored.into_redis(lambda key: owners[key.partition(b"}")[0]].kept_client())

@@ -12,12 +12,12 @@ from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained
 from tests.client.worker.waits.waiting_jobs import HOUR_S, pass_hour, race
-from tests.harness.releases import Release
+from tests.harness.releases import COMMITS, Release
 from tests.harness.support import NodeProcess, RedisServer, running
 
 pytestmark = pytest.mark.slow
 movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp
-WITHOUT_EAGER_TIMEOUTS = "687f234a"
+WITHOUT_EAGER_TIMEOUTS = COMMITS["0.9.0"]
 
 
 def paged_by(sp: SimpulFixture, register: Any) -> str:

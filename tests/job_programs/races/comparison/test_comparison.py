@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.harness.releases import Release
+from tests.harness.releases import COMMITS, Release
 from tests.job_programs.races.comparison.examples import EXAMPLES
 from tests.job_programs.races.comparison.judge import RELEASE, Judge, judging, worker_of
 from tests.job_programs.races.comparison.ledger import ledgers_of
@@ -17,7 +17,7 @@ from tests.typescript.package import built
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(600)]
 
-ONE_WAIT_AT_A_TIME = "6bc2e899"
+ONE_WAIT_AT_A_TIME = COMMITS["0.8.0"]
 
 
 @pytest.fixture(scope="module", params=COMMANDS)
