@@ -7,6 +7,7 @@ import os
 import select
 import signal
 import threading
+import time
 from collections import Counter
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
@@ -18,27 +19,33 @@ from simpul.common import clock
 from simpul.errors import BY_CODE
 from simpul.transport.nodes import FIRST_REFRESH_S
 
-from tests.client.transport.front import SILENCE, Asked, Front, FrontHandler, serving
 from tests.harness.client_clock import LEASE_S
 from tests.harness.leases import renew_early
-from tests.harness.scripted_server import no_timeouts  # noqa: F401 - a fixture
+from tests.harness.scripted_server import (
+    SILENCE,
+    Request,
+    ScriptedServer,
+    json_response,
+    no_timeouts,  # noqa: F401 - a fixture
+)
 from tests.harness.support import DEADLINE_S, eventually, wait_until
 
 pytestmark = pytest.mark.usefixtures("no_timeouts")
 FLAGS = dict.fromkeys(("ok", "granted", "renewed", "released"), True)
-DONE = 200, {}, {**FLAGS, "version": 1, "token": 1, "ttl_ms": 30_000, "waited_ms": 0}
+DONE_FIELDS = {**FLAGS, "version": 1, "token": 1, "ttl_ms": 30_000, "waited_ms": 0}
+DONE = json_response(DONE_FIELDS)
 
 
 @pytest.fixture
-def front() -> Iterator[Callable[..., Front]]:
+def front() -> Iterator[Callable[..., ScriptedServer]]:
     with ExitStack() as stack:
-        yield lambda answer=lambda _: DONE: stack.enter_context(serving(answer))
+        yield lambda answer=lambda _: DONE: stack.enter_context(ScriptedServer(answer))
 
 
-def refusal(code: str, **headers: str) -> tuple:
+def refusal(code: str, **headers: str) -> bytes:
     kind = BY_CODE[code]
-    named = {name.replace("_", "-"): value for name, value in headers.items()}
-    return kind.status, named, {"code": code, "retry": kind.retry, "detail": f"it is {code}."}
+    lines = [f"{name.replace('_', '-')}: {value}" for name, value in headers.items()]
+    return json_response({"code": code, "retry": kind.retry, "detail": f"it is {code}."}, *lines, status=kind.status)
 
 
 class Program:
@@ -79,11 +86,11 @@ async def program(request: pytest.FixtureRequest):
         await one.do(one.sp.close)
 
 
-async def with_idle_connections(one: Program, server: Front, count: int) -> None:
+async def with_idle_connections(one: Program, server: ScriptedServer, count: int) -> None:
     together = threading.Barrier(count, timeout=DEADLINE_S)
-    server.answer = lambda _: (together.wait(), DONE)[1]
+    server.script = lambda _: (together.wait(), DONE)[1]
     await asyncio.gather(*(one.put() for _ in range(count)))
-    server.asked.clear()
+    server.requests.clear()
 
 
 @pytest.mark.parametrize("code", ["store_unavailable", "store_too_few_replicas", "store_busy"])
@@ -91,20 +98,20 @@ async def test_after_a_503_the_only_address_is_asked_on_a_new_connection(program
     server = front()
     one = program(server.url)
     await with_idle_connections(one, server, 4)
-    known = len(server.opened)
-    server.answer = lambda asked: refusal(code) if asked.connection < known else DONE
+    known = set(server.opened)
+    server.script = lambda asked: refusal(code) if asked.connection in known else DONE
     assert await one.put() == 1
-    assert [asked.connection >= known for asked in server.asked] == [False, True]
+    assert [asked.connection not in known for asked in server.requests] == [False, True]
 
 
 async def test_after_any_503_another_node_is_asked(program, front) -> None:
     useless, healthy = front(), front()
     for code in [code for code, kind in BY_CODE.items() if kind.status == 503]:
-        useless.answer = lambda _, code=code: refusal(code, retry_after="60")
-        useless.asked.clear()
+        useless.script = lambda _, code=code: refusal(code, retry_after="60")
+        useless.requests.clear()
         one = program([useless.url, healthy.url])
         one.sp._nodes._current = useless.url
-        assert [await one.put(), await one.put(), len(useless.asked)] == [1, 1, 1], code
+        assert [await one.put(), await one.put(), len(useless.requests)] == [1, 1, 1], code
 
 
 async def test_after_one_time_out_no_other_idle_connection_is_tried(program, front, monkeypatch) -> None:
@@ -112,19 +119,23 @@ async def test_after_one_time_out_no_other_idle_connection_is_tried(program, fro
     server = front()
     one = program(server.url)
     await with_idle_connections(one, server, 16)
-    known = len(server.opened)
-    server.answer = lambda asked: SILENCE if asked.connection < known else DONE
+    known = set(server.opened)
+    server.script = lambda asked: SILENCE if asked.connection in known else DONE
     monkeypatch.setattr("simpul.transport.retry_policy.RESPONSE_TIMEOUT_S", 0.3)
     assert await one.put() == 1
-    assert sum(asked.connection < known for asked in server.asked) == 1
-    await asyncio.to_thread(wait_until, lambda: len(server.closed) >= known, "the idle connections to be closed")
+    assert sum(asked.connection in known for asked in server.requests) == 1
+    await asyncio.to_thread(wait_until, lambda: len(server.closed) >= len(known), "the idle connections to be closed")
 
 
 @pytest.mark.parametrize("header", ["retry_after", "Retry_After"])
 async def test_retry_after_is_obeyed_however_it_is_spelled(program, front, header: str) -> None:
-    server = front(lambda _: DONE if len(server.asked) > 1 else refusal("store_busy", **{header: "0.2"}))
-    await program(server.url).put()
-    assert server.asked[1].at - server.asked[0].at >= 0.2
+    def refuse_once(_: Request) -> bytes:
+        received_at.append(time.monotonic())
+        return DONE if len(received_at) > 1 else refusal("store_busy", **{header: "0.2"})
+
+    received_at: list[float] = []
+    await program(front(refuse_once).url).put()
+    assert received_at[1] - received_at[0] >= 0.2
 
 
 async def test_a_password_in_the_address_is_sent_there_and_never_shown(program, front, caplog, monkeypatch) -> None:
@@ -135,15 +146,18 @@ async def test_a_password_in_the_address_is_sent_there_and_never_shown(program, 
     for asked in (server, other):
         one.sp._nodes._current = asked.url
         await one.put()
-    assert server.asked[0].authorization == f"Basic {base64.b64encode(b'ada:s3@cret').decode()}"
-    assert other.asked[0].authorization is None
+    assert server.requests[0].headers["Authorization"] == f"Basic {base64.b64encode(b'ada:s3@cret').decode()}"
+    assert other.requests[0].headers["Authorization"] is None
     await program(url, key="simpul_a").put()
-    assert server.asked[1].authorization == "Bearer simpul_a"
+    assert server.requests[1].headers["Authorization"] == "Bearer simpul_a"
     assert "is not sent" in caplog.text
 
     said = []
-    for answer, kind, timeout in ((SILENCE, NoAnswer, 0.2), ((401, {}, "who?"), SimpulError, DEADLINE_S)):
-        server.answer = lambda _, answer=answer: answer
+    for answer, kind, timeout in (
+        (SILENCE, NoAnswer, 0.2),
+        (json_response("who?", status=401), SimpulError, DEADLINE_S),
+    ):
+        server.script = lambda _, answer=answer: answer
         with pytest.raises(kind, match=server.url) as error:
             await program(url, timeout=timeout).put()
         said.append(repr(error.value))
@@ -159,13 +173,13 @@ async def test_no_renewal_waits_for_another_one(program, front, monkeypatch) -> 
     """Renewals are slow while a node is silent that may know of their leases."""
     count, renewed, all_are_here = 200, set(), threading.Event()
 
-    def answer(asked: Asked) -> tuple:
+    def answer(asked: Request) -> bytes:
         if asked.path == "/lock/renew":
-            renewed.add(asked.body["resource"])
+            renewed.add(asked.fields["resource"])
             if len(renewed) == count:
                 all_are_here.set()
             all_are_here.wait(2 * DEADLINE_S)
-        return 200, {}, {**DONE[2], "resource": "a", "owner": "b", "mode": "exclusive", "ttl_ms": 600_000}
+        return json_response({**DONE_FIELDS, "resource": "a", "owner": "b", "mode": "exclusive", "ttl_ms": 600_000})
 
     one = program(front(answer).url)
     holds = [await one.do(one.sp.lock(f"lock-{number}", ttl=600).acquire) for number in range(count)]
@@ -183,16 +197,16 @@ def test_no_extension_of_a_delivery_waits_for_another_one(front, kind, monkeypat
     receipts, extended, others_go_on = [f"1.1.1.{number}" for number in range(40)], Counter(), threading.Event()
     waiting = [{"id": one, "receipt": one, "attempt": 1, "message": {"data": 1, "ts": 1}} for one in receipts]
 
-    def answer(asked: Asked) -> tuple | None:
+    def answer(asked: Request) -> bytes:
         if asked.path == "/queue/consume":
-            return 200, {}, {"messages": [waiting.pop() for _ in range(len(waiting))]}
+            return json_response({"messages": [waiting.pop() for _ in range(len(waiting))]})
         if asked.path == "/queue/extend":
-            extended[asked.body["receipt"]] += 1
+            extended[asked.fields["receipt"]] += 1
             if all(extended[one] >= 2 for one in receipts[:-1]):
                 others_go_on.set()
-            if asked.body["receipt"] == receipts[-1]:
+            if asked.fields["receipt"] == receipts[-1]:
                 others_go_on.wait(DEADLINE_S)
-        return 200, {}, {"ack": True, "acked": len(receipts), "refused": []}
+        return json_response({"ack": True, "acked": len(receipts), "refused": []})
 
     def handle(message) -> None:
         results.append(others_go_on.wait(DEADLINE_S))
@@ -219,7 +233,7 @@ def test_the_blocking_client_needs_no_poll(front, monkeypatch) -> None:
     with Simpul(server.url, timeout=DEADLINE_S) as sp:
         assert [sp.put("a", 1), sp.put("a", 1)] == [1, 1]
         assert len(server.opened) == 1
-        server.opened[0].connection.shutdown(2)
+        server.opened[0].shutdown(2)
         assert sp.put("a", 1) == 1
 
 
@@ -249,19 +263,14 @@ def test_the_connections_of_a_loop_that_was_only_closed_end_with_the_next_call(f
 async def test_nodes_are_listed_right_after_a_long_wait(program, front, monkeypatch) -> None:
     """The holder needs the other nodes for its first renewal, if this one fails."""
 
-    def answer(asked: Asked) -> tuple:
+    def answer(asked: Request) -> bytes:
         if asked.path == "/lock/acquire":
             monkeypatch.setattr("simpul.common.clock.moved_s", clock.moved_s + FIRST_REFRESH_S)
-        return 200, {}, {**DONE[2], "resource": "a", "owner": "b", "mode": "exclusive", "ttl_ms": 600_000}
+        return json_response({**DONE_FIELDS, "resource": "a", "owner": "b", "mode": "exclusive", "ttl_ms": 600_000})
 
-    def get(handler: FrontHandler) -> None:
-        paths.append(handler.path)
-        handler.send_error(404)
-
-    paths: list[str] = []
     monkeypatch.setattr("simpul.transport.nodes.FIRST_REFRESH_S", FIRST_REFRESH_S)
-    monkeypatch.setattr(FrontHandler, "do_GET", get, raising=False)
-    one = program(front(answer).url)
+    server = front(answer)
+    one = program(server.url)
     held = await one.do(one.sp.lock("a", ttl=600, wait=60).acquire)
-    await asyncio.to_thread(wait_until, lambda: "/nodes" in paths, "GET /nodes")
+    await asyncio.to_thread(wait_until, lambda: server.was_asked_for_nodes, "GET /nodes")
     await one.do(held.release)

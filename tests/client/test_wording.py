@@ -6,7 +6,6 @@ import socket
 import ssl
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from contextlib import suppress
-from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from threading import Thread
 from typing import Any
@@ -18,6 +17,7 @@ from simpul.errors import SubscriptionUnknown, TopicFull, TopicPaused
 
 from tests.client.lock.forced import end_hold
 from tests.harness.certificates import make_certificates
+from tests.harness.scripted_server import ScriptedServer, json_response
 from tests.harness.support import NodeProcess
 
 Name = Callable[[], str]
@@ -183,23 +183,9 @@ async def test_blocking_client_in_async_code_points_to_the_async_client(sp: Simp
         sp.lock(lock, wait=0).acquire()
 
 
-class Proxy(BaseHTTPRequestHandler):
-    """Answers as a node would, and says which path it was asked for."""
-
-    def do_POST(self) -> None:
-        body = b'{"ok":true,"version":' + str(len(self.path)).encode() + b"}"
-        self.send_response(200)
-        self.send_header("Content-Length", str(len(body)))
-        self.end_headers()
-        self.wfile.write(body)
-
-    def log_message(self, format: str, *args: object) -> None: ...
-
-
 def test_a_path_in_the_address_of_a_node_is_kept() -> None:
-    with HTTPServer(("127.0.0.1", 0), Proxy) as server:
-        Thread(target=server.serve_forever, daemon=True).start()
-        url = f"http://127.0.0.1:{server.server_port}/simpul"
+    with ScriptedServer(lambda request: json_response({"ok": True, "version": len(request.path)})) as server:
+        url = f"{server.url}/simpul"
 
         async def put() -> int:
             async with AsyncSimpul(url) as sp:
@@ -207,7 +193,6 @@ def test_a_path_in_the_address_of_a_node_is_kept() -> None:
 
         with Simpul(url) as sp:
             assert sp.put("x", 1) == asyncio.run(put()) == len("/simpul/cache/put")
-        server.shutdown()
 
 
 def why_not_put(urls: Sequence[str], timeout_s: float = 10, tls: Path | None = None) -> Iterator[NoAnswer]:

@@ -8,15 +8,14 @@ import signal
 import socket
 import subprocess
 import sys
-import threading
 from contextlib import suppress
-from http.server import BaseHTTPRequestHandler, HTTPServer
 from importlib.util import find_spec
 from pathlib import Path
 
 import pytest
 
 from tests.harness.manual_pages import page
+from tests.harness.scripted_server import Request, ScriptedServer, response
 from tests.harness.support import DEADLINE_S, ROOT, free_port, redis_server, shared_cluster, wait_until
 
 LAST_CALLS = ("/lock/release", "/queue/ack", "/cache/get")
@@ -48,24 +47,17 @@ pytestmark = [
 ]
 
 
-class DyingNode(BaseHTTPRequestHandler):
-    """The first segment of the path is the number of bytes after which it closes the connection."""
-
-    def do_POST(self) -> None:
-        self.rfile.read(int(self.headers["Content-Length"]))
-        response = b'HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: 20\r\n\r\n{"ok":true,"id":"1"}'
-        self.wfile.write(response[: int(self.path.split("/")[1])])
+def cut_response(request: Request) -> bytes:
+    """The first segment of the path is the number of bytes after which the connection is closed."""
+    whole = response(b'{"ok":true,"id":"1"}', "Connection: close")
+    return request.close_after(whole[: int(request.path.split("/")[1])])
 
 
 def test_locust_user_counts_each_missing_response_and_moves_to_the_next_host() -> None:
-    with HTTPServer(("127.0.0.1", 0), DyingNode) as server:
-        threading.Thread(target=server.serve_forever).start()
-        *cut_off, healthy = (f"http://127.0.0.1:{server.server_port}/{size}" for size in (0, 25, 70, 100))
+    with ScriptedServer(cut_response) as server:
+        *cut_off, healthy = (f"{server.url}/{size}" for size in (0, 25, 70, 100))
         dead = [f"http://127.0.0.1:{free_port()}", *cut_off]
-        try:
-            printed = subprocess.check_output([sys.executable, "-c", CALL_EACH_HOST, *dead, healthy], cwd=ROOT)
-        finally:
-            server.shutdown()
+        printed = subprocess.check_output([sys.executable, "-c", CALL_EACH_HOST, *dead, healthy], cwd=ROOT)
     expected = [[f"{host}/queue/publish", host in dead] for host in (*dead, healthy, healthy)]
     assert list(map(json.loads, printed.splitlines())) == expected
 

@@ -9,6 +9,7 @@ import threading
 from asyncio.proactor_events import BaseProactorEventLoop
 from collections.abc import Callable
 from contextlib import suppress
+from http import HTTPStatus
 from http.client import HTTPMessage, parse_headers
 from socketserver import StreamRequestHandler, ThreadingTCPServer
 from typing import Any, NamedTuple
@@ -18,6 +19,8 @@ import pytest
 from tests.harness.support import DEADLINE_S
 
 STORED = b'{"ok":true,"version":7}'
+SILENCE = b""
+"""What a script returns to send no response."""
 
 
 @pytest.fixture
@@ -36,6 +39,10 @@ def no_timeouts(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def response(body: bytes = STORED, *lines: str, status: str = "200 OK") -> bytes:
     return "\r\n".join((f"HTTP/1.1 {status}", *lines, f"Content-Length: {len(body)}", "", "")).encode() + body
+
+
+def json_response(fields: object, *lines: str, status: int = 200) -> bytes:
+    return response(json.dumps(fields).encode(), *lines, status=f"{status} {HTTPStatus(status).phrase}")
 
 
 class Request(NamedTuple):
@@ -71,6 +78,7 @@ class ScriptedServer(ThreadingTCPServer):
         self.script, self.tls, self.port = script, tls, self.server_address[1]
         self.url = f"{'https' if tls else 'http'}://{f'[{host}]' if ':' in host else host}:{self.port}"
         self.requests: list[Request] = []
+        self.was_asked_for_nodes = False
         self.opened: list[socket.socket] = []
         self.closed: list[socket.socket] = []
 
@@ -100,6 +108,7 @@ class _Handler(StreamRequestHandler):
             headers = parse_headers(self.rfile)
             body = self.rfile.read(int(headers["Content-Length"] or 0))
             if path.endswith("/nodes"):  # clients ask for it at a time that depends on the machine
+                self.server.was_asked_for_nodes = True
                 self.wfile.write(response(b"{}"))
                 continue
             self.server.requests.append(request := Request(method, path, headers, body, self.connection))

@@ -11,9 +11,13 @@ from simpul.transport.call import Call
 from simpul.transport.nodes import Nodes
 from simpul.transport.retry_policy import Exchange
 
-from tests.client.transport.front import serving
 from tests.client.transport.refusals import URLS, refuse
-from tests.harness.scripted_server import no_timeouts  # noqa: F401 - a fixture
+from tests.harness.scripted_server import (
+    Request,
+    ScriptedServer,
+    json_response,
+    no_timeouts,  # noqa: F401 - a fixture
+)
 
 GET = Call("/cache/get", b"{}")
 
@@ -73,17 +77,17 @@ def test_a_background_request_does_not_end_an_outage(attempts) -> None:
 @pytest.mark.parametrize("kind", [Simpul, AsyncSimpul])
 async def test_a_view_fails_fast_after_its_client_timed_out_and_the_client_still_retries(kind, monkeypatch) -> None:
     async def requests_of(client) -> int:
-        node.asked.clear()
+        node.requests.clear()
         with pytest.raises(StoreUnavailable):
             if inspect.isawaitable(published := client.topic("a").publish(1)):
                 await published
-        return len(node.asked)
+        return len(node.requests)
 
-    def refuse_slowly(_: object) -> tuple:
+    def refuse_slowly(_: Request) -> bytes:
         monkeypatch.setattr(clock, "moved_s", clock.moved_s + 400)
-        return 503, {}, {"code": "store_unavailable", "retry": "later"}
+        return json_response({"code": "store_unavailable", "retry": "later"}, status=503)
 
-    with serving(refuse_slowly) as node:
+    with ScriptedServer(refuse_slowly) as node:
         sp = kind(node.url, timeout=1000)
         assert [await requests_of(client) for client in (sp, sp.with_fail_fast(), sp)] == [3, 1, 3]
         if inspect.isawaitable(closed := sp.close()):

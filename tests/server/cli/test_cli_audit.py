@@ -1,60 +1,36 @@
 """`simpul cache audit` says what each node found, and fails when a bound is broken or a node does not answer."""
 
 import json
-import threading
-from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from collections.abc import Mapping
 from typing import Any
 
 import pytest
 from click.testing import CliRunner, Result
 
 from simpul_server import cli
+from tests.harness.scripted_server import ScriptedServer, json_response
 
 FINE = {"entries": 20, "sampled": 10, "stale": 0, "oldest_stale_ms": 0, "broken": 0, "bound_ms": 1000}
 LATE = {**FINE, "stale": 2, "oldest_stale_ms": 12}
 BROKEN = {**FINE, "stale": 3, "oldest_stale_ms": 1400, "broken": 1}
 
 
-@contextmanager
-def node_that_found(audit: Mapping[str, Any] | None) -> Iterator[ThreadingHTTPServer]:
+def node_that_found(audit: Mapping[str, Any] | None, nodes: Mapping[str, Any]) -> ScriptedServer:
     """Stands for a node, for a real one breaks no bound; None: it has stopped."""
-
-    class Answer(BaseHTTPRequestHandler):
-        def do_GET(self) -> None:
-            asked.append(self.path)
-            document = {"nodes": nodes} if self.path == "/cluster" else audit
-            self.send_response(200)
-            self.end_headers()
-            self.wfile.write(json.dumps(document).encode())
-
-        def log_message(self, *_: Any) -> None:
-            pass
-
-    asked: list[str] = []
-    nodes: dict[str, Any] = {}
-    with ThreadingHTTPServer(("127.0.0.1", 0), Answer) as server:
-        server.nodes, server.asked = nodes, asked  # type: ignore[attr-defined]
-        thread = threading.Thread(target=server.serve_forever)
-        thread.start()
-        try:
-            yield server
-        finally:
-            server.shutdown()
-            thread.join()
+    return ScriptedServer(lambda request: json_response({"nodes": nodes} if request.path == "/cluster" else audit))
 
 
 def audit(*words: str, **found: Mapping[str, Any] | None) -> Result:
     """What the command does with nodes that found this, asked through the first."""
-    with node_that_found(found.get("n1")) as one, node_that_found(found.get("n2")) as two:
-        urls = {name: f"http://127.0.0.1:{server.server_address[1]}" for name, server in (("n1", one), ("n2", two))}
+    nodes: dict[str, Any] = {}
+    with node_that_found(found.get("n1"), nodes) as one, node_that_found(found.get("n2"), {}) as two:
+        urls = {"n1": one.url, "n2": two.url}
         for name, document in found.items():
-            one.nodes[urls[name] if document else "http://127.0.0.1:1"] = {"name": name}  # type: ignore[attr-defined]
+            nodes[urls[name] if document else "http://127.0.0.1:1"] = {"name": name}
         result = CliRunner().invoke(cli.cli, ["cache", "audit", "--url", urls["n1"], *words])
         for server, document in ((one, found.get("n1")), (two, found.get("n2"))):
             wanted = f"/caches/audit?sample={words[1] if words[:1] == ('--sample',) else 100}"
-            assert (wanted in server.asked) == (document is not None)  # type: ignore[attr-defined]
+            assert any(request.path == wanted for request in server.requests) == (document is not None)
     return result
 
 

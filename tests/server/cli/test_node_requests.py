@@ -4,9 +4,7 @@ import socket
 import subprocess
 import sys
 from collections.abc import Iterator
-from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
-from threading import Thread
 
 import pytest
 
@@ -14,26 +12,22 @@ from simpul_server.cli.common import Failure
 from simpul_server.cli.node_requests import Node, from_each
 from tests.harness.certificates import make_certificates, settings_of, trusting
 from tests.harness.loop_node import shared_loop_node
+from tests.harness.scripted_server import Request, ScriptedServer, json_response
 from tests.harness.support import DEADLINE_S
 
 
-class Proxy(BaseHTTPRequestHandler):
+def redirect(request: Request) -> bytes:
     """Responds to /STATUS/LOCATION. Like some firewalls, it refuses a request without a User-Agent."""
-
-    def do_GET(self) -> None:
-        _, status, location = self.path.split("/", 2)
-        self.send_response(int(status) if self.headers["User-Agent"] else 403)
-        self.send_header("Location", location)
-        self.end_headers()
-        self.wfile.write(f'"{location}"'.encode())
+    _, status, location = request.path.split("/", 2)
+    return json_response(
+        location, f"Location: {location}", status=int(status) if request.headers["User-Agent"] else 403
+    )
 
 
 @pytest.fixture(scope="module")
 def proxy() -> Iterator[Node]:
-    with HTTPServer(("127.0.0.1", 0), Proxy) as server:
-        Thread(target=server.serve_forever, args=(0.01,)).start()
-        yield Node(f"http://127.0.0.1:{server.server_port}")
-        server.shutdown()
+    with ScriptedServer(redirect) as server:
+        yield Node(server.url)
 
 
 @pytest.mark.parametrize("status", [200, 203])

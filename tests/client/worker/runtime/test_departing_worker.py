@@ -7,7 +7,6 @@ import time
 from collections import Counter
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
 from simpul import Message, Retry, Simpul
@@ -15,6 +14,7 @@ from simpul.worker.pace import Pace
 
 from tests.harness.client_clock import LEASE_S
 from tests.harness.leases import renew_early
+from tests.harness.scripted_server import Request, ScriptedServer, json_response
 from tests.harness.support import NodeProcess, call
 
 Name = Callable[[], str]
@@ -26,32 +26,17 @@ ABOUT_HALF = 40
 @contextmanager
 def relay(node: NodeProcess, path: str, moment: Callable[[], None]) -> Iterator[str]:
     """Passes requests on to a node. The node has answered a request to `path` when the `moment` is called.
-    If that raises an error, the response is lost.
+    If that raises an OSError, the response is lost.
     """
 
-    class Relay(BaseHTTPRequestHandler):
-        protocol_version = "HTTP/1.1"
+    def relay(request: Request) -> bytes:
+        answer = call(node.url + request.path, "POST", request.body)
+        if request.path == path:
+            moment()
+        return json_response(answer.json, status=answer.status)
 
-        def do_POST(self) -> None:
-            body = self.rfile.read(int(self.headers["Content-Length"]))
-            answer = call(node.url + self.path, "POST", body)
-            if self.path == path:
-                moment()
-            self.send_response(answer.status)
-            self.send_header("Content-Length", str(len(answer.body)))
-            self.end_headers()
-            self.wfile.write(answer.body)
-
-        def log_message(self, format: str, *args: object) -> None: ...
-
-    class Server(ThreadingHTTPServer):
-        def handle_error(self, request: object, client_address: object) -> None:
-            """The client has left."""
-
-    with Server(("127.0.0.1", 0), Relay) as server:
-        threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
-        yield f"http://127.0.0.1:{server.server_port}"
-        server.shutdown()
+    with ScriptedServer(relay) as server:
+        yield server.url
 
 
 @pytest.mark.slow

@@ -5,9 +5,7 @@ import json
 import logging
 import os
 import signal
-import threading
 from collections.abc import Callable
-from http.server import BaseHTTPRequestHandler, HTTPServer
 from typing import Any
 
 import pytest
@@ -18,6 +16,7 @@ from simpul.transport.call import Call
 from simpul.transport.verdict import foreign_error
 from simpul.worker import worker
 
+from tests.harness.scripted_server import ScriptedServer, json_response
 from tests.harness.support import DEADLINE_S
 
 Name = Callable[[], str]
@@ -191,25 +190,11 @@ def test_a_message_whose_work_was_done_before_is_acknowledged(
     assert "Traceback" not in caplog.text
 
 
-class Stranger(BaseHTTPRequestHandler):
-    """Answers as no node does."""
-
-    def do_POST(self) -> None:
-        self.send_response(200)
-        self.end_headers()
-        self.wfile.write(b'{"messages":"none"}')
-
-    def log_message(self, format: str, *args: object) -> None: ...
-
-
 def test_a_worker_that_cannot_go_on_ends_the_program_with_its_error() -> None:
-    with HTTPServer(("127.0.0.1", 0), Stranger) as server:
-        threading.Thread(target=server.serve_forever, daemon=True).start()
-        with Simpul(f"http://127.0.0.1:{server.server_port}") as sp:
-            sp.topic("reports").worker(fail)
-            with pytest.raises(ValueError, match=r"Expected .*array.* at `\$\.messages`"):
-                sp.run_workers()
-        server.shutdown()
+    with ScriptedServer(lambda _: json_response({"messages": "none"})) as server, Simpul(server.url) as sp:
+        sp.topic("reports").worker(fail)
+        with pytest.raises(ValueError, match=r"Expected .*array.* at `\$\.messages`"):
+            sp.run_workers()
 
 
 @pytest.mark.parametrize("status", [403, 413])
