@@ -39,11 +39,6 @@ def holder(node: TimedNode, resource: str) -> str | None:
     return holders[0]["owner"] if holders else None
 
 
-def metric(node: TimedNode, name: str) -> float:
-    lines = node.get("/metrics").body.decode().splitlines()
-    return float(next(line for line in lines if line.startswith(f"{name} ")).split()[1])
-
-
 def in_partitions(name: str, count: int) -> list[str]:
     """Return lock names in different partitions, in the order in which a multi-lock request takes them."""
     keys = Keys("simpul")

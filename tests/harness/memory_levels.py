@@ -1,10 +1,10 @@
 """Puts a Redis at a share of its `maxmemory`, whatever its version and allocator need for the data."""
 
-import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
+from tests.harness.metrics import metric
 from tests.harness.redis_servers import ask
 from tests.harness.support import HttpNode, NodeProcess, RedisServer, shared_cluster, wait_until
 
@@ -21,10 +21,6 @@ def used_bytes(server: RedisServer) -> int:
 
 def used_percent(server: RedisServer) -> float:
     return float(100 * used_bytes(server) / ask(server, "INFO", "memory")["maxmemory"])
-
-
-def metric(node: HttpNode, name: str) -> float:
-    return float(re.findall(rf"^{re.escape(name)} (\S+)", node.get("/metrics").body.decode(), re.MULTILINE)[0])
 
 
 @contextmanager

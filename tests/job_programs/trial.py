@@ -15,7 +15,8 @@ from pathlib import Path
 
 from simpul import AsyncSimpul
 
-from tests.harness.memory_levels import metric, used_bytes
+from tests.harness.memory_levels import used_bytes
+from tests.harness.metrics import metric
 from tests.harness.releases import Release
 from tests.harness.support import ROOT, NodeProcess, RedisServer, eventually, redis_server, running
 from tests.job_programs import model

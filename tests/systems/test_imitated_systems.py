@@ -15,6 +15,7 @@ from simpul import Simpul
 
 from simpul_server.runtime.hang_up import watch_hang_up
 from tests.harness.client_clock import LEASE_S
+from tests.harness.process_state import is_running
 from tests.harness.support import START_MOST_S, HttpNode, free_port, wait_until
 
 pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="other systems are imitated on Linux")
@@ -43,12 +44,6 @@ def run(system: str, *words: str, said: str = "") -> tuple[int, str]:
 def is_listening(port: int) -> bool:
     with socket.socket() as probe:
         return probe.connect_ex(("127.0.0.1", port)) == 0
-
-
-def runs(pid: int) -> bool:
-    with suppress(OSError):
-        return Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[0] != "Z"
-    return False
 
 
 @pytest.fixture(scope="module")
@@ -106,7 +101,7 @@ def test_a_command_and_what_it_started_end_when_the_lock_is_lost(sp, system, chi
         pids = [int(word) for word in process.stdout.readline().split()]
         assert run(system, "unlock", name, "--reason", "a test")[0] == 0
         client_clock.advance(LEASE_S / 3)
-        wait_until(lambda: not any(map(runs, pids)), "the processes to end")
+        wait_until(lambda: not any(map(is_running, pids)), "the processes to end")
         client_clock.advance(LEASE_S / 10)
         assert "is lost" in process.stderr.readline()
         assert process.wait(60) != 0

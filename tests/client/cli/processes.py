@@ -1,4 +1,4 @@
-"""Runs `simpul` as a process, and watches the processes that it starts."""
+"""Runs `simpul` as a process, and reads the process ids that its command prints."""
 
 import os
 import subprocess
@@ -29,10 +29,3 @@ def running(*words: str, program: Sequence[str] = (PROGRAM,)) -> Iterator[subpro
 def pids(process: subprocess.Popen[str], count: int) -> list[int]:
     assert process.stdout
     return [int(process.stdout.readline()) for _ in range(count)]
-
-
-def runs(pid: int) -> bool:
-    try:
-        return "Z" not in Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[0]
-    except OSError:
-        return False

@@ -15,8 +15,9 @@ from simpul import Deadlock, LockHeld, LockLost, NoAnswer, Simpul, SimpulError
 from simpul.cli.lock_exits import exit_code_for
 from simpul.errors import FieldInvalid, StoreUnavailable
 
-from tests.client.cli.processes import PROGRAM, pids, run, running, runs
+from tests.client.cli.processes import PROGRAM, pids, run, running
 from tests.harness.client_clock import LEASE_S
+from tests.harness.process_state import is_running
 from tests.harness.support import DEADLINE_S, wait_until
 
 Name = Callable[[], str]
@@ -91,9 +92,9 @@ def test_a_command_runs_once_in_a_period_on_however_many_hosts(name: Name, tmp_p
 
 def pass_grace_period(process, started, client_clock) -> None:
     assert process.stdout.readline() == "terminated\n"
-    assert all(map(runs, started))
+    assert all(map(is_running, started))
     client_clock.advance(LEASE_S / 10)
-    wait_until(lambda: not any(map(runs, started)), "the end of the processes")
+    wait_until(lambda: not any(map(is_running, started)), "the end of the processes")
     assert process.wait(DEADLINE_S) != 0
 
 

@@ -11,8 +11,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.client.cli.processes import PROGRAM, pids, run, running, runs
+from tests.client.cli.processes import PROGRAM, pids, run, running
 from tests.harness.client_clock import LEASE_S
+from tests.harness.process_state import is_running
 from tests.harness.support import DEADLINE_S, wait_until
 
 pytestmark = pytest.mark.slow
@@ -119,7 +120,7 @@ def test_service_of_a_stopped_wrapper_is_killed_when_the_lock_is_lost(name, wrap
         process.terminate()
         run("unlock", lock, "--reason", "a test")
         assert wait_until(lambda: client_clock.advance(LEASE_S / 100) or process.poll(), "an exit code of a failure")
-        assert not runs(service)
+        assert not is_running(service)
 
 
 def test_sigterm_for_every_process_reaches_the_service_once_and_lets_it_finish(sp, name, monkeypatch):
@@ -167,7 +168,7 @@ def test_background_process_outlives_the_lock(sp, name, script, number, code):
         service, _ = pids(process, 2)
         process.send_signal(number)
         assert process.wait(DEADLINE_S) == code
-        assert (runs(service), sp.lock(lock).locked()) == (True, False)
+        assert (is_running(service), sp.lock(lock).locked()) == (True, False)
         os.kill(service, signal.SIGUSR2)
 
 
@@ -227,7 +228,11 @@ def test_exit_code_above_128_holds_the_lock_only_for_foreground_processes(sp, na
                 os.kill(int(wrapper.read_text()), code - 128)
             Path("started").touch()
             wait_until(lambda: process.poll() or "is held until" in read_now(process.stderr), "the end of the script")
-            assert (process.poll() is None, sp.lock(lock).locked(), runs(service)) == (stays_held, stays_held, True)
+            assert (process.poll() is None, sp.lock(lock).locked(), is_running(service)) == (
+                stays_held,
+                stays_held,
+                True,
+            )
         finally:
             os.kill(service, signal.SIGUSR2)
         assert (process.wait(DEADLINE_S), sp.lock(lock).locked()) == (code, False)
@@ -253,9 +258,9 @@ def test_service_of_a_stopped_wrapper_in_a_nested_lock_ends_with_the_outer_lock(
     with running("lock", name(), "--", PROGRAM, "lock", name(), "--", "sh", "-c", "./service; true") as process:
         service, wrapper = pids(process, 2)
         process.terminate()
-        wait_until(lambda: not runs(wrapper), "the end of the wrapper")
+        wait_until(lambda: not is_running(wrapper), "the end of the wrapper")
         process.kill()
-        wait_until(lambda: not runs(service), "the end of the service")
+        wait_until(lambda: not is_running(service), "the end of the service")
 
 
 @pytest.mark.parametrize(

@@ -6,16 +6,11 @@ from typing import Any
 import pytest
 
 from simpul_server.keys import Keys
+from tests.cluster.lock_requests import acquire
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 REPORTS_SETTLED_S = 12
 """After this long without requests, every node has reported its state and marked the writes that a snapshot lacks."""
-
-
-def acquire(node: TimedNode, resource: str, owner: str, **more: Any) -> dict[str, Any]:
-    body = {"resource": resource, "owner": owner, "timeout": 0, **more}
-    answer: dict[str, Any] = node.post("/lock/acquire", body).json
-    return answer
 
 
 def generation(node: TimedNode) -> int:

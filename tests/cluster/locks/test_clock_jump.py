@@ -9,8 +9,9 @@ from simpul_server.decisions.generations.clock_control import RESTORATIONS_AN_HO
 from simpul_server.lock import force_release
 from simpul_server.store.lua_build import movable_time
 from simpul_server.store.scripts.trusted_time import SLEW_MAX
-from tests.cluster.lock_requests import Waiting, acquire, acquire_all, holder, in_partitions, metric, release
+from tests.cluster.lock_requests import Waiting, acquire, acquire_all, holder, in_partitions, release
 from tests.cluster.redis.simulated_replicas import with_replicas
+from tests.harness.metrics import metric
 from tests.simulator.system.world import MS
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 

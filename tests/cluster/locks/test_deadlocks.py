@@ -5,15 +5,8 @@ from typing import Any
 
 import pytest
 
-from tests.cluster.lock_requests import (
-    Waiting,
-    acquire,
-    holder,
-    in_partitions,
-    metric,
-    release,
-    wait_queue,
-)
+from tests.cluster.lock_requests import Waiting, acquire, holder, in_partitions, release, wait_queue
+from tests.harness.metrics import metric
 from tests.server.lock.deadlock import planted_deadlocks, schedule
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 

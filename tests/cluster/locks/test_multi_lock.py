@@ -12,12 +12,12 @@ from tests.cluster.lock_requests import (
     holder,
     in_partitions,
     left_behind,
-    metric,
     release,
     release_all,
     target,
     wait_queue,
 )
+from tests.harness.metrics import metric
 from tests.simulator.http import Http
 from tests.simulator.timed import TimedCluster, on_virtual_time
 

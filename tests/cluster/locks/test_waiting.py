@@ -6,7 +6,8 @@ from typing import Any
 import pytest
 
 from simpul_server.lock.waiting.parked_requests import SESSION_MS
-from tests.cluster.lock_requests import Waiting, acquire, left_behind, metric, release, wait_queue
+from tests.cluster.lock_requests import Waiting, acquire, left_behind, release, wait_queue
+from tests.harness.metrics import metric
 from tests.simulator.http import Http
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 

@@ -18,15 +18,9 @@ import redis
 
 from simpul_server.development import local_redis
 from tests.harness.edited_releases import STEP_OF_TWO, edited_scripts, release, scripts_of, simpul
+from tests.harness.process_state import is_running
 from tests.harness.support import DEADLINE_S, ROOT, START_MOST_S, RedisServer, call, free_ports, wait_until
 from tests.harness.up_process import Up
-
-
-def is_running(pid: int) -> bool:
-    try:
-        return Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[0] != "Z"
-    except (FileNotFoundError, ProcessLookupError):
-        return False
 
 
 def all_gone(pids: dict[str, int]) -> bool:

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import hiredis
 
-from tests.harness.memory_levels import metric
+from tests.harness.metrics import metric
 from tests.harness.proxy import ProxyThread
 from tests.harness.support import RedisServer, cluster, wait_until
 
