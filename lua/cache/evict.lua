@@ -28,20 +28,20 @@ local index, now_ms, evicted, unlisted = KEYS.evictable, Clock.now_ms(), 0, 0
 -- When its memory is full, Redis refuses ZADD only as the first write of a script.
 redis.call("ZREM", index, "")
 
--- Returns whether the member leaves the index, and whether the value is gone.
+-- Returns what has become of the value: evicted, kept, missing or not_evictable.
 local function evict_value(entry, member, score, is_unused)
   local head = Entry.read_head(entry)
-  local _, _, _, lease_until, _, _, mark = Entry.parse_marks(head)
-  if mark ~= Entry.evictable_mark then
-    return true, head == ""
-  end
-  if is_unused and lease_until > now_ms then
+  local evictable_from = Entry.evictable_from(head)
+  if not evictable_from then
+    return head == "" and "missing" or "not_evictable"
+  elseif not is_unused then
+    return "kept"
+  elseif evictable_from > now_ms then
     redis.call("ZADD", index, Evictable.score_after_use(score, now_ms), member)
-  elseif is_unused then
-    Entry.remove(entry, KEYS.versions, ARGV.channel)
-    evicted = evicted + 1
-    return true, true
+    return "kept"
   end
+  Entry.remove(entry, KEYS.versions, ARGV.channel)
+  return "evicted"
 end
 
 local at = FIRST.part
@@ -53,15 +53,18 @@ for item = FIRST.tag_count, #ARGV do
   if not score then
     unlisted = unlisted + 1
   elseif string.find(member, Evictable.value_pattern) then
-    local is_unlisted, is_gone = evict_value(key, member, score, is_unused)
-    if is_gone then
+    local result = evict_value(key, member, score, is_unused)
+    if result == "evicted" then
+      evicted = evicted + 1
+    end
+    if result == "evicted" or result == "missing" then
       local name = KeyIndex.name_of(key, KEYS.names)
       redis.call("ZREM", KEYS.names, name)
       for tag_at = at + 1, last_tag_at do
         redis.call("ZREM", KEYS[tag_at], name)
       end
     end
-    if is_unlisted then
+    if result ~= "kept" then
       redis.call("HDEL", KEYS.evictable_tags, member)
       unlisted = unlisted + redis.call("ZREM", index, member)
     end

@@ -32,8 +32,7 @@ if CounterLoss.is_lost(counter, ARGV.fence) then
 end
 KeyIndex.keep_name(counter, KEYS.names, entry)
 local version, numeral = Entry.next_version(KEYS.versions)
-local _, _, _, _, _, _, evictable_mark = Entry.parse_marks(stored)
-local marks = evictable_mark == Entry.evictable_mark and ttl_ms > 0 and Entry.empty_marks .. Entry.evictable_mark or ""
+local marks = ttl_ms > 0 and Entry.evictable_from(stored) and Entry.empty_marks .. Entry.evictable_mark or ""
 Entry.write(entry, numeral, numeral .. marks .. Entry.value_prefix .. value, ARGV.ttl_ms, ARGV.channel)
 for at = FIRST.tag, #KEYS do
   Entry.give_tag(KEYS[at], ARGV.name, numeral, ttl_ms)

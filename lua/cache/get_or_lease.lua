@@ -21,54 +21,51 @@ local Clock = require("lib.clock")
 local Fence = require("lib.fence")
 
 local found = redis.call("MGET", KEYS.fence, KEYS.versions, KEYS.entry)
-local installed, counter, entry = found[1], found[2], found[3]
+local installed, counter, stored = found[1], found[2], found[3]
 local refusal = Fence.refusal(installed, ARGV.fence) or not counter and { FENCE_MISSING }
 if refusal then
   return refusal
 end
 local now_ms = Clock.now_ms()
-local fill_ms, stale_ms = tonumber(ARGV.fill_ms), tonumber(ARGV.stale_ms)
-local version, value, key_left_ms = "0", "", Entry.ttl_of_missing_key
-local fresh_until, delta_ms, token, lease_until, absent, evictable_mark = 0, "0", "", 0, "0", ""
-if entry then
-  key_left_ms = redis.call("PTTL", KEYS.entry)
-  version = string.match(entry, Entry.version_pattern)
-  if string.sub(entry, #version + 1, #version + 1) == Entry.value_prefix then
-    value = string.sub(entry, #version + 2)
-  else
-    local at
-    fresh_until, delta_ms, token, lease_until, absent, at, evictable_mark = Entry.parse_marks(entry)
-    value = string.sub(entry, at)
-  end
-end
-local is_there = value ~= "" or absent ~= "0"
-local is_fresh = is_there and (fresh_until == 0 or fresh_until > now_ms)
-local left_ms = fresh_until == 0 and key_left_ms or fresh_until - now_ms
-local shown = is_there and (is_fresh or fresh_until + stale_ms > now_ms) and entry or ""
-local is_leased = token ~= "" and lease_until > now_ms
+local key_left_ms = stored and redis.call("PTTL", KEYS.entry) -- negative if it does not expire
+local entry = stored and Entry.parse(stored) or {}
+
+-- A record that there is no value is served like a value.
+local has_content = entry.value or entry.absent_version
+local is_fresh = has_content and (not entry.fresh_until or entry.fresh_until > now_ms)
+local fresh_ms = entry.fresh_until and entry.fresh_until - now_ms or key_left_ms
+-- After a skipped write, leases are blocked although nobody has one.
+local is_blocked = entry.lease_until and entry.lease_until > now_ms
+local is_leased = is_blocked and entry.token
+local no_entry, no_token = "", "" -- a reply cannot have nil
 if is_fresh and (ARGV.early ~= "1" or is_leased) then
-  return { OK, counter, "fresh", left_ms, entry, "" }
-end
-if is_leased then
-  return { OK, counter, "filling", lease_until - now_ms, shown, "" }
-end
-if fill_ms == 0 or lease_until > now_ms then
-  return { OK, counter, "none", 0, shown, "" }
+  return { OK, counter, "fresh", fresh_ms, stored, no_token }
 end
 
-token = string.format(Entry.fill_token_format, now_ms, counter, ARGV.nonce)
-local is_cut_short = key_left_ms >= 0 and key_left_ms < fill_ms
-if is_cut_short and fresh_until == 0 then
-  fresh_until = now_ms + key_left_ms
+local is_accepted = is_fresh or has_content and entry.fresh_until + ARGV.stale_ms > now_ms
+local shown = is_accepted and stored or no_entry
+if is_leased then
+  return { OK, counter, "filling", entry.lease_until - now_ms, shown, no_token }
 end
-local marks = string.format(Entry.lease_marks_format, fresh_until, delta_ms, token, now_ms + fill_ms, absent, evictable_mark)
-if is_there then
-  redis.call("SET", KEYS.entry, version .. Entry.marks_prefix .. marks .. Entry.value_prefix .. value, "KEEPTTL")
-  if is_cut_short then
-    redis.call("PEXPIRE", KEYS.entry, fill_ms) -- the lease would end with the entry
+local fill_ms = tonumber(ARGV.fill_ms)
+if fill_ms == 0 or is_blocked then
+  return { OK, counter, "none", 0, shown, no_token }
+end
+
+-- The key must last as long as the lease, but that must not keep its value fresh for longer.
+local expires_during_lease = stored and key_left_ms >= 0 and key_left_ms < fill_ms
+if expires_during_lease and not entry.fresh_until then
+  entry.fresh_until = now_ms + key_left_ms
+end
+local token = string.format(Entry.fill_token_format, now_ms, counter, ARGV.nonce)
+local leased = Entry.format_with_lease(entry, token, now_ms + fill_ms)
+if has_content then
+  redis.call("SET", KEYS.entry, leased, "KEEPTTL")
+  if expires_during_lease then
+    redis.call("PEXPIRE", KEYS.entry, fill_ms)
   end
 else
   KeyIndex.keep_name(counter, KEYS.names, KEYS.entry)
-  redis.call("SET", KEYS.entry, Entry.lease_only_prefix .. marks .. Entry.value_prefix, "PX", fill_ms)
+  redis.call("SET", KEYS.entry, leased, "PX", fill_ms)
 end
-return { OK, counter, "granted", is_fresh and left_ms or 0, shown, token }
+return { OK, counter, "granted", is_fresh and fresh_ms or 0, shown, token }

@@ -44,7 +44,7 @@ if ARGV.if_version ~= "" then
   end
 end
 if fill_token ~= "" then
-  local _, _, token = Entry.parse_marks(Entry.read_head(entry))
+  local token = Entry.fill_token(Entry.read_head(entry))
   if token ~= fill_token then
     return { FILL_SUPERSEDED }
   end

@@ -20,12 +20,13 @@ local refusal = Fence.refusal(installed, ARGV.fence) or CounterLoss.is_lost(coun
 if refusal then
   return refusal
 end
-local removed, kept = 0, ARGV.keeps_values == "1" and 0 or nil
+local keeps_values = ARGV.keeps_values == "1"
+local removed, kept = 0, 0
 for at = FIRST.entry, #KEYS do
   local entry, name = KEYS[at], ARGV[FIRST.name + at - FIRST.entry]
   local tagged = redis.call("ZSCORE", KEYS.tag, name)
   local is_current = tagged and tonumber(Entry.version(Entry.read_head(entry))) == tonumber(tagged)
-  if is_current and kept then
+  if is_current and keeps_values then
     kept = kept + 1
   elseif tagged then
     if is_current then
@@ -42,4 +43,4 @@ if redis.call("ZCARD", KEYS.tag) == 1 and redis.call("ZSCORE", KEYS.tag, Entry.t
     redis.call("PEXPIRE", KEYS.tag, Limits.fill_ms_max)
   end
 end
-return { OK, removed, kept }
+return { OK, removed, keeps_values and kept or nil }

@@ -21,15 +21,15 @@ local entry = KEYS.entry
 local left_ms = redis.call("PTTL", entry) -- includes the stale period; negative if it does not expire
 local numeral, fresh_until = Entry.parse_head(Entry.read_head(entry))
 local now_ms = Clock.now_ms()
-if not numeral or (fresh_until > 0 and fresh_until <= now_ms) then
+if not numeral or (fresh_until and fresh_until <= now_ms) then
   return { KEY_ABSENT }
 end
 -- The remaining lifetime without the stale period. Only a value that has such a period has a fresh_until.
-local fresh_ms = fresh_until > 0 and fresh_until - now_ms or left_ms
+local fresh_ms = fresh_until and fresh_until - now_ms or left_ms
 local extension_ms = fresh_ms < 0 and 0 or math.max(ARGV.ttl_ms - fresh_ms, 0)
 if extension_ms > 0 then
   redis.call("PEXPIRE", entry, left_ms + extension_ms) -- the first write, because Redis allows it above maxmemory
-  if fresh_until > 0 then
+  if fresh_until then
     local stored = Entry.with_fresh_until(redis.call("GET", entry), fresh_until + extension_ms)
     redis.call("SET", entry, stored, "KEEPTTL")
   end

@@ -18,7 +18,7 @@ function AddToInteger.add(entry, stored, by, ttl_ms, now_ms)
   if not value then
     return Entry.value_prefix .. digits, tonumber(ttl_ms), digits
   end
-  local marks = fresh_until > 0 and string.format(Entry.fresh_marks_format, fresh_until) or ""
+  local marks = fresh_until and string.format(Entry.fresh_marks_format, fresh_until) or ""
   local left_ms = redis.call("PTTL", entry)
   return marks .. Entry.value_prefix .. digits, left_ms < 0 and 0 or math.max(left_ms, 1), digits
 end

@@ -7,45 +7,81 @@
 -- absent: version at which it was recorded that there is no value, else 0. `version` is then 0, as it is when the entry holds
 -- only a fill lease. So code that reads only the version sees a key that does not exist.
 -- .e: the mark `evictable` (see cache/lib/evictable)
+--
+-- A mark that is not set is stored as 0 or as an empty text. Functions return nil for it.
 local Clock = require("lib.clock")
 
 local Entry = {}
 
 -- The parts of an entry. Frequent scripts build and match it with these constants, which cost less than a function.
-Entry.version_pattern = "^%d+"
 Entry.marks_prefix, Entry.value_prefix = "~", " "
 Entry.evictable_mark = ".e"
 -- Marks that record nothing. They precede the mark `evictable` of a value that has no other.
 Entry.empty_marks = "~0.0..0.0"
 -- Formats fresh_until as the only mark.
 Entry.fresh_marks_format = "~%.0f.0..0.0"
--- Formats all marks, without their prefix.
-Entry.lease_marks_format = "%.0f.%s.%s.%.0f.%s%s"
 -- Formats version, fresh_until and delta_ms of a value.
 Entry.value_head_format = "%s~%.0f.%.0f..0.0"
 -- Formats fresh_until, delta_ms and the version of a record that there is no value.
 Entry.absent_head_format = "0~%.0f.%.0f..0.%s"
--- Begins an entry that holds only a fill lease.
-Entry.lease_only_prefix = "0~"
 
 -- The token of a fill lease has the time of its grant, the version of the last write before that, and a random text.
 Entry.fill_token_format = "%.0f-%s-%s"
 Entry.fill_token_time_pattern, Entry.fill_token_version_pattern = "^%d+", "^%d+%-(%d+)%-"
 
 -- What PTTL returns for a key that does not exist.
-Entry.ttl_of_missing_key = -2
+local ttl_of_missing_key = -2
 
--- Returns the first five marks, the position of the value, and evictable_mark or "". Returns nothing for an entry without marks.
-function Entry.parse_marks(stored)
-  local fresh_until, delta_ms, token, lease_until, absent, evictable_mark, at =
-    string.match(stored, "^%d+~(%d+)%.(%d+)%.([%w-]*)%.(%d+)%.(%d+)(%.?e?) ()")
-  return tonumber(fresh_until), delta_ms, token, tonumber(lease_until), absent, at, evictable_mark
+-- Captures fresh_until, if it is set.
+local fresh_until_pattern = "^%d+~([1-9]%d*)"
+
+-- An entry as a table with `version`, `value` and its marks; `absent` is named absent_version. It copies the value and creates a
+-- table, so a script that needs only one mark uses a function below.
+function Entry.parse(stored)
+  local version, prefix, rest_at = string.match(stored, "^(%d+)(.)()")
+  if prefix == Entry.value_prefix then
+    return { version = version, value = rest_at <= #stored and string.sub(stored, rest_at) or nil }
+  end
+  local fresh_until, delta_ms, token, lease_until, absent, evictable_mark, value_at =
+    string.match(stored, "^(%d+)%.(%d+)%.([^.]*)%.(%d+)%.(%d+)(%.?e?) ()", rest_at)
+  return {
+    version = version,
+    value = value_at <= #stored and string.sub(stored, value_at) or nil,
+    fresh_until = fresh_until ~= "0" and fresh_until + 0 or nil,
+    delta_ms = delta_ms ~= "0" and delta_ms or nil,
+    token = token ~= "" and token or nil,
+    lease_until = lease_until ~= "0" and lease_until + 0 or nil,
+    absent_version = absent ~= "0" and absent or nil,
+    is_evictable = evictable_mark ~= "",
+  }
+end
+
+-- The stored form of such a table, with this fill lease in place of its own. Without the last two values it has no lease.
+function Entry.format_with_lease(parsed, token, lease_until)
+  return (parsed.value and parsed.version or "0")
+    .. Entry.marks_prefix .. (parsed.fresh_until and string.format("%.0f", parsed.fresh_until) or "0")
+    .. "." .. (parsed.delta_ms or "0")
+    .. "." .. (token or "")
+    .. "." .. (lease_until and string.format("%.0f", lease_until) or "0")
+    .. "." .. (parsed.absent_version or "0")
+    .. (parsed.is_evictable and Entry.evictable_mark or "")
+    .. Entry.value_prefix .. (parsed.value or "")
+end
+
+-- The token of the entry's latest fill lease, which may have expired.
+function Entry.fill_token(head)
+  return string.match(head, "^%d+~%d+%.%d+%.([^.]+)")
+end
+
+-- The time from which no fill lease protects an entry from eviction. Returns nil if it lacks the mark `evictable`.
+function Entry.evictable_from(head)
+  return tonumber(string.match(head, "^%d+~%d+%.%d+%.[^.]*%.(%d+)%.%d+%.e "))
 end
 
 -- The version of an entry that has a value, and its fresh_until. The version is nil for any other entry.
 function Entry.parse_head(head)
   local version, mark = string.match(head, "^([1-9]%d*)([ ~])")
-  return version, mark == Entry.marks_prefix and Entry.parse_marks(head) or 0
+  return version, mark == Entry.marks_prefix and tonumber(string.match(head, fresh_until_pattern)) or nil
 end
 
 -- An entry with marks that becomes stale at another time.
@@ -57,24 +93,21 @@ end
 function Entry.version(stored)
   local version, mark = string.match(stored, "^(%d+)([ ~])")
   if mark == Entry.marks_prefix and version == "0" then
-    local _, _, _, _, absent = Entry.parse_marks(stored)
-    return absent
+    return string.match(stored, "^0~%d+%.%d+%.[^.]*%.%d+%.(%d+)")
   end
   return version or "0"
 end
 
 -- The value of an entry, and its fresh_until. Returns nothing if there is no entry, or it has no fresh value.
 function Entry.fresh_value(stored, now_ms)
-  stored = stored or "0 "
-  -- A pattern that captured the value would take milliseconds for a large one.
-  local fresh_until, value_at = 0, string.match(stored, "^%d+ ()")
-  if not value_at then
-    local until_ms, _, _, _, _, after_marks = Entry.parse_marks(stored)
-    fresh_until, value_at = until_ms, after_marks
+  if not stored then
+    return
   end
-  local value = string.sub(stored, value_at)
-  if value ~= "" and (fresh_until == 0 or fresh_until > now_ms) then
-    return value, fresh_until
+  -- A pattern that captured the value would take milliseconds for a large one.
+  local digits, value_at = string.match(stored, "^%d+~?(%d*)%S* ()")
+  local fresh_until = digits ~= "" and digits ~= "0" and tonumber(digits) or nil
+  if value_at <= #stored and (not fresh_until or fresh_until > now_ms) then
+    return string.sub(stored, value_at), fresh_until
   end
 end
 
@@ -86,11 +119,11 @@ end
 -- The remaining lifetime in ms (-1 = it does not expire) of an entry, given whole or by its head. Returns nothing if it is not
 -- fresh, or holds only a lease.
 function Entry.fresh_left_ms(stored, entry)
-  local fresh_until, _, _, _, absent, value_at = Entry.parse_marks(stored)
+  local fresh_until, absent, value_at = string.match(stored, "^%d+~(%d+)%.%d+%.[^.]*%.%d+%.(%d+)%.?e? ()")
   if absent == "0" and value_at > #stored then
     return
   end
-  if not fresh_until or fresh_until == 0 then
+  if not fresh_until or fresh_until == "0" then
     return redis.call("PTTL", entry)
   end
   local left_ms = fresh_until - Clock.now_ms()
@@ -113,8 +146,8 @@ function Entry.version_against(entry, if_version)
   end
   local version, mark = string.match(redis.call("GETRANGE", entry, 0, version_last_byte), "^(%d+)(.)")
   if mark == Entry.marks_prefix then
-    local fresh_until = Entry.parse_marks(Entry.read_head(entry))
-    if fresh_until > 0 and fresh_until <= Clock.now_ms() then
+    local fresh_until = tonumber(string.match(Entry.read_head(entry), fresh_until_pattern))
+    if fresh_until and fresh_until <= Clock.now_ms() then
       version = "0"
     end
   end
@@ -156,9 +189,9 @@ local no_lease_ms = 1000
 -- Removes an entry in place of an evictable write for which there is no room. If it had a fill lease, the key gets no other for a
 -- second. Otherwise the readers that waited for the value would compute it one after the other.
 function Entry.skip(entry, versions, channel)
-  local _, _, token = Entry.parse_marks(Entry.read_head(entry))
+  local token = Entry.fill_token(Entry.read_head(entry))
   Entry.remove(entry, versions, channel)
-  if token and token ~= "" then
+  if token then
     redis.call("SET", entry, string.format("0~0.0..%.0f.0 ", Clock.now_ms() + no_lease_ms), "PX", no_lease_ms)
   end
 end
@@ -166,17 +199,16 @@ end
 -- Ends a fill lease. Near caches are notified, because readers wait for the end of the lease. Returns false if it is not the
 -- key's latest lease.
 function Entry.end_lease(entry, fill_token, versions, channel)
-  local stored = redis.call("GET", entry) or ""
-  local fresh_until, delta_ms, token, _, absent, value_at, evictable_mark = Entry.parse_marks(stored)
-  if token ~= fill_token then
+  local stored = redis.call("GET", entry)
+  local parsed = stored and Entry.parse(stored)
+  if not parsed or parsed.token ~= fill_token then
     return false
   end
-  if absent == "0" and value_at > #stored then
+  if not (parsed.value or parsed.absent_version) then
     Entry.remove(entry, versions, channel)
     return true
   end
-  local marks = string.format("~%.0f.%s..0.%s%s ", fresh_until, delta_ms, absent, evictable_mark)
-  redis.call("SET", entry, string.match(stored, Entry.version_pattern) .. marks .. string.sub(stored, value_at), "KEEPTTL")
+  redis.call("SET", entry, Entry.format_with_lease(parsed), "KEEPTTL")
   local _, numeral = Entry.next_version(versions)
   redis.pcall("PUBLISH", channel, numeral .. Entry.notice_separator .. entry)
   return true
@@ -195,7 +227,7 @@ function Entry.give_tag(tag, name, numeral, kept_ms)
   redis.call("ZADD", tag, numeral, name)
   if kept_ms == 0 then
     redis.call("PERSIST", tag)
-  elseif left_ms == Entry.ttl_of_missing_key or (left_ms >= 0 and left_ms < kept_ms) then
+  elseif left_ms == ttl_of_missing_key or (left_ms >= 0 and left_ms < kept_ms) then
     redis.call("PEXPIRE", tag, kept_ms)
   end
 end
