@@ -31,7 +31,7 @@ early_reply = early_reply or Idempotency.find_outcome(KEYS.outcome, ARGV.fingerp
 if early_reply then
   return early_reply
 end
-local state, config, removed = ARGV.state, queue.config, 0
+local state, config = ARGV.state, queue.config
 -- A purge has twice the usual budget, because it sends none of the records back.
 queue.bytes_read = -Limits.script_read_bytes_max
 local batch_max = config.has_jobs and Limits.jobs_at_once_max or Limits.queue_move_max
@@ -47,30 +47,24 @@ if state == "topic" and ARGV.is_forced ~= "1" then
   end
 end
 
--- Takes this many of the remaining members of a set, and at least one.
-local function first_of(set)
-  return redis.call("ZRANGE", set, 0, math.max(batch_max - removed, 1) - 1)
-end
-
-local function remove(id)
-  Ending.discard(queue, id, "removed")
-  removed = removed + 1
-end
+-- Each purge_ function returns how many messages it has removed, and whether more are left. `count`: how many it may remove.
 
 -- `id_of` finds the id in a member that is not a plain id.
-local function purge_set(set, id_of)
-  for _, member in ipairs(first_of(set)) do
+local function purge_set(set, count, id_of)
+  local removed = 0
+  for _, member in ipairs(redis.call("ZRANGE", set, 0, count - 1)) do
     if ReadBudget.has_room(queue) then
-      remove(id_of and id_of(member) or member)
+      Ending.discard(queue, id_of and id_of(member) or member, "removed")
+      removed = removed + 1
     end
   end
-  return redis.call("EXISTS", set) == 1
+  return removed, redis.call("EXISTS", set) == 1
 end
 
 -- Ids leave the list with their messages, so that none remains to be skipped.
-local function purge_ready()
-  purge_set(queue.urgent)
-  local ids, examined = redis.call("LPOP", queue.ready, math.max(batch_max - removed, 1)) or {}, 0
+local function purge_ready(count)
+  local removed = purge_set(queue.urgent, count)
+  local ids, examined = redis.call("LPOP", queue.ready, math.max(count - removed, 1)) or {}, 0
   while examined < #ids and ReadBudget.has_room(queue) do
     examined = examined + 1
     local id = ids[examined]
@@ -83,26 +77,36 @@ local function purge_ready()
   for at = #ids, examined + 1, -1 do
     redis.call("LPUSH", queue.ready, ids[at])
   end
-  return redis.call("EXISTS", queue.urgent, queue.ready) > 0
+  return removed, redis.call("EXISTS", queue.urgent, queue.ready) > 0
 end
 
-local function purge_ordering_queue()
-  return purge_set(queue.ordering_queue, Record.ordering_member_id)
-end
-
-local function purge_finished()
-  for _, id in ipairs(Job.first_finished(queue, Scores.finished_band - 1, math.max(batch_max - removed, 1))) do
+local function purge_finished(count)
+  local removed = 0
+  for _, id in ipairs(Job.first_finished(queue, Scores.finished_band - 1, count)) do
     if ReadBudget.has_room(queue) then
       Ending.end_message(queue, id, "removed", "")
       removed = removed + 1
     end
   end
-  return #Job.first_finished(queue, Scores.finished_band - 1, 1) > 0
+  return removed, #Job.first_finished(queue, Scores.finished_band - 1, 1) > 0
 end
 
--- Returns whether there is more to remove, and the ids that are in flight, if there are any.
+local function purge_state(name, count)
+  if name == "ready" then
+    return purge_ready(count)
+  elseif name == "finished" then
+    return purge_finished(count)
+  elseif name == "waiting" then
+    return purge_set(queue.ordering_queue, count, Record.ordering_member_id)
+  elseif name == "inflight" and state == "topic" then
+    return purge_set(queue.inflight, count)
+  end
+  return purge_set(name == "dead" and queue.dead or queue.delayed, count)
+end
+
+-- Also returns the ids that are in flight, if there are any.
 local function purge_ids()
-  local running, is_left = {}, false
+  local removed, is_left, running = 0, false, {}
   for at = FIRST.id, math.min(#ARGV, FIRST.id + Limits.queue_move_max - 1) do
     local id = ARGV[at]
     local is_selected = state == "" or redis.call("ZSCORE", queue.dead, id)
@@ -111,50 +115,44 @@ local function purge_ids()
     elseif is_selected and redis.call("HEXISTS", queue.messages, id) == 1 then
       is_left = removed >= batch_max or not ReadBudget.has_room(queue)
       if not is_left then
-        remove(id)
+        Ending.discard(queue, id, "removed")
+        removed = removed + 1
       end
     end
   end
-  return is_left, running[1] and running
+  return removed, is_left, running[1] and running
 end
 
 -- Messages that wait for their ordering key go first, so that they do not become ready meanwhile.
 local function purge_topic()
-  local more = purge_ordering_queue()
-    or purge_set(queue.delayed)
-    or purge_set(queue.inflight)
-    or purge_ready()
-    or purge_set(queue.dead)
-    or purge_finished()
-  if not more then
-    redis.call(
-      "UNLINK", queue.messages, queue.settings, queue.expiring, queue.keys_in_flight, queue.seen, queue.removed, queue.flow
-    )
-    redis.call("ZREM", queue.due, queue.ready)
-    queue.packed_settings, queue.is_listed = nil, nil
-    -- Consumers that wait get the next message, as if they had come after the removal.
-    if not queue.shared and redis.call("EXISTS", queue.waiting_consumers) == 1 then
-      Queue.mark_special(queue)
-      Due.wake_owner_by(queue, queue.now_ms)
+  local removed = 0
+  for _, name in ipairs({ "waiting", "delayed", "inflight", "ready", "dead", "finished" }) do
+    local count, more = purge_state(name, math.max(batch_max - removed, 1))
+    removed = removed + count
+    if more then
+      return removed, true
     end
   end
-  return more
+  redis.call("UNLINK", queue.messages, queue.settings, queue.expiring, queue.keys_in_flight, queue.seen, queue.removed, queue.flow)
+  redis.call("ZREM", queue.due, queue.ready)
+  queue.packed_settings, queue.is_listed = nil, nil
+  -- Consumers that wait get the next message, as if they had come after the removal.
+  if not queue.shared and redis.call("EXISTS", queue.waiting_consumers) == 1 then
+    Queue.mark_special(queue)
+    Due.wake_owner_by(queue, queue.now_ms)
+  end
+  return removed, false
 end
 
 Memory.ignore_maxmemory(queue.due)
-local more, running
+local uses_ids = state == "" or (ARGV[FIRST.id] or "") ~= "" and state ~= "ready" and state ~= "waiting"
+local removed, more, running
 if state == "topic" then
-  more = purge_topic()
-elseif state == "ready" then
-  more = purge_ready()
-elseif state == "waiting" then
-  more = purge_ordering_queue()
-elseif state == "" or (ARGV[FIRST.id] or "") ~= "" then
-  more, running = purge_ids()
-elseif state == "finished" then
-  more = purge_finished()
+  removed, more = purge_topic()
+elseif uses_ids then
+  removed, more, running = purge_ids()
 else
-  more = purge_set(state == "dead" and queue.dead or queue.delayed)
+  removed, more = purge_state(state, batch_max)
 end
 if state ~= "topic" and queue.is_listed then
   WaitingConsumers.wake(queue)

@@ -42,8 +42,8 @@ local first_outcome, is_refused = Idempotency.find_outcome(KEYS.outcome, ARGV.fi
 if is_refused then
   return first_outcome
 end
-local messages, now_ms, which, limit = queue.messages, queue.now_ms, ARGV.which, math.min(ARGV.max, 100)
-local examined_max = 1000
+local messages, now_ms, which = queue.messages, queue.now_ms, ARGV.which
+local letters_max, examined_max = 100, 1000
 local no_more, more_dead, maybe_more_ready = 0, 1, 2 -- the values of `more`
 -- The outcome is not a reply, but a list with these values. Layout 4 has the code in place of `unexamined`.
 local unexamined_at, more_at, claimed_to_at, first_claim_at, ids_at = 1, 2, 3, 4, 5
@@ -51,11 +51,10 @@ local unexamined_at, more_at, claimed_to_at, first_claim_at, ids_at = 1, 2, 3, 4
 local claimed_to = string.format("%.0f", now_ms + ARGV.claim_ms)
 local own_claim_ends_at = first_outcome and tonumber(first_outcome[claimed_to_at])
 local first_claimed_at = first_outcome and tonumber(first_outcome[first_claim_at]) or math.huge
-local found, more, unexamined = {}, no_more, 0
 
--- Adds a message to `found` if this request may claim it. `is_ready`: also true for a message that was ready before it
--- was claimed.
-local function examine(id, is_ready)
+-- Returns a message as a letter for the reply, or nil if this request may not claim it. `is_ready`: also true for a message that
+-- was ready before it was claimed.
+local function claimable_letter(id, is_ready)
   local delivered, reason = unpack(redis.call("HMGET", messages, Record.delivery_field .. id, Record.reason_field .. id))
   local claim_ends_at = Record.claimed_until(reason)
   local is_taken = claim_ends_at > now_ms or which ~= "dead" and not is_ready and Message.is_being_moved(queue, reason)
@@ -67,32 +66,38 @@ local function examine(id, is_ready)
     return -- gone, or published since under the same id
   end
   local is_selected = which ~= "sent" and not is_ready or Headers.was_sent_here(record)
-  if is_selected then
-    record =
-      record .. ReadBudget.count_read(queue, queue.shared and (redis.call("HGET", queue.shared, id) or SharedPayloads.missing))
-    reason = is_ready and "redrive" or Record.without_claim(reason)
-    local journal = ReadBudget.count_read(queue, queue.config.has_jobs and Journal.read(messages, id))
-    local unresumable
-    if which ~= "dead" and queue.config.has_jobs then
-      journal, unresumable = Redrive.journal_after(queue, JobRecord.read(messages, id), journal, ARGV.restart == "1")
-      -- A job that cannot resume has no journal, and does not count towards `max`.
-      limit = math.min(limit + (journal and 0 or 1), 100)
-    end
-    found[#found + 1] = {
-      id = id, delivered = delivered or "", record = record, reason = reason, is_ready = is_ready, journal = journal or "",
-      unresumable = journal and "" or unresumable,
-    }
+  if not is_selected then
+    return
   end
+  local payload = ReadBudget.count_read(queue, queue.shared and (redis.call("HGET", queue.shared, id) or SharedPayloads.missing))
+  local journal = ReadBudget.count_read(queue, queue.config.has_jobs and Journal.read(messages, id))
+  local unresumable
+  if which ~= "dead" and queue.config.has_jobs then
+    journal, unresumable = Redrive.journal_after(queue, JobRecord.read(messages, id), journal, ARGV.restart == "1")
+  end
+  return {
+    id = id,
+    delivered = delivered,
+    record = record .. payload,
+    reason = is_ready and "redrive" or Record.without_claim(reason),
+    is_ready = is_ready,
+    journal = journal,
+    unresumable = unresumable,
+  }
 end
 
--- Returns whether there is room for more.
-local function examine_all(ids, is_ready)
+-- Adds the claimable ones of these messages to `page`, until that is full. Returns whether it has examined all of them.
+local function fill_page(page, ids, is_ready)
+  local letters = page.letters
   for _, id in ipairs(ids) do
-    if #found >= limit or not ReadBudget.has_room(queue) then
-      more = more_dead
+    if page.wanted <= 0 or #letters >= letters_max or not ReadBudget.has_room(queue) then
       return false
     end
-    examine(id, is_ready)
+    local letter = claimable_letter(id, is_ready)
+    if letter then
+      letters[#letters + 1] = letter
+      page.wanted = page.wanted - (letter.unresumable and 0 or 1)
+    end
   end
   return true
 end
@@ -124,11 +129,17 @@ local function first_ready_ids()
   return present
 end
 
--- Returns whether all ready messages were examined.
-local function examine_ready()
-  local longest_length = math.max(redis.call("LLEN", queue.ready), redis.call("ZCARD", queue.urgent))
-  local first_urgent = redis.call("ZRANGE", queue.urgent, 0, examined_max - 1)
-  return examine_all(first_urgent, true) and examine_all(first_ready_ids(), true) and longest_length <= examined_max
+-- Returns the first claimable letters, dead ones before ready ones, and whether it has examined all messages.
+local function first_letters(may_have_ready)
+  local page = { letters = {}, wanted = tonumber(ARGV.max) }
+  local is_complete = fill_page(page, redis.call("ZRANGE", queue.dead, ARGV.offset, ARGV.offset + examined_max - 1), false)
+  if is_complete and may_have_ready then
+    local longest_length = math.max(redis.call("LLEN", queue.ready), redis.call("ZCARD", queue.urgent))
+    is_complete = fill_page(page, redis.call("ZRANGE", queue.urgent, 0, examined_max - 1), true)
+      and fill_page(page, first_ready_ids(), true)
+      and longest_length <= examined_max
+  end
+  return page.letters, is_complete
 end
 
 local function is_ready_or_claimed(id)
@@ -139,32 +150,37 @@ local function is_ready_or_claimed(id)
   return not is_elsewhere and redis.call("HEXISTS", messages, Record.place_field .. id) == 0
 end
 
--- Examines those of these messages that are dead letters, and also those that are ready if they are wanted.
-local function examine_named(ids)
+-- Returns the claimable letters among these messages, and how many of the ids it did not reach.
+local function named_letters(ids)
+  local letters = {}
   for number, id in ipairs(ids) do
     if not ReadBudget.has_room(queue) then
-      unexamined = #ids - number + 1
-      return
+      return letters, #ids - number + 1
     end
     if redis.call("ZSCORE", queue.dead, id) then
-      examine(id, false)
+      letters[#letters + 1] = claimable_letter(id, false)
     elseif which ~= "dead" and is_ready_or_claimed(id) then
-      examine(id, true)
+      letters[#letters + 1] = claimable_letter(id, true)
     end
   end
+  return letters, 0
 end
 
 -- Ready messages are searched only if dead letters were sent to this topic.
 local may_have_ready = which ~= "dead" and redis.call("HEXISTS", queue.flow, Flow.sent_here_field) == 1
+local found
+local more, unexamined = no_more, 0
 if first_outcome then
-  examine_named({ unpack(first_outcome, ids_at) })
+  found = named_letters({ unpack(first_outcome, ids_at) })
 elseif (ARGV[FIRST.id] or "") ~= "" then
-  examine_named({ unpack(ARGV, FIRST.id, FIRST.id + 99) }) -- at most 100
-elseif examine_all(redis.call("ZRANGE", queue.dead, ARGV.offset, ARGV.offset + examined_max - 1), false) and may_have_ready then
-  may_have_ready = not examine_ready()
-end
-if may_have_ready then
-  more = maybe_more_ready
+  found, unexamined = named_letters({ unpack(ARGV, FIRST.id, FIRST.id + letters_max - 1) })
+  more = may_have_ready and maybe_more_ready or no_more
+else
+  local is_complete
+  found, is_complete = first_letters(may_have_ready)
+  if not is_complete then
+    more = may_have_ready and maybe_more_ready or more_dead
+  end
 end
 
 -- A retry keeps the outcome of the first call, and replies with its counts.
@@ -188,7 +204,9 @@ for place, letter in ipairs(found) do
   end
   redis.call("HSET", messages, Record.reason_field .. letter.id, Record.with_claim(letter.reason, claimed_to))
   local traceback = redis.call("HGET", messages, Record.traceback_field .. letter.id) or ""
-  local values = { letter.id, letter.delivered, letter.record, letter.reason, traceback, letter.journal, letter.unresumable }
+  local values = {
+    letter.id, letter.delivered or "", letter.record, letter.reason, traceback, letter.journal or "", letter.unresumable or "",
+  }
   for _, value in ipairs(values) do
     reply[#reply + 1] = value
   end

@@ -32,7 +32,11 @@ function Redrive.journal_after(queue, job, journal, restarts)
   elseif CleanupEntry.has_cleanup(journal, "released") then
     return nil, "cleanup_released"
   end
-  return JournalFailures.without_failures(journal), "continued_after_failure"
+  local resumed = JournalFailures.without_failures(journal)
+  if not resumed then
+    return nil, "continued_after_failure"
+  end
+  return resumed
 end
 
 -- The unfinished cleanups of a job that is restarted still run. But once dead, they and their children would undo its new run.

@@ -119,30 +119,32 @@ function JournalPages.replace_step(journal, stored, entry)
   end
 end
 
+-- Returns a page without the sleeps and waits that have not ended, and appends these to `taken`.
+local function without_open_steps(page, taken)
+  if not JournalEntry.has_state(page, "sleeping") and not JournalEntry.has_state(page, "waiting") then
+    return page
+  end
+  local kept = {}
+  for _, entry in ipairs(JournalEntry.entries_in(page, JournalEntry.all_sections)) do
+    local state = JournalEntry.state_of(entry)
+    table.insert((state == "sleeping" or state == "waiting") and taken or kept, entry)
+  end
+  return table.concat(kept)
+end
+
 -- Removes the sleeps and waits that have not ended from the steps, and returns their text. JournalPages.save writes the change.
 function JournalPages.take_open_steps(journal)
   local full, taken = journal.full, {}
-  local function without_open_steps(page)
-    if not JournalEntry.has_state(page, "sleeping") and not JournalEntry.has_state(page, "waiting") then
-      return page
-    end
-    local kept = {}
-    for _, entry in ipairs(JournalEntry.entries_in(page, JournalEntry.all_sections)) do
-      local state = JournalEntry.state_of(entry)
-      table.insert((state == "sleeping" or state == "waiting") and taken or kept, entry)
-    end
-    return table.concat(kept)
-  end
   JournalPages.text_of(journal) -- reads the pages
   for number, page in ipairs(journal.pages) do
-    local rest = without_open_steps(page)
+    local rest = without_open_steps(page, taken)
     if rest ~= page then
       journal.pages[number], journal.changed[number] = rest, rest
       full.bytes = full.bytes + #rest - #page
     end
   end
   full.steps = full.steps - #taken
-  journal.last = without_open_steps(journal.last)
+  journal.last = without_open_steps(journal.last, taken)
   journal.text = table.concat(journal.pages) .. journal.last
   return table.concat(taken)
 end
