@@ -67,7 +67,7 @@ local forms = {
   ack = { "^(%S+) (%d+) (.*)$", "delivery", "generation", "id" },
   publish = {
     "^(%-?%d+) (%d) (%d+) (%d+) (%d+) (.*)$",
-    "delay_ms", "priority", "ttl_ms", "key_bytes", "headers_bytes", "id",
+    "delay_ms", "priority", "ttl_ms", "key_bytes", "headers_bytes", "tail",
   },
   put = { "^(%d+) (%d*) (%d+) (.*)$", "ttl_ms", "if_version", "tags", "name" },
   increment = { "^(%d+) (%-?%d+) (%d+) (.*)$", "ttl_ms", "by", "tags", "name" },
@@ -89,8 +89,8 @@ local function parse_operation(text, payload)
   if action == "publish" then
     local key_ends_at = tonumber(operation.key_bytes)
     local headers_end_at = key_ends_at + operation.headers_bytes
-    local key, headers = string.sub(operation.id, 1, key_ends_at), string.sub(operation.id, key_ends_at + 1, headers_end_at)
-    operation.id = string.sub(operation.id, headers_end_at + 1)
+    local key, headers = string.sub(operation.tail, 1, key_ends_at), string.sub(operation.tail, key_ends_at + 1, headers_end_at)
+    operation.id = string.sub(operation.tail, headers_end_at + 1)
     operation.has_options = operation.priority ~= "0" or operation.ttl_ms > 0 or headers_end_at > 0 or keep_ms
     operation.options = {
       priority = tonumber(operation.priority), ttl_ms = operation.ttl_ms, key = key, headers = headers, keep_ms = tonumber(keep_ms),

@@ -15,9 +15,9 @@ Idempotency.repeats_at, Idempotency.callers_gone_at = 3, 4
 -- The first reply to this request id, if there was one. The second value is true for a refusal: the id belongs to another
 -- request. The fingerprint covers the whole request, so it distinguishes them.
 function Idempotency.find_outcome(outcome, fingerprint)
-  local stored = fingerprint ~= "" and redis.call("GET", outcome)
-  if stored then
-    stored = cmsgpack.unpack(stored)
+  local packed = fingerprint ~= "" and redis.call("GET", outcome)
+  if packed then
+    local stored = cmsgpack.unpack(packed)
     if stored[Idempotency.fingerprint_at] ~= fingerprint then
       return { REQUEST_ID_REUSED }, true
     end

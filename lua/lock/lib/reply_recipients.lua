@@ -31,11 +31,11 @@ end
 -- Removes a caller from the stored outcome of a request. If no other caller received the grant, returns the grant and deletes
 -- the outcome, so that a repeat is a new request.
 function ReplyRecipients.remove(outcome, fingerprint, caller)
-  local stored = fingerprint ~= "" and redis.call("GET", outcome)
-  if not stored then
+  local packed = fingerprint ~= "" and redis.call("GET", outcome)
+  if not packed then
     return
   end
-  stored = cmsgpack.unpack(stored)
+  local stored = cmsgpack.unpack(packed)
   local others =
     stored[Idempotency.fingerprint_at] == fingerprint and remove_caller(stored[Idempotency.callers_at] or unnamed_callers, caller)
   if others and not string.find(others, "%S") then

@@ -47,20 +47,20 @@ local function start_in(set)
   return redis.call("ZCOUNT", set, "-inf", "(" .. place)
 end
 
--- The same in the list, whose head may have moved. Returns false if the last member must be searched for nearer the head, and
--- where.
+-- The same in the list, whose head may have moved. Also returns whether the page begins there. If not, the next call searches for
+-- the last member from that position, which is nearer the head.
 local function start_in_list()
   local at = tonumber(place)
   if at == 0 or redis.call("LINDEX", KEYS.ready, at - 1) == last then
-    return at
+    return at, true
   end
   local from = math.max(at - scan_max, 0)
   for offset, id in ipairs(redis.call("LRANGE", KEYS.ready, from, at + scan_max)) do
     if id == last then
-      return from + offset
+      return from + offset, true
     end
   end
-  return from == 0 and 0, from
+  return from, from == 0
 end
 
 -- Pairs of member and place.
@@ -69,9 +69,9 @@ if sets[part] then
   local start = start_in(sets[part])
   found = redis.call("ZRANGE", sets[part], start, start + page_max - 1, "WITHSCORES")
 else
-  local start, nearer = start_in_list()
-  if not start then
-    return { OK, 1, last, tostring(nearer), Clock.now_ms() }
+  local start, is_found = start_in_list()
+  if not is_found then
+    return { OK, 1, last, tostring(start), Clock.now_ms() }
   end
   for offset, id in ipairs(redis.call("LRANGE", KEYS.ready, start, start + page_max - 1)) do
     found[#found + 1], found[#found + 2] = id, tostring(start + offset)

@@ -26,7 +26,7 @@ local Record = require("queue.lib.storage.record")
 local Scores = require("queue.lib.storage.scores")
 local SharedPayloads = require("queue.lib.storage.shared_payloads")
 
-local state, offset, limit = ARGV.state, tonumber(ARGV.offset), math.min(ARGV.limit, Limits.peek_max)
+local offset, limit = tonumber(ARGV.offset), math.min(ARGV.limit, Limits.peek_max)
 local scan_max, no_next_page = 10000, -1
 local sets = { delayed = KEYS.delayed, inflight = KEYS.inflight, waiting = KEYS.ordering_queue, dead = KEYS.dead }
 
@@ -49,7 +49,7 @@ local function list_page(past, count)
   return ids
 end
 
--- The state of a message, and its score in the set of that state.
+-- The state of a message, and its score in the set of that state if that is a time.
 local function locate(id)
   if Job.is_finished(KEYS.messages, id) then
     return "finished", redis.call("ZSCORE", KEYS.expiring, id) or Scores.finished_band
@@ -60,16 +60,16 @@ local function locate(id)
       return name, score
     end
   end
-  return redis.call("HEXISTS", KEYS.messages, Record.place_field .. id) == 1 and "waiting" or "ready", ""
+  return redis.call("HEXISTS", KEYS.messages, Record.place_field .. id) == 1 and "waiting" or "ready"
 end
 
--- Pairs of id and time.
-local function page()
+-- Pairs of member and score. The score is false for ready messages, and for given ids.
+local function page(state)
   local pairs_of = {}
   if ARGV.ids ~= "" then
     for id in string.gmatch(ARGV.ids, "%Z+") do
       pairs_of[#pairs_of + 1] = id
-      pairs_of[#pairs_of + 1] = ""
+      pairs_of[#pairs_of + 1] = false
     end
     return { unpack(pairs_of, 2 * offset + 1, math.min(2 * (offset + limit), #pairs_of)) }
   end
@@ -87,27 +87,25 @@ local function page()
   for _, ids in ipairs({ first, rest }) do
     for _, id in ipairs(ids) do
       pairs_of[#pairs_of + 1] = id
-      pairs_of[#pairs_of + 1] = ""
+      pairs_of[#pairs_of + 1] = false
     end
   end
   return pairs_of
 end
 
-local found, out, bytes, next_offset = page(), {}, 0, no_next_page
+local found, out, bytes, next_offset = page(ARGV.state), {}, 0, no_next_page
 local states, journals = {}, {}
 if #found == 2 * limit then
   next_offset = offset + limit
 end
 for at = 1, #found, 2 do
-  local id, time = found[at], found[at + 1]
+  local state, id, score = ARGV.state, found[at], found[at + 1]
   if ARGV.ids ~= "" then
-    state, time = locate(id)
+    state, score = locate(id)
   elseif state == "waiting" then
-    id, time = Record.ordering_member_id(id), ""
+    id, score = Record.ordering_member_id(id), nil
   end
-  if state == "finished" then
-    time = time - Scores.finished_band
-  end
+  local at_ms = score and score - (state == "finished" and Scores.finished_band or 0)
   local record, delivered, reason, traceback, job = unpack(redis.call(
     "HMGET", KEYS.messages, id, Record.delivery_field .. id, Record.reason_field .. id, Record.traceback_field .. id,
     Record.job_field .. id
@@ -123,7 +121,7 @@ for at = 1, #found, 2 do
     local journal = state == "delayed" and ARGV.with_journals == "1" and Journal.read(KEYS.messages, id) or ""
     bytes = bytes + #record + ReadBudget.journal_read_factor * #journal
     out[#out + 1] = id
-    out[#out + 1] = time == "" and "" or string.format("%.0f", math.ceil(tonumber(time)))
+    out[#out + 1] = at_ms and string.format("%.0f", math.ceil(at_ms)) or ""
     out[#out + 1] = delivered or ""
     out[#out + 1] = record
     out[#out + 1] = Record.without_claim(reason)

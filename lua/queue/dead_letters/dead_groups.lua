@@ -49,14 +49,15 @@ for at = 1, #page, 2 do
   local name = patterns[reason] .. patterns[text]
   local group = by_name[name]
   if not group then
-    group = { name = string.sub(redis.sha1hex(name), 1, 12), first_ms = died_ms }
+    group = { name = string.sub(redis.sha1hex(name), 1, 12), first_ms = died_ms, ids = {} }
     by_name[name], groups[#groups + 1] = group, group
   end
-  group.reason, group.error, group.last_ms, group[#group + 1] = reason, text, died_ms, id
+  group.reason, group.error, group.last_ms = reason, text, died_ms
+  group.ids[#group.ids + 1] = id
 end
 local reply = { OK, redis.call("ZCARD", KEYS.dead), ARGV.offset + #page / 2 }
 for _, group in ipairs(groups) do
-  local ids = table.concat(group, "\0")
+  local ids = table.concat(group.ids, "\0")
   for _, value in ipairs({ group.name, group.reason, group.error, group.first_ms, group.last_ms, ids }) do
     reply[#reply + 1] = value
   end

@@ -35,17 +35,21 @@ if ARGV.fingerprint ~= "" then
     return early_reply
   end
 end
-local queue, end_acked
-if has_settings then
-  queue = Queue.with_settings(KEYS.queue, packed_settings, Clock.now_digits() + 0)
-  end_acked = Delivery.ack_ender(queue, ARGV.results)
-else
-  queue = { messages = KEYS.messages, inflight = KEYS.inflight, now_ms = Clock.now_digits() }
-end
+local generation = string.match(ARGV.fence, Fence.generation_pattern)
+local now_digits = Clock.now_digits()
 local reply = { OK }
-local acked = Delivery.acknowledge(queue, ARGV, FIRST.id, string.match(ARGV.fence, Fence.generation_pattern), reply, end_acked)
-if has_settings and acked > 0 then
-  Delivery.after_acks(queue)
+local acked
+if has_settings then
+  local queue = Queue.with_settings(KEYS.queue, packed_settings, now_digits + 0)
+  local end_acked = Delivery.ack_ender(queue, ARGV.results)
+  acked = Delivery.acknowledge(queue, ARGV, FIRST.id, generation, reply, end_acked)
+  if acked > 0 then
+    Delivery.after_acks(queue)
+  end
+else
+  -- In a plain list, an acknowledgement only deletes the message, which needs two keys.
+  local plain = { messages = KEYS.messages, inflight = KEYS.inflight, now_ms = now_digits }
+  acked = Delivery.acknowledge(plain, ARGV, FIRST.id, generation, reply)
 end
 if ARGV.fingerprint == "" or acked == 0 then
   return reply

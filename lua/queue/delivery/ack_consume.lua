@@ -64,20 +64,22 @@ local is_plain = not has_settings and due_at and due_at > now_ms and due_at <= r
 if not is_plain and not KEYS.flow then
   return { TOPIC_KEYS_WANTED, Queue.for_this_call }
 end
-local queue, codes, end_acked = plain, {}, nil
-if not is_plain then
-  queue = Queue.with_settings(KEYS.queue, packed_settings, now_ms)
-  end_acked = Delivery.ack_ender(queue, ARGV.results)
-end
-local acked = Delivery.acknowledge(queue, ARGV, FIRST.id, generation, codes, end_acked)
+local codes = {}
 local reply, outcome = { OK, codes }, { OK, codes }
-if acked == 0 and ARGV.if_acked == "1" then
-  return reply
-end
+local acked
 if is_plain then
+  acked = Delivery.acknowledge(plain, ARGV, FIRST.id, generation, codes)
+  if acked == 0 and ARGV.if_acked == "1" then
+    return reply
+  end
   Take.plainly(plain, request, reply, outcome)
 else
-  if acked == 0 then
+  local queue = Queue.with_settings(KEYS.queue, packed_settings, now_ms)
+  local end_acked = Delivery.ack_ender(queue, ARGV.results)
+  acked = Delivery.acknowledge(queue, ARGV, FIRST.id, generation, codes, end_acked)
+  if acked == 0 and ARGV.if_acked == "1" then
+    return reply
+  elseif acked == 0 then
     Memory.ignore_maxmemory(queue.due)
   end
   Delivery.after_acks(queue)

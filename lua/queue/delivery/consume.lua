@@ -41,12 +41,12 @@ local consumer_id = ARGV.consumer_id
 local has_empty_settings = packed_settings == Queue.empty_settings and KEYS.flow and not KEYS.shared
 local wants_one_plain = ARGV.max == "1" and (packed_settings == "" and consumer_id == "" or has_empty_settings)
 local is_new_request = wants_one_plain and (ARGV.fingerprint == "" or redis.call("EXISTS", KEYS.outcome) == 0)
-local due_at = is_new_request and redis.call("ZSCORE", KEYS.due, KEYS.ready)
-if due_at and due_at ~= "inf" then
+local due_score = is_new_request and redis.call("ZSCORE", KEYS.due, KEYS.ready)
+if due_score and due_score ~= "inf" then
   local now_ms, us = Clock.now_digits()
   local ends_at = now_ms + ARGV.visibility_ms
   -- `due` needs no update if the next due time of the topic is in the future, and not after the end of this delivery.
-  local may_take = due_at - now_ms > 0 and due_at - ends_at <= 0
+  local may_take = due_score - now_ms > 0 and due_score - ends_at <= 0
   if may_take and has_empty_settings then
     may_take = WaitingConsumers.may_take_head(KEYS.waiting_consumers, KEYS.urgent, KEYS.removed, consumer_id, now_ms)
   end
@@ -111,9 +111,9 @@ if ARGV.fingerprint ~= "" then
 end
 
 -- The second fast path: any number of messages of a plain list for which the time of the next due work is known.
-due_at = redis.call("ZSCORE", KEYS.due, KEYS.ready)
-local is_plain = not has_settings and consumer_id == "" and due_at
-if is_plain and due_at - request.now_ms > 0 and due_at - request.ends_at <= 0 then
+due_score = redis.call("ZSCORE", KEYS.due, KEYS.ready)
+local is_plain = not has_settings and consumer_id == "" and due_score
+if is_plain and due_score - request.now_ms > 0 and due_score - request.ends_at <= 0 then
   local queue = { messages = KEYS.messages, ready = KEYS.ready, inflight = KEYS.inflight }
   local taken = Take.plainly(queue, request, reply, outcome)
   if taken > 0 and outcome then
@@ -127,7 +127,7 @@ if not KEYS.flow then
   return { TOPIC_KEYS_WANTED, Queue.for_this_call }
 end
 local queue = Queue.with_settings(KEYS.queue, packed_settings, request.now_ms + 0)
-due_at = ProcessDue.run_if_due(queue, tonumber(due_at or nil))
+local due_at = ProcessDue.run_if_due(queue, tonumber(due_score or nil))
 local taken = Take.messages(queue, request, consumer_id, due_at, reply, outcome)
 WaitingConsumers.settle(queue, consumer_id, tonumber(ARGV.session_ms) or 0, taken > 0)
 if taken > 0 and outcome then

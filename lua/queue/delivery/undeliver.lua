@@ -45,8 +45,8 @@ end
 
 -- Deletes the first outcome of the request, or removes one retry from it. Returns whether these deliveries may be requeued.
 local function revoke_outcome()
-  local kept = redis.call("GET", KEYS.outcome)
-  kept = kept and cmsgpack.unpack(kept)
+  local packed = redis.call("GET", KEYS.outcome)
+  local kept = packed and cmsgpack.unpack(packed)
   if not kept or kept[Idempotency.fingerprint_at] ~= ARGV.fingerprint then
     return false
   end

@@ -109,12 +109,12 @@ function Store.admit(queue, count, id_of, present, leaving)
   return nil, math.min(excess, new + extra_drops_max)
 end
 
--- Takes the message with the lowest priority that would be delivered next; returns false for an id that is to be skipped, and nil
+-- Takes the message with the lowest priority that would be delivered next. Returns its id, and whether it was already removed; nil
 -- if there is none that may be dropped.
 local function pop_lowest(queue)
   local id = redis.call("LPOP", queue.ready)
   if id then
-    return not Message.consume_tombstone(queue, id) and id
+    return id, Message.consume_tombstone(queue, id)
   end
   local last = tonumber(redis.call("ZRANGE", queue.urgent, -1, -1, "WITHSCORES")[2])
   if not last or last < 0 then -- negative scores are those of cleanups
@@ -123,7 +123,7 @@ local function pop_lowest(queue)
   local from = math.floor(last / Scores.band_width) * Scores.band_width
   id = redis.call("ZRANGEBYSCORE", queue.urgent, string.format("%.0f", from), "+inf", "LIMIT", 0, 1)[1]
   redis.call("ZREM", queue.urgent, id)
-  return id
+  return id, false
 end
 
 function Store.drop_oldest(queue, excess)
@@ -131,10 +131,10 @@ function Store.drop_oldest(queue, excess)
   -- Records are read only for their ordering keys.
   local has_keys = excess > 0 and redis.call("EXISTS", queue.keys_in_flight) == 1
   while dropped < excess and skipped < extra_drops_max and ReadBudget.has_room(queue) do
-    local id = pop_lowest(queue)
-    if id == nil then
+    local id, is_removed = pop_lowest(queue)
+    if not id then
       break
-    elseif not id then
+    elseif is_removed then
       skipped = skipped + 1
     elseif queue.config.has_jobs and JobRecord.read(queue.messages, id).cleanup_of then
       Message.make_ready(queue, id, Limits.priority_max + 1) -- where no later call has to skip it
