@@ -20280,8 +20280,7 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/LockWait'
-          description: Waits of the first 100 reported requests, without those that have ended. The longest come first, at
-            most 100.
+          description: The first waits for the locks of the first 100 reported requests. The longest come first, at most 100.
         more:
           type: boolean
           description: Whether there are more.

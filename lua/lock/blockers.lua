@@ -4,6 +4,7 @@
 -- ARGV:
 --   cursor=0: where to continue with the holders, 0 = from the beginning; empty = list none
 --   after=0: place in the queue after which to continue, 0 = from the beginning; empty = list none
+--   waiters_max=0: how many places of the queue to read, at most 1000; 0 = that many
 -- Replies:
 --   OK cursor:text after:text now_ms limit holders[owner:bytes token:digits expires_in_ms mode:text permits]
 --     waiters[waiter:bytes place:digits owner:bytes mode:text permits]: Redis time, the limit of a semaphore, the holders, and
@@ -46,15 +47,19 @@ elseif mode then
 end
 
 if after ~= "" then
-  local places = redis.call("ZRANGEBYSCORE", lock.waiters, "(" .. after, "+inf", "WITHSCORES", "LIMIT", 0, shown_max)
+  local waiters_max = tonumber(ARGV.waiters_max)
+  local page_size = waiters_max > 0 and math.min(waiters_max, shown_max) or shown_max
+  local places = redis.call("ZRANGEBYSCORE", lock.waiters, "(" .. after, "+inf", "WITHSCORES", "LIMIT", 0, page_size)
+  local session_ends = {}
   for at = 1, #places, 2 do
     local waiter, place = places[at], places[at + 1]
     local session, wanted, permits, _, _, who = WaitQueue.parse_waiter(redis.call("HGET", lock.waiter_info, waiter))
-    if tonumber(redis.call("ZSCORE", lock.sessions, session) or 0) > now_ms then
+    session_ends[session] = session_ends[session] or tonumber(redis.call("ZSCORE", lock.sessions, session) or 0)
+    if session_ends[session] > now_ms then
       show(waiters, waiter, place, who, wanted, wanted == "semaphore" and tonumber(permits) or 1)
     end
   end
-  if #places == 2 * shown_max then
+  if #places == 2 * page_size then
     next_after = places[#places]
   end
 end

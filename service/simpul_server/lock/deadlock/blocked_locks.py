@@ -8,8 +8,8 @@ from prometheus_client.core import Metric
 
 from simpul_server.decisions.recovery.grant_times import GrantTimes
 from simpul_server.lock.deadlock.detector import DeadlockDetector
-from simpul_server.lock.deadlock.graph import oldest_blocker
-from simpul_server.lock.deadlock.wait_graph_reader import WaitGraphReader
+from simpul_server.lock.deadlock.graph import WaitQueue, oldest_blocker
+from simpul_server.lock.deadlock.wait_graph_reader import Head, WaitGraphReader
 from simpul_server.runtime.prometheus_helpers import gauge
 from simpul_server.runtime.recent_result import RecentResult
 from simpul_server.runtime.time_slices import TimeSlice
@@ -19,6 +19,11 @@ READ_MAX = 100
 SHOWN_FROM_S = 60.0
 SHOWN_MAX = 10
 """Each lock makes a series of its own, so only those are shown that were held longest."""
+
+
+def _is_blocked_by_oldest_hold(queue: WaitQueue) -> bool:
+    """If so, further waiters cannot change the lock's oldest blocker. Neither can they if it has no holds."""
+    return oldest_blocker(queue) == min(queue.holds, key=lambda hold: hold.token, default=None)
 
 
 class BlockedLocks:
@@ -41,7 +46,8 @@ class BlockedLocks:
             return {}
         reported, held_s = self._detector.reported, dict[str, float]()
         resources = await self._held_longest(reported.oldest_tokens)
-        queues = await self._graph_reader.read(resources)
+        heads = dict.fromkeys(resources, Head(1, _is_blocked_by_oldest_hold))
+        queues = await self._graph_reader.read(resources, heads=heads)
         for resource, queue in zip(resources, queues.values(), strict=True):
             reported.saw(resource, queue)
             blocker = oldest_blocker(queue)

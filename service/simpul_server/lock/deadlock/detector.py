@@ -31,7 +31,7 @@ from simpul_server.lock.deadlock.graph import (
 )
 from simpul_server.lock.deadlock.needs import Step
 from simpul_server.lock.deadlock.reported_waits import ReportedWaits
-from simpul_server.lock.deadlock.wait_graph_reader import WaitGraphReader
+from simpul_server.lock.deadlock.wait_graph_reader import HOLDERS_ONLY, WaitGraphReader
 from simpul_server.lock.deadlock.wait_reports import ReportedWait
 from simpul_server.raft.messages import NodeId
 from simpul_server.raft.runner import Runner
@@ -141,11 +141,32 @@ class DeadlockDetector(background.Daemon, work="exploring waits"):
         """End one wait of each deadlock that blocks one of these waits. If a lock cannot be read, its error is raised
         after the deadlocks among the others were ended."""
         errors: list[SimpulError] = []
+        waits = await self._possibly_deadlocked(waits, errors)
         owners = {wait.owner for wait in waits}
         all_waits, names = await self.graph_reader.explore(owners, self.reported.waits_of, errors)
         await self._end_deadlocks(waits, all_waits, names)
         if errors:
             raise errors[0]
+
+    async def _possibly_deadlocked(
+        self, waits: Sequence[ReportedWait], errors: list[SimpulError]
+    ) -> list[ReportedWait]:
+        """Leave out the waits for a lock whose holders wait for nothing, and whose waiters wait for nothing else.
+
+        No cycle passes through such a lock, so only its holders are read. A wait that changes this is explored when it
+        is reported. The waits for a lock that cannot be read are left out too, and its error is added to `errors`.
+        """
+        reported, reader = self.reported, self.graph_reader
+        resources = {resource for wait in waits for resource in wait.resources}
+        skipped = set(filter(reported.is_simple_contention, resources))
+        names = {reader.keys_of(resource).lock: resource for resource in sorted(skipped)}
+        queues = await reader.read(names.values(), errors, heads=dict.fromkeys(skipped, HOLDERS_ONLY))
+        for lock, queue in queues.items():
+            resource = names[lock]
+            reported.saw(resource, queue)
+            if any(reported.holder_waits(resource, hold) for hold in queue.holds):
+                skipped.remove(resource)
+        return [wait for wait in waits if skipped.isdisjoint(wait.resources)]
 
     async def _end_deadlocks(
         self, waits: Sequence[ReportedWait], all_waits: WaitGraph, names: dict[bytes, str]

@@ -1,5 +1,6 @@
 """GET /locks/waits: the reported waits, and what blocks each of them."""
 
+from collections import Counter
 from itertools import islice
 
 import msgspec
@@ -12,7 +13,7 @@ from simpul_server.errors import SimpulError
 from simpul_server.limits import LOCK_WAITERS_SHOWN_MAX
 from simpul_server.lock.deadlock.detector import DeadlockDetector
 from simpul_server.lock.deadlock.graph import Wait, WaitQueue, blocks_wait
-from simpul_server.lock.deadlock.wait_graph_reader import WaitGraphReader
+from simpul_server.lock.deadlock.wait_graph_reader import Head, WaitGraphReader
 from simpul_server.lock.forgotten_holders import forgotten_for_ms
 from simpul_server.raft.messages import NodeId
 from simpul_server.raft.peers.connection import Unreachable
@@ -75,7 +76,7 @@ class LockWaits(msgspec.Struct, frozen=True):
     deadlocks: int
     """Number of waits that this leader has ended because of deadlocks since its start."""
     waits: list[LockWait]
-    """Waits of the first 100 reported requests, without those that have ended. The longest come first, at most 100."""
+    """The first waits for the locks of the first 100 reported requests. The longest come first, at most 100."""
     more: bool
     """Whether there are more."""
     forgotten_ms: int = 0
@@ -117,35 +118,43 @@ class Overview:
     async def view(self, visible: tuple[bytes, ...]) -> LockWaits:
         """The waits for locks whose names begin with one of these prefixes. Raises store errors."""
         reported, graph_reader = self._detector.reported, self._graph_reader
-        resources = {
-            wait.waiter: seen
-            for wait in reported.all()
-            if (seen := [name for name in wait.resources if name.encode().startswith(visible)])
-        }
-        standbys = {wait.waiter for wait in reported.all() if wait.is_standby}
-        known = list(islice(resources, LOCK_WAITERS_SHOWN_MAX))
-        names = {graph_reader.keys_of(name).lock: name for waiter in known for name in resources[waiter]}
-        queues = await graph_reader.read(names.values())
-        wanted = set(known)
+        first, total = self._first_requests(visible)
+        wanted = Counter(name for resources in first for name in resources)
+        queues = await graph_reader.read(wanted, heads={name: self._head(count) for name, count in wanted.items()})
         shown, turn = [], TimeSlice()
-        for lock, queue in queues.items():
-            for at, wait in enumerate(queue.waits):
-                if wait.waiter in wanted:
-                    shown.append(self._shown(names[lock], queue, at, graph_reader.now_ms, wait.waiter in standbys))
-                    if turn.is_over:  # a lock may have ten thousand holders
-                        await turn.yield_to_loop()
+        for (name, count), queue in zip(wanted.items(), queues.values(), strict=True):
+            reports = ((at, report) for at, wait in enumerate(queue.waits) if (report := reported.find(wait.waiter)))
+            for at, report in islice(reports, count):
+                shown.append(self._shown(name, queue, at, graph_reader.now_ms, report.is_standby))
+                if turn.is_over:  # a lock may have ten thousand holders
+                    await turn.yield_to_loop()
         state = self._runner.soft_state
         return LockWaits(
             leader=state.leader or "",
             term=state.term,
-            told=len(resources),
+            told=total,
             deadlocks=self._detector.ended,
             # Limited because a request may wait for several locks, and another node reads only responses of limited
             # size.
             waits=sorted(shown, key=lambda wait: -wait.waits_ms)[:LOCK_WAITERS_SHOWN_MAX],
-            more=len(resources) > len(known) or len(shown) > LOCK_WAITERS_SHOWN_MAX,
+            more=total > len(first) or len(shown) > LOCK_WAITERS_SHOWN_MAX,
             forgotten_ms=await forgotten_for_ms(self._primaries),
         )
+
+    def _first_requests(self, visible: tuple[bytes, ...]) -> tuple[list[list[str]], int]:
+        """The visible locks of each of the first reported requests, and the number of all requests for such locks."""
+        reported = self._detector.reported
+        names = ([name for name in wait.resources if name.encode().startswith(visible)] for wait in reported.all())
+        requests = filter(None, names)
+        first = list(islice(requests, LOCK_WAITERS_SHOWN_MAX))
+        if b"" in visible:
+            return first, len(reported)
+        return first, len(first) + sum(1 for _ in requests)
+
+    def _head(self, count: int) -> Head:
+        """The head of a queue that has so many reported waits."""
+        is_reported = self._detector.reported.knows
+        return Head(count, lambda queue: sum(is_reported(wait.waiter) for wait in queue.waits) >= count)
 
     def _shown(self, resource: str, queue: WaitQueue, at: int, now_ms: int, is_standby: bool) -> LockWait:
         wait: Wait = queue.waits[at]

@@ -1,7 +1,8 @@
 """Reads holders and waiters of locks from Redis, but only for the locks that a search reaches."""
 
 import asyncio
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from typing import NamedTuple
 
 from simpul_server.errors import SimpulError
 from simpul_server.keys import Keys
@@ -9,13 +10,28 @@ from simpul_server.lock.deadlock.graph import Hold, Wait, WaitQueue
 from simpul_server.lock.deadlock.wait_reports import ReportedWait
 from simpul_server.lock.lock_keys import LockKeys
 from simpul_server.runtime.time_slices import TimeSlice
+from simpul_server.store.scripts.capabilities import WAIT_QUEUE_HEADS
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 from simpul_server.store.scripts.scripts import Scripts
 
 BLOCKERS = Script("lock.blockers")
+_BEHIND_ALL = "inf"
+"""The place after which to list no waiters. An empty last argument is not sent, which would list them all again."""
 _READ_AT_ONCE = 100
 """Number of wait queues that are read at once. A larger number would delay the calls of clients."""
+
+
+class Head(NamedTuple):
+    """How much of a wait queue a caller needs."""
+
+    length: int
+    """Number of waiters in the first page. Each further page is twice as long."""
+    is_enough: Callable[[WaitQueue], bool]
+    """Whether to stop, given all holders and the waiters that were read so far."""
+
+
+HOLDERS_ONLY = Head(0, lambda _: True)
 
 
 class WaitGraphReader:
@@ -30,14 +46,19 @@ class WaitGraphReader:
     def keys_of(self, resource: str) -> LockKeys:
         return LockKeys(self._keys, resource)
 
-    async def read(self, resources: Iterable[str], errors: list[SimpulError] | None = None) -> dict[bytes, WaitQueue]:
-        """The wait queues of these locks, by the key of the lock. Raises store errors, or adds them to `errors` and
-        leaves their locks out."""
+    async def read(
+        self, resources: Iterable[str], errors: list[SimpulError] | None = None, *, heads: Mapping[str, Head] = {}
+    ) -> dict[bytes, WaitQueue]:
+        """The wait queues of these locks, by the key of the lock. Those of the locks in `heads` may be cut short.
+
+        Raises store errors, or adds them to `errors` and leaves their locks out.
+        """
         queues: dict[bytes, WaitQueue] = {}
-        places = [LockKeys(self._keys, resource) for resource in resources]
+        places = [(self.keys_of(resource), heads.get(resource)) for resource in resources]
         for batch in (places[at : at + _READ_AT_ONCE] for at in range(0, len(places), _READ_AT_ONCE)):
-            found = await asyncio.gather(*map(self._read_queue, batch), return_exceptions=True)
-            for place, result in zip(batch, found, strict=True):
+            reads = (self._read_queue(place, head) for place, head in batch)
+            found = await asyncio.gather(*reads, return_exceptions=True)
+            for (place, _), result in zip(batch, found, strict=True):
                 if isinstance(result, WaitQueue):
                     queues[place.lock] = result
                 elif isinstance(result, SimpulError) and errors is not None:
@@ -76,19 +97,29 @@ class WaitGraphReader:
             next_ = {blocker for blocker in blockers - visited if waits_of(blocker)}
         return graph, {lock: resource for resource, lock in locks.items()}
 
-    async def _read_queue(self, place: LockKeys) -> WaitQueue:
+    async def _read_queue(self, place: LockKeys, head: Head | None) -> WaitQueue:
         holds: list[Hold] = []
         waits: list[Wait] = []
-        cursor, after = "0", "0"
-        while cursor or after:
-            reply: Reply = await self._scripts.call(BLOCKERS, place, cursor=cursor, after=after)
+        cursor = "0"
+        after = "" if head is HOLDERS_ONLY else "0"
+        page_size = head.length if head else 0
+        while True:
+            waiters_max = page_size if page_size and self._scripts.supports(WAIT_QUEUE_HEADS) else 0
+            reply: Reply = await self._scripts.call(
+                BLOCKERS, place, cursor=cursor, after=after or _BEHIND_ALL, waiters_max=waiters_max
+            )
             cursor, after, self.now_ms = reply.cursor, reply.after, reply.now_ms
             holds += (
                 Hold(hold.owner, hold.token, hold.mode, hold.permits, hold.expires_in_ms) for hold in reply.holders
             )
             waits += (Wait(wait.waiter, wait.place, wait.owner, wait.mode, wait.permits) for wait in reply.waiters)
-        # A hash that is read in pages may show a field twice.
-        return WaitQueue(tuple({hold.token: hold for hold in holds}.values()), tuple(waits), reply.limit)
+            if cursor:
+                continue
+            # A hash that is read in pages may show a field twice.
+            queue = WaitQueue(tuple({hold.token: hold for hold in holds}.values()), tuple(waits), reply.limit)
+            if not after or (head and head.is_enough(queue)):
+                return queue
+            page_size *= 2
 
 
 def _blocking_owners(queue: WaitQueue, owners: Collection[bytes]) -> Iterator[bytes]:

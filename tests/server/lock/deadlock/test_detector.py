@@ -177,6 +177,40 @@ async def test_a_holder_that_waits_for_nothing_costs_one_reading_and_no_search(s
     assert scene.detector.reported.oldest_tokens == {"x": token}
 
 
+@pytest.mark.slow
+async def test_waiters_are_read_once_when_the_holders_take_several_pages(scene: Scene) -> None:
+    for number in range(1100):
+        scene.store.acquire(f"r{number}", "x", "shared")
+    scene.store.wait("writer", "x")
+    (queue,) = (await scene.detector.graph_reader.read(["x"])).values()
+    assert (len(scene.store.calls), len(queue.holds), len(queue.waits)) == (2, 1100, 1)
+
+
+async def test_late_report_of_a_granted_wait_does_not_cause_a_read_of_the_queue(scene: Scene) -> None:
+    scene.store.acquire("a", "x")
+    await scene.report(ReportedWait(b"granted", b"a", ("x",)), scene.store.wait("b", "x"))
+    await scene.explored()
+    assert scene.store.calls == ["lock.blockers"]
+
+
+@pytest.mark.parametrize("blocker", ["holder", "earlier waiter"])
+@pytest.mark.parametrize("last", ["hot", "other"])
+async def test_deadlock_through_a_hot_lock_is_found_whichever_wait_closes_it(
+    scene: Scene, blocker: str, last: str
+) -> None:
+    store = scene.store
+    store.acquire("holder", "hot")
+    store.acquire("a", "other")
+    await scene.report(*(store.wait(owner, "hot") for owner in ("first", "earlier waiter", "third")))
+    await scene.explored()
+    waits = [(blocker, "other"), ("a", "hot")]
+    for owner, resource in waits if last == "hot" else reversed(waits):
+        assert scene.detector.ended == 0
+        await scene.report(store.wait(owner, resource))
+        await scene.explored()
+    assert scene.detector.ended == 1
+
+
 async def test_an_owner_that_asks_again_does_not_wait_for_its_earlier_request(scene: Scene) -> None:
     """The node of the earlier one may have stopped while Redis was away, and left its place in the queue."""
     store = scene.store
