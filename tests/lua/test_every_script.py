@@ -114,6 +114,7 @@ READS: dict[str, Callable[[Runner], Reply]] = {
     "queue.dead_groups": lambda run: run.call("queue.dead_groups", "topic", offset=0),
     "queue.find": lambda run: run.call("queue.find", "topic", id="m1"),
     "queue.schedules": lambda run: run.call("queue.schedules", "topic", topic="topic", after="", limit=10),
+    "queue.find_schedules": lambda run: run.call("queue.find_schedules", "", items=[{"member": "t\0s"}]),
     "queue.next_schedules": lambda run: run.call("queue.next_schedules", "", limit=10),
     "queue.find_batch": lambda run: run.call("queue.find_batch", "topic", name="b"),
     "queue.cancelling": lambda run: run.call("queue.cancelling", "topic", consumer="c1"),

@@ -24,13 +24,14 @@ local first = redis.call("ZRANGE", tick_index, 0, 0, "WITHSCORES")[2]
 if not first then
   return { OK, Due.never, string.format("%.0f", now_ms) }
 end
-local members = redis.call("ZRANGEBYSCORE", tick_index, "-inf", now_ms, "LIMIT", ARGV.passed_over, 16)
+local due = redis.call("ZRANGEBYSCORE", tick_index, "-inf", now_ms, "WITHSCORES", "LIMIT", ARGV.passed_over, 16)
 redis.call("ZADD", tick_index, first, Due.next_check_member)
 local left_ms = first ~= "inf" and math.max(tonumber(first) - now_ms, 0) or Due.never
 local reply = { OK, left_ms, string.format("%.0f", now_ms) }
-for _, member in ipairs(members) do
+for at = 1, #due, 2 do
+  local member, tick = due[at], due[at + 1]
   reply[#reply + 1] = member
-  reply[#reply + 1] = string.format("%.0f", redis.call("ZSCORE", tick_index, member))
+  reply[#reply + 1] = string.format("%.0f", tick)
   reply[#reply + 1] = redis.call("HGET", KEYS.schedules, member) or ""
 end
 return reply

@@ -3,6 +3,7 @@
 -- KEYS: fence timetable schedules
 -- ARGV:
 --   limit: maximum number of schedules, at most 100
+--   times_only=0: 1 = each spec is empty; queue.find_schedules reads them
 -- Replies:
 --   OK schedules[member:bytes next_at:digits spec:bytes]: member is topic<nul>name; next_at in ms since 1970, empty for a
 --     paused schedule; paused ones come last; spec is the specification of the schedule
@@ -19,7 +20,7 @@ for at = 1, #planned, 2 do
     count = count + 1
     reply[#reply + 1] = member
     reply[#reply + 1] = next_at ~= "inf" and string.format("%.0f", next_at) or ""
-    reply[#reply + 1] = redis.call("HGET", KEYS.schedules, member) or ""
+    reply[#reply + 1] = ARGV.times_only ~= "1" and redis.call("HGET", KEYS.schedules, member) or ""
   end
 end
 return reply

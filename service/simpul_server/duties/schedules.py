@@ -6,6 +6,7 @@ notified if something becomes due earlier. The next tick is computed here. The s
 
 import asyncio
 import logging
+from dataclasses import dataclass, field
 
 import msgspec
 
@@ -13,13 +14,13 @@ from simpul_server.duties.scheduler import DutyAssignment, check_duty
 from simpul_server.keys import Partition
 from simpul_server.queue.listing.measured_rates import Rates
 from simpul_server.queue.publishing.fan_out import FanOut
-from simpul_server.queue.schedules.schedule_spec import options_of, parse
-from simpul_server.queue.schedules.schedule_times import due_ticks
+from simpul_server.queue.schedules.schedule_spec import Spec, options_of, parse
+from simpul_server.queue.schedules.schedule_times import Times, due_ticks
 from simpul_server.queue.topics import Topic, Topics
 from simpul_server.runtime.clock import steady_s
 from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.store.scripts.script_call import Script
-from simpul_server.store.scripts.script_reply import Reply
+from simpul_server.store.scripts.script_reply import Record, Reply
 from simpul_server.store.scripts.scripts import Scripts
 
 log = logging.getLogger("simpul.duties")
@@ -38,15 +39,31 @@ LOGGED_EVERY_S = 60.0
 _pack = msgspec.msgpack.Encoder().encode
 
 
+@dataclass(slots=True)
+class _Pass:
+    """One pass over the due schedules of a partition. It takes one call of the duty for each page."""
+
+    blocked: int = 0
+    """Number of schedules that have stayed due. The next page skips them, so that they do not starve the others."""
+    refusals: dict[str, str] = field(default_factory=dict)
+    """For each topic that has refused a tick, the error code."""
+
+
+def _needs_room(times: Times, spec: Spec, tick: int, now_ms: int) -> bool:
+    """Whether a due schedule is sure to add a message. It may instead replace one, or skip a missed tick."""
+    if spec.coalesce:
+        return False
+    return spec.missed != "skip" or bool(due_ticks(times, spec.missed, tick, now_ms).fired)
+
+
 class FireSchedules:
     def __init__(self, scripts: Scripts, topics: Topics, fan_out: FanOut, rates: Rates) -> None:
         self._scripts = scripts
         self._fan_out = fan_out
         self._rates = rates
         self._topics = topics
-        self._waiting: dict[int, int] = {}
-        """For each partition, the number of due schedules that are blocked. They are skipped, so that they do not
-        starve the others."""
+        self._passes: dict[int, _Pass] = {}
+        """The unfinished passes, by the number of their partition."""
         self._logged_at_s = -LOGGED_EVERY_S
         self._semaphore = asyncio.Semaphore(PARTITIONS_AT_ONCE)
         self._failures = FailureLog("publishing scheduled messages")
@@ -58,22 +75,26 @@ class FireSchedules:
             return await self._publish_due(partition, assigned)
 
     async def _publish_due(self, partition: Partition, assigned: DutyAssignment) -> float | None:
-        waiting = self._waiting.pop(partition.number, 0)
-        reply = await self._scripts.call(DUE_SCHEDULES, partition, **assigned._asdict(), passed_over=waiting)
+        this_pass = self._passes.pop(partition.number, _Pass())
+        reply = await self._scripts.call(DUE_SCHEDULES, partition, **assigned._asdict(), passed_over=this_pass.blocked)
         check_duty(reply, partition)
         for due in reply.schedules:
-            if not await self._fire(due.member, due.tick, due.spec, reply.now_ms, assigned):
-                waiting += 1
+            if not await self._fire(due, reply.now_ms, assigned, this_pass):
+                this_pass.blocked += 1
         if len(reply.schedules) == DUE_MAX:
-            self._waiting[partition.number] = waiting
+            self._passes[partition.number] = this_pass
             return 0.0
-        return max(reply.left_ms / 1000, REFUSED_S if waiting else 0.0) if reply.left_ms >= 0 else None
+        return max(reply.left_ms / 1000, REFUSED_S if this_pass.blocked else 0.0) if reply.left_ms >= 0 else None
 
-    async def _fire(self, member: bytes, tick: int, kept: bytes, now_ms: int, assigned: DutyAssignment) -> bool:
+    async def _fire(self, due: Record, now_ms: int, assigned: DutyAssignment, this_pass: _Pass) -> bool:
         """Publish the due ticks of one schedule. Returns False if this must be tried again later."""
+        member, tick, kept = due.member, due.tick, due.spec
         topic_name, _, name = member.decode(errors="replace").partition("\0")
         try:
             times, spec = parse(kept)
+            refusal = this_pass.refusals.get(topic_name)
+            if refusal == "topic_paused" or (refusal == "topic_full" and _needs_room(times, spec, tick, now_ms)):
+                return False
             fired, next_at = due_ticks(times, spec.missed, tick, now_ms)
             options = [options_of(spec, name, at) for at in fired]
         except Exception as error:  # a schedule that cannot be used must not end the task
@@ -92,6 +113,7 @@ class FireSchedules:
             fired, next_at = fired[:half], fired[half]
         part = f"schedule {name} of topic {topic_name}"
         if not reply.is_ok:
+            this_pass.refusals[topic_name] = reply.code
             if reply.code != "topic_paused":
                 self._failures.failed(reply.code, part)
             return False
