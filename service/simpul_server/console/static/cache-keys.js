@@ -3,12 +3,11 @@
 import { html, useEffect, useState } from "./vendor/htm-preact.js";
 import { get } from "./api.js";
 import { Problem, Whole, count, lacksScope, plural } from "./parts.js";
+import { afterPause } from "./scan.js";
 
 const KEYS_AT_ONCE = 100;
-// Each page scans about 1,000 keys of Redis, and may have no match.
-const PAGES_AT_ONCE = 50;
 const PREFIXES_SHOWN = 12;
-const START = { keys: [], cursor: "", wanted: KEYS_AT_ONCE, pagesLeft: PAGES_AT_ONCE };
+const START = { keys: [], cursor: "", wanted: KEYS_AT_ONCE };
 
 /** The most frequent longer prefixes, each up to the next separator, with the number of its keys. */
 function longerPrefixes(prefix, keys) {
@@ -23,22 +22,22 @@ function longerPrefixes(prefix, keys) {
 
 function KeyList({ prefix, onPrefix, onKey }) {
   const [scan, setScan] = useState(START);
-  const { keys, cursor, wanted, pagesLeft, error } = scan;
+  const { keys, cursor, wanted, error } = scan;
   const isDone = cursor === null;
-  const isRunning = !isDone && !error && pagesLeft > 0 && keys.length < wanted;
+  const isRunning = !isDone && !error && keys.length < wanted;
   useEffect(() => {
     if (!isRunning) return;
-    get("/cache-keys", { prefix, cursor }).then(
-      (page) => setScan({ ...scan, keys: [...new Set([...keys, ...page.keys])].sort(), cursor: page.cursor, pagesLeft: pagesLeft - 1 }),
+    return afterPause(() => get("/cache-keys", { prefix, cursor }).then(
+      (page) => setScan({ ...scan, keys: [...new Set([...keys, ...page.keys])].sort(), cursor: page.cursor }),
       (refusal) => setScan({ ...scan, error: refusal }),
-    );
+    ));
   }, [scan]);
   if (lacksScope(error)) return html`<p class="quiet">Enter a prefix that your API key may read, with its scope cache:read.</p>`;
   const shown = keys.slice(0, wanted);
   const hasMore = !isDone || shown.length < keys.length;
   const showMore = () => setScan({ ...START, keys, cursor, wanted: shown.length + KEYS_AT_ONCE });
   return html`<div><${Problem} error=${error} />
-    <p class="quiet">Found ${plural(keys.length, "key")}${isDone ? "." : " so far; there may be more."}
+    <p class="quiet">${isRunning && "Searching Redis… "}Found ${plural(keys.length, "key")}${isDone ? "." : " so far; there may be more."}
       ${shown.length < keys.length && ` ${count(shown.length)} are shown.`}</p>
     <div class="actions prefixes">${longerPrefixes(prefix, keys).map(([longer, number]) => html`
       <button onClick=${() => onPrefix(longer)}><code>${longer}</code> (${count(number)}${!isDone && "+"})</button>`)}</div>

@@ -3,6 +3,7 @@
 import { html, useEffect, useState } from "./vendor/htm-preact.js";
 import { follow, get, nameIn, post } from "./api.js";
 import { Action, Excerpt, ForgottenHolders, Json, Link, Name, Problem, Table, count, duration, live, moment, useCursor, useLive } from "./parts.js";
+import { useLockSearch } from "./scan.js";
 
 const EVENTS_SHOWN = 100;
 const HISTORY_LOADED = 50;
@@ -11,13 +12,15 @@ const named = (text) => html`<${Name}>${text}<//>`;
 export function Locks() {
   const [prefix, setPrefix] = useState("");
   const [cursor, pager] = useCursor([prefix]);
-  const { value, error } = useLive(() => get("/locks", { prefix, cursor }), [prefix, cursor]);
+  const { locks, forgottenMs, isSearching, next, pages, endedAt, error } = useLockSearch(prefix, cursor);
+  const progress = isSearching ? "Searching Redis for locks…" : pages > 1 && `The last search ended at ${moment(endedAt)}.`;
   return html`<form class="filters" onSubmit=${(event) => event.preventDefault()}>
       <label>Begins with <input value=${prefix} onInput=${(event) => setPrefix(event.target.value)} /></label>
     </form>
     <${Problem} error=${error} />
-    <${ForgottenHolders} ms=${value?.forgotten_ms} />
-    <${Table} label="Locks" rows=${value?.locks} none="No lock on this page is held or waited for." idOf=${(row) => row.resource} columns=${[
+    <${ForgottenHolders} ms=${forgottenMs} />
+    ${progress && html`<p class="quiet">${progress}</p>`}
+    <${Table} label="Locks" rows=${locks && [...locks.values()]} none=${endedAt ? "No lock on this page is held or waited for." : "None so far."} idOf=${(row) => row.resource} columns=${[
       ["Lock", (row) => html`<${Link} to=${["locks", row.resource]}>${named(row.resource)}<//>`],
       ["Held by", (row) => (row.owner ? html`${named(row.owner)}${row.holder_count > 1 ? ` and ${row.holder_count - 1} others` : ""}` : "nobody")],
       ["Held for", (row) => duration(row.held_ms), true],
@@ -26,7 +29,7 @@ export function Locks() {
       ["Waiting", (row) => count(row.waiter_count), true],
       ["Longest wait", (row) => duration(row.longest_wait_ms), true],
     ]} />
-    ${pager(value?.cursor)}`;
+    ${pager(next)}`;
 }
 
 /** Newest first. The first response has the recorded history; later events are streamed. */

@@ -5,7 +5,7 @@ import uPlot from "./vendor/uplot.js";
 import { BASE } from "./base-url.js";
 import { Exact, Refusal, stringify } from "./api.js";
 
-const EVERY_MS = 2000;
+export const EVERY_MS = 2000;
 const SPAN_S_MIN = 600;
 const EXCERPT_MAX = 500;
 const NAME_SHOWN = 36;
@@ -16,7 +16,7 @@ export const UNITS = [["d", 86_400_000], ["h", 3_600_000], ["min", 60_000], ["s"
 /** Whether live updates are paused. */
 export const live = { isPaused: false };
 // The data behind an open confirmation dialog must not change.
-const mustStay = () => live.isPaused || document.hidden || document.querySelector("dialog[open]") !== null;
+export const mustStay = () => live.isPaused || document.hidden || document.querySelector("dialog[open]") !== null;
 
 /** Loads now and every two seconds. `inputs` are the request's dependencies. `changes` counts the user's modifications. */
 export function useLive(load, inputs, everyMs = EVERY_MS, changes = 0) {

@@ -4,6 +4,7 @@ import { html, useEffect, useState } from "./vendor/htm-preact.js";
 import { post } from "./api.js";
 import { MessageTable, STATE_TITLES } from "./messages.js";
 import { JobLink, Link, Name, Problem, count, hashOf, pathOf, plural, titleOf } from "./parts.js";
+import { afterPause } from "./scan.js";
 
 const MATCHES_AT_ONCE = 100;
 const START = { rows: [], cursor: "", scanned: 0, wanted: MATCHES_AT_ONCE };
@@ -40,10 +41,10 @@ export function Search({ about, text, state }) {
     if (!isRunning) return;
     // The user may have stopped or restarted the scan meanwhile.
     const advance = (next) => setScan((present) => (present === scan ? next : present));
-    post("/queue/search", { ...about, text, state, cursor }).then(
+    return afterPause(() => post("/queue/search", { ...about, text, state, cursor }).then(
       (page) => advance(withPage(scan, page)),
       (refusal) => advance({ ...scan, error: refusal }),
-    );
+    ));
   }, [scan]);
   const restart = () => setScan({ ...START });
   // Random ids contain short texts by chance.

@@ -1,0 +1,48 @@
+"""Lists that scan Redis find their few rows among many other keys."""
+
+import pytest
+import redis
+from playwright.sync_api import Page, Route, expect
+
+from tests.console.helpers import open_page
+from tests.harness.support import NodeProcess
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture(scope="module", autouse=True)
+def other_keys(node: NodeProcess) -> None:
+    with redis.Redis.from_url(node.env["REDIS_URL"]) as client:
+        client.eval("for number = 1, 60000 do redis.call('SET', 'other:' .. number, 1) end", 0)
+
+
+def test_locks_page_searches_until_it_has_all_locks_and_then_refreshes_them(page: Page, node: NodeProcess) -> None:
+    for number in range(10):
+        node.ok("/lock/acquire", resource=f"rare-{number}", owner="alice", ttl_ms=600_000)
+    open_page(page, "locks")
+    locks = page.get_by_role("link", name="rare-")
+    expect(locks).to_have_count(10)
+    expect(page.get_by_text("The last search ended")).to_be_visible()
+    expect(page.get_by_role("button", name="Next")).to_be_disabled()
+    node.ok("/lock/release", resource="rare-0", owner="alice")
+    expect(locks).to_have_count(9)
+
+
+def test_locks_page_says_that_it_is_searching_until_the_scan_ends(page: Page) -> None:
+    def never_end(route: Route) -> None:
+        route.fulfill(json={"locks": [], "cursor": "more"})
+
+    page.route("**/locks?prefix=absent*", never_end)
+    open_page(page, "locks")
+    page.get_by_label("Begins with").fill("absent")
+    expect(page.get_by_text("None so far.")).to_be_visible()
+    expect(page.get_by_text("Searching Redis")).to_be_visible()
+    page.get_by_label("Begins with").fill("missing")
+    expect(page.get_by_text("No lock on this page is held or waited for.")).to_be_visible()
+    page.unroute_all()
+
+
+def test_cache_page_searches_until_it_has_all_keys(page: Page, node: NodeProcess) -> None:
+    node.ok("/cache/mput", items=[{"key": f"rare:{number}", "value": 1} for number in range(10)])
+    open_page(page, "caches")
+    expect(page.get_by_text("Found 10 keys.")).to_be_visible()
