@@ -11,6 +11,7 @@ When a run stops, it deletes its own topics. From the topic `t` it removes only 
 
 import logging
 import os
+import re
 import signal
 from collections.abc import Callable
 from functools import cache, wraps
@@ -24,9 +25,11 @@ from locust import FastHttpUser, between, events, task
 from locust.contrib.fasthttp import FastHttpSession, LocustBadStatusCode
 from locust.env import Environment
 from locust.event import EventHook
+from locust.runners import WorkerRunner
 
 Fits = Callable[[dict[str, Any]], bool]
 
+DEFAULT_HOST = "http://127.0.0.1:8001"
 RUN = os.urandom(4).hex()
 SHARED_TOPIC = "t"
 TOPIC_COUNT = 8
@@ -115,7 +118,32 @@ def handle_ctrl_c_outside_tasks(**_: Any) -> None:
         gevent.signal_handler(signal.SIGINT, gevent.kill, gevent.getcurrent(), KeyboardInterrupt)
 
 
+def describe_target(host: str, simpul_url: str) -> str:
+    """SIMPUL_URL may name a production cluster, so it only causes a hint, and never becomes the target."""
+    target = f"Target: {_without_passwords(host)}"
+    if not simpul_url.strip() or _addresses(host) & _addresses(simpul_url):
+        return target
+    return f'{target}. SIMPUL_URL names other nodes, and is ignored. To test those: make load ARGS="--host URL,URL"'
+
+
+def _without_passwords(urls: str) -> str:
+    return re.sub(r"[^/,]*@", "", urls)
+
+
+def _addresses(urls: str) -> set[str]:
+    """The hosts and ports of a list of URLs, in one spelling."""
+    spelled = _without_passwords(urls).lower().replace("localhost", "127.0.0.1")
+    addresses = (url.strip().rpartition("://")[2].rstrip("/") for url in spelled.split(","))
+    return {address.removesuffix(":8001") for address in addresses}
+
+
+def log_target(environment: Environment, **_: Any) -> None:
+    if not isinstance(environment.runner, WorkerRunner):
+        log.info("%s", describe_target(environment.host or DEFAULT_HOST, os.environ.get("SIMPUL_URL", "")))
+
+
 backlog = Backlog()
+events.init.add_listener(log_target)
 events.init.add_listener(handle_ctrl_c_outside_tasks)
 events.test_stop.add_listener(backlog.remove)
 events.quit.add_listener(backlog.remove)  # Ctrl-C may have interrupted the first cleanup
@@ -143,7 +171,7 @@ class ApiUser(FastHttpUser):
 
     def __init__(self, environment: Environment) -> None:
         number = next(_numbers)
-        urls = str(self.host or "http://127.0.0.1:8001").split(",")
+        urls = str(self.host or DEFAULT_HOST).split(",")
         backlog.hosts = urls
         self._hosts = islice(cycle(urls), number % len(urls), None)
         self.host = next(self._hosts)

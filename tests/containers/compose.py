@@ -158,7 +158,7 @@ def test_locust_drill_counts_failures_and_continues_on_other_nodes(checkout: Che
         *earlier, (requests, failures) = totals()
         return failures > 0 and any(failed == failures and sent < requests - 300 for sent, failed in earlier)
 
-    command = f"LOCUST_CSV=drill {load} VENV={sys.prefix} --assume-old={sys.prefix}/.load"
+    command = f"LOCUST_CSV=drill {load} VENV={sys.prefix} --assume-old={sys.prefix}/.locust"
     with log.open("w") as output, checkout.start(command, output) as locust:
         wait_until(lambda: totals()[-1][0] > 300, f"requests in {log}", HANG_S)
         assert totals()[-1][1] == 0, log.read_text()

@@ -40,6 +40,13 @@ locustfile.backlog.hosts = sys.argv[1:]
 print(locustfile.own_topic())
 locustfile.backlog.remove()
 """
+DESCRIBE_TARGETS = """
+import json, sys
+from loadtest.locustfile import describe_target
+
+for host, simpul_url in json.loads(sys.argv[1]):
+    print(describe_target(host, simpul_url))
+"""
 
 pytestmark = [
     pytest.mark.slow,
@@ -70,11 +77,32 @@ def test_locust_cleanup_times_out_at_a_silent_node_and_names_remaining_topics() 
     assert f"POST /queue/delete: {run.stdout}" in run.stderr
 
 
+def test_target_line_names_the_host_option_only_if_simpul_url_has_other_nodes() -> None:
+    local = "http://127.0.0.1:8001"
+    plain = f"Target: {local}"
+    with_hint = f'{plain}. SIMPUL_URL names other nodes, and is ignored. To test those: make load ARGS="--host URL,URL"'
+    expected = {
+        (local, ""): plain,
+        (local, "localhost"): plain,
+        (local, "http://localhost:8002, HTTP://localhost:8001/"): plain,
+        (local, "http://localhost:9000"): with_hint,
+        (local, "https://ada:secret@n1"): with_hint,
+        ("https://ada:secret@n1", "https://n1"): "Target: https://n1",
+    }
+    command = [sys.executable, "-c", DESCRIBE_TARGETS, json.dumps(list(expected))]
+    assert subprocess.check_output(command, cwd=ROOT, encoding="utf-8").splitlines() == list(expected.values())
+
+
+def test_make_load_installs_locust_without_the_peers_of_the_benchmark(tmp_path: Path) -> None:
+    commands = subprocess.check_output(["make", "--dry-run", "load", f"VENV={tmp_path}"], cwd=ROOT, encoding="utf-8")
+    assert re.findall(r'pip-install \S+ "load" (.+?) &&', commands) == ["-e . locust"]
+
+
 def test_make_load_has_no_failure_and_removes_only_its_own_messages_after_ctrl_c(tmp_path: Path) -> None:
     (example,) = (block.text for block in page("README.md").blocks if block.text.startswith("make load"))
     *make, arguments = shlex.split(example, comments=True)
     # With this environment as it is: make must not install into it while other tests run.
-    make += [f"VENV={sys.prefix}", f"--assume-old={sys.prefix}/.load"]
+    make += [f"VENV={sys.prefix}", f"--assume-old={sys.prefix}/.locust"]
     log = tmp_path / "locust.log"
     with (
         redis_server(tmp_path / "redis") as redis,
@@ -98,5 +126,6 @@ def test_make_load_has_no_failure_and_removes_only_its_own_messages_after_ctrl_c
         wait_until(lambda: not nodes[0].get("/queues?prefix=load-").json["topics"], "a list without the run's topics")
     printed = log.read_text()
     assert re.findall(r"Aggregated +\d+ +(\d+)\(", printed)[-1] == "0", printed
+    assert f"Target: {nodes[0].url}" in printed, printed
     assert "Shutting down (exit code 0)" in printed, printed
     assert "Traceback" not in printed, printed
