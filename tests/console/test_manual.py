@@ -8,6 +8,7 @@ from playwright.sync_api import Page, expect
 from simpul_server.console import documents
 from tests.console.helpers import fail_once
 from tests.harness.manual_pages import page as read_page
+from tests.harness.released_links import destination, released_links
 from tests.harness.support import NodeProcess
 
 pytestmark = pytest.mark.slow
@@ -17,6 +18,13 @@ IS_BELOW_HEADER = """id => {
   const gap = document.getElementById(id)?.getBoundingClientRect().top - document.querySelector("header").offsetHeight;
   return gap >= 0 && gap < 40;
 }"""
+FOLLOW_LINK = """link => {
+  const brand = document.querySelector(".brand");
+  brand.href = `/docs/${link}`;
+  brand.click();
+}"""
+SHOWS_SECTION = """([name, heading]) =>
+  location.pathname === `/docs/${name}` && (document.querySelector(".target")?.id ?? "") === heading"""
 CONSOLE_EXAMPLE = """# Example
 
 ```console
@@ -33,6 +41,17 @@ def test_a_heading_of_a_split_page_opens_on_its_new_page(page: Page) -> None:
     page.goto("/docs/operate/change.md#restore-redis")
     expect(page).to_have_url("/docs/operate/backup.md#restore-redis")
     expect(page.get_by_role("heading", name="Restore Redis")).to_be_in_viewport()
+
+
+def test_released_links_to_moved_sections_open_them(page: Page) -> None:
+    """The test of the sidebar finds the anchors of the sections that have not moved."""
+    links = [link for link in released_links() if "#" in link and link != "#".join(destination(link))]
+    assert "operate/install.md#sentinel" in links
+    page.goto("/docs/index.md")
+    expect(page.get_by_role("heading", level=1)).to_be_visible()
+    for link in sorted(links, key=destination):  # so that each page is rendered once
+        page.evaluate(FOLLOW_LINK, link)
+        page.wait_for_function(SHOWS_SECTION, arg=list(destination(link)))
 
 
 @pytest.mark.parametrize(("link", "text"), [("worker.go", "package main"), ("OpenAPI 3.1", "operationId")])
