@@ -155,6 +155,8 @@ class Namespace:
         if call.path == "/queue/import":
             fields = self._with_topic_at(fields, "messages", "journal", "steps", "children")
         named = self._named(fields, is_cache=call.path.startswith("/cache/"))
+        if (with_wait := call.with_wait) is not None:
+            call = msgspec.structs.replace(call, with_wait=lambda wait_s: self.added(with_wait(wait_s)))
         return msgspec.structs.replace(call, body=msgspec.json.encode(named))
 
     def _in_path(self, path: str) -> str:
