@@ -31,6 +31,7 @@ local Grant = require("lock.lib.grant")
 local Hold = require("lock.lib.hold")
 local Lease = require("lock.lib.lease")
 local MultiLock = require("lock.lib.multi_lock")
+local PlainGrant = require("lock.lib.plain_grant")
 
 local latest_ms, last_argument = ARGV.latest_ms, ARGV[#ARGV]
 if string.byte(last_argument) == TimeBound.short_form_mark then
@@ -56,8 +57,7 @@ end
 -- The fast paths grant plain locks that are free, and refuse a lock that has a plain hold. They precede the functions that the
 -- other cases need, because defining those costs more than a whole fast path.
 local highest, ttl_ms = ARGV.highest_token, ARGV.ttl_ms
--- Numbers with equally many digits are compared as strings, which is cheaper.
-local may_grant = counter and #counter == #highest and counter > highest
+local may_grant = PlainGrant.may_grant(counter, highest)
 local is_plain = may_grant and not first_outcome and ARGV.mode == "" and ARGV.detail == "" and ARGV.guard == "0"
 local is_free = is_plain and redis.call("EXISTS", KEYS.hold, KEYS.waiters, KEYS.lock_events) == 0
 if is_free then
@@ -74,17 +74,7 @@ local is_free_with_events = is_plain
   and not (is_free or hold or KEYS[FIRST.other_hold])
   and redis.call("EXISTS", KEYS.waiters) == 0
 if is_free or is_free_with_events then
-  local next_counter = redis.pcall("INCR", KEYS.tokens)
-  if type(next_counter) == "table" then
-    -- Redis may be above maxmemory. Any other error is raised by the second attempt.
-    Memory.ignore_maxmemory_if_short(KEYS.tokens, ttl_ms)
-    next_counter = redis.call("INCR", KEYS.tokens)
-  end
-  local token = next_counter - 1
-  -- This inlines Lease.redis_ms.
-  local expires_in_ms = math.ceil(ttl_ms * Lease.fast / Lease.slow)
-  local hold_suffix = " " .. ttl_ms .. Hold.without_details .. ARGV.owner
-  redis.call("PSETEX", KEYS.hold, expires_in_ms, Hold.exclusive_prefix .. counter .. hold_suffix)
+  local token, expires_in_ms, hold_suffix = PlainGrant.write(KEYS.tokens, counter, KEYS.hold, ARGV.owner, ttl_ms)
   if is_free_with_events then
     Events.record(KEYS.lock_events, "granted", KEYS.hold, ARGV.owner, counter, "exclusive", "ttl_ms", ttl_ms)
   end

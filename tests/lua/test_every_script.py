@@ -8,6 +8,7 @@ import pytest
 from simpul_server.store.lua_build import bundle
 from tests.harness.support import DEADLINE_S, FLAVOURS
 from tests.lua import groups
+from tests.lua.lock.combined_calls import acquire_combined, release_combined
 from tests.lua.queue.admin.test_import import imported
 from tests.lua.queue.jobs.test_batch import batch
 from tests.lua.queue.jobs.test_heartbeat import heartbeat
@@ -154,6 +155,8 @@ LINES: dict[str, Callable[[Runner], Reply]] = {
     "cache.begin_key_index": lambda run: run.begin_key_index(),
     "cache.index_keys": lambda run: run.index_keys("k"),
     "cache.remove_up_to_version": lambda run: run.remove_up_to_version("k", up_to=0),
+    "lock.acquire_combined": lambda run: acquire_combined(run, {"resource": "free"}),
+    "lock.release_combined": lambda run: release_combined(run, ("res", "a", token_of(run))),
     "lock.renew_session": lambda run: run.renew_session(),
     "queue.renew_session": lambda run: run.call("queue.renew_session", "", session=SESSION, session_ms=SESSION_MS),
     "queue.heartbeat": heartbeat,

@@ -19,7 +19,7 @@ from itertools import cycle
 from pathlib import Path
 
 from simpul import AsyncSimpul
-from simpul.aio import combined_puts
+from simpul.aio import combining
 
 from simpul_server.limits import SIGNALS_MAX
 from simpul_server.store.lua_build.bundle import shipped
@@ -112,7 +112,7 @@ class FullLoad(Load):
 
     def _put_concurrently(self, last: dict[str, int]) -> None:
         """The client changes its node after two rounds, as behind a load balancer. So a node of the release gets the
-        combined puts that another node has offered."""
+        combined puts and locks that another node has offered."""
         number = last["rounds"] = last.get("rounds", 0) + 1
         if number % 2:
             self.writer._nodes = next(self._addresses)
@@ -124,6 +124,14 @@ class FullLoad(Load):
         for key, version in zip(keys, self._loop.run_until_complete(put_all()), strict=True):
             got = self.ask("/cache/get", key=key, min_version=version)
             assert (got["value"], got["version"]) == (f"{key} {number}", version)
+        self._loop.run_until_complete(self._lock_concurrently(keys))
+
+    async def _lock_concurrently(self, names: list[str]) -> None:
+        async def hold(name: str) -> None:
+            async with self.writer.lock(name, wait=10):
+                pass
+
+        await asyncio.gather(*map(hold, names))
 
     def _run_durable_job(self, last: dict[str, int]) -> None:
         """One attempt of a job that lasts through many steps of the roll: a step, and a wait that a signal ends."""
@@ -201,6 +209,7 @@ class Roll:
         if command == "activate":
             writer, stored = self._load.writer, self._load.writer.combined_stored
             wait_until(lambda: self._load.failures or writer.combined_stored > stored, "combined puts")
+            wait_until(lambda: self._load.failures or writer.combined_granted, "combined locks")
 
     def _goes_on(self, after: str) -> None:
         print(f"{time.monotonic() - self._began:5.1f} s  {after}", flush=True)
@@ -238,7 +247,7 @@ class Roll:
 
 def roll(commit: str, folder: Path) -> None:
     release = Release(commit, folder)
-    combined_puts.PAUSE_S = 0.0  # the real pause after a refusal would last through several steps
+    combining.PAUSE_S = 0.0  # the real pause after a refusal would last through several steps
     with ExitStack() as stack:
         server = stack.enter_context(redis_server(folder / "redis"))
         nodes = stack.enter_context(running([release.install(node) for node in founders(folder, server.url)]))
@@ -248,7 +257,7 @@ def roll(commit: str, folder: Path) -> None:
             Roll(release, nodes, load).run()
         load.judge()
     print(f"no request failed; rounds: {dict(load.done)}; asked another node: {dict(load.retried)}")
-    print(f"requests with combined puts: {load.writer.combined_sent} sent, {load.writer.combined_stored} stored")
+    print(f"requests with combined calls: {load.writer.combined_sent} sent, {load.writer.combined_stored} stored puts")
 
 
 def _show_errors(nodes: list[NodeProcess]) -> None:

@@ -43,9 +43,13 @@ def enter(held: AnyHold, entered: dict[Hold, AnyHold], frame: FrameType, caller:
 
 def leave(entered: dict[Hold, AnyHold], frame: FrameType, caller: Callable[[], str]) -> AnyHold:
     """End a block, and return its hold."""
-    candidates = _candidates(entered, block_of(frame), caller)
-    # Removes the first candidate that this lock object has entered.
-    held = next(found for hold in candidates if (found := entered.pop(hold, None)))
+    block = block_of(frame)
+    in_block = _holds.get(block)
+    # The first of the candidates is nearly always the right one, and is found without their generators.
+    held = entered.pop(in_block[-1], None) if in_block and in_block[-1]._exit_stack is None else None
+    if held is None:
+        # Removes the first candidate that this lock object has entered.
+        held = next(found for hold in _candidates(entered, block, caller) if (found := entered.pop(hold, None)))
     still_open = _callers.get(held._caller, 0) - 1
     if still_open > 0:
         _callers[held._caller] = still_open

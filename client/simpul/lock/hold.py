@@ -9,12 +9,13 @@ from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from datetime import datetime
 from functools import partial
-from typing import Any
+from typing import Any, Literal
 from weakref import WeakValueDictionary, ref
 
 import msgspec
 
 from simpul.api_types import (
+    LEASE_S_SHORT,
     LOCK_WAIT_S_MAX,
     AcquireAllRequest,
     AcquireRequest,
@@ -102,6 +103,11 @@ class LockOptions(msgspec.Struct, frozen=True):
     def mode(self) -> str:
         return "shared" if self.shared else "semaphore" if self.limit else "exclusive"
 
+    def _is_plain(self) -> bool:
+        """Whether nodes accept its calls in a combined request."""
+        has_no_details = self.limit is None and self.max_hold is None and self.metadata is None
+        return has_no_details and not self.shared and not self.reentrant and self.ttl <= LEASE_S_SHORT
+
     def renamed(self, names: tuple[str, ...]) -> LockOptions:
         return msgspec.structs.replace(self, names=names)
 
@@ -158,14 +164,17 @@ class LockOptions(msgspec.Struct, frozen=True):
             return False  # the usual case, which needs no decoding
         return steady_s() >= _read_grant(self.names, reply).ends_at - self.ttl * _STOPPED_BEFORE
 
-    def release(self, owner: str, tokens: Mapping[str, int]) -> Call:
+    def release(self, owner: str, tokens: Mapping[str, int], *, may_combine: bool = False) -> Call:
         """The request that ends a hold of these locks."""
         if len(self.names) > 1:
-            return call(ReleaseAllRequest(resources=list(self.names), owner=owner, tokens=dict(tokens)))
+            return call(
+                ReleaseAllRequest(resources=list(self.names), owner=owner, tokens=dict(tokens)), locks=self.names
+            )
         # A second release of a re-entrant hold would end that of an outer block, so a retry must be recognized.
         request_id = new_request_id() if self.reentrant else None
         name = self.names[0]
-        return call(ReleaseRequest(resource=name, owner=owner, token=tokens[name], request_id=request_id))
+        request = ReleaseRequest(resource=name, owner=owner, token=tokens[name], request_id=request_id)
+        return call(request, may_combine=may_combine and self._is_plain(), locks=self.names)
 
     def _would_deadlock_on(self, held: Hold, owner: str, caller: str) -> bool:
         """Whether the request waits for this hold, which only the waiting `caller` can release."""
@@ -192,29 +201,32 @@ class LockOptions(msgspec.Struct, frozen=True):
             yield self.release(owner, _read_grant(self.names, reply).tokens)
 
     def _acquire_request(self, owner: str, wait_s: float, request_id: str) -> Call:
-        mode = "shared" if self.shared else None
-        common: dict[str, Any] = {
-            "owner": owner,
-            "mode": mode,
-            "ttl_ms": to_ms(self.ttl),
-            "timeout": wait_s,
-            "request_id": request_id,
-        }
+        mode: Literal["shared"] | None = "shared" if self.shared else None
+        ttl_ms = to_ms(self.ttl)
         with_wait = partial(self._acquire_request, owner, request_id=request_id)
         if len(self.names) > 1:
-            return call(AcquireAllRequest(resources=list(self.names), **common), wait_s, with_wait=with_wait)
+            request = AcquireAllRequest(
+                resources=list(self.names), owner=owner, mode=mode, ttl_ms=ttl_ms, timeout=wait_s, request_id=request_id
+            )
+            return call(request, wait_s, with_wait=with_wait, locks=self.names)
         return call(
             AcquireRequest(
                 resource=self.names[0],
+                owner=owner,
+                mode=mode,
+                ttl_ms=ttl_ms,
+                timeout=wait_s,
+                request_id=request_id,
                 reentrant=self.reentrant or None,
                 limit=self.limit,
                 permits=self.permits,
                 max_hold_ms=None if self.max_hold is None else to_ms(self.max_hold),
                 metadata=msgspec.UNSET if self.metadata is None else msgspec.Raw(encode(self.metadata)),
-                **common,
             ),
             wait_s,
             with_wait=with_wait,
+            may_combine=self._is_plain(),
+            locks=self.names,
         )
 
 
@@ -478,7 +490,7 @@ class Hold:
 
     def _apply_failed_release(self, request: Call, error: SimpulError) -> None:
         if not isinstance(error, (LockNotHeld, TokenStale)):
-            self._failed_release = request
+            self._failed_release = request.uncombined()
             self._is_release_unconfirmed = True
             left_s = max(self._ends_at - steady_s(), 0)
             _log.warning("%s stays locked for up to %.0f s: %s", " and ".join(self.names), left_s, error)

@@ -61,7 +61,7 @@ def find_holder(name: str, owner: str) -> Flow[Holder | None]:
 
 
 def _inspect(name: str) -> Call:
-    return read(f"/lock/{quote(name, safe='')}")
+    return Call(f"/lock/{quote(name, safe='')}", b"", locks=(name,))
 
 
 class _Inspected(msgspec.Struct):
@@ -77,7 +77,8 @@ def is_held(names: Iterable[str]) -> Flow[bool]:
 
 
 def force_release(name: str, reason: str, owner: str | None = None) -> Call:
-    return call(ForceReleaseRequest(resource=name, reason=reason, owner=owner, request_id=new_request_id()))
+    request = ForceReleaseRequest(resource=name, reason=reason, owner=owner, request_id=new_request_id())
+    return call(request, locks=(str(name),))  # the node refuses a name of another type
 
 
 def ended_holds(body: bytes) -> list[EndedHold]:

@@ -68,7 +68,9 @@ class Call(msgspec.Struct, frozen=True):
     lane: str = ""
     """Set if it serves to end a lease although its path is not in UPKEEP: "locks", "deliveries" or "fills"."""
     may_combine: bool = False
-    """Whether it is a put that may share a request with concurrent ones: see `aio/combined_puts`."""
+    """Whether it may share a request with concurrent calls: see `aio/combining`."""
+    locks: tuple[str, ...] = ()
+    """The locks whose earlier calls it must not overtake. A renewal names none, so that nothing delays it."""
     amended_body: Callable[[], bytes | None] | None = None
     """Called just before each attempt is written. It may return another body, which nodes treat as the same request."""
 
@@ -82,6 +84,9 @@ class Call(msgspec.Struct, frozen=True):
 
     def as_optional(self) -> Call:
         return msgspec.structs.replace(self, is_optional=True)
+
+    def uncombined(self) -> Call:
+        return msgspec.structs.replace(self, may_combine=False)
 
     def with_longer_timeout(self, extra_s: float) -> Call:
         return msgspec.structs.replace(self, spent_s=self.spent_s - extra_s)
@@ -104,6 +109,7 @@ def call(
     with_wait: Callable[[float], Call] | None = None,
     lane: str = "",
     may_combine: bool = False,
+    locks: tuple[str, ...] = (),
 ) -> Call:
     """A POST request."""
     path = request.path
@@ -119,6 +125,7 @@ def call(
         is_in_step=in_step.get(),
         lane=lane,
         may_combine=may_combine,
+        locks=locks,
     )
 
 

@@ -26,15 +26,19 @@ class NothingStored(Exception):
         """How many seconds of the timeout are used."""
 
 
+def code_if_refused(status: int, body: bytes) -> str | None:
+    """None unless the response shows that this attempt has changed nothing. A gateway's refusal has an empty code."""
+    refusal = refusal_of(status, body) if status >= 400 else None
+    if refusal is not None and "retry" in refusal.fields:  # a gateway's timeout may have a `code`, too
+        return None if refusal.retry == "same-id" else refusal.code
+    return "" if is_denial(status) else None  # a gateway may check bodies against the API document
+
+
 class CombinedExchange(Exchange):
     def on_response(self, status: int, retry_after: str | None, body: bytes) -> Reply | None:
         """Also raises NothingStored."""
-        refusal = refusal_of(status, body) if status >= 400 else None
-        if refusal is not None and "retry" in refusal.fields:  # a gateway's timeout may have a `code`, too
-            is_refused, code = refusal.retry != "same-id", refusal.code
-        else:
-            is_refused, code = is_denial(status), ""  # a gateway may check bodies against the API document
-        if is_refused and (not self._may_have_executed or code in _CONTENT_ERRORS):
+        code = code_if_refused(status, body)
+        if code is not None and (not self._may_have_executed or code in _CONTENT_ERRORS):
             raise NothingStored(self._timeout_s - self._left_s)
         if code in _EARLIER_RELEASE_ERRORS:
             detail = f"No node confirmed POST {self.call.path}, and {self._node} has an earlier release."

@@ -12,7 +12,6 @@ from simpul_server.cache.key_names import KeyNames
 from simpul_server.cache.near.anti_entropy import AntiEntropy
 from simpul_server.cache.near.near_cache import NearCache
 from simpul_server.cache.near.reading import Reader
-from simpul_server.cache.single_server import SingleServerCheck
 from simpul_server.cache.tag_sweeper import TagSweeper
 from simpul_server.error_registry import RequestIdReused
 from simpul_server.keys import Keys, Partition, Place
@@ -20,6 +19,7 @@ from simpul_server.limits import INTEGER_MAX
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 from simpul_server.store.scripts.scripts import Scripts
+from simpul_server.store.scripts.single_server import SingleServerCheck
 
 
 class Subscriptions(Protocol):

@@ -12,12 +12,10 @@ from simpul_server.cache.near.reading import parsed
 from simpul_server.error_registry import ScriptAbsent, StoreRefused
 from simpul_server.keys import Partition
 from simpul_server.runtime.clock import steady_s
-from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts import capabilities
-from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.scripts import Scripts
+from simpul_server.store.scripts.single_server import GET_ACROSS
 
-GET_ACROSS = Script("cache.get_across", rank=Rank.BEGINNING, is_relied_on=True, spans_partitions=True)
 BYTES_MAX = 256 * 1024
 """For all values together. Larger ones are read by partition, so that Redis sends only those that have changed."""
 RETRY_AFTER_REFUSAL_S = 60.0

@@ -17,6 +17,7 @@ from simpul_server.lock.waiting.parked_requests import Waiting
 from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.scripts import Scripts
+from simpul_server.store.scripts.single_server import SingleServerCheck
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,6 +33,13 @@ class LockContext:
     decisions: Decisions
     catch_up: CatchUp
     outcome_keep_ms: int
+    single_server: SingleServerCheck
+
+    def may_combine(self) -> bool:
+        """Whether locks of any partitions can share a script call. Holds that Redis may evict need a guard instead."""
+        scripts = self.scripts
+        may_evict = scripts.may_evict(self.keys.partitions[0])
+        return scripts.supports(capabilities.COMBINED_LOCKS) and not may_evict and self.single_server.is_confirmed()
 
     def is_proven(self, script: Script, locks: Group, owner: bytes) -> bool:
         """Whether the script may work on these holds of an older generation although a quarantine runs."""

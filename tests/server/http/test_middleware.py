@@ -12,10 +12,10 @@ from starlette.routing import Route
 
 from simpul_server import limits
 from simpul_server.access.credential import Credential
-from simpul_server.cache.single_server import SingleServerCheck
 from simpul_server.catalog import OPERATIONS, READS
 from simpul_server.http.middleware import load_middleware
 from simpul_server.settings.config import ConfigError
+from simpul_server.store.scripts.single_server import SingleServerCheck
 from tests.harness.event_stream import watching
 from tests.harness.loop_node import LoopNode, shared_loop_node
 from tests.harness.support import DEADLINE_S, PATIENT, ROOT, cluster, redis_server, wait_until

@@ -115,7 +115,7 @@ async def call_and_record_leases(
                 return LeaseResult(reply, [], sent_at, generation)
         holds = read_holds(reply, locks, requested_ms)
         result = LeaseResult(reply, holds, sent_at, generation)
-        if _record_leases(context, owner, result, requested_ms):
+        if record_leases(context, owner, result, requested_ms):
             return result
         latest = await _renew_until_covered(context, owner, result, undo)
         if latest is not None:
@@ -145,7 +145,7 @@ def _hold(lock: LockKeys, record: Reply | Record) -> Hold:
     return Hold(lock, record.token, ttl_ms, mode.decode(), details)
 
 
-def _record_leases(context: LockContext, owner: bytes, result: LeaseResult, requested_ms: int = 0) -> bool:
+def record_leases(context: LockContext, owner: bytes, result: LeaseResult, requested_ms: int = 0) -> bool:
     """Record the leases if this node may confirm them, and return whether it may. Not a coroutine, so that check and
     record are one step."""
     if context.scripts.generation != result.generation:
@@ -185,7 +185,7 @@ async def _renew_until_covered(
                 break
             holds = read_holds(renewal, locks, 0)
             result = LeaseResult(result.reply, holds, sent_at, generation)
-            if _record_leases(context, owner, result):
+            if record_leases(context, owner, result):
                 return result
     except SimpulError:
         await _undo(undo, holds)

@@ -7,16 +7,18 @@ show that nothing was written, so the node first tries a call that only reads.
 import asyncio
 import logging
 
-from simpul_server.cache.cross_partition_reads import GET_ACROSS
 from simpul_server.error_registry import StoreRefused
 from simpul_server.errors import SimpulError
 from simpul_server.keys import Keys
 from simpul_server.runtime import background
 from simpul_server.runtime.clock import steady_s
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.scripts import Scripts
 
-log = logging.getLogger("simpul.cache")
+log = logging.getLogger("simpul.store")
 
+GET_ACROSS = Script("cache.get_across", rank=Rank.BEGINNING, is_relied_on=True, spans_partitions=True)
 CHECK_EVERY_S = 10.0
 
 

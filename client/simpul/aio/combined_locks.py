@@ -1,0 +1,173 @@
+"""Combines the plain acquires, or releases, that the tasks of an event loop begin in the same iteration.
+
+The combined request is only the first attempt of each call. A call that gets no reply from it is sent by itself, with
+its own request id and deadline. A cancelled caller also cleans up by itself, as it does after a single request.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import math
+from collections.abc import Mapping
+from contextlib import suppress
+
+import msgspec
+
+from simpul.aio.combined_puts import CombinedPuts
+from simpul.aio.combining import BYTES_MAX, HEADER, Client, Combiner, Group, Member
+from simpul.aio.lock_order import LockOrder
+from simpul.api_types import Granted, ReleaseRequest
+from simpul.common.clock import steady_s
+from simpul.error import SimpulError
+from simpul.transport import retry_policy
+from simpul.transport.call import RELEASE_TIMEOUT_S, Call, Reply
+from simpul.transport.call import call as call_of
+from simpul.transport.shared_attempt import AttemptFailed, SharedAttempt, delayed
+
+CONTENDED_S = 1.0
+"""For up to how many seconds a lock joins no group after a node has left its call undone."""
+_UNDONE = b"null"
+
+
+class _Replies(msgspec.Struct):
+    granted: list[msgspec.Raw] = []
+    released: list[msgspec.Raw] = []
+
+
+_decode = msgspec.json.Decoder(_Replies).decode
+
+
+class CombinedLocks(Combiner[SharedAttempt]):
+    def __init__(self, puts: CombinedPuts) -> None:
+        super().__init__("simpul locks")
+        self._puts = puts
+        self._order = LockOrder()
+        self._pending: dict[str, int] = {}
+        """The number of pending calls for each name. A call for several locks counts for the first."""
+        self._has_sent_in_iteration = False
+        self._contended: set[str] = set()
+        self._contended_until = 0.0
+
+    async def send(self, client: Client, call: Call, headers: Mapping[str, str], timeout_s: float) -> Reply:
+        name, pending, gates = call.locks[0], self._pending, self._order.gates
+        earlier = pending.get(name, 0)
+        pending[name] = earlier + 1
+        try:
+            if gates and not gates.keys().isdisjoint(call.locks):
+                began_at = steady_s()
+                await self._order.wait(call.locks, timeout_s / 2)  # the other half is for its own request
+                call = delayed(call, steady_s() - began_at)
+            elif not earlier and len(pending) > 1 and self._may_join(call):
+                if not self._is_offered:
+                    return self._note_offer(await client._send(call, {**headers, **HEADER}, timeout_s))
+                if self._expects_others():
+                    return await self._send_in_group(client, call, headers, timeout_s)
+            return await client._send(call, headers, timeout_s)
+        finally:
+            if others := pending.pop(name) - 1:
+                pending[name] = others
+
+    async def finish_sending(self) -> None:
+        """Waits briefly until each call that is in a group, or behind one, has its reply or its own request."""
+        if self._order.gates:
+            await self._order.wait(self._order.gates, RELEASE_TIMEOUT_S)
+
+    def _may_join(self, call: Call) -> bool:
+        if not call.may_combine or call.lane or call.is_in_step or len(call.body) > BYTES_MAX // 2:
+            return False
+        if self._contended and steady_s() >= self._contended_until:
+            self._contended.clear()
+        return call.locks[0] not in self._contended
+
+    def _expects_others(self) -> bool:
+        """Whether other calls are likely to join. A pending call is no sign of that, because it may wait for hours."""
+        if self._order.gates or self._has_sent_in_iteration:
+            return True
+        self._has_sent_in_iteration = True
+        self._loop.call_soon(self._end_iteration)
+        return False
+
+    def _end_iteration(self) -> None:
+        self._has_sent_in_iteration = False
+
+    async def _send_in_group(self, client: Client, call: Call, headers: Mapping[str, str], timeout_s: float) -> Reply:
+        member: Member[SharedAttempt] = Member(call, headers, self._loop.create_future())
+        group = self._join(client, member, _attempt_timeout_s(timeout_s))
+        self._order.block(call.locks[0])
+        try:
+            outcome = await member.outcome
+            if isinstance(outcome, Reply):
+                return outcome
+            exchange = outcome.continued_by(call, timeout_s)
+            if exchange.pause_s:
+                await asyncio.sleep(exchange.pause_s)
+        except asyncio.CancelledError:
+            if all(other.outcome.cancelled() for other in group.members):
+                group.task.cancel()  # this closes the connection, and the node withdraws the grants
+            raise
+        except GeneratorExit:
+            if group in self.unsent_groups:
+                self._puts.guard.warn_of_loss(call, "its task was destroyed")
+            raise
+        finally:
+            self._order.unblock(call.locks[0])
+        return await client._send(exchange.call, headers, timeout_s, exchange)
+
+    async def _send_group(self, group: Group[SharedAttempt]) -> None:
+        call = Call(group.path, b'{"calls":[%b]}' % b",".join([member.call.body for member in group.members]))
+        attempt = SharedAttempt(group.nodes, call, group.timeout_s, fail_fast=group.client._fail_fast)
+        unclaimed: list[bytes] = []
+        try:
+            if self._puts.unsent_groups:
+                await self._puts.flush()
+            if len(group.members) > 1:
+                with group.span() as headers:
+                    reply = await group.client._send(call, {**headers, **HEADER}, group.timeout_s, attempt)
+                unclaimed = self._distribute(group, self._note_offer(reply))
+        except (AttemptFailed, SimpulError):
+            self._pause()
+        except (msgspec.DecodeError, ValueError):  # the response is not a node's
+            self._pause()
+            attempt.interrupted()
+        except BaseException:
+            attempt.interrupted()
+            raise
+        finally:
+            if not self._loop.is_closed():
+                for member in group.waiting:
+                    member.outcome.set_result(attempt)
+        if unclaimed:
+            await asyncio.gather(*(_release(group, grant) for grant in unclaimed))
+
+    def _distribute(self, group: Group[SharedAttempt], reply: Reply) -> list[bytes]:
+        """Gives the callers their replies. Returns the grants whose callers were cancelled."""
+        replies = _decode(reply.body)
+        bodies = [bytes(body) for body in replies.granted or replies.released]
+        unclaimed = []
+        for member, body in zip(group.members, bodies, strict=True):
+            if body == _UNDONE:
+                if not self._contended:
+                    self._contended_until = steady_s() + CONTENDED_S
+                self._contended.add(member.call.locks[0])
+            elif not member.outcome.done():
+                member.outcome.set_result(Reply(body, reply.sent_at, reply.is_repeat))
+            elif replies.granted:
+                unclaimed.append(body)
+        if bodies.count(_UNDONE) == len(bodies):  # as happens to all locks while their events are recorded
+            self._pause(CONTENDED_S)
+        return unclaimed
+
+
+def _attempt_timeout_s(timeout_s: float) -> float:
+    """Rounded down, because the timeout of a release is the rest of its lease, and only equal ones share a group."""
+    if timeout_s >= retry_policy.RESPONSE_TIMEOUT_S:
+        return retry_policy.RESPONSE_TIMEOUT_S
+    return math.floor(timeout_s * 10) / 10 or timeout_s
+
+
+async def _release(group: Group[SharedAttempt], body: bytes) -> None:
+    """The caller's own clean-up misses this grant if it reached Redis first, while the lock was still held."""
+    grant = msgspec.json.decode(body, type=Granted)
+    call = call_of(ReleaseRequest(resource=grant.resource, owner=grant.owner, token=grant.token))
+    with suppress(SimpulError):
+        await group.client._send(call, {}, group.timeout_s)

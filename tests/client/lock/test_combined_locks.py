@@ -1,0 +1,321 @@
+"""Concurrent locks of the async client share requests to real nodes, and no caller can tell."""
+
+import asyncio
+import gc
+import json
+from collections.abc import AsyncIterator, Awaitable, Callable
+from functools import partial
+from typing import Any
+
+import pytest
+import uvloop
+from opentelemetry import trace
+from opentelemetry.sdk.trace import TracerProvider
+from opentelemetry.sdk.trace.export import SimpleSpanProcessor
+from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
+from simpul import AsyncSimpul, LockHeld, LockLost, NoAnswer, Simpul
+from simpul.aio import combined_locks
+from simpul.common import clock
+from simpul.errors import FieldInvalid
+from simpul.lock.lock_admin import force_release
+from simpul.testing.namespace import namespace
+from simpul.transport.call import Call
+from simpul.transport.response_errors import ConnectionFailed
+
+from tests.harness.support import DEADLINE_S, eventually, wait_until
+
+Name = Callable[[], str]
+Send = Callable[[], Awaitable[Any]]
+ACQUIRE, RELEASE = "/lock/acquire", "/lock/release"
+
+
+class Program:
+    """A client whose requests are recorded. Of six concurrent calls, the last four share a request."""
+
+    def __init__(self, url: str, name: Name) -> None:
+        self.sp = AsyncSimpul(url, timeout=DEADLINE_S)
+        self.names = [name() for _ in range(6)]
+        self.requests: list[tuple[str, dict[str, Any]]] = []
+        self.faults: dict[str, Callable[[Send], Awaitable[Any]]] = {}
+        """What happens to the next combined request of a path."""
+        connections = self.sp._loop_state().connections
+        self._send, connections.send = connections.send, self._record_and_send
+
+    async def _record_and_send(self, url: str, call: Call, *arguments: Any) -> Any:
+        fields = json.loads(call.body or "{}")
+        self.requests.append((call.path, fields))
+        send = partial(self._send, url, call, *arguments)
+        fault = self.faults.pop(call.path, None) if "calls" in fields else None
+        return await (fault(send) if fault else send())
+
+    async def get_offer(self) -> "Program":
+        async def is_offered() -> bool:
+            await self.hold_all()
+            return self.sp._loop_state().locks._is_offered
+
+        await eventually(is_offered, "the offer")
+        self.requests.clear()
+        return self
+
+    async def hold_all(self, **options: Any) -> list[Any]:
+        """All blocks end in the same iteration. Returns the token or the error of each."""
+        barrier = asyncio.Barrier(len(self.names))
+
+        async def hold(name: str) -> int:
+            async with self.sp.lock(name, **{"ttl": 60} | options) as held:
+                await barrier.wait()
+            return held.token
+
+        return await asyncio.gather(*map(hold, self.names))
+
+    def start_acquires(self, **options: Any) -> list[asyncio.Task[Any]]:
+        return [asyncio.create_task(self.sp.lock(name, ttl=60, **options).acquire()) for name in self.names]
+
+    def pause_group(self) -> tuple[asyncio.Event, asyncio.Event]:
+        """The next combined acquire sets the first event, and reaches the node after the second."""
+        paused, resumed = asyncio.Event(), asyncio.Event()
+
+        async def pause(send: Send) -> Any:
+            paused.set()
+            await resumed.wait()
+            return await send()
+
+        self.faults[ACQUIRE] = pause
+        return paused, resumed
+
+    def group_sizes(self, path: str) -> list[int]:
+        return [len(fields["calls"]) for sent_to, fields in self.requests if sent_to == path and "calls" in fields]
+
+    def sent_alone(self, name: str) -> list[dict[str, Any]]:
+        return [fields for _, fields in self.requests if fields.get("resource") == name]
+
+    def held_names(self, sp: Simpul) -> list[str]:
+        return [name for name in self.names if sp.lock(name).locked()]
+
+
+@pytest.fixture(autouse=True)
+def _patient_cleanup(monkeypatch: pytest.MonkeyPatch) -> None:
+    for module in ("aio.held", "aio.combined_locks", "transport.flow_driver"):
+        monkeypatch.setattr(f"simpul.{module}.RELEASE_TIMEOUT_S", DEADLINE_S)
+    monkeypatch.setattr(combined_locks, "CONTENDED_S", 3600)
+    # The releases of one test share a group, however much of their leases a slow machine has used.
+    monkeypatch.setattr(combined_locks, "_attempt_timeout_s", lambda _: DEADLINE_S)
+    monkeypatch.setattr("simpul.transport.nodes.FIRST_REFRESH_S", 100_000)
+
+
+@pytest.fixture
+async def program(urls: list[str], name: Name) -> AsyncIterator[Program]:
+    program = Program(urls[0], name)
+    async with program.sp:
+        yield await program.get_offer()
+
+
+async def test_concurrent_blocks_share_their_acquires_and_releases(program: Program, sp: Simpul) -> None:
+    await program.hold_all()
+    assert program.group_sizes(ACQUIRE) == program.group_sizes(RELEASE) == [4]
+    assert len(program.requests) == 6
+    assert program.held_names(sp) == []
+
+
+@pytest.mark.parametrize("options", [{"shared": True}, {"reentrant": True}, {"metadata": 1}, {"ttl": 61}], ids=str)
+async def test_locks_with_options_are_not_combined(program: Program, options: dict[str, Any]) -> None:
+    await program.hold_all(**options)
+    assert program.group_sizes(ACQUIRE) == program.group_sizes(RELEASE) == []
+
+
+async def test_held_lock_is_refused_alone_and_stays_out_of_the_next_group(program: Program, sp: Simpul) -> None:
+    with sp.lock(program.names[-1]):
+        for _ in range(2):
+            *holds, refusal = await asyncio.gather(*program.start_acquires(wait=0), return_exceptions=True)
+            assert isinstance(refusal, LockHeld)
+            await asyncio.gather(*(held.release() for held in holds))
+    assert program.group_sizes(ACQUIRE) == [4, 3]
+
+
+async def test_invalid_name_fails_only_its_own_call(program: Program, sp: Simpul) -> None:
+    invalid = program.sp.lock("x" * 600).acquire()
+    outcomes = await asyncio.gather(*program.start_acquires(), invalid, return_exceptions=True)
+    assert isinstance(outcomes[-1], FieldInvalid)
+    assert program.held_names(sp) == program.names
+
+
+async def test_later_calls_for_a_name_are_sent_behind_its_group_and_its_fallback(program: Program, sp: Simpul) -> None:
+    contended = program.names[-1]
+    with sp.lock(contended):
+        first = program.start_acquires(owner="first", wait=0)
+        later = [program.sp.lock(contended, owner=owner, wait=0, shared=owner == "b").acquire() for owner in "abc"]
+        probe = program.sp.lock(program.names[-2]).locked()
+        *_, is_locked = await asyncio.gather(*first, *later, probe, return_exceptions=True)
+    assert [fields["owner"] for fields in program.sent_alone(contended)] == ["first", "a", "b", "c"]
+    assert is_locked is True
+
+
+async def test_renewal_does_not_wait_for_a_stalled_group(program: Program) -> None:
+    async with program.sp.lock(program.names[-1]) as held:
+        paused, resumed = program.pause_group()
+        tasks = program.start_acquires(wait=0)
+        await paused.wait()
+        program.requests.clear()
+        renewal = asyncio.create_task(held._renew())
+        await asyncio.sleep(0)
+        assert "/lock/renew" in dict(program.requests)
+        resumed.set()
+        await asyncio.gather(renewal, *tasks, return_exceptions=True)
+
+
+async def _lose_response(send: Send) -> Any:
+    await send()
+    raise ConnectionFailed(ConnectionResetError(), was_reused=False, was_sent=True)
+
+
+async def _replace_response(status: int, body: bytes, send: Send) -> Any:
+    await send()
+    return status, None, body
+
+
+async def _refuse(status: int, body: bytes, _: Send) -> Any:
+    return status, None, body
+
+
+FAULTS = {
+    "lost response": _lose_response,
+    "gateway timeout": partial(_replace_response, 504, b"Timeout"),
+    "response of a mock": partial(_replace_response, 200, b'{"granted":true,"released":true}'),
+    "earlier release": partial(_refuse, 400, b'{"code":"field_unknown","retry":"no"}'),
+    "firewall": partial(_refuse, 403, b"Forbidden"),
+}
+
+
+@pytest.mark.parametrize("path", [ACQUIRE, RELEASE])
+@pytest.mark.parametrize("fault", FAULTS)
+async def test_calls_of_a_failed_group_succeed_alone(program: Program, sp: Simpul, path: str, fault: str) -> None:
+    program.faults[path] = FAULTS[fault]
+    await program.hold_all(wait=0)
+    assert (program.faults, program.held_names(sp)) == ({}, [])
+
+
+async def test_combined_release_of_an_ended_hold_raises_lock_lost(program: Program, sp: Simpul) -> None:
+    async def end_a_hold(send: Send) -> Any:
+        sp._call(force_release(program.requests[-1][1]["calls"][0]["resource"], "stuck"))
+        return await send()
+
+    program.faults[RELEASE] = end_a_hold
+    with pytest.raises(LockLost, match="stuck"):
+        await program.hold_all()
+
+
+async def test_each_call_keeps_its_own_deadline_when_its_group_times_out(program: Program, name, monkeypatch) -> None:
+    async def time_out(_: Send) -> Any:
+        await asyncio.gather(*(held.release() for held in await asyncio.gather(*tasks[:2])))
+        monkeypatch.setattr(clock, "moved_s", clock.moved_s + DEADLINE_S + 1)
+        raise ConnectionFailed(TimeoutError(), was_reused=False, was_sent=True)
+
+    program.faults[ACQUIRE] = time_out
+    tasks = program.start_acquires(wait=0)
+    patient = program.sp.lock(name(), wait=300).acquire()
+    *errors, held = await asyncio.gather(*tasks[2:], patient, return_exceptions=True)
+    assert [(type(error), error.retry) for error in errors] == [(NoAnswer, "same-id")] * 4
+    assert program.sent_alone(held.names[0])[0]["timeout"] < 300
+
+
+async def test_shortened_wait_keeps_the_prefix_of_a_test_namespace(urls: list[str], name: Name, monkeypatch) -> None:
+    monkeypatch.setattr("simpul.transport.shared_attempt._NEGLIGIBLE_DELAY_S", 0)
+    with namespace(urls[0]):
+        program = await Program(urls[0], name).get_offer()
+        program.faults[ACQUIRE] = FAULTS["firewall"]
+        await program.hold_all()
+        await program.sp.close()
+    assert (program.faults, program.sent_alone(program.names[-1])) == ({}, [])
+
+
+@pytest.mark.parametrize("iterations", range(1, 5))
+@pytest.mark.parametrize("kept", [0, 3])
+async def test_cancelled_acquires_leave_no_hold(program: Program, sp: Simpul, iterations: int, kept: int) -> None:
+    tasks = program.start_acquires()
+    for _ in range(iterations):
+        await asyncio.sleep(0)
+    holders = [name for at, name in enumerate(program.names) if at < kept or not tasks[at].cancel()]
+    await asyncio.wait(tasks)
+    wait_until(lambda: program.held_names(sp) == holders, "the releases", 20)
+
+
+async def test_grant_that_follows_the_cleanup_of_its_cancelled_caller_is_released(program: Program, sp: Simpul) -> None:
+    paused, resumed = program.pause_group()
+    with sp.lock(program.names[-1]):
+        *others, cancelled = program.start_acquires()
+        await paused.wait()
+        cancelled.cancel()
+        await asyncio.wait([cancelled])
+    resumed.set()
+    await asyncio.gather(*others)
+    await asyncio.gather(*(task for task in asyncio.all_tasks() if task.get_name() == "simpul locks"))
+    assert program.held_names(sp) == program.names[:-1]
+
+
+async def test_close_waits_for_fallbacks_so_that_they_open_no_new_connections(program: Program) -> None:
+    program.faults[ACQUIRE] = FAULTS["earlier release"]
+    tasks = program.start_acquires()
+    await asyncio.sleep(0)
+    await program.sp.close()
+    await asyncio.gather(*tasks)
+    assert not program.sp._loops
+
+
+async def test_span_of_a_combined_request_is_linked_to_those_of_its_calls(program: Program, monkeypatch) -> None:
+    exporter, provider = InMemorySpanExporter(), TracerProvider()
+    provider.add_span_processor(SimpleSpanProcessor(exporter))
+    monkeypatch.setattr(trace, "_TRACER_PROVIDER", provider)
+    with provider.get_tracer("test").start_as_current_span("work"):
+        await asyncio.gather(*program.start_acquires())
+    links = [len(span.links) for span in exporter.get_finished_spans() if span.name == f"POST {ACQUIRE}"]
+    assert sorted(links) == [0] * 6 + [4]
+
+
+async def test_release_in_a_task_of_its_own_is_sent_in_its_first_iteration(program: Program) -> None:
+    """Nobody may await it, and `run_until_complete` then gives it no second iteration."""
+    holds = await asyncio.gather(*program.start_acquires())
+    tasks = [asyncio.create_task(held.release()) for held in holds]
+    await asyncio.sleep(0)
+    assert [fields["resource"] for path, fields in program.requests if path == RELEASE] == program.names
+    await asyncio.gather(*tasks)
+
+
+async def _leave_blocks_unawaited(url: str, name: Name, iterations: int) -> Program:
+    program = await Program(url, name).get_offer()
+    entered, work_done = asyncio.Semaphore(0), asyncio.Event()
+
+    async def hold(name: str) -> None:
+        async with program.sp.lock(name, ttl=60):
+            entered.release()
+            await work_done.wait()
+
+    for _ in [asyncio.create_task(hold(name)) for name in program.names]:
+        await entered.acquire()
+    if iterations:
+        work_done.set()
+    for _ in range(1, iterations):
+        await asyncio.sleep(0)
+    return program
+
+
+@pytest.mark.parametrize("loop_factory", [asyncio.new_event_loop, uvloop.new_event_loop], ids=["asyncio", "uvloop"])
+@pytest.mark.parametrize("iterations", range(4))
+def test_unawaited_blocks_release_their_locks_when_main_returns(urls, sp, name, caplog, *, iterations, loop_factory):
+    with asyncio.Runner(loop_factory=loop_factory) as runner:
+        program = runner.run(_leave_blocks_unawaited(urls[0], name, iterations))
+    assert (program.held_names(sp), caplog.messages) == ([], [])
+
+
+@pytest.mark.filterwarnings(
+    "ignore::ResourceWarning",
+    "ignore:coroutine .* was never awaited",
+    "ignore::pytest.PytestUnraisableExceptionWarning",
+)
+def test_unsent_releases_are_logged_if_their_loop_is_closed_without_running_again(urls, name, caplog) -> None:
+    loop = asyncio.new_event_loop()
+    loop.set_exception_handler(lambda *_: None)
+    loop.run_until_complete(_leave_blocks_unawaited(urls[0], name, iterations=1))
+    loop.close()
+    del loop
+    gc.collect()
+    assert f"POST {RELEASE}" in caplog.text

@@ -1,0 +1,21 @@
+"""Calls of the scripts for combined locks."""
+
+from typing import Any
+
+from tests.lua.runner import COUNTER_BITS, GENERATION, Reply, Runner
+
+
+def acquire_combined(run: Runner, *calls: dict[str, Any]) -> Reply:
+    """Each call has the arguments in which it differs from a usual one."""
+    usual = {"resource": "res", "owner": "a", "ttl_ms": 30_000, "fingerprint": ""}
+    bounds = {"highest_token": GENERATION << COUNTER_BITS, "grant_by_ms": run.latest_ms}
+    items = [usual | bounds | call for call in calls]
+    first, *more = (item["resource"] for item in items)
+    return run.call("lock.acquire_combined", first, more_keys=more, items=items)
+
+
+def release_combined(run: Runner, *holds: tuple[str, str, int]) -> Reply:
+    """Resource, owner and token of each hold."""
+    first, *more = (resource for resource, _, _ in holds)
+    items = [{"owner": owner, "token": token} for _, owner, token in holds]
+    return run.call("lock.release_combined", first, more_keys=more, items=items)
