@@ -123,7 +123,7 @@ async def scripts_are_rolled_out(cluster: Cluster, rng: Random) -> None:
     """Move one node to a release with other scripts, activate them, and sometimes roll them back."""
     async with cluster.operator:
         node = _pick_node(cluster, rng)
-        node.scripts = rng.choice((releases.newer_scripts, releases.scripts_without_combined_puts))()
+        node.scripts = rng.choice((releases.newer_scripts, releases.scripts_without_combined_calls))()
         VICTIM.set(node.name)
         await node_restarts(cluster, rng)
         for step in ("stage", "activate"):

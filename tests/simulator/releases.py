@@ -15,10 +15,10 @@ def newer_scripts() -> ScriptSet:
     return _newer_than(bundle.shipped().version)
 
 
-def scripts_without_combined_puts() -> ScriptSet:
-    """Return the scripts of a release that cannot combine puts, and has the same layout."""
+def scripts_without_combined_calls() -> ScriptSet:
+    """Return the scripts of a release that cannot combine calls, and has the same layout."""
     newer = newer_scripts()
-    kept = {name: script for name, script in newer.scripts.items() if name != "cache.put_combined"}
+    kept = {name: script for name, script in newer.scripts.items() if not name.endswith("_combined")}
     return bundle._set_of(kept, newer.layout, newer.reads)
 
 

@@ -90,7 +90,7 @@ def results(
     fake_system.warm_caches()
     fake_system.warm_packed(bundle.shipped())
     fake_system.warm_packed(releases.newer_scripts())
-    fake_system.warm_packed(releases.scripts_without_combined_puts())
+    fake_system.warm_packed(releases.scripts_without_combined_calls())
     taken = _fork.Value("i", 0)
     finished: ResultQueue[Result] = _fork.SimpleQueue()
     cores = sorted(os.sched_getaffinity(0))

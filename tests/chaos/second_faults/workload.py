@@ -14,6 +14,7 @@ from pathlib import Path
 
 from simpul import AsyncSimpul, Simpul, SimpulError
 
+from tests.chaos.second_faults.concurrent_locks import ConcurrentLocks
 from tests.chaos.second_faults.concurrent_puts import ConcurrentPuts, effects_of_puts
 from tests.chaos.second_faults.deployment import Deployment
 from tests.chaos.second_faults.verdict import OK
@@ -35,6 +36,7 @@ class Workload:
         self.increments: Outcomes = {}
         self.jobs: Outcomes = {}
         self.puts = ConcurrentPuts(site.url, TIMEOUT_S)
+        self.locks = ConcurrentLocks(site.url, TIMEOUT_S)
         self.http_errors: list[str] = []
         """The codes that a client without retries got."""
         self.grants: list[tuple[float, int]] = []
@@ -58,6 +60,7 @@ class Workload:
             "http": (self._publish_http, self.publishes),
             "counter": (self._increment, self.increments),
             "puts": (self._put_concurrently, {}),
+            "locks": (self._lock_concurrently, {}),
             "day": (self._enqueue, self.jobs),
             "free": (self._lock, {}),
         }
@@ -109,6 +112,9 @@ class Workload:
 
     def _put_concurrently(self, name: str) -> str:
         return asyncio.run_coroutine_threadsafe(self.puts.put_several(name), self._loop).result()
+
+    def _lock_concurrently(self, name: str) -> None:
+        asyncio.run_coroutine_threadsafe(self.locks.hold_several(name), self._loop).result()
 
     def _enqueue(self, name: str) -> None:
         self._write_report.enqueue(name)

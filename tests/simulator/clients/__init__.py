@@ -6,10 +6,12 @@ A workload is a group of clients that contend with each other. Each run has ALWA
 from tests.chaos.clients import job_clients, lock_clients, queue_clients, step_clients
 from tests.chaos.clients.cache_clients import CACHE_CLIENTS
 from tests.chaos.clients.coalescing_clients import COALESCING
+from tests.chaos.clients.combined_lock_clients import COMBINED_LOCK_CLIENTS
 from tests.chaos.clients.counter_clients import COUNTER_CLIENTS
 from tests.chaos.clients.dead_letter_clients import DEAD_LETTER_CLIENTS
 from tests.chaos.workload import ClientFunction
 from tests.simulator.clients import programs
+from tests.simulator.clients.concurrent_locks import CONCURRENT_LOCKS
 from tests.simulator.clients.concurrent_puts import CONCURRENT_PUTS
 from tests.simulator.clients.key_slots import KEY_SLOTS
 from tests.simulator.clients.lease_holders import LEASE_HOLDERS
@@ -39,4 +41,5 @@ WORKLOADS: tuple[tuple[ClientFunction, ...], ...] = (
     COALESCING,
     CONCURRENT_PUTS,
     KEY_SLOTS,
+    (*CONCURRENT_LOCKS, *COMBINED_LOCK_CLIENTS),
 )

@@ -37,10 +37,10 @@ class Program:
         return recorder.add(Event(self.name, operation, target, began_ms, now_ms, outcome, code, values=values))
 
     @asynccontextmanager
-    async def lock(self, *resources: str, shared: bool = False) -> AsyncIterator[Any]:
+    async def lock(self, *resources: str, shared: bool = False, **times: float) -> AsyncIterator[Any]:
         """Wrap `sp.lock` or `sp.locks`, and record the lease that the library reports as grants and renewals."""
         rng, asked_ms = self.rng, self.context.recorder.now_ms()
-        options: dict[str, Any] = {"ttl": rng.uniform(0.3, 1.0), "wait": rng.choice((0.0, 0.3, 2.0))}
+        options: dict[str, Any] = {"ttl": rng.uniform(0.3, 1.0), "wait": rng.choice((0.0, 0.3, 2.0))} | times
         options |= {"owner": self.name} | ({"shared": True} if shared else {})
         lock = self.sp.lock(*resources, **options) if len(resources) == 1 else self.sp.locks(*resources, **options)
         held = None
