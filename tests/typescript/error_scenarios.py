@@ -14,7 +14,8 @@ def expect_error(stage: Stage, client: Program, code: str, retry: str = "no", **
     name = code.title().replace("_", "")
     if stage.language == "node" and name not in _TYPESCRIPT_CLASSES:
         name = "SimpulError"
-    assert (raised := client.expect("raised")) == {"class": name, "code": code, "retry": retry, **fields}, raised
+    raised = client.expect("raised")
+    assert raised == {"class": name, "code": code, "retry": retry, **fields}, raised
 
 
 def errors_of_locks(stage: Stage) -> None:
