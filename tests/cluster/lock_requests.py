@@ -101,6 +101,5 @@ def holders(node: TimedNode, resource: str) -> list[str]:
 
 
 def acquire_held(node: TimedNode, owner: str, **more: Any) -> dict[str, Any]:
-    body = {"resource": "held", "owner": owner, "timeout": 0, **more}
-    answer: dict[str, Any] = node.post("/lock/acquire", body).json
-    return answer
+    """Acquire the lock named `held`."""
+    return acquire(node, "held", owner, **more)

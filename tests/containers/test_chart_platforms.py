@@ -14,7 +14,6 @@ from tests.harness.support import ROOT
 
 pytestmark = HELM_MARKS
 
-__all__ = ["pytestmark"]
 
 FIRST_RELEASE = COMMITS["0.11.0"]
 

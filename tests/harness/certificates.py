@@ -1,4 +1,4 @@
-"""Certificates for nodes of tests, which `simpul certs` makes."""
+"""Certificates for tests: those that `simpul certs` makes for nodes, and self-signed ones for other servers."""
 
 import ssl
 import subprocess
