@@ -29,6 +29,8 @@ NAMES = (
     "client",
     "replicas",
     "growth",
+    "polling",
+    "features",
     "search",
     "task_stats",
     "sizes",

@@ -22,9 +22,10 @@ class Busy(BenchError):
 
 
 class Caller:
-    def __init__(self, port: int, id_ttl_ms: int = bodies.ID_TTL_MS) -> None:
+    def __init__(self, port: int, id_ttl_ms: int = bodies.ID_TTL_MS, *, key: str = "") -> None:
         self._port = port
         self._id_ttl_line = f"{bodies.ID_TTL_HEADER}: {id_ttl_ms}\r\n"
+        self._key_line = f"Authorization: Bearer {key}\r\n" if key else ""
         self._socket: socket.socket | None = None
         self._answered_at = 0.0
 
@@ -46,7 +47,8 @@ class Caller:
             self._socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         content = orjson.dumps(body)
         id_ttl_line = self._id_ttl_line if bodies.has_id_ttl(path, body) else ""
-        head = f"POST {path} HTTP/1.1\r\nHost: localhost\r\nContent-Length: {len(content)}\r\n{id_ttl_line}\r\n"
+        more_lines = self._key_line + id_ttl_line
+        head = f"POST {path} HTTP/1.1\r\nHost: localhost\r\nContent-Length: {len(content)}\r\n{more_lines}\r\n"
         self._socket.sendall(head.encode() + content)
 
     def is_answered(self) -> bool:

@@ -30,10 +30,10 @@ Wave = Callable[[], int]
 class Crowd:
     """The callers of one node."""
 
-    def __init__(self, stage: Stage, node: NodeProcess, redis: RedisServer) -> None:
+    def __init__(self, stage: Stage, node: NodeProcess, redis: RedisServer, *, key: str = "") -> None:
         self.node = node
         self.redis = redis
-        self._callers = [stage.enter_context(Caller(node.port)) for _ in range(WAVE)]
+        self._callers = [stage.enter_context(Caller(node.port, key=key)) for _ in range(WAVE)]
 
     def ask(self, path: str, wave: Sequence[bodies.Body]) -> list[Any]:
         callers = self._callers[: len(wave)]

@@ -1,21 +1,16 @@
 """Calls a second of one Python program with one caller, on Simpul and on the library that it replaces.
 
-The slower rows spend their CPU time as follows. The shares were estimated on 0.9.0; `make bench` does not update them.
+The slower rows do this work:
 
-* `with lock`, `get` and `set`. A lock takes two requests and the others one, each with one script call. The client uses
-  30 % of the time, the node 40 % and Redis 30 %. Client and node spend a third to a half of their time on sending,
-  receiving and waking up, and no function of Simpul takes more than about 10 %. A script costs Redis two to three times
-  as much as the peer's command: it also checks the fence, and a write stores its outcome for retries. `set` also
-  updates the eviction index.
-* 50 kB. The cached page compresses to a sixth of its size, and travels as base64 in JSON. Decompression is about a
-  seventh of the time. Without compression, the call is no faster, and the value takes six times the memory in Redis.
-* `strong` off. This is one hop, as for the peer. The client needs less time than the peer's, but the node's Python
-  takes almost twice as long to respond as Redis does.
+* `with lock`, `get` and `set`. A lock takes two requests and the others one, each with one script call. A script does
+  more than the peer's command: it checks the fence, and a write stores its outcome for retries. `set` also updates the
+  eviction index.
+* 50 kB. The cached page is compressed, and travels as base64 in JSON.
+* `strong` off. This is one hop, as for the peer, but Python responds instead of Redis.
 * A Celery task takes four requests: publish, consume, store the result and wait for it. Acknowledgements share one
-  request every 20 ms. The caller and the worker use no more CPU than on Redis, so the difference is the node and its
-  six script calls.
-* A job takes four requests: publish, consume, acknowledge with the result and wait for it. With their five or six
-  script calls, the node and Redis use more than two thirds of the time. With a backlog, many jobs share each request.
+  request every 20 ms.
+* A job takes four requests: publish, consume, acknowledge with the result and wait for it. With a backlog, many jobs
+  share each request.
 """
 
 from collections.abc import Callable, Iterator

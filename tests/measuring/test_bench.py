@@ -25,6 +25,8 @@ def bench(*arguments: str) -> subprocess.CompletedProcess[str]:
         "client",
         "replicas",
         "growth",
+        "polling",
+        "features",
         "search",
         "sizes",
         "sleeps",
