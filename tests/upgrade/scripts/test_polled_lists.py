@@ -6,7 +6,6 @@ from pathlib import Path
 import pytest
 
 from tests.harness.support import NodeProcess, RedisServer, running, wait_until
-from tests.upgrade.releases import Release
 
 
 @pytest.mark.slow
