@@ -18,6 +18,7 @@ from tests.harness.support import DEFAULT_FLAVOUR, ROOT
 NAMES = (
     "programs",
     "coroutines",
+    "locks",
     "endpoints",
     "peers",
     "node",
@@ -40,7 +41,7 @@ NAMES = (
     "cost",
     "middleware",
 )
-COMPARING = ("cost", "replicas", "sleeps", "start")
+COMPARING = ("cost", "locks", "replicas", "sleeps", "start")
 """The measurements that take --against."""
 PAGE = ROOT / "docs" / "performance.md"
 

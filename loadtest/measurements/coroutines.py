@@ -4,7 +4,6 @@ The slower rows spend their CPU time as follows. The shares were estimated on 0.
 
 * A single call. The client uses 60 % of the time of a plain `get`, and about a third for the other calls. Half of the
   client's time goes to asyncio's event loop and the socket.
-* Locks with 32 callers use both cores fully. The node uses 40 %, and the client about a third.
 * A job costs the same requests as in a blocking program. With 32 callers, publishes, fetches and acknowledgements share
   requests. But each `result` keeps its own request and two script calls: before and after the job's end.
 * Five steps add six round trips, one after the other: one reads the journal, and each step is stored before the next

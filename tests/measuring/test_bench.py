@@ -22,6 +22,7 @@ def bench(*arguments: str) -> subprocess.CompletedProcess[str]:
     "name",
     [
         "coroutines",
+        "locks",
         "client",
         "replicas",
         "growth",
