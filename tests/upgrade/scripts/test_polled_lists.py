@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.harness.releases import COMMITS, Release
 from tests.harness.support import NodeProcess, RedisServer, running, wait_until
 
 
@@ -12,7 +13,7 @@ from tests.harness.support import NodeProcess, RedisServer, running, wait_until
 def test_locks_waits_and_schedules_are_listed_with_the_scripts_of_0_11_0(tmp_path: Path, server: RedisServer) -> None:
     node = NodeProcess(tmp_path / "node", server.url)
     founder = NodeProcess(tmp_path / "node", server.url, HTTP_PORT=str(node.port))
-    with running([Release("f4f14a40", tmp_path).install(founder)]):
+    with running([Release(COMMITS["0.11.0"], tmp_path).install(founder)]):
         founder.ok("/queue/schedule", topic="t", name="nightly", data=1, cron="0 3 * * *")
         founder.ok("/lock/acquire", resource="r", owner="alice", ttl_ms=600_000)
     with ThreadPoolExecutor() as pool, running([node]):
