@@ -1,13 +1,11 @@
 """Calls a second of one asyncio program with 1 and 32 callers, on Simpul and on the library that it replaces.
 
-The slower rows spend their CPU time as follows. The shares were estimated on 0.9.0; `make bench` does not update them.
+Jobs do this work:
 
-* A single call. The client uses 60 % of the time of a plain `get`, and about a third for the other calls. Half of the
-  client's time goes to asyncio's event loop and the socket.
 * A job costs the same requests as in a blocking program. With 32 callers, publishes, fetches and acknowledgements share
   requests. But each `result` keeps its own request and two script calls: before and after the job's end.
 * Five steps add six round trips, one after the other: one reads the journal, and each step is stored before the next
-  begins. Steps of different jobs share no request. The worker, the node and Redis use about a third of the time each.
+  begins. Steps of different jobs share no request.
 """
 
 import asyncio
