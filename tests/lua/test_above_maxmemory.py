@@ -10,9 +10,9 @@ from simpul_server.limits import LEASE_MS_SHORT
 from simpul_server.store.lua_build.bundle import shipped
 from simpul_server.store.scripts.script_call import Script
 from tests.lua import groups
+from tests.lua.every_script import MUTATIONS, call, prepare
 from tests.lua.memory_rules import CALLER_DECIDES, DISPENSABLE, ESSENTIAL, classes_of, describe, must_pass, scripts_of
 from tests.lua.runner import Message, Runner, detail, out_of_memory
-from tests.lua.test_every_script import MUTATIONS, call, prepare
 
 WRITING = {name for name, script in shipped().scripts.items() if script.writes}
 REFUSABLE = dict.fromkeys(DISPENSABLE & WRITING, "it is DISPENSABLE") | {

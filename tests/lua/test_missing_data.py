@@ -7,8 +7,8 @@ import pytest
 
 from simpul_server.store.lua_build.bundle import LuaScript
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer
+from tests.lua.every_script import LINES, MUTATIONS, READS, STATES, call, prepare
 from tests.lua.runner import Runner
-from tests.lua.test_every_script import LINES, MUTATIONS, READS, STATES, call, prepare
 
 Command = tuple[Any, ...]
 

@@ -11,8 +11,8 @@ import pytest
 from simpul_server.limits import ATOMIC_OPERATIONS_MAX, PAYLOAD_BYTES_MAX
 from simpul_server.queue.publishing.outgoing import pack_texts
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer
+from tests.lua import every_script as every
 from tests.lua import groups
-from tests.lua import test_every_script as every
 from tests.lua.metered_runner import MeteredRunner
 from tests.lua.queue.admin.import_calls import imported
 from tests.lua.runner import Message, Runner, delivery_named, pack

@@ -3,14 +3,7 @@
 import msgspec
 import pytest
 
-from tests.lua.queue.publishing.fan_out import (
-    A,
-    B,
-    fan,
-    payloads,
-    subscribe,
-    unsubscribe,  # noqa: F401
-)
+from tests.lua.queue.publishing.fan_out import A, B, fan, payloads, subscribe
 from tests.lua.runner import SESSION, Message, Runner, published_on
 
 
