@@ -55,8 +55,9 @@ mypy = $(BIN)/mypy --no-error-summary --platform $(1) --cache-dir .mypy_cache/$(
 types: $(VENV)/.test  ## mypy --strict for Linux and macOS, and over the client for Windows
 	@echo "types"; $(call mypy,linux) && $(call mypy,darwin) && $(call mypy,win32) --package simpul
 
-imports: $(VENV)/.test  ## import-linter: modules import downwards only
+imports: $(VENV)/.test  ## Modules import downwards only, and none imports a test module
 	@echo "imports"; said=$$($(BIN)/lint-imports 2>&1) || { echo "$$said"; exit 1; }
+	@$(BIN)/python -m tests.harness.import_contract
 
 lua: $(VENV)/.run  ## luacheck over the sources in lua/, and over the built scripts
 	@rm -rf $(LUA_DUMP); $(BIN)/simpul scripts dump $(LUA_DUMP)
