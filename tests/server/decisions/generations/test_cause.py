@@ -72,6 +72,11 @@ def test_stored_text_of_another_cause_is_unchanged(origin, facts, text):
     assert not parse(text).has_empty_partition
 
 
+def test_clock_jump_does_not_hide_an_emptying():
+    verdict = Verdict("r", PARTITIONS, SAME, losses=(MISSING, MISSING), clock_jump_ms=9_000)
+    assert describe([verdict]) == "Redis at r was emptied"
+
+
 def test_marks_that_other_releases_read_are_unchanged():
     cause = Cause("why", is_only_clock_jump=True, has_unreached_partitions=True)
     assert cause.text == "clock jump: why; some partitions could not be reached"

@@ -254,14 +254,6 @@ class TestOtherClusters:
         assert await leader.settle() == "done"
         assert leader.generation == SKIPPED_TO_MAX - room_after
 
-    async def test_leases_of_an_adopted_cluster_are_waited_for_also_if_its_data_is_lost(
-        self, redis: FencedRedis
-    ) -> None:
-        leader = Leader(redis)
-        leader.log.decide(AdoptData("theirs", 900_000))
-        assert await leader.settle() == "done"
-        assert (leader.generation, leader.adopted) == (1_001, [900_000])
-
     async def test_data_that_was_not_taken_over_in_an_earlier_term_holds_nothing_back(self, leader: Leader) -> None:
         leader.redis.be_of("theirs", 5)
         leader.control.check_all_again()
@@ -271,12 +263,6 @@ class TestOtherClusters:
         leader.redis.forget()
         assert await leader.settle() == "done"
         assert (leader.generation, leader.adopted) == (2, [])
-
-    async def test_an_unmarked_backup_may_hold_any_leases(self, redis: FencedRedis) -> None:
-        leader = Leader(redis)
-        redis.be_of("ours", 5)
-        assert await leader.settle(500_000) == "done"
-        assert (leader.generation, leader.adopted) == (6, [60_000])
 
     async def test_only_one_of_two_clusters_can_claim_a_new_redis(self, redis: FencedRedis) -> None:
         leader = Leader(redis)

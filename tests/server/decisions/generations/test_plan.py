@@ -74,6 +74,12 @@ def installed(records):
     records.on_installed(FIRST, CURRENT)
 
 
+def removed(records):
+    """It removed the fence, because the hourly limit delayed the next generation."""
+    installed(records)
+    records.on_removing_fences({FIRST})
+
+
 def new_term(records):
     refused(records)
     records.on_new_term()
@@ -164,6 +170,7 @@ SCENARIOS = {
     "restart": (Seen(RESTARTED), 6, "maybe", "quarantined"),
     "clean restart": (Seen(RESTARTED, was_restarted_cleanly=True), 6, "none", "quarantined"),
     "added primary": (Seen(RESTARTED, may_be_added=True), 6, "none", "quarantined"),
+    "added primary that hides an id": (Seen(process("added", UNKNOWN), may_be_added=True), 6, "maybe", "quarantined"),
     "complete replica": (Seen(COMPLETE), 6, "none", "open"),
     "complete replica during a restoration": (Seen(COMPLETE, CLOSED), 6, "none", "quarantined"),
     "complete replica that was flushed": (Seen(COMPLETE, MISSING), 6, "lost", "quarantined"),
@@ -180,9 +187,11 @@ SCENARIOS = {
     "excused replica whose clock is ahead": (Seen(EXCUSED, jump_ms=9_000), 6, "none", "quarantined"),
     "unreached during a jump": (Seen(ACCEPTED, PREVIOUS, unreached, JUMP), 5, "none", "closed"),
     "unreached during a jump, and empty": (Seen(ACCEPTED, MISSING, unreached, JUMP), 5, "none", "quarantined"),
+    "unreached during a jump, and restarted": (Seen(RESTARTED, PREVIOUS, unreached, JUMP), 6, "maybe", "quarantined"),
     # Interrupted installations
     "unreached": (Seen(ACCEPTED, PREVIOUS, unreached), 5, "none", "quarantined"),
     "unreached, and empty": (Seen(ACCEPTED, MISSING, unreached), 5, "none", "quarantined"),
+    "unreached, with an undecided generation": (Seen(ACCEPTED, NEWER, unreached), 9, "lost", "quarantined"),
     "fence refused": (Seen(ACCEPTED, PREVIOUS, refused), 5, "none", "quarantined"),
     "fence refused, then flushed": (Seen(ACCEPTED, MISSING, refused), 6, "lost", "quarantined"),
     "reply lost, fence is there": (Seen(ACCEPTED, IN_ORDER, reply_lost), 5, "none", "unchanged"),
@@ -191,6 +200,9 @@ SCENARIOS = {
     "new term, as recorded": (Seen(ACCEPTED, PREVIOUS, new_term, is_as_recorded=True), 6, "none", "quarantined"),
     "new term, not as recorded": (Seen(ACCEPTED, PREVIOUS, new_term), 6, "lost", "quarantined"),
     "new term, never reached": (Seen(ACCEPTED, PREVIOUS, new_term, may_lack_records=True), 6, "maybe", "quarantined"),
+    "new term, and empty": (Seen(ACCEPTED, MISSING, new_term, may_lack_records=True), 6, "lost", "quarantined"),
+    "removed by this leader": (Seen(RESTARTED, MISSING, removed, is_as_recorded=True), 6, "maybe", "quarantined"),
+    "removed by another leader": (Seen(RESTARTED, MISSING, new_term, is_as_recorded=True), 6, "maybe", "quarantined"),
     "record outlived the installation": (Seen(finding=PREVIOUS, is_as_recorded=True), 6, "lost", "quarantined"),
 }
 
@@ -203,6 +215,10 @@ def test_scenario_gets_its_generation_report_and_fence(seen, generation, report,
 
 def test_clock_jump_does_not_spare_another_primary_its_quarantine():
     assert decide(Seen(jump_ms=9_000), Seen(RESTARTED)) == Decided(6, "maybe", "quarantined", "quarantined")
+
+
+def test_certain_loss_is_reported_although_another_primary_was_only_restarted():
+    assert decide(Seen(finding=MISSING), Seen(RESTARTED)) == Decided(6, "lost", "quarantined", "quarantined")
 
 
 @pytest.mark.parametrize("before", [unreached, refused, reply_lost, installed, new_term])
