@@ -12,8 +12,9 @@ pytestmark = pytest.mark.slow
 
 @pytest.fixture(scope="module", autouse=True)
 def other_keys(node: NodeProcess) -> None:
-    with redis.Redis.from_url(node.env["REDIS_URL"]) as client:
-        client.eval("for number = 1, 60000 do redis.call('SET', 'other:' .. number, 1) end", 0)
+    with redis.Redis.from_url(node.env["REDIS_URL"], socket_timeout=None) as client:
+        for batch in range(60):
+            client.mset({f"other:{batch}:{number}": 1 for number in range(1000)})
 
 
 def test_locks_page_searches_until_it_has_all_locks_and_then_refreshes_them(page: Page, node: NodeProcess) -> None:
