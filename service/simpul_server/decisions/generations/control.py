@@ -46,6 +46,11 @@ class _Inspection(NamedTuple):
     in_sync_index: int
     """The decision on the in-sync replicas by which they were judged."""
 
+    @property
+    def affected(self) -> Connected:
+        """The primaries that cannot serve without a new generation."""
+        return {link: self.primaries[link] for link, verdict in self.verdicts.items() if verdict.needs_new_generation}
+
 
 class GenerationControl:
     """Only one of its coroutines may run at a time."""
@@ -120,9 +125,11 @@ class GenerationControl:
         if awaits_first_generation(state) and not inspection.has_all_primaries:
             return
         new = plan.next_generation(state, self._records, inspection.verdicts.values())
-        if new is not None and not await self._begin_generation(new, inspection):
-            return
-        await self._install_fences(inspection)
+        if new is not None and await self._prepare_generation(new, inspection.affected):
+            if await self._begin_generation(new, inspection):
+                await self._install_fences(inspection)
+        elif not awaits_first_generation(state):
+            await self._install_fences(inspection)  # those of the current generation
 
     async def restore(self) -> None:
         """Step 4. Raises NotCommitted, or the error of a primary if none has worked in this pass."""
@@ -155,21 +162,30 @@ class GenerationControl:
         has_all_primaries = were_all_connected and len(verdicts) == len(connected)
         return _Inspection(verdicts, self._checks.working(connected), has_all_primaries, in_sync_index)
 
+    async def _prepare_generation(self, new: NewGeneration, affected: Connected) -> bool:
+        """Returns whether the generation may begin now. If not, all primaries that need it count as failed."""
+        for link in affected:
+            with self._checks.isolate(link):
+                await self._writer.try_write(link)
+        writable = self._checks.working(affected)
+        if not writable:
+            return False
+        if self._proposer.is_delayed():
+            await self._stop_service(writable, new)
+            return False
+        return True
+
+    async def _stop_service(self, primaries: Connected, delayed: NewGeneration) -> None:
+        for link in primaries:
+            with self._checks.isolate(link):
+                await self._writer.remove_fences(link, delayed)
+                raise Refused(GenerationDelayed(limit=RAISES_AN_HOUR))
+
     async def _begin_generation(self, new: NewGeneration, inspection: _Inspection) -> bool:
-        """Returns whether the pass goes on. If the generation cannot begin yet, the primaries that need it have failed,
-        and the others can still get the fence of the current one."""
-        state = self._machine.state
-        affected = {
-            link: incarnation
-            for link, incarnation in inspection.primaries.items()
-            if inspection.verdicts[link].needs_new_generation
-        }
-        await self._probe(affected, new)
-        if not self._checks.working(affected):
-            return not awaits_first_generation(state)
+        """Returns whether the generation has begun."""
         has_recorded_all = await self._record_findings(inspection.primaries, new)
         if not (has_recorded_all and inspection.has_all_primaries):
-            if awaits_first_generation(state) or not self._checks.working(affected):
+            if awaits_first_generation(self._machine.state) or not self._checks.working(inspection.affected):
                 return False
             new = plan.with_unreached_partitions(new)
         await self._proposer.propose(
@@ -177,19 +193,6 @@ class GenerationControl:
         )
         self._writer.on_generation(new, inspection.primaries)
         return True
-
-    async def _probe(self, affected: Connected, new: NewGeneration) -> None:
-        """Fails each primary that could not get the new fence now: those that refuse writes, and all of them while the
-        hourly limit delays the generation."""
-        for link in affected:
-            with self._checks.isolate(link):
-                await self._writer.try_write(link)
-        writable = self._checks.working(affected)
-        if writable and self._proposer.is_delayed():
-            for link in writable:
-                with self._checks.isolate(link):
-                    await self._writer.remove_fences(link, new)
-                    raise Refused(GenerationDelayed(limit=RAISES_AN_HOUR))
 
     async def _record_findings(self, inspected: Connected, new: NewGeneration) -> bool:
         """Returns whether every partition of these primaries has its findings recorded."""

@@ -162,7 +162,7 @@ def test_partition_emptied_after_the_check_is_fenced_only_if_it_awaits_the_fence
 
 def test_partition_with_an_unknown_fence_is_quarantined_although_the_log_has_only_clock_jumps():
     state = State(generations=[Generation(9, Cause("why", is_only_clock_jump=True).text, 0, ())])
-    assert plan.next_fence(state, PartitionRecord(found=3, must_close=True), 30_000).quarantine_ms == 30_000
+    assert plan.next_fence(state, PartitionRecord(found=3, needs_restoration=True), 30_000).quarantine_ms == 30_000
 
 
 def test_partition_that_was_not_inspected_keeps_no_earlier_finding_and_gets_its_fence_later():

@@ -1,6 +1,7 @@
-"""Why a generation began. This is the only writer and parser of the text that the log stores as `Generation.why`.
+"""Why a generation began. This is the node's only writer and parser of the stored text, `Generation.why`.
 
-Nodes of other releases parse the same text, so the constants here must not change.
+Nodes of other releases parse the same text, and so do clients that cannot use GET /cluster/emptied. So the constants
+here must not change.
 """
 
 from collections.abc import Collection

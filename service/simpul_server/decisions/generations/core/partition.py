@@ -31,11 +31,11 @@ class PartitionRecord(NamedTuple):
     """The highest such generation in this term, since the last generation began. A lower one is always a loss."""
     is_outdated: bool = False
     """Whether this pass must install a fence."""
-    must_close: bool = False
-    """Whether that must be the closed fence, because holds may be missing."""
+    needs_restoration: bool = False
+    """Whether this pass has found that holds may be missing. Then it installs the closed fence."""
     installation: Installation = Installation.NOT_DUE
     is_closed: bool = False
-    """Whether it has the closed fence, or may have it."""
+    """Whether Redis has the closed fence, or may have it."""
     adopted_from: str = ""
     """The adopted cluster whose data was last found in it."""
     is_restored: bool = False
@@ -58,7 +58,7 @@ class PartitionRecord(NamedTuple):
 
     def check_began(self) -> Self:
         """A partition that still awaits its fence may have lost its data since the generation began."""
-        return self._replace(found=None, is_outdated=False, must_close=self.awaits_fence)
+        return self._replace(found=None, is_outdated=False, needs_restoration=self.awaits_fence)
 
     def seen(self, generation: int) -> Self:
         """The part of `checked` that also applies to data that this cluster must not touch."""
@@ -69,7 +69,7 @@ class PartitionRecord(NamedTuple):
             is_closed=finding.kind is Found.CLOSED, adopted_from=finding.other_cluster or self.adopted_from
         )
         if finding.is_in_order:
-            return record._replace(installation=Installation.NOT_DUE, must_close=False)
+            return record._replace(installation=Installation.NOT_DUE, needs_restoration=False)
         return record._replace(is_outdated=True)
 
     # Fencing
@@ -84,7 +84,7 @@ class PartitionRecord(NamedTuple):
             installation=Installation.PENDING,
             highest_found=self.found or 0,
             is_outdated=is_inspected,
-            must_close=self.must_close or needs_restoration,
+            needs_restoration=self.needs_restoration or needs_restoration,
         )
 
     def closing(self) -> Self:

@@ -133,7 +133,7 @@ def fences_to_remove(delayed: NewGeneration, records: Records, partitions: Itera
 def next_fence(state: State, record: PartitionRecord, old_leases_ms: int) -> NewFence:
     """The fence for an outdated partition. `old_leases_ms`: how long leases of older generations can still run."""
     # A partition that is being restored for the last generation has not been opened yet.
-    is_closed = record.must_close or record.is_closed
+    is_closed = record.needs_restoration or record.is_closed
     needs_quarantine = is_closed and not _has_only_clock_jumps_since(state.generations, record.found or 0)
     if_lost_ms = old_leases_ms if len(state.generations) > 1 else 0
     return NewFence(
