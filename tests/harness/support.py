@@ -239,6 +239,7 @@ class RedisServer:
         return [*command, "--save", "", "--logfile", str(self.folder / "server.log"), *self._options, *options]
 
     def client(self, **options: Any) -> "redis.Redis":
+        options.setdefault("socket_timeout", DEADLINE_S)  # the default of redis-py is too short for a busy machine
         return redis.Redis(host="127.0.0.1", port=self.port, protocol=2, driver_info=_DRIVER, **options)
 
     def kept_client(self, user: str = "default") -> "redis.Redis":
