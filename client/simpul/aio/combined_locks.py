@@ -56,7 +56,7 @@ class CombinedLocks(Combiner[SharedAttempt]):
             if gates and not gates.keys().isdisjoint(call.locks):
                 began_at = steady_s()
                 await self._order.wait(call.locks, timeout_s / 2)  # the other half is for its own request
-                call = delayed(call, steady_s() - began_at)
+                call = delayed(call, steady_s() - began_at, timeout_s / 2)
             elif not earlier and len(pending) > 1 and self._may_join(call):
                 if not self._is_offered:
                     return self._note_offer(await client._send(call, {**headers, **HEADER}, timeout_s))

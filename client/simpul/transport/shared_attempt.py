@@ -5,6 +5,7 @@ Such a request is sent only once. It counts as the first attempt of each of its 
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable
 
 import msgspec
@@ -22,10 +23,12 @@ class AttemptFailed(Exception):
     """The request was refused, or its outcome is unknown."""
 
 
-def delayed(call: Call, delay_s: float) -> Call:
-    """The call, with its deadline unchanged although it is sent this much later.
+def delayed(call: Call, delay_s: float, spent_s_max: float) -> Call:
+    """The call, with its deadline unchanged although it is sent this much later. The delay uses its wait, and then at
+    most `spent_s_max` of its timeout: a blocked event loop must not make a healthy node look unresponsive.
 
     A short delay leaves its wait as it is, because nodes recognize a standby by the longest wait."""
+    delay_s = min(delay_s, call.waits_s + spent_s_max)
     if call.with_wait is not None and delay_s > _NEGLIGIBLE_DELAY_S:
         waited_s = min(delay_s, call.waits_s)
         shorter = call.with_wait(call.waits_s - waited_s)
@@ -62,7 +65,8 @@ class SharedAttempt(Exchange):
         """The exchange of a call that got no reply from this attempt. Raises the call's error if it may not retry."""
         if self._replay is None:
             spent_s = self._timeout_s - self._left_s
-            exchange = Exchange(self._nodes, delayed(call, spent_s), timeout_s, fail_fast=self._fail_fast)
+            spent_s_max = timeout_s / 2 if self._node else math.inf  # with a node, the attempt got a response
+            exchange = Exchange(self._nodes, delayed(call, spent_s, spent_s_max), timeout_s, fail_fast=self._fail_fast)
             if not self._node:
                 exchange.left_queue(0.0)
             return exchange

@@ -218,6 +218,26 @@ async def test_each_call_keeps_its_own_deadline_when_its_group_times_out(program
     assert program.sent_alone(held.names[0])[0]["timeout"] < 300
 
 
+async def test_loop_that_is_blocked_during_a_group_leaves_time_for_later_requests(program: Program, sp, monkeypatch):
+    timeouts_s, send_to_node = [], program._send
+
+    async def note_timeout(url: str, call: Call, *arguments: Any) -> Any:
+        timeouts_s.append(arguments[-1])
+        return await send_to_node(url, call, *arguments)
+
+    async def block_loop(send: Send) -> Any:
+        response = await send()
+        monkeypatch.setattr(clock, "moved_s", clock.moved_s + DEADLINE_S + 1)
+        return response
+
+    program._send, program.faults[ACQUIRE] = note_timeout, block_loop
+    with sp.lock(program.names[-1], ttl=600):
+        calls = *program.start_acquires(wait=0), program.sp.lock(program.names[-1]).locked()
+        *_, refusal, is_locked = await asyncio.gather(*calls, return_exceptions=True)
+    assert (type(refusal), is_locked) == (LockHeld, True)
+    assert min(timeouts_s) > 0.5
+
+
 async def test_shortened_wait_keeps_the_prefix_of_a_test_namespace(urls: list[str], name: Name, monkeypatch) -> None:
     monkeypatch.setattr("simpul.transport.shared_attempt._NEGLIGIBLE_DELAY_S", 0)
     with namespace(urls[0]):
