@@ -13,6 +13,7 @@ from simpul.common.clock import steady_s
 from simpul.common.owner import current_task
 from simpul.common.seconds import Seconds, to_seconds
 from simpul.error import SimpulError
+from simpul.errors import LockNotHeld, TokenStale
 from simpul.lock import lock_calls
 from simpul.lock.hold import Hold, LockOptions
 from simpul.lock.owner import Claim
@@ -65,7 +66,8 @@ class AsyncHeld(Hold):
             with lock_calls.releasing(self.names):
                 await self._client._call(request, timeout_s=timeout_s)
         except SimpulError as error:
-            self._apply_failed_release(request, error)
+            if not self._has_expired_during_release(error):
+                self._apply_failed_release(request, error)
         except BaseException:
             self._is_release_repeated = True  # the request may or may not have been sent
             try:
@@ -77,6 +79,11 @@ class AsyncHeld(Hold):
         else:
             self._claim.end()
         self._raise_if_lost()
+
+    def _has_expired_during_release(self, error: SimpulError) -> bool:
+        """A blocked loop can delay a release that is in a group, or behind one. The work had ended within the lease."""
+        is_forced = bool(error.fields.get("reason"))
+        return isinstance(error, (LockNotHeld, TokenStale)) and not is_forced and steady_s() >= self._ends_at
 
     def _release_request(self) -> Call:
         """A release in another task is sent at once. Perhaps nobody awaits it, and the loop never runs again."""

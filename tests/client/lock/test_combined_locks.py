@@ -238,6 +238,17 @@ async def test_loop_that_is_blocked_during_a_group_leaves_time_for_later_request
     assert min(timeouts_s) > 0.5
 
 
+async def test_lease_that_ends_while_its_release_waits_for_a_group_is_no_loss(program: Program, monkeypatch) -> None:
+    async def expire_leases(send: Send) -> Any:
+        await send()  # this ends the holds, as their expiry would
+        monkeypatch.setattr(clock, "moved_s", clock.moved_s + 61)
+        return await send()
+
+    program.faults[RELEASE] = expire_leases
+    await program.hold_all()
+    assert program.faults == {}
+
+
 async def test_shortened_wait_keeps_the_prefix_of_a_test_namespace(urls: list[str], name: Name, monkeypatch) -> None:
     monkeypatch.setattr("simpul.transport.shared_attempt._NEGLIGIBLE_DELAY_S", 0)
     with namespace(urls[0]):
