@@ -8,11 +8,13 @@ from msgspec import Meta
 from simpul_server.api.names import Name, encode_name
 from simpul_server.api.operation import combined_form_of
 from simpul_server.api.scope import Need, NeedOfEach
+from simpul_server.errors import SimpulError
 from simpul_server.lock.context import LockContext
 from simpul_server.lock.fields import COMBINED_CALLS_MAX, Token
 from simpul_server.lock.lock_keys import lock_keys
-from simpul_server.lock.release import Released
+from simpul_server.lock.release import Released, ReleaseRequest, release
 from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.multi_call_requests import all_at_once
 from simpul_server.store.scripts.script_call import Script
 
 RELEASE_COMBINED = Script("lock.release_combined", rank=Rank.ENDING)
@@ -52,7 +54,7 @@ class CombinedEndings(msgspec.Struct):
     count_undone=CombinedEndings.count_undone,
 )
 async def release_combined(locks: LockContext, request: CombinedReleasesRequest) -> CombinedEndings:
-    """End the plain holds that nobody waits for."""
+    """End the holds. Those that the script leaves, such as locks with waiters, are released one by one."""
     calls = request.calls
     if not locks.may_combine():
         return CombinedEndings([None] * len(calls))
@@ -69,4 +71,20 @@ async def release_combined(locks: LockContext, request: CombinedReleasesRequest)
     for (lock, owner, token), is_released in zip(holds, reply.released, strict=True):
         if is_released:
             locks.leases.ended(lock.lock, owner, token, exits=1)
-    return CombinedEndings([Released() if is_released else None for is_released in reply.released])
+    released: list[Released | None] = [Released()] * len(calls)
+    # If the client had to send these again, waiters would depend on its event loop, which may be blocked or stopped.
+    if remaining := [position for position, is_released in enumerate(reply.released) if not is_released]:
+        outcomes = await all_at_once(_release_alone(locks, calls[position]) for position in remaining)
+        for position, outcome in zip(remaining, outcomes, strict=True):
+            released[position] = outcome
+    return CombinedEndings(released)
+
+
+async def _release_alone(locks: LockContext, call: CombinedRelease) -> Released | None:
+    """None after a refusal, which the client then gets from a single request. Raises OutcomeUnknown."""
+    try:
+        return await release(locks, ReleaseRequest(call.resource, call.owner, call.token))
+    except SimpulError as error:
+        if error.changed_nothing:
+            return None
+        raise

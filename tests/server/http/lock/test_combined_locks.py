@@ -1,6 +1,7 @@
 """The combined forms of /lock/acquire and /lock/release, and when a node offers them."""
 
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from copy import copy
 from typing import Any
 
@@ -83,6 +84,17 @@ def test_acquire_that_is_not_plain_is_left_undone(node: LoopNode, name: Name, op
     special, plain = call_for(name(), **options), call_for(name())
     undone, grant = grants_of(node, special, plain)
     assert (undone, is_held(node, special["resource"]), grant["resource"]) == (None, False, plain["resource"])
+
+
+def test_combined_release_hands_a_lock_to_its_waiter_without_a_second_request(node: LoopNode, name: Name) -> None:
+    awaited, free = grants_of(node, call_for(name()), call_for(name()))
+    call = call_for(awaited["resource"], owner="waiter", request_id=name(), timeout=20)
+    with ThreadPoolExecutor() as pool:
+        waiting = pool.submit(node.ok, "/lock/acquire", **call)
+        wait_until(lambda: node.get(f"/lock/{call['resource']}").json["waiter_count"], "the waiter")
+        released = release(node, awaited, free, free | {"resource": name()}).json["released"]
+        assert list(map(bool, released)) == [True, True, False]
+        assert waiting.result()["token"] > awaited["token"]
 
 
 def test_request_ids_are_private_to_an_api_key(node: LoopNode, name: Name) -> None:
