@@ -87,7 +87,8 @@ class AsyncHeld(Hold):
 
     def _release_request(self) -> Call:
         """A release in another task is sent at once. Perhaps nobody awaits it, and the loop never runs again."""
-        is_acquirer = self._acquirer() is asyncio.current_task(self._loop)
+        acquirer = self._acquirer()
+        is_acquirer = acquirer is not None and acquirer is asyncio.current_task(self._loop)
         return self._options.release(self.owner, self.tokens, may_combine=is_acquirer)
 
     # -- the task that works under the lock

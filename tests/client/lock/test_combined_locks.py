@@ -249,6 +249,13 @@ async def test_lease_that_ends_while_its_release_waits_for_a_group_is_no_loss(pr
     assert program.faults == {}
 
 
+async def test_release_of_a_hold_from_another_event_loop_is_not_combined(program: Program) -> None:
+    holds = [await asyncio.to_thread(asyncio.run, program.sp.lock(name, ttl=60).acquire()) for name in program.names]
+    gc.collect()  # frees the tasks that acquired them
+    await asyncio.gather(*(held.release() for held in holds))
+    assert program.group_sizes(RELEASE) == []
+
+
 async def test_shortened_wait_keeps_the_prefix_of_a_test_namespace(urls: list[str], name: Name, monkeypatch) -> None:
     monkeypatch.setattr("simpul.transport.shared_attempt._NEGLIGIBLE_DELAY_S", 0)
     with namespace(urls[0]):
