@@ -52,27 +52,27 @@ def wait_for_offer(node: LoopNode, name: Name) -> None:
 
 
 @pytest.fixture
-def node(loop_node: LoopNode, name: Name) -> LoopNode:
+def combining_node(loop_node: LoopNode, name: Name) -> LoopNode:
     wait_for_offer(loop_node, name)
     return loop_node
 
 
-def test_node_records_each_grant_and_release_for_a_restoration(node: LoopNode, name: Name) -> None:
-    locks = node.context.locks
-    grants = grants_of(node, *(call_for(name()) for _ in range(20)))
+def test_node_records_each_grant_and_release_for_a_restoration(combining_node: LoopNode, name: Name) -> None:
+    locks = combining_node.context.locks
+    grants = grants_of(combining_node, *(call_for(name()) for _ in range(20)))
     keys = [lock_keys(locks.keys, grant["resource"]) for grant in grants]
     for lock, grant in zip(keys, grants, strict=True):
         assert locks.leases.token_of(lock.lock, b"o") == grant["token"] <= locks.tokens.highest(lock.partition)
-    assert release(node, *grants).json["released"] == [{"released": True}] * 20
+    assert release(combining_node, *grants).json["released"] == [{"released": True}] * 20
     assert not any(locks.leases.token_of(lock.lock, b"o") for lock in keys)
 
 
-def test_single_retry_gets_the_same_grant_and_a_late_copy_gets_none(node: LoopNode, name: Name) -> None:
+def test_single_retry_gets_the_same_grant_and_a_late_copy_gets_none(combining_node: LoopNode, name: Name) -> None:
     call = call_for(name())
-    (grant,) = grants_of(node, call)
-    assert node.ok("/lock/acquire", **call | {"timeout": 3}) | {"ttl_ms": call["ttl_ms"]} == grant
-    release(node, grant)
-    assert grants_of(node, call) == [None]
+    (grant,) = grants_of(combining_node, call)
+    assert combining_node.ok("/lock/acquire", **call | {"timeout": 3}) | {"ttl_ms": call["ttl_ms"]} == grant
+    release(combining_node, grant)
+    assert grants_of(combining_node, call) == [None]
 
 
 @pytest.mark.parametrize(
@@ -80,62 +80,68 @@ def test_single_retry_gets_the_same_grant_and_a_late_copy_gets_none(node: LoopNo
     [{"mode": "shared"}, {"reentrant": True}, {"limit": 2}, {"metadata": 1}, {"ttl_ms": 60_001}, {"request_id": None}],
     ids=str,
 )
-def test_acquire_that_is_not_plain_is_left_undone(node: LoopNode, name: Name, options: Fields) -> None:
+def test_acquire_that_is_not_plain_is_left_undone(combining_node: LoopNode, name: Name, options: Fields) -> None:
     special, plain = call_for(name(), **options), call_for(name())
-    undone, grant = grants_of(node, special, plain)
-    assert (undone, is_held(node, special["resource"]), grant["resource"]) == (None, False, plain["resource"])
+    undone, grant = grants_of(combining_node, special, plain)
+    assert (undone, is_held(combining_node, special["resource"]), grant["resource"]) == (None, False, plain["resource"])
 
 
-def test_combined_release_hands_a_lock_to_its_waiter_without_a_second_request(node: LoopNode, name: Name) -> None:
-    awaited, free = grants_of(node, call_for(name()), call_for(name()))
+def test_combined_release_hands_a_lock_to_its_waiter_without_a_second_request(
+    combining_node: LoopNode, name: Name
+) -> None:
+    awaited, free = grants_of(combining_node, call_for(name()), call_for(name()))
     call = call_for(awaited["resource"], owner="waiter", request_id=name(), timeout=20)
     with ThreadPoolExecutor() as pool:
-        waiting = pool.submit(node.ok, "/lock/acquire", **call)
-        wait_until(lambda: node.get(f"/lock/{call['resource']}").json["waiter_count"], "the waiter")
-        released = release(node, awaited, free, free | {"resource": name()}).json["released"]
+        waiting = pool.submit(combining_node.ok, "/lock/acquire", **call)
+        wait_until(lambda: combining_node.get(f"/lock/{call['resource']}").json["waiter_count"], "the waiter")
+        released = release(combining_node, awaited, free, free | {"resource": name()}).json["released"]
         assert list(map(bool, released)) == [True, True, False]
         assert waiting.result()["token"] > awaited["token"]
 
 
-def test_request_ids_are_private_to_an_api_key(node: LoopNode, name: Name) -> None:
+def test_request_ids_are_private_to_an_api_key(combining_node: LoopNode, name: Name) -> None:
     request_id = name()
     for _ in range(2):
-        key, call = key_for(node, name(), "lock:use:"), call_for(name(), request_id=request_id)
-        (grant,) = grants_of(node, call, Authorization=key)
-        assert node.post("/lock/acquire", call, Authorization=key).json["token"] == grant["token"]
+        key, call = key_for(combining_node, name(), "lock:use:"), call_for(name(), request_id=request_id)
+        (grant,) = grants_of(combining_node, call, Authorization=key)
+        assert combining_node.post("/lock/acquire", call, Authorization=key).json["token"] == grant["token"]
 
 
-def test_each_call_needs_the_scope_of_its_lock(node: LoopNode, name: Name) -> None:
+def test_each_call_needs_the_scope_of_its_lock(combining_node: LoopNode, name: Name) -> None:
     prefix = f"{name()}/"
-    key, calls = key_for(node, name(), f"lock:use:{prefix}"), (call_for(f"{prefix}a"), call_for(name()))
-    assert acquire(node, *calls, Authorization=key).json["code"] == "scope_missing"
-    assert release(node, *grants_of(node, *calls), Authorization=key).json["code"] == "scope_missing"
+    key, calls = key_for(combining_node, name(), f"lock:use:{prefix}"), (call_for(f"{prefix}a"), call_for(name()))
+    assert acquire(combining_node, *calls, Authorization=key).json["code"] == "scope_missing"
+    assert (
+        release(combining_node, *grants_of(combining_node, *calls), Authorization=key).json["code"] == "scope_missing"
+    )
 
 
-def test_metrics_leave_out_the_calls_that_will_be_sent_again(node: LoopNode, name: Name) -> None:
-    responses = node.context.traffic.responses["/lock/acquire"]
+def test_metrics_leave_out_the_calls_that_will_be_sent_again(combining_node: LoopNode, name: Name) -> None:
+    responses = combining_node.context.traffic.responses["/lock/acquire"]
     before = responses[200]
-    acquire(node, call_for(name()), call_for(name()), call_for(name(), mode="shared"))
+    acquire(combining_node, call_for(name()), call_for(name()), call_for(name(), mode="shared"))
     assert responses[200] == before + 2
 
 
-def test_grants_that_the_node_may_not_confirm_are_withdrawn(node: LoopNode, name: Name, monkeypatch) -> None:
+def test_grants_that_the_node_may_not_confirm_are_withdrawn(combining_node: LoopNode, name: Name, monkeypatch) -> None:
     monkeypatch.setattr(acquire_combined, "record_leases", lambda *_: False)
     names = name(), name()
-    assert acquire(node, *map(call_for, names)).json["code"] == "outcome_unknown"
-    wait_until(lambda: not any(is_held(node, resource) for resource in names), "the withdrawals")
+    assert acquire(combining_node, *map(call_for, names)).json["code"] == "outcome_unknown"
+    wait_until(lambda: not any(is_held(combining_node, resource) for resource in names), "the withdrawals")
 
 
-def test_lost_response_withdraws_the_grants_that_no_retry_has_received(node: LoopNode, name: Name, monkeypatch) -> None:
+def test_lost_response_withdraws_the_grants_that_no_retry_has_received(
+    combining_node: LoopNode, name: Name, monkeypatch
+) -> None:
     rollbacks: list[Callable[[], None]] = []
     monkeypatch.setattr(RemoteCaller, "on_response_lost", lambda _, rollback: rollbacks.append(rollback))
     retried, abandoned = name(), name()
-    acquire(node, call_for(retried), call_for(abandoned))
+    acquire(combining_node, call_for(retried), call_for(abandoned))
     # The first response counts as lost once the retry has its grant.
     monkeypatch.setattr(RemoteCaller, "on_response_lost", lambda *_: rollbacks.pop()())
-    node.ok("/lock/acquire", **call_for(retried))
-    wait_until(lambda: not is_held(node, abandoned), "the withdrawal")
-    assert is_held(node, retried)
+    combining_node.ok("/lock/acquire", **call_for(retried))
+    wait_until(lambda: not is_held(combining_node, abandoned), "the withdrawal")
+    assert is_held(combining_node, retried)
 
 
 OBSTACLES = {
@@ -146,11 +152,13 @@ OBSTACLES = {
 
 
 @pytest.mark.parametrize("obstacle", OBSTACLES)
-def test_nothing_is_combined_with_shards_eviction_or_earlier_scripts(node, name, monkeypatch, obstacle: str) -> None:
-    (grant,) = grants_of(node, call_for(name()))
+def test_nothing_is_combined_with_shards_eviction_or_earlier_scripts(
+    combining_node, name, monkeypatch, obstacle: str
+) -> None:
+    (grant,) = grants_of(combining_node, call_for(name()))
     monkeypatch.setattr(Scripts, obstacle, OBSTACLES[obstacle])
-    assert acquire(node, call_for(name())).json == {"granted": [None]}
-    assert release(node, grant).json == {"released": [None]}
+    assert acquire(combining_node, call_for(name())).json == {"granted": [None]}
+    assert release(combining_node, grant).json == {"released": [None]}
 
 
 @pytest.mark.slow
