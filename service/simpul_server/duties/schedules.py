@@ -46,7 +46,9 @@ class _Pass:
     blocked: int = 0
     """Number of schedules that have stayed due. The next page skips them, so that they do not starve the others."""
     refusals: dict[str, str] = field(default_factory=dict)
-    """For each topic that has refused a tick, the error code."""
+    """For each topic that has refused its first tick, the error code."""
+    accepting: set[str] = field(default_factory=set)
+    """Topics that have accepted a tick. Their consumers may make room at any moment, so every schedule is tried."""
 
 
 def _needs_room(times: Times, spec: Spec, tick: int, now_ms: int) -> bool:
@@ -113,10 +115,13 @@ class FireSchedules:
             fired, next_at = fired[:half], fired[half]
         part = f"schedule {name} of topic {topic_name}"
         if not reply.is_ok:
-            this_pass.refusals[topic_name] = reply.code
+            if topic_name not in this_pass.accepting:
+                this_pass.refusals[topic_name] = reply.code
             if reply.code != "topic_paused":
                 self._failures.failed(reply.code, part)
             return False
+        if fired:
+            this_pass.accepting.add(topic_name)
         self._failures.succeeded(part)
         self._rates.published(topic, len(fired) * reply.fired)
         return True

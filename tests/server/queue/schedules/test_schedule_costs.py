@@ -55,6 +55,18 @@ async def test_topic_that_refuses_a_tick_is_tried_once_in_each_pass(
     assert [await publishes_of_one_pass(direct_node, duty) for _ in range(2)] == [SEVERAL_PAGES, 0]
 
 
+async def test_topic_that_is_being_drained_gets_more_ticks_in_the_same_pass(
+    direct_node: DirectNode, duty: FireSchedules
+) -> None:
+    await direct_node.ask("/queue/settings", topic="t", max_length=1)
+    for number in range(SEVERAL_PAGES):
+        await add_due(direct_node, f"s{number}")
+    for _page in range(3):
+        await duty.work(direct_node.keys.partition_of(b"t"), DutyAssignment(1, "n1"))
+        (message,) = (await direct_node.ask("/queue/consume", topic="t", max=10))["messages"]
+        await direct_node.ask("/queue/ack", topic="t", receipt=message["receipt"])
+
+
 async def test_full_topic_holds_back_no_schedule_that_needs_no_room_in_it(
     direct_node: DirectNode, duty: FireSchedules
 ) -> None:
