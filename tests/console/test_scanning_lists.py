@@ -1,10 +1,10 @@
-"""Lists that scan Redis find their few rows among many other keys."""
+"""Lists that scan Redis find their few rows among many other keys, at a bounded rate."""
 
 import pytest
 import redis
-from playwright.sync_api import Page, Route, expect
+from playwright.sync_api import Browser, Page, Route, expect
 
-from tests.console.helpers import open_page
+from tests.console.helpers import add_dead_letters, changed_response, open_page
 from tests.harness.support import NodeProcess
 
 pytestmark = pytest.mark.slow
@@ -47,3 +47,23 @@ def test_cache_page_searches_until_it_has_all_keys(page: Page, node: NodeProcess
     node.ok("/cache/mput", items=[{"key": f"rare:{number}", "value": 1} for number in range(10)])
     open_page(page, "caches")
     expect(page.get_by_text("Found 10 keys.")).to_be_visible()
+
+
+def test_many_dead_letters_are_grouped_less_often(browser: Browser, node: NodeProcess) -> None:
+    count_groupings = """() => {
+        const real = fetch;
+        window.groupings = 0;
+        fetch = (url, options) => {
+            if (String(url).includes("dead-groups")) groupings++;
+            return real(url, options);
+        };
+    }"""
+    add_dead_letters(node, "failed", "KeyError")
+    with browser.new_page(base_url=node.url) as page, changed_response(page, "**/queue/failed*", dead=1_000_000):
+        page.clock.install()
+        page.goto("/#/topics/failed/dead")
+        expect(page.get_by_role("link", name="See one")).to_be_visible()
+        page.evaluate(count_groupings)
+        for _ in range(10):
+            page.clock.fast_forward(30_000)
+        assert page.evaluate("groupings") == 1

@@ -5,8 +5,10 @@ import { post } from "./api.js";
 import { Failure, Redrive, purge } from "./messages.js";
 import { ACTIONS, Action, Link, Problem, Table, count, moment, pathOfJob, plural, useLive } from "./parts.js";
 
-// Grouping reads every dead letter.
+// Grouping reads every dead letter, up to 250,000. So more letters are grouped less often.
 const EVERY_MS = 30_000;
+const LETTERS_PER_INTERVAL = 25_000;
+const SLOWDOWN_MAX = 10;
 
 function ForGroup({ about, group, onDone }) {
   const which = { ...about, group: group.group };
@@ -18,8 +20,9 @@ function ForGroup({ about, group, onDone }) {
   </div>`;
 }
 
-export function DeadGroups({ about, changes, onChange }) {
-  const { value, error } = useLive(() => post("/queue/dead-groups", about), [], EVERY_MS, changes);
+export function DeadGroups({ about, total, changes, onChange }) {
+  const slowdown = Math.min(total / LETTERS_PER_INTERVAL, SLOWDOWN_MAX);
+  const { value, error } = useLive(() => post("/queue/dead-groups", about), [], EVERY_MS, changes, slowdown);
   return html`<div><h2>By error</h2>
     <${Problem} error=${error} />
     ${!error && html`<${Table} label="By error" rows=${value?.groups} none="None." idOf=${(group) => group.group} columns=${[

@@ -18,17 +18,20 @@ export const live = { isPaused: false };
 // The data behind an open confirmation dialog must not change.
 export const mustStay = () => live.isPaused || document.hidden || document.querySelector("dialog[open]") !== null;
 
-/** Loads now and every two seconds. `inputs` are the request's dependencies. `changes` counts the user's modifications. */
-export function useLive(load, inputs, everyMs = EVERY_MS, changes = 0) {
+/**
+ * Loads now and every two seconds. `inputs` are the request's dependencies. `changes` counts the user's modifications.
+ * `slowdown` multiplies the interval, and may change between renders.
+ */
+export function useLive(load, inputs, everyMs = EVERY_MS, changes = 0, slowdown = 1) {
   const [found, setFound] = useState({});
   const latest = useRef();
   const shown = useRef();
-  latest.current = load;
+  latest.current = { load, slowdown };
   const reload = useCallback(async (isUnasked = false) => {
     const about = shown.current;
     let next;
     try {
-      next = { value: await latest.current() };
+      next = { value: await latest.current.load() };
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
       next = { error };
@@ -40,7 +43,13 @@ export function useLive(load, inputs, everyMs = EVERY_MS, changes = 0) {
     shown.current = {};
     setFound({});
     reload();
-    const timer = setInterval(() => mustStay() || reload(true), everyMs);
+    let ticks = 0;
+    const timer = setInterval(() => {
+      ticks++;
+      if (mustStay() || ticks < latest.current.slowdown) return;
+      ticks = 0;
+      reload(true);
+    }, everyMs);
     return () => clearInterval(timer);
   }, inputs);
   const known = useRef(changes);

@@ -77,7 +77,7 @@ function Queue({ about, state }) {
     </div>
     <nav class="tabs" aria-label="States">${Object.entries({ ...STATE_TITLES, tasks: "By task" }).map(([item, title]) => html`
       <${Link} to=${pathOf(about, item)} aria-current=${item === state ? "page" : undefined}>${title} ${found?.[item] != null && html`<b>${count(found[item])}</b>`}<//>`)}</nav>
-    ${state === "dead" && found?.dead > 0 && html`<${DeadGroups} about=${about} changes=${changes} onChange=${onChange} />`}
+    ${state === "dead" && found?.dead > 0 && html`<${DeadGroups} about=${about} total=${found.dead} changes=${changes} onChange=${onChange} />`}
     ${state === "tasks" ? html`<${Tasks} about=${about} />`
       : html`<${Messages} key=${state} about=${about} state=${state} total=${found?.[state]} changes=${changes} onChange=${onChange} />`}
     ${found?.errors.length > 0 && state !== "dead" && html`<section><h2>Last errors</h2><${Table} label="Last errors" rows=${found.errors} idOf=${(item) => `${item.at_ms} ${item.id}`} columns=${[
