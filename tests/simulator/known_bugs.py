@@ -371,9 +371,11 @@ def _no_barrier() -> None:
 
 @_known_bug("a Redis that refuses writes costs generations")
 def _wasted_generations() -> None:
-    async def accept(*_: Any) -> None: ...
+    async def accept(*_: Any) -> bool:
+        return True
 
     replace(execute.FenceWriter, "try_write", accept)
+    replace(execute.FenceWriter, "record_findings", accept)  # its write would show the refusal, too
     replace(verdict, "_is_expected", lambda *_: False)
     replace(raise_limit.RaiseLimit, "left_s", lambda *_: 0.0)
 
