@@ -3,7 +3,6 @@
 -- KEYS: fence hold readers reader_holds waiters waiter_info tokens ended_holds
 -- ARGV:
 --   bytes_max=0: the list of holders ends once their owners and metadata have this many bytes; 0 = no limit
---   first_waiter_only=0: 1 = list only the first waiting request
 -- Replies:
 --   OK mode:text limit count waiting waiters[owner:text mode:text waits_ms?] forgotten_ms? holders[owner:text token:digits
 --     expires_in_ms about:bytes]: the same as LOCK_HELD of lock/lib/describe_holders; up to 100 waiting requests in order, and
@@ -42,8 +41,7 @@ end
 local lock, bytes_max, waiters = KEYS.wait_queue, tonumber(ARGV.bytes_max), {}
 local now_ms = Clock.now_ms()
 local mode, limit, count, holders = DescribeHolders.list(lock, now_ms, bytes_max > 0 and bytes_max or math.huge)
-local waiters_max = ARGV.first_waiter_only == "1" and 1 or Limits.lock_waiters_shown_max
-local places = redis.call("ZRANGE", lock.waiters, 0, waiters_max - 1, "WITHSCORES")
+local places = redis.call("ZRANGE", lock.waiters, 0, Limits.lock_waiters_shown_max - 1, "WITHSCORES")
 for at = 1, #places, 2 do
   local waiter, joined_us = places[at], places[at + 1]
   local _, wanted, _, _, _, owner = WaitQueue.parse_waiter(redis.call("HGET", lock.waiter_info, waiter))

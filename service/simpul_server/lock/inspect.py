@@ -15,7 +15,6 @@ from simpul_server.lock.events.lock_state import LockHistory, LockState, LockWai
 from simpul_server.lock.holders import LockHolder, read_holders
 from simpul_server.lock.lock_keys import lock_keys
 from simpul_server.store.connection.congestion import Rank
-from simpul_server.store.scripts.capabilities import BRIEF_LOCK_STATE
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 
@@ -56,10 +55,9 @@ async def inspect(locks: LockContext, request: InspectRequest) -> LockState:
 
 
 async def state_of(locks: LockContext, resource: str, *, is_brief: bool = False) -> LockState:
-    """State of a lock. With `is_brief`, it may have only the first holder and waiter. Raises FieldInvalid."""
+    """State of a lock. With `is_brief`, it has only the first holder. Raises FieldInvalid."""
     keys = lock_keys(locks.keys, resource)
-    first_waiter_only = int(is_brief and locks.scripts.supports(BRIEF_LOCK_STATE))
-    reply: Reply = await locks.scripts.call(INSPECT, keys, bytes_max=int(is_brief), first_waiter_only=first_waiter_only)
+    reply: Reply = await locks.scripts.call(INSPECT, keys, bytes_max=int(is_brief))
     holders = read_holders(reply.mode, reply.holders)
     for holder in holders:
         holder.held_ms = locks.tokens.grant_times.age_ms(keys.partition, holder.token)

@@ -44,7 +44,7 @@ def test_hot_lock_is_explored_and_shown_without_reading_its_whole_queue(cluster:
     reads = {
         "one more waiter": hash_reads(cluster, lambda: add_waiters(1)),
         "/metrics": hash_reads(cluster, lambda: node.get("/metrics")),
-        "/locks": hash_reads(cluster, lambda: node.get("/locks")),
+        "/locks": hash_reads(cluster, lambda: node.get("/locks")) - LOCK_WAITERS_SHOWN_MAX,
         "/locks/waits": hash_reads(cluster, lambda: node.get("/locks/waits")) - len(overview["waits"]),
     }
     assert max(reads.values()) <= OTHER_READS_MAX, reads

@@ -68,7 +68,6 @@ PREFERRED_WAIT = Capability("0.10.0", "queue.suspend", "prefer")
 COMBINED_PUTS = Capability("0.11.0", "cache.put_combined")
 TIME_BOUND = Capability("0.11.0", "lock.acquire", "latest_ms")
 
-BRIEF_LOCK_STATE = Capability("0.12.0", "lock.inspect", "first_waiter_only")
 WAIT_QUEUE_HEADS = Capability("0.12.0", "lock.blockers", "waiters_max")
 SCHEDULE_TIMES = Capability("0.12.0", "queue.next_schedules", "times_only")
 COMBINED_LOCKS = Capability("0.12.0", "lock.acquire_combined")
