@@ -4,7 +4,7 @@ import pytest
 
 from simpul_server.decisions.node import reporter
 from simpul_server.decisions.replicated import commands
-from tests.cluster.lock_requests import acquire_held
+from tests.cluster.lock_requests import acquire, acquire_held
 from tests.simulator.releases import newer_scripts
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
@@ -31,7 +31,7 @@ def test_a_clean_reboot_of_node_and_redis_holds_back_only_the_held_lock(
     cluster.restart_redis(cluster.redis.copy() if keeps_data else b"")
     cluster.pass_time(5)
     reboot(rebooted)
-    assert acquire_held(other, "bob", resource="free", timeout=2).get("granted")
+    assert acquire(other, "free", "bob", timeout=2).get("granted")
     assert [holder["token"] for holder in other.get("/lock/held").json["holders"]] == [token]
     renewal = other.post("/lock/renew", {"resource": "held", "owner": "alice", "token": token})
     assert (renewal.status == 200) is keeps_data, "only Redis can confirm that the lease outlasted the reboot"
@@ -74,13 +74,13 @@ def test_a_node_that_died_long_ago_causes_no_quarantine_under_a_new_leader(
     cluster.pass_time(LEASES_END_S)
     token = acquire_held(other, "alice", ttl_ms=60_000)["token"]
     restart_leader_and_redis(cluster, [alive, other])
-    assert acquire_held(other, "bob", resource="free").get("granted")
+    assert acquire(other, "free", "bob").get("granted")
     other.ok("/lock/renew", resource="held", owner="alice", token=token)
 
     dead.start()
     cluster.restart_redis(b"")
     cluster.pass_time(3)
-    assert acquire_held(dead, "bob", resource="also free").get("granted"), "its crash is too long ago to matter"
+    assert acquire(dead, "also free", "bob").get("granted"), "its crash is too long ago to matter"
 
 
 @pytest.mark.slow
