@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.cluster.lock_requests import acquire_held
+from tests.cluster.lock_requests import acquire, acquire_held
 from tests.simulator.timed import TimedCluster, on_virtual_time
 
 LONG_MS = 600_000
@@ -73,7 +73,7 @@ def test_history_shows_a_release_once_if_the_releasing_node_starts_late(cluster:
     *_, late = cluster.nodes
     assert late.post("/cluster/settings", {"name": "lock_history", "value": 1}).status == 200
     cluster.pass_time(1)
-    assert acquire_held(late, "carol", resource="other")["granted"]
+    assert acquire(late, "other", "carol")["granted"]
     release_and_stop_everything(cluster)
     start_last_node_late(cluster)
     events = late.get("/lock/held?history=10").json["history"]["events"]
