@@ -57,7 +57,8 @@ def test_a_primary_demoted_and_promoted_again_is_detected_without_a_disconnect(
 ) -> None:
     with (
         redis_server(tmp_path / "other") as other,
-        cluster(tmp_path, server.url, nodes=1) as (node,),
+        # If the copy joined the in-sync set, writes would wait for a minute after it is detached.
+        cluster(tmp_path, server.url, nodes=1, SIMPUL_DURABILITY="primary") as (node,),
         server.client() as client,
     ):
         before = token(node)
