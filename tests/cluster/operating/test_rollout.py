@@ -119,7 +119,8 @@ def test_a_rollback_under_the_id_of_another_request_is_refused(cluster: TimedClu
     request = {"version": version, "request_id": "activate"}
     cluster.wait_until(lambda: node.post("/scripts/activate", request).status == 200, "a set that is loaded")
     assert is_refused_under("activate")
-    assert active(node) == version
+    leader, *_ = cluster.leader_and_followers()  # a follower may not have applied the latest decision yet
+    assert active(leader) == version
 
 
 @pytest.mark.slow
