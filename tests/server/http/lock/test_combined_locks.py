@@ -9,6 +9,7 @@ import pytest
 import redis
 
 from simpul_server.access.credential import Credential
+from simpul_server.api.quotas.tenant_use import TenantUse
 from simpul_server.api.remote_caller import RemoteCaller
 from simpul_server.lock import acquire_combined
 from simpul_server.lock.lock_keys import lock_keys
@@ -41,9 +42,9 @@ def is_held(node: LoopNode, resource: str) -> bool:
     return node.get(f"/lock/{resource}").json["holder_count"] > 0
 
 
-def key_for(node: LoopNode, client: str, *allow: str) -> str:
+def key_for(node: LoopNode, client: str, *allow: str, **fields: Any) -> str:
     credential = Credential.make()
-    node.ok("/access/create-key", name=client, digest=credential.digest.hex(), allow=allow)
+    node.ok("/access/create-key", name=client, digest=credential.digest.hex(), allow=allow, **fields)
     return f"Bearer {credential}"
 
 
@@ -114,6 +115,17 @@ def test_each_call_needs_the_scope_of_its_lock(combining_node: LoopNode, name: N
     assert (
         release(combining_node, *grants_of(combining_node, *calls), Authorization=key).json["code"] == "scope_missing"
     )
+
+
+def test_quota_counts_each_lock_call_and_ends_the_offer(combining_node: LoopNode, name: Name, monkeypatch) -> None:
+    tenant, admissions, admit = name(), [], TenantUse.admit
+    combining_node.ok("/access/set-tenant", tenant=tenant, prefix=f"{tenant}/", requests_per_s=1_000)
+    key = key_for(combining_node, name(), f"lock:use:{tenant}/", tenant=tenant)
+    monkeypatch.setattr(TenantUse, "admit", lambda *args, **options: admissions.append(1) or admit(*args, **options))
+    response = acquire(combining_node, *(call_for(f"{tenant}/{number}") for number in range(5)), Authorization=key).json
+    assert (len(admissions), list(response)) == (5, ["granted"])
+    response = release(combining_node, *response["granted"], Authorization=key).json
+    assert (len(admissions), list(response)) == (10, ["released"])
 
 
 def test_metrics_leave_out_the_calls_that_will_be_sent_again(combining_node: LoopNode, name: Name) -> None:
