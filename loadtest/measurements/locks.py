@@ -20,6 +20,8 @@ ROWS = {
     "a lone lock": ("lock", 1, 1),
     "4 callers, each on its own lock": ("lock", 4, 4),
     "32 callers, each on its own lock": ("lock", 32, 32),
+    "the same, with a put in each block": ("lock+put", 32, 32),
+    "the same, with a sleep of 1 ms in each block": ("lock+sleep", 32, 32),
     "32 callers on four locks": ("lock", 32, 4),
     "32 callers that put": ("put", 32, 32),
 }

@@ -20,7 +20,10 @@ async def run_round(sp: AsyncSimpul, operation: str, callers: int, names: int, s
                 await sp.put(name, VALUE)
             else:
                 async with sp.lock(name, wait=60):
-                    pass
+                    if operation == "lock+put":
+                        await sp.put(name, VALUE)
+                    elif operation == "lock+sleep":
+                        await asyncio.sleep(0.001)
             calls += 1
         return calls
 

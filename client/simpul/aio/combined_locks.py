@@ -1,4 +1,7 @@
-"""Combines the plain acquires, or releases, that the tasks of an event loop begin in the same iteration.
+"""Combines the plain acquires that the tasks of an event loop begin in the same iteration, and some releases.
+
+A release cannot wait for the next iteration, because the loop may be stopped or blocked first. So releases are combined
+only among the tasks that one combined response wakes: their group is scheduled behind them in advance.
 
 The combined request is only the first attempt of each call. A call that gets no reply from it is sent by itself, with
 its own request id and deadline. A cancelled caller also cleans up by itself, as it does after a single request.
@@ -8,8 +11,9 @@ from __future__ import annotations
 
 import asyncio
 import math
-from collections.abc import Mapping
-from contextlib import suppress
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager, nullcontext, suppress
+from typing import Any
 
 import msgspec
 
@@ -27,6 +31,9 @@ from simpul.transport.shared_attempt import AttemptFailed, SharedAttempt, delaye
 CONTENDED_S = 1.0
 """For up to how many seconds a lock joins no group after a node has left its call undone."""
 _UNDONE = b"null"
+_RELEASE = "/lock/release"
+
+_Group = Group[SharedAttempt]
 
 
 class _Replies(msgspec.Struct):
@@ -41,6 +48,7 @@ class CombinedLocks(Combiner[SharedAttempt]):
     def __init__(self, puts: CombinedPuts) -> None:
         super().__init__("simpul locks")
         self._puts = puts
+        puts.waking = self._collecting_releases
         self._order = LockOrder()
         self._pending: dict[str, int] = {}
         """The number of pending calls for each name. A call for several locks counts for the first."""
@@ -57,11 +65,15 @@ class CombinedLocks(Combiner[SharedAttempt]):
                 began_at = steady_s()
                 await self._order.wait(call.locks, timeout_s / 2)  # the other half is for its own request
                 call = delayed(call, steady_s() - began_at, timeout_s / 2)
+            elif call.path == _RELEASE:
+                if not earlier and (group := self._group_for_release(client, call, timeout_s)):
+                    return await self._send_in_group(group, client, call, headers, timeout_s)
             elif not earlier and len(pending) > 1 and self._may_join(call):
                 if not self._is_offered:
                     return self._note_offer(await client._send(call, {**headers, **HEADER}, timeout_s))
                 if self._expects_others():
-                    return await self._send_in_group(client, call, headers, timeout_s)
+                    group = self._group_for(client, call, _attempt_timeout_s(timeout_s))
+                    return await self._send_in_group(group, client, call, headers, timeout_s)
             return await client._send(call, headers, timeout_s)
         finally:
             if others := pending.pop(name) - 1:
@@ -90,9 +102,33 @@ class CombinedLocks(Combiner[SharedAttempt]):
     def _end_iteration(self) -> None:
         self._has_sent_in_iteration = False
 
-    async def _send_in_group(self, client: Client, call: Call, headers: Mapping[str, str], timeout_s: float) -> Reply:
+    @contextmanager
+    def _collecting_releases(self, answered: Group[Any]) -> Iterator[None]:
+        """Opens a group just before the tasks that are woken inside run, and sends it just after them."""
+        if not self._is_offered or len(answered.waiting) <= 1:
+            yield
+            return
+        group: _Group = Group(answered.client, _RELEASE, 0.0)
+        self._loop.call_soon(self._open, group)
+        try:
+            yield
+        finally:
+            self._start(group)
+
+    def _group_for_release(self, client: Client, call: Call, timeout_s: float) -> _Group | None:
+        group = self._open_groups.get(_RELEASE)
+        if group is None or self._puts.unsent_groups or not self._may_join(call):  # it must not overtake those puts
+            return None
+        timeout_s = _attempt_timeout_s(timeout_s)
+        if not group.members:
+            group.timeout_s = timeout_s
+        return group if group.takes(client, call, timeout_s) else None
+
+    async def _send_in_group(
+        self, group: _Group, client: Client, call: Call, headers: Mapping[str, str], timeout_s: float
+    ) -> Reply:
         member: Member[SharedAttempt] = Member(call, headers, self._loop.create_future())
-        group = self._join(client, member, _attempt_timeout_s(timeout_s))
+        group.add(member)
         self._order.block(call.locks[0])
         try:
             outcome = await member.outcome
@@ -105,25 +141,26 @@ class CombinedLocks(Combiner[SharedAttempt]):
             if all(other.outcome.cancelled() for other in group.members):
                 group.task.cancel()  # this closes the connection, and the node withdraws the grants
             raise
-        except GeneratorExit:
-            if group in self.unsent_groups:
-                self._puts.guard.warn_of_loss(call, "its task was destroyed")
-            raise
         finally:
             self._order.unblock(call.locks[0])
         return await client._send(exchange.call, headers, timeout_s, exchange)
 
-    async def _send_group(self, group: Group[SharedAttempt]) -> None:
+    async def _send_group(self, group: _Group) -> None:
+        if not group.members:
+            return
+        has_acquires = group.path != _RELEASE
         call = Call(group.path, b'{"calls":[%b]}' % b",".join([member.call.body for member in group.members]))
         attempt = SharedAttempt(group.nodes, call, group.timeout_s, fail_fast=group.client._fail_fast)
         unclaimed: list[bytes] = []
         try:
-            if self._puts.unsent_groups:
+            if has_acquires and self._puts.unsent_groups:
                 await self._puts.flush()
-            if len(group.members) > 1:
+            if len(group.members) > 1 or not has_acquires:  # a lone acquire is sent by its caller, an iteration later
                 with group.span() as headers:
                     reply = await group.client._send(call, {**headers, **HEADER}, group.timeout_s, attempt)
-                unclaimed = self._distribute(group, self._note_offer(reply))
+                self._note_offer(reply)
+                with self._collecting_releases(group) if has_acquires else nullcontext():
+                    unclaimed = self._distribute(group, reply)
         except (AttemptFailed, SimpulError):
             self._pause()
         except (msgspec.DecodeError, ValueError):  # the response is not a node's
@@ -139,7 +176,7 @@ class CombinedLocks(Combiner[SharedAttempt]):
         if unclaimed:
             await asyncio.gather(*(_release(group, grant) for grant in unclaimed))
 
-    def _distribute(self, group: Group[SharedAttempt], reply: Reply) -> list[bytes]:
+    def _distribute(self, group: _Group, reply: Reply) -> list[bytes]:
         """Gives the callers their replies. Returns the grants whose callers were cancelled."""
         replies = _decode(reply.body)
         bodies = [bytes(body) for body in replies.granted or replies.released]
@@ -165,7 +202,7 @@ def _attempt_timeout_s(timeout_s: float) -> float:
     return math.floor(timeout_s * 10) / 10 or timeout_s
 
 
-async def _release(group: Group[SharedAttempt], body: bytes) -> None:
+async def _release(group: _Group, body: bytes) -> None:
     """The caller's own clean-up misses this grant if it reached Redis first, while the lock was still held."""
     grant = msgspec.json.decode(body, type=Granted)
     call = call_of(ReleaseRequest(resource=grant.resource, owner=grant.owner, token=grant.token))

@@ -10,7 +10,8 @@ from __future__ import annotations
 
 import asyncio
 import copy
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
+from contextlib import AbstractContextManager, nullcontext
 
 import msgspec
 
@@ -41,6 +42,8 @@ class CombinedPuts(Combiner[NothingStored]):
     def __init__(self) -> None:
         super().__init__("simpul puts")
         self.guard = ShutdownGuard()
+        self.waking: Callable[[_Group], AbstractContextManager[object]] = nullcontext
+        """Encloses the code that wakes the callers of a group."""
 
     async def send(self, client: Client, call: Call, headers: Mapping[str, str], timeout_s: float) -> Reply:
         guard = self.guard
@@ -49,7 +52,8 @@ class CombinedPuts(Combiner[NothingStored]):
             may_join = guard.pending > 1 and not call.is_in_step and len(call.body) <= BYTES_MAX // 2
             if may_join and self._is_offered and looks_valid(call.body):
                 put: _Put = Member(call, headers, self._loop.create_future())
-                group = self._join(client, put, timeout_s)
+                group = self._group_for(client, call, timeout_s)
+                group.add(put)
                 try:
                     return await _reply_to(group, put)
                 except asyncio.CancelledError:
@@ -104,9 +108,10 @@ class CombinedPuts(Combiner[NothingStored]):
             for put in group.waiting:
                 put.outcome.set_exception(copy.copy(error).with_traceback(error.__traceback__))
             return
-        for put, outcome in zip(group.members, outcomes, strict=True):
-            if not put.outcome.done():
-                put.outcome.set_result(outcome)
+        with self.waking(group):
+            for put, outcome in zip(group.members, outcomes, strict=True):
+                if not put.outcome.done():
+                    put.outcome.set_result(outcome)
 
     async def _send_combined(self, group: _Group) -> list[Reply]:
         path, client = group.path, group.client

@@ -66,7 +66,11 @@ class Group(Generic[Undone]):
     def takes(self, client: Client, call: Call, timeout_s: float) -> bool:
         has_room = len(self.members) < CALLS_MAX and len(call.body) <= self.room_bytes
         is_alike = client._fail_fast == self.client._fail_fast and client._nodes is self.nodes
-        return has_room and is_alike and timeout_s == self.timeout_s
+        return has_room and is_alike and timeout_s == self.timeout_s and not self.task.cancelling()
+
+    def add(self, member: Member[Undone]) -> None:
+        self.members.append(member)
+        self.room_bytes -= len(member.call.body)
 
     @property
     def waiting(self) -> list[Member[Undone]]:
@@ -82,7 +86,7 @@ class Group(Generic[Undone]):
 class Combiner(ABC, Generic[Undone]):
     def __init__(self, task_name: str) -> None:
         self.unsent_groups: list[Group[Undone]] = []
-        """They are sent in the next iteration."""
+        """They are sent in the next iteration at the latest."""
         self._open_groups: dict[str, Group[Undone]] = {}
         """The last unsent group of each path. Only these take further calls."""
         self._task_name = task_name
@@ -109,16 +113,18 @@ class Combiner(ABC, Generic[Undone]):
         self._is_offered = False
         self._paused_until = steady_s() + (PAUSE_S if pause_s is None else pause_s)
 
-    def _join(self, client: Client, member: Member[Undone], timeout_s: float) -> Group[Undone]:
-        call = member.call
+    def _group_for(self, client: Client, call: Call, timeout_s: float) -> Group[Undone]:
+        """An open group that takes the call, or else a new one."""
         group = self._open_groups.get(call.path)
-        if group is None or not group.takes(client, call, timeout_s) or group.task.cancelling():
-            group = self._open_groups[call.path] = Group(client, call.path, timeout_s)
-            self.unsent_groups.append(group)
+        if group is None or not group.takes(client, call, timeout_s):
+            group = Group(client, call.path, timeout_s)
+            self._open(group)
             self._start(group)
-        group.members.append(member)
-        group.room_bytes -= len(call.body)
         return group
+
+    def _open(self, group: Group[Undone]) -> None:
+        self._open_groups[group.path] = group
+        self.unsent_groups.append(group)
 
     def _start(self, group: Group[Undone]) -> None:
         # Not `create_task`, because an eager task factory would send the group before others can join.

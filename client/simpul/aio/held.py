@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from typing import Any
-from weakref import ref
 
 from simpul.aio.base_client import AsyncBaseClient
 from simpul.common.argument_names import explains_arguments
@@ -17,7 +16,7 @@ from simpul.errors import LockNotHeld, TokenStale
 from simpul.lock import lock_calls
 from simpul.lock.hold import Hold, LockOptions
 from simpul.lock.owner import Claim
-from simpul.transport.call import RELEASE_TIMEOUT_S, Call, Reply
+from simpul.transport.call import RELEASE_TIMEOUT_S, Reply
 
 _POLL_INTERVAL_S = 1.0
 
@@ -30,7 +29,6 @@ class AsyncHeld(Hold):
         super().__init__(options, owner, reply, claim)
         self._client = client
         self._loop = asyncio.get_running_loop()
-        self._acquirer = ref(current_task())
         self._body: asyncio.Task[Any] | None = None
         """The task that is cancelled when the lock is lost."""
         self._cancels_before = 0
@@ -72,7 +70,7 @@ class AsyncHeld(Hold):
             self._is_release_repeated = True  # the request may or may not have been sent
             try:
                 with shielded():
-                    await self._client._call(request.uncombined(), timeout_s=RELEASE_TIMEOUT_S)
+                    await self._client._call(request, timeout_s=RELEASE_TIMEOUT_S)
             except SimpulError as error:
                 self._apply_failed_release(request, error)
             raise
@@ -85,16 +83,10 @@ class AsyncHeld(Hold):
         is_forced = bool(error.fields.get("reason"))
         return isinstance(error, (LockNotHeld, TokenStale)) and not is_forced and steady_s() >= self._ends_at
 
-    def _release_request(self) -> Call:
-        """A release in another task is sent at once. Perhaps nobody awaits it, and the loop never runs again."""
-        acquirer = self._acquirer()
-        is_acquirer = acquirer is not None and acquirer is asyncio.current_task(self._loop)
-        return self._options.release(self.owner, self.tokens, may_combine=is_acquirer)
-
     # -- the task that works under the lock
 
     def _cancel_task_on_loss(self) -> None:
-        self._body = self._acquirer() or current_task()
+        self._body = current_task()
         self._cancels_before = self._body.cancelling()
 
     def _is_our_cancel(self, kind: type[BaseException] | None) -> bool:

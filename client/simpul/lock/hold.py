@@ -164,7 +164,7 @@ class LockOptions(msgspec.Struct, frozen=True):
             return False  # the usual case, which needs no decoding
         return steady_s() >= _read_grant(self.names, reply).ends_at - self.ttl * _STOPPED_BEFORE
 
-    def release(self, owner: str, tokens: Mapping[str, int], *, may_combine: bool = False) -> Call:
+    def release(self, owner: str, tokens: Mapping[str, int]) -> Call:
         """The request that ends a hold of these locks."""
         if len(self.names) > 1:
             return call(
@@ -174,7 +174,7 @@ class LockOptions(msgspec.Struct, frozen=True):
         request_id = new_request_id() if self.reentrant else None
         name = self.names[0]
         request = ReleaseRequest(resource=name, owner=owner, token=tokens[name], request_id=request_id)
-        return call(request, may_combine=may_combine and self._is_plain(), locks=self.names)
+        return call(request, may_combine=self._is_plain(), locks=self.names)
 
     def _would_deadlock_on(self, held: Hold, owner: str, caller: str) -> bool:
         """Whether the request waits for this hold, which only the waiting `caller` can release."""
@@ -490,7 +490,7 @@ class Hold:
 
     def _apply_failed_release(self, request: Call, error: SimpulError) -> None:
         if not isinstance(error, (LockNotHeld, TokenStale)):
-            self._failed_release = request.uncombined()
+            self._failed_release = request
             self._is_release_unconfirmed = True
             left_s = max(self._ends_at - steady_s(), 0)
             _log.warning("%s stays locked for up to %.0f s: %s", " and ".join(self.names), left_s, error)

@@ -85,9 +85,6 @@ class Call(msgspec.Struct, frozen=True):
     def as_optional(self) -> Call:
         return msgspec.structs.replace(self, is_optional=True)
 
-    def uncombined(self) -> Call:
-        return msgspec.structs.replace(self, may_combine=False)
-
     def with_longer_timeout(self, extra_s: float) -> Call:
         return msgspec.structs.replace(self, spent_s=self.spent_s - extra_s)
 

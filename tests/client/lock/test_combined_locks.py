@@ -1,7 +1,6 @@
 """Concurrent locks of the async client share requests to real nodes, and no caller can tell."""
 
 import asyncio
-import gc
 import json
 from collections.abc import AsyncIterator, Awaitable, Callable
 from functools import partial
@@ -57,14 +56,19 @@ class Program:
         self.requests.clear()
         return self
 
+    async def get_offer_for_puts(self) -> None:
+        async def is_offered() -> bool:
+            await asyncio.gather(*(self.sp.put(name, 0) for name in self.names))
+            return self.sp._loop_state().puts._is_offered
+
+        await eventually(is_offered, "the offer for puts")
+
     async def hold_all(self, **options: Any) -> list[Any]:
-        """All blocks end in the same iteration. Returns the token or the error of each."""
-        barrier = asyncio.Barrier(len(self.names))
+        """Runs a block for each name. They are empty, so those of a group end together. Returns the tokens."""
 
         async def hold(name: str) -> int:
             async with self.sp.lock(name, **{"ttl": 60} | options) as held:
-                await barrier.wait()
-            return held.token
+                return held.token
 
         return await asyncio.gather(*map(hold, self.names))
 
@@ -115,6 +119,19 @@ async def test_concurrent_blocks_share_their_acquires_and_releases(program: Prog
     assert program.group_sizes(ACQUIRE) == program.group_sizes(RELEASE) == [4]
     assert len(program.requests) == 6
     assert program.held_names(sp) == []
+
+
+async def test_blocks_that_end_with_a_combined_put_share_their_releases(program: Program, sp: Simpul) -> None:
+    barrier = asyncio.Barrier(len(program.names))
+
+    async def write(name: str) -> None:
+        async with program.sp.lock(name, ttl=60):
+            await barrier.wait()
+            await program.sp.put(name, 1)
+
+    await program.get_offer_for_puts()
+    await asyncio.gather(*map(write, program.names))
+    assert (program.group_sizes(RELEASE), program.held_names(sp)) == ([5], [])
 
 
 @pytest.mark.parametrize("options", [{"shared": True}, {"reentrant": True}, {"metadata": 1}, {"ttl": 61}], ids=str)
@@ -249,13 +266,6 @@ async def test_lease_that_ends_while_its_release_waits_for_a_group_is_no_loss(pr
     assert program.faults == {}
 
 
-async def test_release_of_a_hold_from_another_event_loop_is_not_combined(program: Program) -> None:
-    holds = [await asyncio.to_thread(asyncio.run, program.sp.lock(name, ttl=60).acquire()) for name in program.names]
-    gc.collect()  # frees the tasks that acquired them
-    await asyncio.gather(*(held.release() for held in holds))
-    assert program.group_sizes(RELEASE) == []
-
-
 async def test_shortened_wait_keeps_the_prefix_of_a_test_namespace(urls: list[str], name: Name, monkeypatch) -> None:
     monkeypatch.setattr("simpul.transport.shared_attempt._NEGLIGIBLE_DELAY_S", 0)
     with namespace(urls[0]):
@@ -344,16 +354,37 @@ def test_unawaited_blocks_release_their_locks_when_main_returns(urls, sp, name, 
     assert (program.held_names(sp), caplog.messages) == ([], [])
 
 
-@pytest.mark.filterwarnings(
-    "ignore::ResourceWarning",
-    "ignore:coroutine .* was never awaited",
-    "ignore::pytest.PytestUnraisableExceptionWarning",
-)
-def test_unsent_releases_are_logged_if_their_loop_is_closed_without_running_again(urls, name, caplog) -> None:
-    loop = asyncio.new_event_loop()
-    loop.set_exception_handler(lambda *_: None)
-    loop.run_until_complete(_leave_blocks_unawaited(urls[0], name, iterations=1))
-    loop.close()
-    del loop
-    gc.collect()
-    assert f"POST {RELEASE}" in caplog.text
+BLOCK_BODIES = {
+    "nothing": lambda *_: None,
+    "an iteration": lambda *_: asyncio.sleep(0),
+    "an iteration, except in one block": lambda _, number: None if number == 3 else asyncio.sleep(0),
+    "a put in the last blocks": lambda program, at: program.sp.put(program.names[at], 1) if at > 3 else None,
+}
+
+
+@pytest.mark.parametrize("loop_factory", [asyncio.new_event_loop, uvloop.new_event_loop], ids=["asyncio", "uvloop"])
+@pytest.mark.parametrize("awaited", BLOCK_BODIES)
+def test_release_is_sent_in_the_iteration_in_which_its_block_ends(urls, name, awaited, loop_factory) -> None:
+    """The loop may be stopped after that iteration, or be blocked by code that needs the lock."""
+    unsent = []
+
+    def check(program: Program, name: str) -> None:
+        if name not in str([fields for path, fields in program.requests if path == RELEASE]):
+            unsent.append(name)
+
+    async def hold(program: Program, number: int) -> None:
+        async with program.sp.lock(program.names[number], ttl=60):
+            if body := BLOCK_BODIES[awaited](program, number):
+                await body
+            if not program.sp._loop_state().puts.unsent_groups:  # every request waits for those
+                asyncio.get_running_loop().call_soon(check, program, program.names[number])
+
+    async def main() -> None:
+        program = await Program(urls[0], name).get_offer()
+        async with program.sp:
+            await program.get_offer_for_puts()
+            await asyncio.gather(*(hold(program, number) for number in range(len(program.names))))
+
+    with asyncio.Runner(loop_factory=loop_factory) as runner:
+        runner.run(main())
+    assert unsent == []

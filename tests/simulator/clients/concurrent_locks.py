@@ -14,12 +14,15 @@ from tests.simulator.clients.concurrent_puts import CANCELLED_SHARE, LOST_AFTER_
 
 NAMES = (*RESOURCES[:2], *(f"concurrent{number}" for number in range(20)))
 CALLERS = 8
+EMPTY_SHARE = 0.4
+"""The share of blocks that await nothing, and so can combine their releases."""
 
 
 async def _hold(program: CombiningProgram, name: str, work_done: asyncio.Event) -> None:
     with suppress(SimpulError):
         async with program.lock(name, ttl=1.0, wait=program.rng.choice((0.0, 0.1))):
-            await work_done.wait()
+            if program.rng.random() >= EMPTY_SHARE:
+                await work_done.wait()
 
 
 async def _locks_concurrently(context: RunContext, name: str) -> None:
