@@ -12,7 +12,7 @@ from simpul_server.limits import CLOCK_DRIFT_MAX
 from tests.chaos.run_context import RunContext
 from tests.chaos.workload import ClientFunction
 from tests.simulator.clients import ALWAYS_ON, WORKLOADS
-from tests.simulator.clients.worst_case import Scenario, worst_case_clients
+from tests.simulator.clients.worst_case import LEAD_S, Scenario, worst_case_clients
 from tests.simulator.cluster import NODES, Cluster
 from tests.simulator.faults import (
     FAULTS,
@@ -184,6 +184,7 @@ def plan(spec: Spec) -> Plan:
     scenario: Scenario | None = None
     if loses_data:
         scenario, action = rng.choice(WORST_CASES)
+        at_s += LEAD_S.get(scenario, 0.0)
         worst = _worst_case_fault(spec.seed, len(schedule), at_s, scenario, fault_of(action))
         schedule.append(worst)
         workloads.append(worst_case_clients(scenario, worst.victim, at_s))

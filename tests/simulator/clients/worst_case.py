@@ -8,6 +8,7 @@ import asyncio
 from functools import partial
 from typing import Literal
 
+from simpul_server.decisions.node.delegation import GRANT_GRACE_S
 from tests.chaos.clients.lock_clients import GRANT_FIELDS, Holder, LockSession, force_release
 from tests.chaos.run_context import RunContext
 from tests.chaos.workload import ClientFunction
@@ -34,7 +35,9 @@ RESOURCE = "survivor"
 FINAL_WAIT_S = 2
 """The timeout of the rival's final acquire. A quarantine that covers only the usual leases has ended by then."""
 LOWERED_WITHIN_S = 0.3
-"""A node announces shorter leases within this time after its last long lease ends."""
+"""A node announces shorter leases within this time, once its last long lease and GRANT_GRACE_S have ended."""
+LEAD_S: dict[Scenario, float] = {"released and reacquired": GRANT_GRACE_S}
+"""The extra time that a scenario needs before its fault."""
 RETRY_FOR_S = 4
 """How long a holder keeps asking for a lock that was released by force. This is longer than a quarantine."""
 
@@ -45,7 +48,8 @@ async def _holder(context: RunContext, name: str, *, scenario: Scenario, node: i
     session.answers_lost = 0.0
     is_renewed, first = scenario.startswith("renewed"), (node + 1) % len(context.nodes)
     session.pinned_node = first if is_renewed else node
-    await context.rest(fault_at_s * (0 if is_renewed else 1 if scenario == "acquired at the fault" else rng.random()))
+    latest_s = fault_at_s - LEAD_S.get(scenario, 0.0)
+    await context.rest(latest_s * (0 if is_renewed else 1 if scenario == "acquired at the fault" else rng.random()))
     first_ms = context.job_ms
     if scenario == "renewed after the fault":
         first_ms //= 2
@@ -53,7 +57,7 @@ async def _holder(context: RunContext, name: str, *, scenario: Scenario, node: i
     holder = await _acquire(session, first_ms)
     if holder and scenario == "released and reacquired":
         await holder.release()
-        await session.sleep(0, LOWERED_WITHIN_S)
+        await session.sleep(GRANT_GRACE_S, GRANT_GRACE_S + LOWERED_WITHIN_S)
         await _acquire(session, context.job_ms)
     elif holder and is_renewed:
         session.pinned_node = node
