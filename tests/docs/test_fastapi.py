@@ -21,7 +21,7 @@ from tests.harness.postgres import postgres_server
 from tests.harness.support import DEADLINE_S, free_port, wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(600)]
-_, APPLICATION, EXPORT, ALEMBIC_SETTINGS, MIGRATE, TESTS, RUN_TESTS = page("docs/guide/fastapi.md").blocks
+WELCOME, _, APPLICATION, EXPORT, ALEMBIC_SETTINGS, MIGRATE, TESTS, RUN_TESTS = page("docs/guide/fastapi.md").blocks
 
 
 class Project:
@@ -59,10 +59,23 @@ class Project:
 @pytest.fixture(scope="module")
 def project(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Project]:
     folder = tmp_path_factory.mktemp("orders")
-    for block in (APPLICATION, TESTS):
+    for block in (WELCOME, APPLICATION, TESTS):
         (folder / block.file).write_text(block.text.replace("timeout=2", f"timeout={DEADLINE_S}"))
     with server(tmp_path_factory.mktemp("node")) as url, postgres_server() as port:
         yield Project(folder, url, port)
+
+
+def test_first_example_runs_the_job_of_its_route(project: Project) -> None:
+    port = free_port()
+
+    def signs_up() -> bool:
+        with suppress(httpx2.ConnectError):
+            return httpx2.post(f"http://127.0.0.1:{port}/users/ada", timeout=DEADLINE_S, trust_env=False).is_success
+        return False
+
+    with Simpul(project.url) as sp, project.running(f"uvicorn --port {port} --no-access-log welcome:app"):
+        wait_until(signs_up, "uvicorn")
+        wait_until(lambda: sp.get("welcomed:ada"), "the job")
 
 
 def test_alembic_creates_the_tables_and_uvicorn_runs_the_jobs_until_sigterm(project: Project) -> None:
