@@ -76,8 +76,9 @@ class CombinedPuts(Combiner[NothingStored]):
 
     async def flush_before(self, client: Client, call: Call, headers: Mapping[str, str], timeout_s: float) -> None:
         """Flushes before another request, which a shutdown in that iteration must not drop."""
-        # `send` finishes a put, a lock call cleans up by itself, and nobody needs the response to a long poll.
-        is_guarded = not (call.may_combine or call.waits_s or self.guard.is_shutting_down())
+        # `send` finishes a put, and nobody needs a grant or the response to a long poll.
+        is_put_or_acquire = call.may_combine and call.path != "/lock/release"
+        is_guarded = not (is_put_or_acquire or call.waits_s or self.guard.is_shutting_down())
         try:
             await self.flush()
         except asyncio.CancelledError:

@@ -388,3 +388,26 @@ def test_release_is_sent_in_the_iteration_in_which_its_block_ends(urls, name, aw
     with asyncio.Runner(loop_factory=loop_factory) as runner:
         runner.run(main())
     assert unsent == []
+
+
+def test_release_that_waits_for_unsent_puts_survives_the_shutdown_of_a_task_group(urls, sp, name, monkeypatch) -> None:
+    """The shutdown cancels the release, and the TaskGroup then cancels its retry."""
+    monkeypatch.setattr("simpul.aio.shutdown.GRACE_S", DEADLINE_S)
+
+    async def put_and_release(program: Program, holds: list[Any]) -> None:
+        async with asyncio.TaskGroup() as tasks:
+            for key in program.names:
+                tasks.create_task(program.sp.put(key, 1))
+            for held in holds:
+                tasks.create_task(held.release())
+
+    async def main() -> tuple[Program, asyncio.Task[None]]:
+        program = Program(urls[0], name)
+        await program.get_offer_for_puts()
+        holds = await asyncio.gather(*program.start_acquires())
+        unawaited = asyncio.create_task(put_and_release(program, holds))
+        await asyncio.sleep(0)
+        return program, unawaited
+
+    program, _ = asyncio.run(main())
+    assert program.held_names(sp) == []
