@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from copy import copy
+from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -13,6 +14,8 @@ from simpul_server.api.quotas.tenant_use import TenantUse
 from simpul_server.api.remote_caller import RemoteCaller
 from simpul_server.lock import acquire_combined
 from simpul_server.lock.lock_keys import lock_keys
+from simpul_server.store.lua_build import bundle
+from simpul_server.store.lua_build.combined_scripts import SCRIPTS as COMBINED_SCRIPTS
 from simpul_server.store.scripts.scripts import Scripts
 from tests.harness.loop_node import LoopNode, shared_loop_node
 from tests.harness.support import Answer, wait_until
@@ -190,3 +193,12 @@ def test_combined_locks_pass_above_maxmemory_and_check_the_fence_of_each_partiti
                 lock.partition.fence = lock.partition.absent
             assert list(map(bool, grants_of(node, call_for("{a}2"), call_for("{b}2")))) == [True, False]
             assert list(map(bool, release(node, *grants).json["released"])) == [True, False]
+
+
+def test_node_with_edited_lock_scripts_combines_nothing_before_their_activation(combining_node, name, monkeypatch):
+    (grant,) = grants_of(combining_node, call_for(name()))
+    shipped = bundle.shipped()
+    scripts = {script.name: script for script in shipped.scripts.values() if script.name not in COMBINED_SCRIPTS}
+    monkeypatch.setattr(bundle, "shipped", lambda: replace(shipped, scripts=scripts))
+    assert acquire(combining_node, call_for(name())).json == {"granted": [None]}
+    assert release(combining_node, grant).json == {"released": [None]}
