@@ -30,6 +30,8 @@ from simpul.transport.shared_attempt import AttemptFailed, SharedAttempt, delaye
 
 CONTENDED_S = 1.0
 """For up to how many seconds a lock joins no group after a node has left its call undone."""
+COLLECTING_S = 0.005
+"""For how many seconds releases may join a group. Slower tasks block the loop, and would delay each other's release."""
 _UNDONE = b"null"
 _RELEASE = "/lock/release"
 
@@ -55,6 +57,7 @@ class CombinedLocks(Combiner[SharedAttempt]):
         self._has_sent_in_iteration = False
         self._contended: set[str] = set()
         self._contended_until = 0.0
+        self._collecting_until = 0.0
 
     async def send(self, client: Client, call: Call, headers: Mapping[str, str], timeout_s: float) -> Reply:
         name, pending, gates = call.locks[0], self._pending, self._order.gates
@@ -109,15 +112,21 @@ class CombinedLocks(Combiner[SharedAttempt]):
             yield
             return
         group: _Group = Group(answered.client, _RELEASE, 0.0)
-        self._loop.call_soon(self._open, group)
+        self._loop.call_soon(self._begin_collecting, group)
         try:
             yield
         finally:
             self._start(group)
 
+    def _begin_collecting(self, group: _Group) -> None:
+        self._collecting_until = steady_s() + COLLECTING_S
+        self._open(group)
+
     def _group_for_release(self, client: Client, call: Call, timeout_s: float) -> _Group | None:
         group = self._open_groups.get(_RELEASE)
-        if group is None or self._puts.unsent_groups or not self._may_join(call):  # it must not overtake those puts
+        if group is None or steady_s() > self._collecting_until or not self._may_join(call):
+            return None
+        if self._puts.unsent_groups:  # the group would overtake them
             return None
         timeout_s = _attempt_timeout_s(timeout_s)
         if not group.members:

@@ -102,6 +102,7 @@ def _patient_cleanup(monkeypatch: pytest.MonkeyPatch) -> None:
     for module in ("aio.held", "aio.combined_locks", "transport.flow_driver"):
         monkeypatch.setattr(f"simpul.{module}.RELEASE_TIMEOUT_S", DEADLINE_S)
     monkeypatch.setattr(combined_locks, "CONTENDED_S", 3600)
+    monkeypatch.setattr(combined_locks, "COLLECTING_S", 3600)
     # The releases of one test share a group, however much of their leases a slow machine has used.
     monkeypatch.setattr(combined_locks, "_attempt_timeout_s", lambda _: DEADLINE_S)
     monkeypatch.setattr("simpul.transport.nodes.FIRST_REFRESH_S", 100_000)
@@ -132,6 +133,16 @@ async def test_blocks_that_end_with_a_combined_put_share_their_releases(program:
     await program.get_offer_for_puts()
     await asyncio.gather(*map(write, program.names))
     assert (program.group_sizes(RELEASE), program.held_names(sp)) == ([5], [])
+
+
+async def test_blocks_with_synchronous_work_release_without_waiting_for_each_other(program: Program, monkeypatch):
+    async def work(name: str) -> None:
+        async with program.sp.lock(name, ttl=60):
+            monkeypatch.setattr(clock, "moved_s", clock.moved_s + 0.1)
+
+    monkeypatch.setattr(combined_locks, "COLLECTING_S", 0.05)
+    await asyncio.gather(*map(work, program.names))
+    assert (program.group_sizes(ACQUIRE), program.group_sizes(RELEASE)) == ([4], [])
 
 
 @pytest.mark.parametrize("options", [{"shared": True}, {"reentrant": True}, {"metadata": 1}, {"ttl": 61}], ids=str)
