@@ -187,7 +187,7 @@ def _behind_haproxy(balance: str) -> dict[str, Scenario]:
     }
     for data in ("rdb", "aof", "nothing"):
         scenarios[f"replica-restarts-from-{data}"] = Scenario(
-            [*crash, Until("accepted"), Restart("primary"), in_sync, save, Restart("primary", data), in_sync],
+            [*crash, Until("serving"), Restart("primary"), in_sync, save, Restart("primary", data), in_sync],
             setup,
             keeps_locks=True,
         )

@@ -200,6 +200,15 @@ def _is_in_sync(site: Deployment) -> bool:
     return is_in_use and complete_replicas(site.nodes["leader"]) == site.setup.replicas
 
 
+def _is_serving(site: Deployment) -> bool:
+    """Whether each node has all its connections to the primary. It opens that of the barrier for its first write."""
+    return all(
+        any(view["in_sync"] for view in site.accepted(node).values())
+        and site.nodes[node].post("/cache/put", {"key": "serving", "value": node}).status == 200
+        for node in NODES
+    )
+
+
 STAGES: dict[str, Callable[[Deployment], bool]] = {
     "begun": lambda _: True,
     "promoted": _is_promoted,
@@ -207,12 +216,18 @@ STAGES: dict[str, Callable[[Deployment], bool]] = {
     "accepted": _is_accepted,
 }
 """The stages of a failover, in order."""
-_CONDITIONS = STAGES | {"unverified": _is_unverified, "removed": _is_removed, "in sync": _is_in_sync}
+_CONDITIONS = STAGES | {
+    "unverified": _is_unverified,
+    "removed": _is_removed,
+    "serving": _is_serving,
+    "in sync": _is_in_sync,
+}
 
 
 @dataclass
 class Until:
-    """Wait for a stage, until the candidate is `unverified` or `removed` from the set, or until all are `in sync`."""
+    """Wait for a stage, until the candidate is `unverified` or `removed` from the set, until all nodes are
+    `serving`, or until all replicas are `in sync`."""
 
     condition: str
 
