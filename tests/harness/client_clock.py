@@ -20,7 +20,10 @@ class ClientClock:
         self.program = [sys.executable, "-P", __file__, str(file)]
 
     def __add__(self, seconds: float) -> float:
-        return seconds + (float(self._file.read_text()) if self._file.exists() else 0)
+        try:
+            return seconds + float(self._file.read_text())
+        except FileNotFoundError:  # the clock has not been moved, or the test has just ended
+            return seconds
 
     def advance(self, seconds: float) -> None:
         (new := self._file.with_suffix(".new")).write_text(str(self + seconds))
