@@ -78,6 +78,11 @@ class CombinedLocks(Combiner[SharedAttempt]):
                     group = self._group_for(client, call, _attempt_timeout_s(timeout_s))
                     return await self._send_in_group(group, client, call, headers, timeout_s)
             return await client._send(call, headers, timeout_s)
+        except GeneratorExit:
+            # Combined acquires leave few idle connections, so the release may still have waited for a new one.
+            if call.path == _RELEASE and self._is_offered:
+                self._puts.guard.warn_of_loss(call, "its task was destroyed")
+            raise
         finally:
             if others := pending.pop(name) - 1:
                 pending[name] = others

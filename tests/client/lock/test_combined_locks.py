@@ -1,6 +1,7 @@
 """Concurrent locks of the async client share requests to real nodes, and no caller can tell."""
 
 import asyncio
+import gc
 import json
 from collections.abc import AsyncIterator, Awaitable, Callable
 from functools import partial
@@ -422,3 +423,18 @@ def test_release_that_waits_for_unsent_puts_survives_the_shutdown_of_a_task_grou
 
     program, _ = asyncio.run(main())
     assert program.held_names(sp) == []
+
+
+@pytest.mark.filterwarnings(
+    "ignore::ResourceWarning",
+    "ignore:coroutine .* was never awaited",
+    "ignore::pytest.PytestUnraisableExceptionWarning",
+)
+def test_unconfirmed_releases_are_logged_if_their_loop_is_closed_without_running_again(urls, name, caplog) -> None:
+    loop = asyncio.new_event_loop()
+    loop.set_exception_handler(lambda *_: None)
+    loop.run_until_complete(_leave_blocks_unawaited(urls[0], name, iterations=1))
+    loop.close()
+    del loop
+    gc.collect()
+    assert f"POST {RELEASE}" in caplog.text
