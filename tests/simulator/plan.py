@@ -176,7 +176,7 @@ class Plan(NamedTuple):
 def plan(spec: Spec) -> Plan:
     rng = Random(f"{spec.seed}:plan")
     loses_data = rng.random() < DATA_LOSS_SHARE
-    # The worst-case fault comes either first, on a healthy cluster, or last.
+    # The worst-case fault comes either first, on a healthy cluster, or last. LEAD_S may move it behind others.
     comes_first = loses_data and rng.random() < 0.5
     schedule = _random_faults(rng, spec.seed, WARM_UP_S + QUIET_S * comes_first, loses_data=loses_data)
     workloads = [ALWAYS_ON, *rng.sample(WORKLOADS, 2 if rng.random() < TWO_WORKLOADS_SHARE else 1)]

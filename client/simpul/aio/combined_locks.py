@@ -33,7 +33,6 @@ CONTENDED_S = 1.0
 COLLECTING_S = 0.005
 """For how many seconds releases may join a group. Slower tasks block the loop, and would delay each other's release."""
 _UNDONE = b"null"
-_RELEASE = "/lock/release"
 
 _Group = Group[SharedAttempt]
 
@@ -68,7 +67,7 @@ class CombinedLocks(Combiner[SharedAttempt]):
                 began_at = steady_s()
                 await self._order.wait(call.locks, timeout_s / 2)  # the other half is for its own request
                 call = delayed(call, steady_s() - began_at, timeout_s / 2)
-            elif call.path == _RELEASE:
+            elif call.path == ReleaseRequest.path:
                 if not earlier and (group := self._group_for_release(client, call, timeout_s)):
                     return await self._send_in_group(group, client, call, headers, timeout_s)
             elif not earlier and len(pending) > 1 and self._may_join(call):
@@ -80,7 +79,7 @@ class CombinedLocks(Combiner[SharedAttempt]):
             return await client._send(call, headers, timeout_s)
         except GeneratorExit:
             # Combined acquires leave few idle connections, so the release may still have waited for a new one.
-            if call.path == _RELEASE and self._is_offered:
+            if call.path == ReleaseRequest.path and self._is_offered:
                 self._puts.guard.warn_of_loss(call, "its task was destroyed")
             raise
         finally:
@@ -112,11 +111,11 @@ class CombinedLocks(Combiner[SharedAttempt]):
 
     @contextmanager
     def _collecting_releases(self, answered: Group[Any]) -> Iterator[None]:
-        """Opens a group just before the tasks that are woken inside run, and sends it just after them."""
+        """Wraps code that wakes tasks. A group opens just before those tasks run, and is sent just after them."""
         if not self._is_offered or len(answered.waiting) <= 1:
             yield
             return
-        group: _Group = Group(answered.client, _RELEASE, 0.0)
+        group: _Group = Group(answered.client, ReleaseRequest.path, 0.0)
         self._loop.call_soon(self._begin_collecting, group)
         try:
             yield
@@ -128,7 +127,7 @@ class CombinedLocks(Combiner[SharedAttempt]):
         self._open(group)
 
     def _group_for_release(self, client: Client, call: Call, timeout_s: float) -> _Group | None:
-        group = self._open_groups.get(_RELEASE)
+        group = self._open_groups.get(ReleaseRequest.path)
         if group is None or steady_s() > self._collecting_until or not self._may_join(call):
             return None
         if self._puts.unsent_groups:  # the group would overtake them
@@ -162,7 +161,7 @@ class CombinedLocks(Combiner[SharedAttempt]):
     async def _send_group(self, group: _Group) -> None:
         if not group.members:
             return
-        has_acquires = group.path != _RELEASE
+        has_acquires = group.path != ReleaseRequest.path
         call = Call(group.path, b'{"calls":[%b]}' % b",".join([member.call.body for member in group.members]))
         attempt = SharedAttempt(group.nodes, call, group.timeout_s, fail_fast=group.client._fail_fast)
         unclaimed: list[bytes] = []

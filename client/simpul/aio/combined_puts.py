@@ -17,6 +17,7 @@ import msgspec
 
 from simpul.aio.combining import BYTES_MAX, HEADER, Client, Combiner, Group, Member
 from simpul.aio.shutdown import ShutdownGuard
+from simpul.api_types import ReleaseRequest
 from simpul.cache.put_validity import looks_valid
 from simpul.transport.call import Call, Reply
 from simpul.transport.combined_exchange import CombinedExchange, NothingStored
@@ -77,7 +78,7 @@ class CombinedPuts(Combiner[NothingStored]):
     async def flush_before(self, client: Client, call: Call, headers: Mapping[str, str], timeout_s: float) -> None:
         """Flushes before another request, which a shutdown in that iteration must not drop."""
         # `send` finishes a put, and nobody needs a grant or the response to a long poll.
-        is_put_or_acquire = call.may_combine and call.path != "/lock/release"
+        is_put_or_acquire = call.may_combine and call.path != ReleaseRequest.path
         is_guarded = not (is_put_or_acquire or call.waits_s or self.guard.is_shutting_down())
         try:
             await self.flush()
