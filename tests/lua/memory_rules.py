@@ -18,7 +18,7 @@ from tests.harness.support import RedisServer
 
 FURTHER_SCRIPTS = {
     "/lock/acquire": "lock.acquire lock.acquire_combined lock.wait",
-    "/lock/release": "lock.release lock.release_combined lock.withdraw",
+    "/lock/release": "lock.release lock.withdraw",
     "/lock/renew": "lock.renew",
     "/queue/ack": "queue.ack_each queue.drop_journals",
     "/queue/bury": "queue.nack",

@@ -1,7 +1,6 @@
-"""Combines the plain acquires that the tasks of an event loop begin in the same iteration, and some releases.
+"""Combines the plain acquires that the tasks of an event loop begin in the same iteration.
 
-A release cannot wait for the next iteration, because the loop may be stopped or blocked first. So releases are combined
-only among the tasks that one combined response wakes: their group is scheduled behind them in advance.
+Releases are never combined or held back, because another task may stop or block the loop before their group is sent.
 
 The combined request is only the first attempt of each call. A call that gets no reply from it is sent by itself, with
 its own request id and deadline. A cancelled caller also cleans up by itself, as it does after a single request.
@@ -10,10 +9,8 @@ its own request id and deadline. A cancelled caller also cleans up by itself, as
 from __future__ import annotations
 
 import asyncio
-import math
-from collections.abc import Iterator, Mapping
-from contextlib import contextmanager, nullcontext, suppress
-from typing import Any
+from collections.abc import Mapping
+from contextlib import suppress
 
 import msgspec
 
@@ -30,16 +27,13 @@ from simpul.transport.shared_attempt import AttemptFailed, SharedAttempt, delaye
 
 CONTENDED_S = 1.0
 """For up to how many seconds a lock joins no group after a node has left its call undone."""
-COLLECTING_S = 0.005
-"""For how many seconds releases may join a group. Slower tasks block the loop, and would delay each other's release."""
 _UNDONE = b"null"
 
 _Group = Group[SharedAttempt]
 
 
 class _Replies(msgspec.Struct):
-    granted: list[msgspec.Raw] = []
-    released: list[msgspec.Raw] = []
+    granted: list[msgspec.Raw]
 
 
 _decode = msgspec.json.Decoder(_Replies).decode
@@ -49,14 +43,12 @@ class CombinedLocks(Combiner[SharedAttempt]):
     def __init__(self, puts: CombinedPuts) -> None:
         super().__init__("simpul locks")
         self._puts = puts
-        puts.waking = self._collecting_releases
         self._order = LockOrder()
         self._pending: dict[str, int] = {}
         """The number of pending calls for each name. A call for several locks counts for the first."""
         self._has_sent_in_iteration = False
         self._contended: set[str] = set()
         self._contended_until = 0.0
-        self._collecting_until = 0.0
 
     async def send(self, client: Client, call: Call, headers: Mapping[str, str], timeout_s: float) -> Reply:
         name, pending, gates = call.locks[0], self._pending, self._order.gates
@@ -67,21 +59,12 @@ class CombinedLocks(Combiner[SharedAttempt]):
                 began_at = steady_s()
                 await self._order.wait(call.locks, timeout_s / 2)  # the other half is for its own request
                 call = delayed(call, steady_s() - began_at, timeout_s / 2)
-            elif call.path == ReleaseRequest.path:
-                if not earlier and (group := self._group_for_release(client, call, timeout_s)):
-                    return await self._send_in_group(group, client, call, headers, timeout_s)
             elif not earlier and len(pending) > 1 and self._may_join(call):
                 if not self._is_offered:
                     return self._note_offer(await client._send(call, {**headers, **HEADER}, timeout_s))
                 if self._expects_others():
-                    group = self._group_for(client, call, _attempt_timeout_s(timeout_s))
-                    return await self._send_in_group(group, client, call, headers, timeout_s)
+                    return await self._send_in_group(client, call, headers, timeout_s)
             return await client._send(call, headers, timeout_s)
-        except GeneratorExit:
-            # Combined acquires leave few idle connections, so the release may still have waited for a new one.
-            if call.path == ReleaseRequest.path and self._is_offered:
-                self._puts.guard.warn_of_loss(call, "its task was destroyed")
-            raise
         finally:
             if others := pending.pop(name) - 1:
                 pending[name] = others
@@ -109,37 +92,8 @@ class CombinedLocks(Combiner[SharedAttempt]):
     def _end_iteration(self) -> None:
         self._has_sent_in_iteration = False
 
-    @contextmanager
-    def _collecting_releases(self, answered: Group[Any]) -> Iterator[None]:
-        """Wraps code that wakes tasks. A group opens just before those tasks run, and is sent just after them."""
-        if not self._is_offered or len(answered.waiting) <= 1:
-            yield
-            return
-        group: _Group = Group(answered.client, ReleaseRequest.path, 0.0)
-        self._loop.call_soon(self._begin_collecting, group)
-        try:
-            yield
-        finally:
-            self._start(group)
-
-    def _begin_collecting(self, group: _Group) -> None:
-        self._collecting_until = steady_s() + COLLECTING_S
-        self._open(group)
-
-    def _group_for_release(self, client: Client, call: Call, timeout_s: float) -> _Group | None:
-        group = self._open_groups.get(ReleaseRequest.path)
-        if group is None or steady_s() > self._collecting_until or not self._may_join(call):
-            return None
-        if self._puts.unsent_groups:  # the group would overtake them
-            return None
-        timeout_s = _attempt_timeout_s(timeout_s)
-        if not group.members:
-            group.timeout_s = timeout_s
-        return group if group.takes(client, call, timeout_s) else None
-
-    async def _send_in_group(
-        self, group: _Group, client: Client, call: Call, headers: Mapping[str, str], timeout_s: float
-    ) -> Reply:
+    async def _send_in_group(self, client: Client, call: Call, headers: Mapping[str, str], timeout_s: float) -> Reply:
+        group = self._group_for(client, call, min(timeout_s, retry_policy.RESPONSE_TIMEOUT_S))
         member: Member[SharedAttempt] = Member(call, headers, self._loop.create_future())
         group.add(member)
         self._order.block(call.locks[0])
@@ -161,19 +115,17 @@ class CombinedLocks(Combiner[SharedAttempt]):
     async def _send_group(self, group: _Group) -> None:
         if not group.members:
             return
-        has_acquires = group.path != ReleaseRequest.path
         call = Call(group.path, b'{"calls":[%b]}' % b",".join([member.call.body for member in group.members]))
         attempt = SharedAttempt(group.nodes, call, group.timeout_s, fail_fast=group.client._fail_fast)
         unclaimed: list[bytes] = []
         try:
-            if has_acquires and self._puts.unsent_groups:
+            if self._puts.unsent_groups:
                 await self._puts.flush()
-            if len(group.members) > 1 or not has_acquires:  # a lone acquire is sent by its caller, an iteration later
+            if len(group.members) > 1:  # a lone acquire is sent by its caller, an iteration later
                 with group.span() as headers:
                     reply = await group.client._send(call, {**headers, **HEADER}, group.timeout_s, attempt)
                 self._note_offer(reply)
-                with self._collecting_releases(group) if has_acquires else nullcontext():
-                    unclaimed = self._distribute(group, reply)
+                unclaimed = self._distribute(group, reply)
         except (AttemptFailed, SimpulError):
             self._pause()
         except (msgspec.DecodeError, ValueError):  # the response is not a node's
@@ -191,8 +143,7 @@ class CombinedLocks(Combiner[SharedAttempt]):
 
     def _distribute(self, group: _Group, reply: Reply) -> list[bytes]:
         """Gives the callers their replies. Returns the grants whose callers were cancelled."""
-        replies = _decode(reply.body)
-        bodies = [bytes(body) for body in replies.granted or replies.released]
+        bodies = [bytes(body) for body in _decode(reply.body).granted]
         unclaimed = []
         for member, body in zip(group.members, bodies, strict=True):
             if body == _UNDONE:
@@ -201,18 +152,11 @@ class CombinedLocks(Combiner[SharedAttempt]):
                 self._contended.add(member.call.locks[0])
             elif not member.outcome.done():
                 member.outcome.set_result(Reply(body, reply.sent_at, reply.is_repeat))
-            elif replies.granted:
+            else:
                 unclaimed.append(body)
         if bodies.count(_UNDONE) == len(bodies):  # as happens to all locks while their events are recorded
             self._pause(CONTENDED_S)
         return unclaimed
-
-
-def _attempt_timeout_s(timeout_s: float) -> float:
-    """Rounded down, because the timeout of a release is the rest of its lease, and only equal ones share a group."""
-    if timeout_s >= retry_policy.RESPONSE_TIMEOUT_S:
-        return retry_policy.RESPONSE_TIMEOUT_S
-    return math.floor(timeout_s * 10) / 10 or timeout_s
 
 
 async def _release(group: _Group, body: bytes) -> None:

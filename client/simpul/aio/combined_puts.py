@@ -10,14 +10,12 @@ from __future__ import annotations
 
 import asyncio
 import copy
-from collections.abc import Callable, Mapping
-from contextlib import AbstractContextManager, nullcontext
+from collections.abc import Mapping
 
 import msgspec
 
 from simpul.aio.combining import BYTES_MAX, HEADER, Client, Combiner, Group, Member
 from simpul.aio.shutdown import ShutdownGuard
-from simpul.api_types import ReleaseRequest
 from simpul.cache.put_validity import looks_valid
 from simpul.transport.call import Call, Reply
 from simpul.transport.combined_exchange import CombinedExchange, NothingStored
@@ -42,12 +40,10 @@ _decode = msgspec.json.Decoder(_Stored).decode
 class CombinedPuts(Combiner[NothingStored]):
     def __init__(self) -> None:
         super().__init__("simpul puts")
-        self.guard = ShutdownGuard()
-        self.waking: Callable[[_Group], AbstractContextManager[object]] = nullcontext
-        """Encloses the code that wakes the callers of a group."""
+        self._guard = ShutdownGuard()
 
     async def send(self, client: Client, call: Call, headers: Mapping[str, str], timeout_s: float) -> Reply:
-        guard = self.guard
+        guard = self._guard
         is_guarded = guard.enter()
         try:
             may_join = guard.pending > 1 and not call.is_in_step and len(call.body) <= BYTES_MAX // 2
@@ -78,20 +74,19 @@ class CombinedPuts(Combiner[NothingStored]):
     async def flush_before(self, client: Client, call: Call, headers: Mapping[str, str], timeout_s: float) -> None:
         """Flushes before another request, which a shutdown in that iteration must not drop."""
         # `send` finishes a put, and nobody needs a grant or the response to a long poll.
-        is_put_or_acquire = call.may_combine and call.path != ReleaseRequest.path
-        is_guarded = not (is_put_or_acquire or call.waits_s or self.guard.is_shutting_down())
+        is_guarded = not (call.may_combine or call.waits_s or self._guard.is_shutting_down())
         try:
             await self.flush()
         except asyncio.CancelledError:
-            if is_guarded and self.guard.is_shutting_down():
-                await self.guard.finish(call, client._send(call, headers, timeout_s))
+            if is_guarded and self._guard.is_shutting_down():
+                await self._guard.finish(call, client._send(call, headers, timeout_s))
             raise
 
     async def _on_cancelled(self, group: _Group, put: _Put, *, must_finish: bool) -> None:
         if must_finish:
             if put.outcome.cancelled():
                 put.outcome = self._loop.create_future()
-            await self.guard.finish(put.call, _reply_to(group, put))
+            await self._guard.finish(put.call, _reply_to(group, put))
         if not group.waiting:
             group.task.cancel()
 
@@ -110,10 +105,9 @@ class CombinedPuts(Combiner[NothingStored]):
             for put in group.waiting:
                 put.outcome.set_exception(copy.copy(error).with_traceback(error.__traceback__))
             return
-        with self.waking(group):
-            for put, outcome in zip(group.members, outcomes, strict=True):
-                if not put.outcome.done():
-                    put.outcome.set_result(outcome)
+        for put, outcome in zip(group.members, outcomes, strict=True):
+            if not put.outcome.done():
+                put.outcome.set_result(outcome)
 
     async def _send_combined(self, group: _Group) -> list[Reply]:
         path, client = group.path, group.client

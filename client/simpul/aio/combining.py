@@ -87,8 +87,8 @@ class Combiner(ABC, Generic[Undone]):
     def __init__(self, task_name: str) -> None:
         self.unsent_groups: list[Group[Undone]] = []
         """They are sent in the next iteration at the latest."""
-        self._open_groups: dict[str, Group[Undone]] = {}
-        """The last unsent group of each path. Only these take further calls."""
+        self._open_group: Group[Undone] | None = None
+        """The last unsent group. Only it takes further calls."""
         self._task_name = task_name
         self._loop = asyncio.get_running_loop()
         self._is_offered = False
@@ -101,7 +101,7 @@ class Combiner(ABC, Generic[Undone]):
     async def flush(self) -> None:
         """Waits until `unsent_groups` are sent, so that requests leave in the order of their calls."""
         last = self.unsent_groups[-1]
-        self._open_groups.clear()  # a later call must not overtake the caller
+        self._open_group = None  # a later call must not overtake the caller
         while last in self.unsent_groups:  # noqa: ASYNC110 - one iteration, unless its task must be started again
             await asyncio.sleep(0)
 
@@ -114,17 +114,13 @@ class Combiner(ABC, Generic[Undone]):
         self._paused_until = steady_s() + (PAUSE_S if pause_s is None else pause_s)
 
     def _group_for(self, client: Client, call: Call, timeout_s: float) -> Group[Undone]:
-        """An open group that takes the call, or else a new one."""
-        group = self._open_groups.get(call.path)
+        """The open group if it takes the call, or else a new one."""
+        group = self._open_group
         if group is None or not group.takes(client, call, timeout_s):
-            group = Group(client, call.path, timeout_s)
-            self._open(group)
+            group = self._open_group = Group(client, call.path, timeout_s)
+            self.unsent_groups.append(group)
             self._start(group)
         return group
-
-    def _open(self, group: Group[Undone]) -> None:
-        self._open_groups[group.path] = group
-        self.unsent_groups.append(group)
 
     def _start(self, group: Group[Undone]) -> None:
         # Not `create_task`, because an eager task factory would send the group before others can join.
@@ -138,8 +134,8 @@ class Combiner(ABC, Generic[Undone]):
 
     def _close(self, group: Group[Undone]) -> None:
         self.unsent_groups.remove(group)
-        if self._open_groups.get(group.path) is group:
-            del self._open_groups[group.path]
+        if self._open_group is group:
+            self._open_group = None
 
     def _on_task_done(self, group: Group[Undone], task: asyncio.Task[None]) -> None:
         """No caller waits forever, however the task has ended."""

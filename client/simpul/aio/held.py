@@ -12,7 +12,6 @@ from simpul.common.clock import steady_s
 from simpul.common.owner import current_task
 from simpul.common.seconds import Seconds, to_seconds
 from simpul.error import SimpulError
-from simpul.errors import LockNotHeld, TokenStale
 from simpul.lock import lock_calls
 from simpul.lock.hold import Hold, LockOptions
 from simpul.lock.owner import Claim
@@ -64,8 +63,7 @@ class AsyncHeld(Hold):
             with lock_calls.releasing(self.names):
                 await self._client._call(request, timeout_s=timeout_s)
         except SimpulError as error:
-            if not self._has_expired_during_release(error):
-                self._apply_failed_release(request, error)
+            self._apply_failed_release(request, error)
         except BaseException:
             self._is_release_repeated = True  # the request may or may not have been sent
             try:
@@ -77,11 +75,6 @@ class AsyncHeld(Hold):
         else:
             self._claim.end()
         self._raise_if_lost()
-
-    def _has_expired_during_release(self, error: SimpulError) -> bool:
-        """A blocked loop can delay a release that is in a group, or behind one. The work had ended within the lease."""
-        is_forced = bool(error.fields.get("reason"))
-        return isinstance(error, (LockNotHeld, TokenStale)) and not is_forced and steady_s() >= self._ends_at
 
     # -- the task that works under the lock
 

@@ -104,7 +104,7 @@ class LockOptions(msgspec.Struct, frozen=True):
         return "shared" if self.shared else "semaphore" if self.limit else "exclusive"
 
     def _is_plain(self) -> bool:
-        """Whether nodes accept its calls in a combined request."""
+        """Whether nodes accept its acquire in a combined request."""
         has_no_details = self.limit is None and self.max_hold is None and self.metadata is None
         return has_no_details and not self.shared and not self.reentrant and self.ttl <= LEASE_S_SHORT
 
@@ -167,14 +167,11 @@ class LockOptions(msgspec.Struct, frozen=True):
     def release(self, owner: str, tokens: Mapping[str, int]) -> Call:
         """The request that ends a hold of these locks."""
         if len(self.names) > 1:
-            return call(
-                ReleaseAllRequest(resources=list(self.names), owner=owner, tokens=dict(tokens)), locks=self.names
-            )
+            return call(ReleaseAllRequest(resources=list(self.names), owner=owner, tokens=dict(tokens)))
         # A second release of a re-entrant hold would end that of an outer block, so a retry must be recognized.
         request_id = new_request_id() if self.reentrant else None
         name = self.names[0]
-        request = ReleaseRequest(resource=name, owner=owner, token=tokens[name], request_id=request_id)
-        return call(request, may_combine=self._is_plain(), locks=self.names)
+        return call(ReleaseRequest(resource=name, owner=owner, token=tokens[name], request_id=request_id))
 
     def _would_deadlock_on(self, held: Hold, owner: str, caller: str) -> bool:
         """Whether the request waits for this hold, which only the waiting `caller` can release."""

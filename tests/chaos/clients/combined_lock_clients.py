@@ -1,4 +1,4 @@
-"""Clients that acquire and release several locks in combined requests, and send the rest alone with the same ids."""
+"""Clients that acquire several locks in combined requests, and send the rest alone with the same ids."""
 
 from dataclasses import replace
 from itertools import count
@@ -10,20 +10,20 @@ from tests.chaos.run_context import RunContext, random_node
 
 RESOURCES = tuple(f"combined{number}" for number in range(8))
 CALLS = 3
-_REPLIES = {"granted": "replies", "released": "replies"}
+_PATH = "/lock/acquire"
+_REPLIES = {"granted": "replies"}
 
 
 def has_combined_locks(history: History) -> bool:
-    """Whether combined requests have both granted and released locks."""
-    combined = [event for event in select(history, "acquire", "release", outcome="ok") if "is_combined" in event.values]
-    return {event.operation for event in combined} == {"acquire", "release"}
+    """Whether a combined request has granted a lock."""
+    return any("is_combined" in event.values for event in select(history, "acquire", outcome="ok"))
 
 
-async def _send_combined(session: LockSession, path: str, calls: list[dict[str, Any]]) -> list[Event]:
+async def _acquire_combined(session: LockSession, calls: list[dict[str, Any]]) -> list[Event]:
     """Record each call as an event of its own lock, and return the last event of each."""
     loses_answer = session.rng.random() < session.answers_lost
     node, recorder = random_node(session.rng), session.context.recorder
-    shared = await session.client.exchange(node, path, "", {"calls": calls}, _REPLIES, loses_answer=loses_answer)
+    shared = await session.client.exchange(node, _PATH, "", {"calls": calls}, _REPLIES, loses_answer=loses_answer)
     events, undone = [], []
     for call, reply in zip(calls, shared.values.get("replies", [None] * len(calls)), strict=True):
         values = {name: value for name, value in call.items() if name not in ("resource", "request_id")}
@@ -37,7 +37,7 @@ async def _send_combined(session: LockSession, path: str, calls: list[dict[str, 
         undone.append(call)
     retry = {"asked_ms": shared.invoked_ms} if shared.outcome == "unknown" else {}
     for call in undone:
-        attempts = await session.exchange(path, call["resource"], call, GRANT_FIELDS)
+        attempts = await session.exchange(_PATH, call["resource"], call, GRANT_FIELDS)
         recorded = [recorder.add(replace(attempt, values=attempt.values | retry)) for attempt in attempts]
         events.append(recorded[-1])
     return events
@@ -51,11 +51,11 @@ async def _combining_client(context: RunContext, name: str) -> None:
             {"resource": resource, "request_id": f"{name}-combined-{next(numbers)}", **common}
             for resource in session.rng.sample(RESOURCES, CALLS)
         ]
-        grants = [event for event in await _send_combined(session, "/lock/acquire", acquires) if event.outcome == "ok"]
+        grants = [event for event in await _acquire_combined(session, acquires) if event.outcome == "ok"]
         await session.sleep(0.01, session.rng.choice((0.05, 0.5)))
-        if grants:
-            releases = [{"resource": grant.target, "owner": name, "token": grant.values["token"]} for grant in grants]
-            await _send_combined(session, "/lock/release", releases)
+        for grant in grants:
+            release = {"resource": grant.target, "token": grant.values["token"]}
+            await session.send("/lock/release", grant.target, release)
     session.client.close()
 
 

@@ -1,7 +1,6 @@
 """Concurrent locks of the async client share requests to real nodes, and no caller can tell."""
 
 import asyncio
-import gc
 import json
 from collections.abc import AsyncIterator, Awaitable, Callable
 from functools import partial
@@ -13,11 +12,10 @@ from opentelemetry import trace
 from opentelemetry.sdk.trace import TracerProvider
 from opentelemetry.sdk.trace.export import SimpleSpanProcessor
 from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
-from simpul import AsyncSimpul, LockHeld, LockLost, NoAnswer, Simpul
+from simpul import AsyncSimpul, LockHeld, NoAnswer, Simpul
 from simpul.aio import combined_locks
 from simpul.common import clock
 from simpul.errors import FieldInvalid
-from simpul.lock.lock_admin import force_release
 from simpul.testing.namespace import namespace
 from simpul.transport.call import Call
 from simpul.transport.response_errors import ConnectionFailed
@@ -36,8 +34,8 @@ class Program:
         self.sp = AsyncSimpul(url, timeout=DEADLINE_S)
         self.names = [name() for _ in range(6)]
         self.requests: list[tuple[str, dict[str, Any]]] = []
-        self.faults: dict[str, Callable[[Send], Awaitable[Any]]] = {}
-        """What happens to the next combined request of a path."""
+        self.fault: Callable[[Send], Awaitable[Any]] | None = None
+        """What happens to the next combined request."""
         connections = self.sp._loop_state().connections
         self._send, connections.send = connections.send, self._record_and_send
 
@@ -45,8 +43,10 @@ class Program:
         fields = json.loads(call.body or "{}")
         self.requests.append((call.path, fields))
         send = partial(self._send, url, call, *arguments)
-        fault = self.faults.pop(call.path, None) if "calls" in fields else None
-        return await (fault(send) if fault else send())
+        if self.fault is None or "calls" not in fields:
+            return await send()
+        fault, self.fault = self.fault, None
+        return await fault(send)
 
     async def get_offer(self) -> "Program":
         async def is_offered() -> bool:
@@ -65,7 +65,7 @@ class Program:
         await eventually(is_offered, "the offer for puts")
 
     async def hold_all(self, **options: Any) -> list[Any]:
-        """Runs a block for each name. They are empty, so those of a group end together. Returns the tokens."""
+        """Runs a block for each name. Returns the tokens."""
 
         async def hold(name: str) -> int:
             async with self.sp.lock(name, **{"ttl": 60} | options) as held:
@@ -85,11 +85,11 @@ class Program:
             await resumed.wait()
             return await send()
 
-        self.faults[ACQUIRE] = pause
+        self.fault = pause
         return paused, resumed
 
-    def group_sizes(self, path: str) -> list[int]:
-        return [len(fields["calls"]) for sent_to, fields in self.requests if sent_to == path and "calls" in fields]
+    def group_sizes(self) -> list[int]:
+        return [len(fields["calls"]) for _, fields in self.requests if "calls" in fields]
 
     def sent_alone(self, name: str) -> list[dict[str, Any]]:
         return [fields for _, fields in self.requests if fields.get("resource") == name]
@@ -103,9 +103,6 @@ def _patient_cleanup(monkeypatch: pytest.MonkeyPatch) -> None:
     for module in ("aio.held", "aio.combined_locks", "transport.flow_driver"):
         monkeypatch.setattr(f"simpul.{module}.RELEASE_TIMEOUT_S", DEADLINE_S)
     monkeypatch.setattr(combined_locks, "CONTENDED_S", 3600)
-    monkeypatch.setattr(combined_locks, "COLLECTING_S", 3600)
-    # The releases of one test share a group, however much of their leases a slow machine has used.
-    monkeypatch.setattr(combined_locks, "_attempt_timeout_s", lambda _: DEADLINE_S)
     monkeypatch.setattr("simpul.transport.nodes.FIRST_REFRESH_S", 100_000)
 
 
@@ -116,40 +113,28 @@ async def program(urls: list[str], name: Name) -> AsyncIterator[Program]:
         yield await program.get_offer()
 
 
-async def test_concurrent_blocks_share_their_acquires_and_releases(program: Program, sp: Simpul) -> None:
+async def test_concurrent_blocks_share_their_acquires(program: Program, sp: Simpul) -> None:
     await program.hold_all()
-    assert program.group_sizes(ACQUIRE) == program.group_sizes(RELEASE) == [4]
-    assert len(program.requests) == 6
+    assert program.group_sizes() == [4]
+    assert len(program.requests) == 3 + 6
     assert program.held_names(sp) == []
 
 
-async def test_blocks_that_end_with_a_combined_put_share_their_releases(program: Program, sp: Simpul) -> None:
-    barrier = asyncio.Barrier(len(program.names))
-
-    async def write(name: str) -> None:
+async def test_task_that_blocks_the_loop_gets_the_locks_that_its_group_has_released(program: Program, sp) -> None:
+    async def hold(name: str) -> None:
         async with program.sp.lock(name, ttl=60):
-            await barrier.wait()
-            await program.sp.put(name, 1)
+            if name == program.names[-1]:
+                for released in program.names[2:-1]:
+                    sp.lock(released, wait=20).acquire().release()
 
-    await program.get_offer_for_puts()
-    await asyncio.gather(*map(write, program.names))
-    assert (program.group_sizes(RELEASE), program.held_names(sp)) == ([5], [])
-
-
-async def test_blocks_with_synchronous_work_release_without_waiting_for_each_other(program: Program, monkeypatch):
-    async def work(name: str) -> None:
-        async with program.sp.lock(name, ttl=60):
-            monkeypatch.setattr(clock, "moved_s", clock.moved_s + 0.1)
-
-    monkeypatch.setattr(combined_locks, "COLLECTING_S", 0.05)
-    await asyncio.gather(*map(work, program.names))
-    assert (program.group_sizes(ACQUIRE), program.group_sizes(RELEASE)) == ([4], [])
+    await asyncio.gather(*map(hold, program.names))
+    assert (program.group_sizes(), program.held_names(sp)) == ([4], [])
 
 
 @pytest.mark.parametrize("options", [{"shared": True}, {"reentrant": True}, {"metadata": 1}, {"ttl": 61}], ids=str)
 async def test_locks_with_options_are_not_combined(program: Program, options: dict[str, Any]) -> None:
     await program.hold_all(**options)
-    assert program.group_sizes(ACQUIRE) == program.group_sizes(RELEASE) == []
+    assert program.group_sizes() == []
 
 
 async def test_held_lock_is_refused_alone_and_stays_out_of_the_next_group(program: Program, sp: Simpul) -> None:
@@ -158,7 +143,7 @@ async def test_held_lock_is_refused_alone_and_stays_out_of_the_next_group(progra
             *holds, refusal = await asyncio.gather(*program.start_acquires(wait=0), return_exceptions=True)
             assert isinstance(refusal, LockHeld)
             await asyncio.gather(*(held.release() for held in holds))
-    assert program.group_sizes(ACQUIRE) == [4, 3]
+    assert program.group_sizes() == [4, 3]
 
 
 async def test_invalid_name_fails_only_its_own_call(program: Program, sp: Simpul) -> None:
@@ -179,17 +164,19 @@ async def test_later_calls_for_a_name_are_sent_behind_its_group_and_its_fallback
     assert is_locked is True
 
 
-async def test_renewal_does_not_wait_for_a_stalled_group(program: Program) -> None:
-    async with program.sp.lock(program.names[-1]) as held:
-        paused, resumed = program.pause_group()
-        tasks = program.start_acquires(wait=0)
-        await paused.wait()
-        program.requests.clear()
-        renewal = asyncio.create_task(held._renew())
-        await asyncio.sleep(0)
-        assert "/lock/renew" in dict(program.requests)
-        resumed.set()
-        await asyncio.gather(renewal, *tasks, return_exceptions=True)
+@pytest.mark.parametrize(("method", "path"), [("_renew", "/lock/renew"), ("release", RELEASE)])
+async def test_renewal_or_release_does_not_wait_for_a_stalled_group(program: Program, method: str, path: str) -> None:
+    held = await program.sp.lock(program.names[-1]).acquire()
+    paused, resumed = program.pause_group()
+    tasks = program.start_acquires(wait=0)
+    await paused.wait()
+    program.requests.clear()
+    tasks.append(asyncio.create_task(getattr(held, method)()))
+    await asyncio.sleep(0)
+    sent = dict(program.requests)
+    resumed.set()
+    await asyncio.gather(*tasks, return_exceptions=True)
+    assert path in sent
 
 
 async def _lose_response(send: Send) -> Any:
@@ -209,28 +196,17 @@ async def _refuse(status: int, body: bytes, _: Send) -> Any:
 FAULTS = {
     "lost response": _lose_response,
     "gateway timeout": partial(_replace_response, 504, b"Timeout"),
-    "response of a mock": partial(_replace_response, 200, b'{"granted":true,"released":true}'),
+    "response of a mock": partial(_replace_response, 200, b'{"granted":true}'),
     "earlier release": partial(_refuse, 400, b'{"code":"field_unknown","retry":"no"}'),
     "firewall": partial(_refuse, 403, b"Forbidden"),
 }
 
 
-@pytest.mark.parametrize("path", [ACQUIRE, RELEASE])
 @pytest.mark.parametrize("fault", FAULTS)
-async def test_calls_of_a_failed_group_succeed_alone(program: Program, sp: Simpul, path: str, fault: str) -> None:
-    program.faults[path] = FAULTS[fault]
+async def test_calls_of_a_failed_group_succeed_alone(program: Program, sp: Simpul, fault: str) -> None:
+    program.fault = FAULTS[fault]
     await program.hold_all(wait=0)
-    assert (program.faults, program.held_names(sp)) == ({}, [])
-
-
-async def test_combined_release_of_an_ended_hold_raises_lock_lost(program: Program, sp: Simpul) -> None:
-    async def end_a_hold(send: Send) -> Any:
-        sp._call(force_release(program.requests[-1][1]["calls"][0]["resource"], "stuck"))
-        return await send()
-
-    program.faults[RELEASE] = end_a_hold
-    with pytest.raises(LockLost, match="stuck"):
-        await program.hold_all()
+    assert (program.fault, program.held_names(sp)) == (None, [])
 
 
 async def test_each_call_keeps_its_own_deadline_when_its_group_times_out(program: Program, name, monkeypatch) -> None:
@@ -239,7 +215,7 @@ async def test_each_call_keeps_its_own_deadline_when_its_group_times_out(program
         monkeypatch.setattr(clock, "moved_s", clock.moved_s + DEADLINE_S + 1)
         raise ConnectionFailed(TimeoutError(), was_reused=False, was_sent=True)
 
-    program.faults[ACQUIRE] = time_out
+    program.fault = time_out
     tasks = program.start_acquires(wait=0)
     patient = program.sp.lock(name(), wait=300).acquire()
     *errors, held = await asyncio.gather(*tasks[2:], patient, return_exceptions=True)
@@ -259,7 +235,7 @@ async def test_loop_that_is_blocked_during_a_group_leaves_time_for_later_request
         monkeypatch.setattr(clock, "moved_s", clock.moved_s + DEADLINE_S + 1)
         return response
 
-    program._send, program.faults[ACQUIRE] = note_timeout, block_loop
+    program._send, program.fault = note_timeout, block_loop
     with sp.lock(program.names[-1], ttl=600):
         calls = *program.start_acquires(wait=0), program.sp.lock(program.names[-1]).locked()
         *_, refusal, is_locked = await asyncio.gather(*calls, return_exceptions=True)
@@ -267,25 +243,14 @@ async def test_loop_that_is_blocked_during_a_group_leaves_time_for_later_request
     assert min(timeouts_s) > 0.5
 
 
-async def test_lease_that_ends_while_its_release_waits_for_a_group_is_no_loss(program: Program, monkeypatch) -> None:
-    async def expire_leases(send: Send) -> Any:
-        await send()  # this ends the holds, as their expiry would
-        monkeypatch.setattr(clock, "moved_s", clock.moved_s + 61)
-        return await send()
-
-    program.faults[RELEASE] = expire_leases
-    await program.hold_all()
-    assert program.faults == {}
-
-
 async def test_shortened_wait_keeps_the_prefix_of_a_test_namespace(urls: list[str], name: Name, monkeypatch) -> None:
     monkeypatch.setattr("simpul.transport.shared_attempt._NEGLIGIBLE_DELAY_S", 0)
     with namespace(urls[0]):
         program = await Program(urls[0], name).get_offer()
-        program.faults[ACQUIRE] = FAULTS["firewall"]
+        program.fault = FAULTS["firewall"]
         await program.hold_all()
         await program.sp.close()
-    assert (program.faults, program.sent_alone(program.names[-1])) == ({}, [])
+    assert (program.fault, program.sent_alone(program.names[-1])) == (None, [])
 
 
 @pytest.mark.parametrize("iterations", range(1, 5))
@@ -313,7 +278,7 @@ async def test_grant_that_follows_the_cleanup_of_its_cancelled_caller_is_release
 
 
 async def test_close_waits_for_fallbacks_so_that_they_open_no_new_connections(program: Program) -> None:
-    program.faults[ACQUIRE] = FAULTS["earlier release"]
+    program.fault = FAULTS["earlier release"]
     tasks = program.start_acquires()
     await asyncio.sleep(0)
     await program.sp.close()
@@ -366,42 +331,6 @@ def test_unawaited_blocks_release_their_locks_when_main_returns(urls, sp, name, 
     assert (program.held_names(sp), caplog.messages) == ([], [])
 
 
-BLOCK_BODIES = {
-    "nothing": lambda *_: None,
-    "an iteration": lambda *_: asyncio.sleep(0),
-    "an iteration, except in one block": lambda _, number: None if number == 3 else asyncio.sleep(0),
-    "a put in the last blocks": lambda program, at: program.sp.put(program.names[at], 1) if at > 3 else None,
-}
-
-
-@pytest.mark.parametrize("loop_factory", [asyncio.new_event_loop, uvloop.new_event_loop], ids=["asyncio", "uvloop"])
-@pytest.mark.parametrize("awaited", BLOCK_BODIES)
-def test_release_is_sent_in_the_iteration_in_which_its_block_ends(urls, name, awaited, loop_factory) -> None:
-    """The loop may be stopped after that iteration, or be blocked by code that needs the lock."""
-    unsent = []
-
-    def check(program: Program, name: str) -> None:
-        if name not in str([fields for path, fields in program.requests if path == RELEASE]):
-            unsent.append(name)
-
-    async def hold(program: Program, number: int) -> None:
-        async with program.sp.lock(program.names[number], ttl=60):
-            if body := BLOCK_BODIES[awaited](program, number):
-                await body
-            if not program.sp._loop_state().puts.unsent_groups:  # every request waits for those
-                asyncio.get_running_loop().call_soon(check, program, program.names[number])
-
-    async def main() -> None:
-        program = await Program(urls[0], name).get_offer()
-        async with program.sp:
-            await program.get_offer_for_puts()
-            await asyncio.gather(*(hold(program, number) for number in range(len(program.names))))
-
-    with asyncio.Runner(loop_factory=loop_factory) as runner:
-        runner.run(main())
-    assert unsent == []
-
-
 def test_release_that_waits_for_unsent_puts_survives_the_shutdown_of_a_task_group(urls, sp, name, monkeypatch) -> None:
     """The shutdown cancels the release, and the TaskGroup then cancels its retry."""
     monkeypatch.setattr("simpul.aio.shutdown.GRACE_S", DEADLINE_S)
@@ -423,18 +352,3 @@ def test_release_that_waits_for_unsent_puts_survives_the_shutdown_of_a_task_grou
 
     program, _ = asyncio.run(main())
     assert program.held_names(sp) == []
-
-
-@pytest.mark.filterwarnings(
-    "ignore::ResourceWarning",
-    "ignore:coroutine .* was never awaited",
-    "ignore::pytest.PytestUnraisableExceptionWarning",
-)
-def test_unconfirmed_releases_are_logged_if_their_loop_is_closed_without_running_again(urls, name, caplog) -> None:
-    loop = asyncio.new_event_loop()
-    loop.set_exception_handler(lambda *_: None)
-    loop.run_until_complete(_leave_blocks_unawaited(urls[0], name, iterations=1))
-    loop.close()
-    del loop
-    gc.collect()
-    assert f"POST {RELEASE}" in caplog.text

@@ -1,4 +1,4 @@
-"""Calls of the scripts for combined locks."""
+"""Calls of the script for combined locks."""
 
 from typing import Any
 
@@ -12,10 +12,3 @@ def acquire_combined(run: Runner, *calls: dict[str, Any]) -> Reply:
     items = [usual | bounds | call for call in calls]
     first, *more = (item["resource"] for item in items)
     return run.call("lock.acquire_combined", first, more_keys=more, items=items)
-
-
-def release_combined(run: Runner, *holds: tuple[str, str, int]) -> Reply:
-    """Resource, owner and token of each hold."""
-    first, *more = (resource for resource, _, _ in holds)
-    items = [{"owner": owner, "token": token} for _, owner, token in holds]
-    return run.call("lock.release_combined", first, more_keys=more, items=items)

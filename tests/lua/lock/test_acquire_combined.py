@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from simpul_server.limits import LEASE_MS_SHORT
-from tests.lua.lock.combined_calls import acquire_combined, release_combined
+from tests.lua.lock.combined_calls import acquire_combined
 from tests.lua.runner import COUNTER_BITS, GENERATION, QUARANTINE_MS, Runner, in_redis
 
 FIRST_TOKEN = (GENERATION << COUNTER_BITS) + 1
@@ -16,7 +16,8 @@ def test_each_lock_gets_its_own_owner_lease_and_token(run: Runner) -> None:
     reply = acquire_combined(run, {"resource": "x", "ttl_ms": LEASE_MS_SHORT}, {"resource": "y", "owner": "b"})
     assert reply.fields == [FIRST_TOKEN, FIRST_TOKEN + 1]
     assert in_redis(30_000) < run.redis.pttl(run.key("hold", "x")) <= in_redis(LEASE_MS_SHORT)
-    assert release_combined(run, ("x", "a", FIRST_TOKEN), ("y", "b", FIRST_TOKEN + 1)).fields == [1, 1]
+    run.call("lock.release", "x", owner="a", tokens=FIRST_TOKEN)
+    run.call("lock.release", "y", owner="b", tokens=FIRST_TOKEN + 1)
     assert run.kinds() == set()
 
 

@@ -301,7 +301,6 @@ def test_combined_puts_are_refused_because_middleware_may_check_the_key_of_each_
     assert response.json.get("code") == "field_unknown"
 
 
-@pytest.mark.parametrize("path", ["/lock/acquire", "/lock/release"])
-def test_combined_locks_are_refused_because_middleware_may_check_each_name(loop_node: LoopNode, path: str) -> None:
-    response = loop_node.post(path, {"calls": [{"resource": "r", "owner": "o"}]}, Simpul_Combine="1")
+def test_combined_locks_are_refused_because_middleware_may_check_each_name(loop_node: LoopNode) -> None:
+    response = loop_node.post("/lock/acquire", {"calls": [{"resource": "r", "owner": "o"}]}, Simpul_Combine="1")
     assert response.json.get("code") == "field_unknown"

@@ -15,7 +15,7 @@ from tests.simulator.clients.concurrent_puts import CANCELLED_SHARE, LOST_AFTER_
 NAMES = (*RESOURCES[:2], *(f"concurrent{number}" for number in range(20)))
 CALLERS = 8
 EMPTY_SHARE = 0.4
-"""The share of blocks that await nothing, and so can combine their releases."""
+"""The share of blocks that await nothing."""
 
 
 async def _hold(program: CombiningProgram, name: str, work_done: asyncio.Event) -> None:

@@ -1,15 +1,15 @@
-"""Keeps combined calls from bypassing a rule that an operator has added to `lock.acquire` or `lock.release`.
+"""Keeps combined calls from bypassing a rule that an operator has added to `lock.acquire`.
 
-The combined scripts do the work of those two as they are shipped. If either file differs, the script set has no
-combined scripts for locks, so nodes do not offer to combine them.
+The combined script does the work of that one as it is shipped. If the file differs, the script set has no combined
+script for locks, so nodes do not offer to combine them.
 """
 
 import hashlib
 from pathlib import Path
 
-SCRIPTS = "lock.acquire_combined", "lock.release_combined"
-ORIGINALS = "lock/acquire.lua", "lock/release.lua"
-ORIGINALS_DIGEST = "1bd208569827"
+SCRIPTS = ("lock.acquire_combined",)
+ORIGINALS = ("lock/acquire.lua",)
+ORIGINALS_DIGEST = "22be26db2276"
 """After a change to an original, check whether its combined script needs the same change. Then update this."""
 
 

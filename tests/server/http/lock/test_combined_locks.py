@@ -1,7 +1,6 @@
-"""The combined forms of /lock/acquire and /lock/release, and when a node offers them."""
+"""The combined form of /lock/acquire, and when a node offers it."""
 
 from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor
 from copy import copy
 from dataclasses import replace
 from typing import Any
@@ -36,9 +35,9 @@ def grants_of(node: LoopNode, *calls: Fields, **headers: str) -> list[Any]:
     return acquire(node, *calls, **headers).json["granted"]
 
 
-def release(node: LoopNode, *grants: Fields, **headers: str) -> Answer:
-    calls = [{field: grant[field] for field in ("resource", "owner", "token")} for grant in grants]
-    return node.post("/lock/release", {"calls": calls}, Simpul_Combine="1", **headers)
+def release(node: LoopNode, *grants: Fields) -> None:
+    for grant in grants:
+        node.ok("/lock/release", resource=grant["resource"], owner=grant["owner"], token=grant["token"])
 
 
 def is_held(node: LoopNode, resource: str) -> bool:
@@ -67,7 +66,7 @@ def test_node_records_each_grant_and_release_for_a_restoration(combining_node: L
     keys = [lock_keys(locks.keys, grant["resource"]) for grant in grants]
     for lock, grant in zip(keys, grants, strict=True):
         assert locks.leases.token_of(lock.lock, b"o") == grant["token"] <= locks.tokens.highest(lock.partition)
-    assert release(combining_node, *grants).json["released"] == [{"released": True}] * 20
+    release(combining_node, *grants)
     assert not any(locks.leases.token_of(lock.lock, b"o") for lock in keys)
 
 
@@ -90,19 +89,6 @@ def test_acquire_that_is_not_plain_is_left_undone(combining_node: LoopNode, name
     assert (undone, is_held(combining_node, special["resource"]), grant["resource"]) == (None, False, plain["resource"])
 
 
-def test_combined_release_hands_a_lock_to_its_waiter_without_a_second_request(
-    combining_node: LoopNode, name: Name
-) -> None:
-    awaited, free = grants_of(combining_node, call_for(name()), call_for(name()))
-    call = call_for(awaited["resource"], owner="waiter", request_id=name(), timeout=20)
-    with ThreadPoolExecutor() as pool:
-        waiting = pool.submit(combining_node.ok, "/lock/acquire", **call)
-        wait_until(lambda: combining_node.get(f"/lock/{call['resource']}").json["waiter_count"], "the waiter")
-        released = release(combining_node, awaited, free, free | {"resource": name()}).json["released"]
-        assert list(map(bool, released)) == [True, True, False]
-        assert waiting.result()["token"] > awaited["token"]
-
-
 def test_request_ids_are_private_to_an_api_key(combining_node: LoopNode, name: Name) -> None:
     request_id = name()
     for _ in range(2):
@@ -115,9 +101,6 @@ def test_each_call_needs_the_scope_of_its_lock(combining_node: LoopNode, name: N
     prefix = f"{name()}/"
     key, calls = key_for(combining_node, name(), f"lock:use:{prefix}"), (call_for(f"{prefix}a"), call_for(name()))
     assert acquire(combining_node, *calls, Authorization=key).json["code"] == "scope_missing"
-    assert (
-        release(combining_node, *grants_of(combining_node, *calls), Authorization=key).json["code"] == "scope_missing"
-    )
 
 
 def test_quota_counts_each_lock_call_and_ends_the_offer(combining_node: LoopNode, name: Name, monkeypatch) -> None:
@@ -127,8 +110,6 @@ def test_quota_counts_each_lock_call_and_ends_the_offer(combining_node: LoopNode
     monkeypatch.setattr(TenantUse, "admit", lambda *args, **options: admissions.append(1) or admit(*args, **options))
     response = acquire(combining_node, *(call_for(f"{tenant}/{number}") for number in range(5)), Authorization=key).json
     assert (len(admissions), list(response)) == (5, ["granted"])
-    response = release(combining_node, *response["granted"], Authorization=key).json
-    assert (len(admissions), list(response)) == (10, ["released"])
 
 
 def test_metrics_leave_out_the_calls_that_will_be_sent_again(combining_node: LoopNode, name: Name) -> None:
@@ -170,10 +151,8 @@ OBSTACLES = {
 def test_nothing_is_combined_with_shards_eviction_or_earlier_scripts(
     combining_node, name, monkeypatch, obstacle: str
 ) -> None:
-    (grant,) = grants_of(combining_node, call_for(name()))
     monkeypatch.setattr(Scripts, obstacle, OBSTACLES[obstacle])
     assert acquire(combining_node, call_for(name())).json == {"granted": [None]}
-    assert release(combining_node, grant).json == {"released": [None]}
 
 
 @pytest.mark.slow
@@ -181,24 +160,20 @@ def test_combined_locks_pass_above_maxmemory_and_check_the_fence_of_each_partiti
     with shared_loop_node(tmp_path) as node, redis.Redis.from_url(node.env["REDIS_URL"]) as server:
         wait_for_offer(node, name)
         server.config_set("maxmemory", 1)
-        assert all(release(node, *grants_of(node, call_for("x"), call_for("y"))).json["released"])
+        assert all(grants_of(node, call_for("x"), call_for("y")))
         server.config_set("maxmemory", 0)
 
-        grants = grants_of(node, call_for("{a}1"), call_for("{b}1"))
+        assert all(grants_of(node, call_for("{a}1"), call_for("{b}1")))
         with pytest.MonkeyPatch.context() as patches:
-            # Only these requests see a missing fence. The leader would soon replace one that is deleted.
-            for resource in ("{b}1", "{b}2"):
-                lock = lock_keys(node.context.locks.keys, resource)
-                patches.setattr(lock, "partition", copy(lock.partition))
-                lock.partition.fence = lock.partition.absent
+            # Only this request sees a missing fence. The leader would soon replace one that is deleted.
+            lock = lock_keys(node.context.locks.keys, "{b}2")
+            patches.setattr(lock, "partition", copy(lock.partition))
+            lock.partition.fence = lock.partition.absent
             assert list(map(bool, grants_of(node, call_for("{a}2"), call_for("{b}2")))) == [True, False]
-            assert list(map(bool, release(node, *grants).json["released"])) == [True, False]
 
 
 def test_node_with_edited_lock_scripts_combines_nothing_before_their_activation(combining_node, name, monkeypatch):
-    (grant,) = grants_of(combining_node, call_for(name()))
     shipped = bundle.shipped()
     scripts = {script.name: script for script in shipped.scripts.values() if script.name not in COMBINED_SCRIPTS}
     monkeypatch.setattr(bundle, "shipped", lambda: replace(shipped, scripts=scripts))
     assert acquire(combining_node, call_for(name())).json == {"granted": [None]}
-    assert release(combining_node, grant).json == {"released": [None]}

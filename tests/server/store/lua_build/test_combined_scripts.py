@@ -20,5 +20,5 @@ def test_set_with_an_edited_lock_script_has_no_combined_lock_scripts(tmp_path, m
     monkeypatch.setattr(bundle, "sources_dir", lambda: sources / "lua")
     monkeypatch.setattr(bundle, "_prebuilt", None)
     edited = bundle.shipped.__wrapped__()
-    assert all_names - set(edited.scripts) == {"lock.acquire_combined", "lock.release_combined"}
+    assert all_names - set(edited.scripts) == {"lock.acquire_combined"}
     assert bundle.unpack(bundle.pack(edited)).version == edited.version

@@ -64,12 +64,9 @@ OF_CHILDREN = {
     "queue.stop_awaiting_cleanup",
 }
 """Children are known by the ids that their parent's step has fixed."""
-BY_TOKEN = {"lock.release_combined"}
-"""It ends only the holds with the given tokens, so a repeat changes nothing."""
 KNOWN_OTHERWISE = (
     OF_A_JOURNAL
     | OF_CHILDREN
-    | BY_TOKEN
     | (OF_EVICTION | OF_IDLENESS | OF_A_LIST | OF_THE_LEADER | OF_A_LINE | OF_A_MOVE | OF_THE_CACHE | OF_EVENTS)
 )
 
