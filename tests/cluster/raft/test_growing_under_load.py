@@ -26,16 +26,17 @@ class Load:
         self.failures: list[str] = []
         self.done: Counter[str] = Counter()
         self.used: set[str] = set()
-        self.sent: set[int] = set()
-        self.received: set[int] = set()
+        self.sent: set[str] = set()
+        self.received: set[str] = set()
         self._holder: int | None = None
         self._is_over = threading.Event()
-        self._clients = [Simpul(url, timeout=DEADLINE_S) for _ in range(CLIENTS)]
-        self._threads = [threading.Thread(target=self._run, args=(number,)) for number in range(CLIENTS)]
+        self._url = url
+        self._clients: list[Simpul] = []
+        self._threads: list[threading.Thread] = []
 
     def __enter__(self) -> Load:
-        for thread in self._threads:
-            thread.start()
+        for _ in range(CLIENTS):
+            self.add_client()
         return self
 
     def __exit__(self, *_: object) -> None:
@@ -45,6 +46,16 @@ class Load:
         for client in self._clients:
             client.close()
 
+    def add_client(self) -> None:
+        thread = threading.Thread(target=self._run, args=(len(self._clients),))
+        self._clients.append(Simpul(self._url, timeout=DEADLINE_S))
+        self._threads.append(thread)
+        thread.start()
+
+    def knows(self, nodes: list[NodeProcess]) -> bool:
+        """Whether each client knows exactly these nodes."""
+        return all(set(client._nodes.urls) == {node.url for node in nodes} for client in self._clients)
+
     def _run(self, number: int) -> None:
         client, turn = self._clients[number], 0
         orders = client.topic("orders")
@@ -52,7 +63,7 @@ class Load:
             turn += 1
             try:
                 self._lock(client, number)
-                message = number + CLIENTS * turn
+                message = f"{number}-{turn}"
                 orders.publish(message)
                 self.sent.add(message)
                 for one in orders.consume(max=10):
@@ -116,6 +127,9 @@ def test_no_request_fails_while_nodes_come_and_go(tmp_path: Path, monkeypatch: p
             _promote(first, second)
             _promote(first, third)
             more = _add(cluster, first, 4)
+            wait_until(lambda: load.knows(cluster.nodes), "clients to know all nodes")
+            # A client moves only to a node that is new to it, and may return if that node is not ready yet.
+            load.add_client()
             wait_until(lambda: load.used - {first.url}, "clients to use other nodes")
             kill(second)
             _promote(first, more[0], in_place_of=second.url)
