@@ -16,6 +16,7 @@ import msgspec
 
 from simpul.aio.combined_puts import CombinedPuts
 from simpul.aio.combining import BYTES_MAX, HEADER, Client, Combiner, Group, Member
+from simpul.aio.connections import Connections
 from simpul.aio.lock_order import LockOrder
 from simpul.api_types import Granted, ReleaseRequest
 from simpul.common.clock import steady_s
@@ -40,9 +41,13 @@ _decode = msgspec.json.Decoder(_Replies).decode
 
 
 class CombinedLocks(Combiner[SharedAttempt]):
-    def __init__(self, puts: CombinedPuts) -> None:
+    def __init__(self, puts: CombinedPuts, connections: Connections, release_slots: int) -> None:
         super().__init__("simpul locks")
         self._puts = puts
+        self._connections = connections
+        self._release_slots = release_slots
+        self._has_connections: dict[_Group, bool] = {}
+        """The first group of an iteration decides this for all of them."""
         self._order = LockOrder()
         self._pending: dict[str, int] = {}
         """The number of pending calls for each name. A call for several locks counts for the first."""
@@ -115,13 +120,15 @@ class CombinedLocks(Combiner[SharedAttempt]):
     async def _send_group(self, group: _Group) -> None:
         if not group.members:
             return
+        # Otherwise each caller sends its own request, an iteration later.
+        is_combined = self._can_release_at_once(group) and len(group.members) > 1
         call = Call(group.path, b'{"calls":[%b]}' % b",".join([member.call.body for member in group.members]))
         attempt = SharedAttempt(group.nodes, call, group.timeout_s, fail_fast=group.client._fail_fast)
         unclaimed: list[bytes] = []
         try:
             if self._puts.unsent_groups:
                 await self._puts.flush()
-            if len(group.members) > 1:  # a lone acquire is sent by its caller, an iteration later
+            if is_combined:
                 with group.span() as headers:
                     reply = await group.client._send(call, {**headers, **HEADER}, group.timeout_s, attempt)
                 self._note_offer(reply)
@@ -140,6 +147,17 @@ class CombinedLocks(Combiner[SharedAttempt]):
                     member.outcome.set_result(attempt)
         if unclaimed:
             await asyncio.gather(*(_release(group, grant) for grant in unclaimed))
+
+    def _can_release_at_once(self, group: _Group) -> bool:
+        """Whether each lock has an idle connection for its release, as it has after a single acquire.
+
+        A release that must first connect is lost if the loop is stopped, and delayed if it is blocked.
+        """
+        if group not in self._has_connections:
+            groups = group, *self.unsent_groups
+            needed = min(sum(len(each.members) for each in groups), self._release_slots)
+            self._has_connections = dict.fromkeys(groups, self._connections.has_fresh(group.nodes.choose(), needed))
+        return self._has_connections.pop(group)
 
     def _distribute(self, group: _Group, reply: Reply) -> list[bytes]:
         """Gives the callers their replies. Returns the grants whose callers were cancelled."""

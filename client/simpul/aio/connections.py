@@ -28,6 +28,8 @@ from simpul.transport.wire import Endpoint, Response
 
 IDLE_S = 15.0
 """How many seconds an idle connection is kept. A balancer or a NAT may forget an older one without a reset."""
+FRESH_S = 2.0
+"""For how many seconds an idle connection counts as fresh: it has most of its idle time left."""
 _REDIRECTS_MAX = 10
 _CHECKS_AT_ONCE = 8
 
@@ -163,6 +165,13 @@ class Connections:
             if not _has_missed_operation(call, next_call, status, body):
                 return status, retry_after, body
         return response.status, response.retry_after, response.content
+
+    def has_fresh(self, url: str, count: int) -> bool:
+        """Whether that many connections to a node are idle and fresh."""
+        pool = self._pools.get((url, url))
+        if pool is None or len(pool.idle) < count:
+            return False
+        return pool.idle[-count].is_usable(monotonic() + IDLE_S - FRESH_S)
 
     async def close(self) -> None:
         """Close the connections. Those of in-flight and later requests are closed after their responses."""

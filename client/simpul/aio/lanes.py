@@ -102,7 +102,9 @@ class Lanes:
         """A retry in the default lane needs a slot here, too. So the keys of a sick shard leave room for others."""
         self._waits = Lane(max_connections, frees_parked=True)
         self._unlimited = Lane(math.inf)
-        upkeep = {name: Lane(max(half, _UPKEEP_SLOTS_MIN)) for name in UPKEEP.values()}
+        self.upkeep_slots = max(half, _UPKEEP_SLOTS_MIN)
+        """How many releases of locks, for example, can be in flight."""
+        upkeep = {name: Lane(self.upkeep_slots) for name in UPKEEP.values()}
         upkeep["renewals"] = Lane(max(max_connections, _UPKEEP_SLOTS_MIN), frees_parked=True)
         # Each read of a burst may bring a fill lease, so fills need as many slots as reads.
         upkeep["fills"] = Lane(max(max_connections, _UPKEEP_SLOTS_MIN))

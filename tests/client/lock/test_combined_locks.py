@@ -25,6 +25,7 @@ from tests.harness.support import DEADLINE_S, eventually, wait_until
 Name = Callable[[], str]
 Send = Callable[[], Awaitable[Any]]
 ACQUIRE, RELEASE = "/lock/acquire", "/lock/release"
+IDLE_CONNECTIONS = 8
 
 
 class Program:
@@ -54,6 +55,7 @@ class Program:
             return self.sp._loop_state().locks._is_offered
 
         await eventually(is_offered, "the offer")
+        await asyncio.gather(*(self.sp.lock(self.names[0]).locked() for _ in range(IDLE_CONNECTIONS)))
         self.requests.clear()
         return self
 
@@ -103,6 +105,8 @@ def _patient_cleanup(monkeypatch: pytest.MonkeyPatch) -> None:
     for module in ("aio.held", "aio.combined_locks", "transport.flow_driver"):
         monkeypatch.setattr(f"simpul.{module}.RELEASE_TIMEOUT_S", DEADLINE_S)
     monkeypatch.setattr(combined_locks, "CONTENDED_S", 3600)
+    for constant in ("IDLE_S", "FRESH_S"):
+        monkeypatch.setattr(f"simpul.aio.connections.{constant}", 3600)
     monkeypatch.setattr("simpul.transport.nodes.FIRST_REFRESH_S", 100_000)
 
 
@@ -150,7 +154,7 @@ async def test_invalid_name_fails_only_its_own_call(program: Program, sp: Simpul
     invalid = program.sp.lock("x" * 600).acquire()
     outcomes = await asyncio.gather(*program.start_acquires(), invalid, return_exceptions=True)
     assert isinstance(outcomes[-1], FieldInvalid)
-    assert program.held_names(sp) == program.names
+    assert (program.group_sizes(), program.held_names(sp)) == ([5], program.names)
 
 
 async def test_later_calls_for_a_name_are_sent_behind_its_group_and_its_fallback(program: Program, sp: Simpul) -> None:
@@ -296,13 +300,29 @@ async def test_span_of_a_combined_request_is_linked_to_those_of_its_calls(progra
     assert sorted(links) == [0] * 6 + [4]
 
 
-async def test_release_in_a_task_of_its_own_is_sent_in_its_first_iteration(program: Program) -> None:
-    """Nobody may await it, and `run_until_complete` then gives it no second iteration."""
+@pytest.mark.parametrize("locks", [IDLE_CONNECTIONS, IDLE_CONNECTIONS + 1, 30])
+async def test_releases_after_a_larger_burst_need_no_second_iteration(program: Program, sp, name, locks: int) -> None:
+    """Nobody may await them, and a stopped loop opens no connection."""
+    program.names = [name() for _ in range(locks)]
     holds = await asyncio.gather(*program.start_acquires())
     tasks = [asyncio.create_task(held.release()) for held in holds]
     await asyncio.sleep(0)
-    assert [fields["resource"] for path, fields in program.requests if path == RELEASE] == program.names
+    wait_until(lambda: not program.held_names(sp), "the releases", 20)
     await asyncio.gather(*tasks)
+
+
+async def test_burst_with_more_locks_than_connections_is_combined(program: Program, name: Name) -> None:
+    program.names = [name() for _ in range(200)]
+    await program.hold_all()
+    program.requests.clear()
+    await program.hold_all()
+    assert sum(program.group_sizes()) == 198
+
+
+async def test_acquires_are_sent_alone_if_idle_connections_may_expire_soon(program: Program, monkeypatch) -> None:
+    monkeypatch.setattr("simpul.aio.connections.FRESH_S", 0)
+    await program.hold_all()
+    assert program.group_sizes() == []
 
 
 async def _leave_blocks_unawaited(url: str, name: Name, iterations: int) -> Program:
