@@ -1,6 +1,7 @@
 """Combines the plain acquires that the tasks of an event loop begin in the same iteration.
 
-Releases are never combined or held back, because another task may stop or block the loop before their group is sent.
+Another task may stop or block the loop at any time. So a release is never combined, and never waits for these groups.
+It should not have to connect either, so each combined acquire reserves the idle connection that it would have used.
 
 The combined request is only the first attempt of each call. A call that gets no reply from it is sent by itself, with
 its own request id and deadline. A cancelled caller also cleans up by itself, as it does after a single request.
@@ -9,7 +10,7 @@ its own request id and deadline. A cancelled caller also cleans up by itself, as
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from contextlib import suppress
 
 import msgspec
@@ -41,13 +42,12 @@ _decode = msgspec.json.Decoder(_Replies).decode
 
 
 class CombinedLocks(Combiner[SharedAttempt]):
-    def __init__(self, puts: CombinedPuts, connections: Connections, release_slots: int) -> None:
+    def __init__(self, puts: CombinedPuts, connections: Connections, reserved_max: int) -> None:
         super().__init__("simpul locks")
         self._puts = puts
         self._connections = connections
-        self._release_slots = release_slots
-        self._has_connections: dict[_Group, bool] = {}
-        """The first group of an iteration decides this for all of them."""
+        self._reservations_left = reserved_max
+        """Further acquires need none, because no more releases can be in flight."""
         self._order = LockOrder()
         self._pending: dict[str, int] = {}
         """The number of pending calls for each name. A call for several locks counts for the first."""
@@ -68,7 +68,10 @@ class CombinedLocks(Combiner[SharedAttempt]):
                 if not self._is_offered:
                     return self._note_offer(await client._send(call, {**headers, **HEADER}, timeout_s))
                 if self._expects_others():
-                    return await self._send_in_group(client, call, headers, timeout_s)
+                    if not self._reservations_left:
+                        return await self._send_in_group(client, call, headers, timeout_s)
+                    if put_back := self._connections.reserve(client._nodes.choose()):
+                        return await self._send_in_group(client, call, headers, timeout_s, put_back)
             return await client._send(call, headers, timeout_s)
         finally:
             if others := pending.pop(name) - 1:
@@ -97,11 +100,20 @@ class CombinedLocks(Combiner[SharedAttempt]):
     def _end_iteration(self) -> None:
         self._has_sent_in_iteration = False
 
-    async def _send_in_group(self, client: Client, call: Call, headers: Mapping[str, str], timeout_s: float) -> Reply:
+    async def _send_in_group(
+        self,
+        client: Client,
+        call: Call,
+        headers: Mapping[str, str],
+        timeout_s: float,
+        put_back: Callable[[], None] | None = None,
+    ) -> Reply:
         group = self._group_for(client, call, min(timeout_s, retry_policy.RESPONSE_TIMEOUT_S))
         member: Member[SharedAttempt] = Member(call, headers, self._loop.create_future())
         group.add(member)
         self._order.block(call.locks[0])
+        if put_back:
+            self._reservations_left -= 1
         try:
             outcome = await member.outcome
             if isinstance(outcome, Reply):
@@ -115,20 +127,21 @@ class CombinedLocks(Combiner[SharedAttempt]):
             raise
         finally:
             self._order.unblock(call.locks[0])
+            if put_back:
+                put_back()
+                self._reservations_left += 1
         return await client._send(exchange.call, headers, timeout_s, exchange)
 
     async def _send_group(self, group: _Group) -> None:
         if not group.members:
             return
-        # Otherwise each caller sends its own request, an iteration later.
-        is_combined = self._can_release_at_once(group) and len(group.members) > 1
         call = Call(group.path, b'{"calls":[%b]}' % b",".join([member.call.body for member in group.members]))
         attempt = SharedAttempt(group.nodes, call, group.timeout_s, fail_fast=group.client._fail_fast)
         unclaimed: list[bytes] = []
         try:
             if self._puts.unsent_groups:
                 await self._puts.flush()
-            if is_combined:
+            if len(group.members) > 1:  # a lone acquire is sent by its caller, an iteration later
                 with group.span() as headers:
                     reply = await group.client._send(call, {**headers, **HEADER}, group.timeout_s, attempt)
                 self._note_offer(reply)
@@ -147,17 +160,6 @@ class CombinedLocks(Combiner[SharedAttempt]):
                     member.outcome.set_result(attempt)
         if unclaimed:
             await asyncio.gather(*(_release(group, grant) for grant in unclaimed))
-
-    def _can_release_at_once(self, group: _Group) -> bool:
-        """Whether each lock has an idle connection for its release, as it has after a single acquire.
-
-        A release that must first connect is lost if the loop is stopped, and delayed if it is blocked.
-        """
-        if group not in self._has_connections:
-            groups = group, *self.unsent_groups
-            needed = min(sum(len(each.members) for each in groups), self._release_slots)
-            self._has_connections = dict.fromkeys(groups, self._connections.has_fresh(group.nodes.choose(), needed))
-        return self._has_connections.pop(group)
 
     def _distribute(self, group: _Group, reply: Reply) -> list[bytes]:
         """Gives the callers their replies. Returns the grants whose callers were cancelled."""

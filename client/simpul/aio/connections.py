@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import socket
 import ssl
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from functools import partial
 from time import monotonic
 from typing import NamedTuple
@@ -50,6 +50,12 @@ class _Pool:
                 return connection
             connection.close()
         return None
+
+    def put_back(self, connection: Connection, taken_from: list[Connection]) -> None:
+        if taken_from is self.idle:
+            self.idle.append(connection)
+        else:
+            connection.close()
 
     def clear(self) -> None:
         self.connector.forget_addresses()
@@ -166,12 +172,12 @@ class Connections:
                 return status, retry_after, body
         return response.status, response.retry_after, response.content
 
-    def has_fresh(self, url: str, count: int) -> bool:
-        """Whether that many connections to a node are idle and fresh."""
+    def reserve(self, url: str) -> Callable[[], None] | None:
+        """Keeps the next idle connection from other requests, if it is fresh. The returned function puts it back."""
         pool = self._pools.get((url, url))
-        if pool is None or len(pool.idle) < count:
-            return False
-        return pool.idle[-count].is_usable(monotonic() + IDLE_S - FRESH_S)
+        if pool is None or not pool.idle or not pool.idle[-1].is_usable(monotonic() + IDLE_S - FRESH_S):
+            return None
+        return partial(pool.put_back, pool.idle.pop(), pool.idle)
 
     async def close(self) -> None:
         """Close the connections. Those of in-flight and later requests are closed after their responses."""

@@ -70,7 +70,7 @@ class Call(msgspec.Struct, frozen=True):
     may_combine: bool = False
     """Whether it may share a request with concurrent calls: see `aio/combining`."""
     locks: tuple[str, ...] = ()
-    """The locks whose earlier calls it must not overtake. Renewals and releases name none, so nothing delays them."""
+    """The locks whose earlier calls it must not overtake. Renewals and releases are urgent, and name none."""
     amended_body: Callable[[], bytes | None] | None = None
     """Called just before each attempt is written. It may return another body, which nodes treat as the same request."""
 

@@ -4,7 +4,7 @@ import asyncio
 from contextlib import suppress
 
 from simpul import AsyncHeld, LockHeld
-from simpul.aio import combined_locks
+from simpul.aio import combined_locks, connections
 
 from tests.harness.counting_client import CountingClient
 
@@ -18,6 +18,7 @@ class ConcurrentLocks:
 
     def __init__(self, url: str, timeout_s: float) -> None:
         combined_locks.CONTENDED_S = 0.0  # the rival is always refused, and would soon stop combining
+        connections.FRESH_S = connections.IDLE_S  # so that the first round after a stall is combined, too
         self.client = CountingClient(url, timeout=timeout_s)
         self.held_twice: list[str] = []
         self._rival = CountingClient(url, timeout=timeout_s)

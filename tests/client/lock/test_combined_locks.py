@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import time
 from collections.abc import AsyncIterator, Awaitable, Callable
 from functools import partial
 from typing import Any
@@ -105,8 +106,8 @@ def _patient_cleanup(monkeypatch: pytest.MonkeyPatch) -> None:
     for module in ("aio.held", "aio.combined_locks", "transport.flow_driver"):
         monkeypatch.setattr(f"simpul.{module}.RELEASE_TIMEOUT_S", DEADLINE_S)
     monkeypatch.setattr(combined_locks, "CONTENDED_S", 3600)
-    for constant in ("IDLE_S", "FRESH_S"):
-        monkeypatch.setattr(f"simpul.aio.connections.{constant}", 3600)
+    monkeypatch.setattr("simpul.aio.connections.IDLE_S", 7200)
+    monkeypatch.setattr("simpul.aio.connections.FRESH_S", 3600)
     monkeypatch.setattr("simpul.transport.nodes.FIRST_REFRESH_S", 100_000)
 
 
@@ -300,11 +301,16 @@ async def test_span_of_a_combined_request_is_linked_to_those_of_its_calls(progra
     assert sorted(links) == [0] * 6 + [4]
 
 
-@pytest.mark.parametrize("locks", [IDLE_CONNECTIONS, IDLE_CONNECTIONS + 1, 30])
-async def test_releases_after_a_larger_burst_need_no_second_iteration(program: Program, sp, name, locks: int) -> None:
+@pytest.mark.parametrize("waves", [[IDLE_CONNECTIONS], [IDLE_CONNECTIONS + 1], [30], [6, 6]], ids=str)
+async def test_releases_after_a_burst_need_no_second_iteration(program: Program, sp, name, waves: list[int]) -> None:
     """Nobody may await them, and a stopped loop opens no connection."""
-    program.names = [name() for _ in range(locks)]
-    holds = await asyncio.gather(*program.start_acquires())
+    program.names, acquires = [name() for _ in range(sum(waves))], []
+    names = iter(program.names)
+    for size in waves:
+        acquires += [asyncio.create_task(program.sp.lock(next(names), ttl=60).acquire()) for _ in range(size)]
+        await asyncio.sleep(0)
+    holds = await asyncio.gather(*acquires)
+    assert program.group_sizes()
     tasks = [asyncio.create_task(held.release()) for held in holds]
     await asyncio.sleep(0)
     wait_until(lambda: not program.held_names(sp), "the releases", 20)
@@ -320,9 +326,22 @@ async def test_burst_with_more_locks_than_connections_is_combined(program: Progr
 
 
 async def test_acquires_are_sent_alone_if_idle_connections_may_expire_soon(program: Program, monkeypatch) -> None:
-    monkeypatch.setattr("simpul.aio.connections.FRESH_S", 0)
+    monkeypatch.setattr("simpul.aio.connections.monotonic", lambda: time.monotonic() + 3601)
     await program.hold_all()
     assert program.group_sizes() == []
+    await program.hold_all()
+    assert program.group_sizes() == [4]
+
+
+async def test_close_during_a_group_also_closes_its_reserved_connections(program: Program) -> None:
+    connections = program.sp._loop_state().connections
+    paused, resumed = program.pause_group()
+    tasks = program.start_acquires()
+    await paused.wait()
+    await connections.close()
+    resumed.set()
+    await asyncio.gather(*tasks)
+    assert [sock for sock in connections._sockets if sock.fileno() != -1] == []
 
 
 async def _leave_blocks_unawaited(url: str, name: Name, iterations: int) -> Program:
