@@ -59,7 +59,7 @@ class _LoopState:
         self.start = partial(_start, self.tasks)
         self.reads = SharedReads(self.start)
         self.puts = CombinedPuts()
-        self.locks = CombinedLocks(self.puts, self.connections, min(max_connections, self.lanes.upkeep_slots))
+        self.locks = CombinedLocks(self.puts, self.connections, self.lanes)
         self.watching: asyncio.TimerHandle | None = None
         """Starts the next check of whether Redis was emptied. A task that slept until then would be reported as
         destroyed by a loop that is only closed."""

@@ -2,6 +2,7 @@
 
 Another task may stop or block the loop at any time. So a release is never combined, and never waits for these groups.
 It should not have to connect either, so each combined acquire reserves the idle connection that it would have used.
+It also holds the slot of that connection, so that a program needs no more sockets than with single acquires.
 
 The combined request is only the first attempt of each call. A call that gets no reply from it is sent by itself, with
 its own request id and deadline. A cancelled caller also cleans up by itself, as it does after a single request.
@@ -18,6 +19,7 @@ import msgspec
 from simpul.aio.combined_puts import CombinedPuts
 from simpul.aio.combining import BYTES_MAX, HEADER, Client, Combiner, Group, Member
 from simpul.aio.connections import Connections
+from simpul.aio.lanes import HAS_SLOTS, Lanes
 from simpul.aio.lock_order import LockOrder
 from simpul.api_types import Granted, ReleaseRequest
 from simpul.common.clock import steady_s
@@ -42,12 +44,13 @@ _decode = msgspec.json.Decoder(_Replies).decode
 
 
 class CombinedLocks(Combiner[SharedAttempt]):
-    def __init__(self, puts: CombinedPuts, connections: Connections, reserved_max: int) -> None:
+    def __init__(self, puts: CombinedPuts, connections: Connections, lanes: Lanes) -> None:
         super().__init__("simpul locks")
         self._puts = puts
         self._connections = connections
-        self._reservations_left = reserved_max
-        """Further acquires need none, because no more releases can be in flight."""
+        self._lanes = lanes
+        self._reserved: dict[str, Callable[[], None]] = {}
+        """By the name of a lock in a group: what puts its connection back."""
         self._order = LockOrder()
         self._pending: dict[str, int] = {}
         """The number of pending calls for each name. A call for several locks counts for the first."""
@@ -67,11 +70,8 @@ class CombinedLocks(Combiner[SharedAttempt]):
             elif not earlier and len(pending) > 1 and self._may_join(call):
                 if not self._is_offered:
                     return self._note_offer(await client._send(call, {**headers, **HEADER}, timeout_s))
-                if self._expects_others():
-                    if not self._reservations_left:
-                        return await self._send_in_group(client, call, headers, timeout_s)
-                    if put_back := self._connections.reserve(client._nodes.choose()):
-                        return await self._send_in_group(client, call, headers, timeout_s, put_back)
+                if self._expects_others() and self._reserve(client, call):
+                    return await self._send_in_group(client, call, headers, timeout_s)
             return await client._send(call, headers, timeout_s)
         finally:
             if others := pending.pop(name) - 1:
@@ -100,20 +100,25 @@ class CombinedLocks(Combiner[SharedAttempt]):
     def _end_iteration(self) -> None:
         self._has_sent_in_iteration = False
 
-    async def _send_in_group(
-        self,
-        client: Client,
-        call: Call,
-        headers: Mapping[str, str],
-        timeout_s: float,
-        put_back: Callable[[], None] | None = None,
-    ) -> Reply:
+    def _reserve(self, client: Client, call: Call) -> bool:
+        """Takes a slot and an idle connection. Returns False if the acquire must get them by being sent alone."""
+        name, lane = call.locks[0], self._lanes.of(call)
+        if lane.try_acquire(name) and (put_back := self._connections.reserve(client._nodes.choose())):
+            self._reserved[name] = put_back
+            return True
+        lane.release(name)
+        return False
+
+    def _return_connection(self, call: Call) -> None:
+        if (put_back := self._reserved.pop(call.locks[0], None)) and not self._loop.is_closed():
+            put_back()
+
+    async def _send_in_group(self, client: Client, call: Call, headers: Mapping[str, str], timeout_s: float) -> Reply:
         group = self._group_for(client, call, min(timeout_s, retry_policy.RESPONSE_TIMEOUT_S))
         member: Member[SharedAttempt] = Member(call, headers, self._loop.create_future())
         group.add(member)
         self._order.block(call.locks[0])
-        if put_back:
-            self._reservations_left -= 1
+        outcome = None
         try:
             outcome = await member.outcome
             if isinstance(outcome, Reply):
@@ -127,21 +132,24 @@ class CombinedLocks(Combiner[SharedAttempt]):
             raise
         finally:
             self._order.unblock(call.locks[0])
-            if put_back:
-                put_back()
-                self._reservations_left += 1
+            self._return_connection(call)
+            self._lanes.of(call).release(call.locks[0], was_served=isinstance(outcome, Reply))
         return await client._send(exchange.call, headers, timeout_s, exchange)
 
     async def _send_group(self, group: _Group) -> None:
         if not group.members:
             return
-        call = Call(group.path, b'{"calls":[%b]}' % b",".join([member.call.body for member in group.members]))
+        bodies = b",".join([member.call.body for member in group.members])
+        call = Call(group.path, b'{"calls":[%b]}' % bodies, lane=HAS_SLOTS)
         attempt = SharedAttempt(group.nodes, call, group.timeout_s, fail_fast=group.client._fail_fast)
         unclaimed: list[bytes] = []
         try:
             if self._puts.unsent_groups:
                 await self._puts.flush()
             if len(group.members) > 1:  # a lone acquire is sent by its caller, an iteration later
+                for member in group.members:
+                    self._lanes.of(member.call).note_sent(member.call.locks[0])
+                self._return_connection(group.members[0].call)  # for this request
                 with group.span() as headers:
                     reply = await group.client._send(call, {**headers, **HEADER}, group.timeout_s, attempt)
                 self._note_offer(reply)

@@ -29,7 +29,7 @@ from simpul.transport.wire import Endpoint, Response
 IDLE_S = 15.0
 """How many seconds an idle connection is kept. A balancer or a NAT may forget an older one without a reset."""
 FRESH_S = 2.0
-"""For how many seconds an idle connection counts as fresh: it has most of its idle time left."""
+"""For how many seconds after its last response a connection can be reserved, which restarts its idle time."""
 _REDIRECTS_MAX = 10
 _CHECKS_AT_ONCE = 8
 
@@ -52,7 +52,9 @@ class _Pool:
         return None
 
     def put_back(self, connection: Connection, taken_from: list[Connection]) -> None:
+        """Closes the connection if the pool was cleared since it was taken."""
         if taken_from is self.idle:
+            connection.expire_at(monotonic() + IDLE_S)
             self.idle.append(connection)
         else:
             connection.close()
@@ -137,11 +139,11 @@ class Connections:
         if response.status in FAILED_STATUSES:
             pool.connector.host.failed(connection.address)
             pool.clear()
-        if response.will_close or idle is not pool.idle or self._is_closed:
+        if response.will_close or self._is_closed:
             connection.close()
         else:
-            connection.expire_at(monotonic() + IDLE_S)
-            idle.append(connection)
+            connection.used_at = monotonic()
+            pool.put_back(connection, idle)
         if response.redirects_to is None:
             return response.status, response.retry_after, response.content
         return await self._follow_redirect(
@@ -175,7 +177,10 @@ class Connections:
     def reserve(self, url: str) -> Callable[[], None] | None:
         """Keeps the next idle connection from other requests, if it is fresh. The returned function puts it back."""
         pool = self._pools.get((url, url))
-        if pool is None or not pool.idle or not pool.idle[-1].is_usable(monotonic() + IDLE_S - FRESH_S):
+        if pool is None or not pool.idle:
+            return None
+        now, connection = monotonic(), pool.idle[-1]
+        if now - connection.used_at > FRESH_S or not connection.is_usable(now):
             return None
         return partial(pool.put_back, pool.idle.pop(), pool.idle)
 

@@ -15,6 +15,8 @@ from simpul.common.clock import steady_s
 from simpul.transport.call import UPKEEP, Call
 from simpul.transport.retry_policy import Exchange
 
+HAS_SLOTS = "has slots"
+"""The lane of a combined request whose calls hold slots of their own."""
 _TICK_S = 0.1
 """How often a lane with a queue checks its timeouts. A timer for each request would slow a burst down."""
 _PARKED_AFTER_S = 0.25
@@ -37,15 +39,15 @@ class Lane:
         """When a node last served a request of this lane."""
         self._slots = slots
         self._frees_parked = frees_parked
-        self._holders: dict[Exchange, float] = {}
-        """When each got its slot."""
+        self._holders: dict[object, float] = {}
+        """When each got its slot. A holder is an exchange, or stands for a call in a combined request."""
         self._waiters = deque[_Waiter]()
         self._is_ticking = False
 
-    def try_acquire(self, exchange: Exchange) -> bool:
+    def try_acquire(self, holder: object) -> bool:
         if len(self._holders) >= self._slots:
             return False
-        self._holders[exchange] = steady_s() if self._frees_parked else 0.0
+        self._holders[holder] = steady_s() if self._frees_parked else 0.0
         return True
 
     async def acquire(self, exchange: Exchange, *, first: bool = False) -> None:
@@ -62,10 +64,15 @@ class Lane:
             raise exchange.timed_out_in_queue()
         exchange.left_queue(steady_s() - max(waiter.since, self._responded_at))
 
-    def release(self, exchange: Exchange, *, was_served: bool = False) -> None:
+    def note_sent(self, holder: object) -> None:
+        """Restarts the time of a slot that was taken before its request could be sent."""
+        if self._frees_parked and holder in self._holders:
+            self._holders[holder] = steady_s()
+
+    def release(self, holder: object, *, was_served: bool = False) -> None:
         if self._is_ticking and was_served:  # only waiters need the time
             self._responded_at = steady_s()
-        if self._holders.pop(exchange, None) is None:
+        if self._holders.pop(holder, None) is None:
             return
         while self._waiters:
             waiter = self._waiters.popleft()
@@ -83,9 +90,9 @@ class Lane:
         now = steady_s()
         self._is_ticking = False
         if self._frees_parked:
-            parked = [exchange for exchange, since in self._holders.items() if now - since >= _PARKED_AFTER_S]
-            for exchange in parked:
-                self.release(exchange)
+            parked = [holder for holder, since in self._holders.items() if now - since >= _PARKED_AFTER_S]
+            for holder in parked:
+                self.release(holder)
         if now - self._responded_at >= _TICK_S:
             for _, since, patience_s, has_slot in self._waiters:
                 if now - max(since, self._responded_at) >= patience_s and not has_slot.done():
@@ -102,13 +109,11 @@ class Lanes:
         """A retry in the default lane needs a slot here, too. So the keys of a sick shard leave room for others."""
         self._waits = Lane(max_connections, frees_parked=True)
         self._unlimited = Lane(math.inf)
-        self.upkeep_slots = max(half, _UPKEEP_SLOTS_MIN)
-        """How many releases of locks, for example, can be in flight."""
-        upkeep = {name: Lane(self.upkeep_slots) for name in UPKEEP.values()}
+        upkeep = {name: Lane(max(half, _UPKEEP_SLOTS_MIN)) for name in UPKEEP.values()}
         upkeep["renewals"] = Lane(max(max_connections, _UPKEEP_SLOTS_MIN), frees_parked=True)
         # Each read of a burst may bring a fill lease, so fills need as many slots as reads.
         upkeep["fills"] = Lane(max(max_connections, _UPKEEP_SLOTS_MIN))
-        self._by_name = upkeep
+        self._by_name = upkeep | {HAS_SLOTS: self._unlimited}
         self._by_path = {path: upkeep[name] for path, name in UPKEEP.items()}
         self._by_path["/lock/acquire"] = Lane(max_connections)  # those that do not wait
 

@@ -5,12 +5,10 @@ Such a request is sent only once. It counts as the first attempt of each of its 
 
 from __future__ import annotations
 
-import math
 from collections.abc import Callable
 
 import msgspec
 
-from simpul.error import SimpulError
 from simpul.transport.call import Call, Reply
 from simpul.transport.combined_exchange import code_if_refused
 from simpul.transport.retry_policy import Exchange
@@ -57,22 +55,14 @@ class SharedAttempt(Exchange):
         if self._node:
             self._replay = Exchange.interrupted
 
-    def timed_out_in_queue(self) -> SimpulError:
-        self._stalled_s += self.patience_s
-        return super().timed_out_in_queue()
-
     def continued_by(self, call: Call, timeout_s: float) -> Exchange:
         """The exchange of a call that got no reply from this attempt. Raises the call's error if it may not retry."""
         if self._replay is None:
-            spent_s = self._timeout_s - self._left_s
-            spent_s_max = timeout_s / 2 if self._node else math.inf  # with a node, the attempt got a response
-            exchange = Exchange(self._nodes, delayed(call, spent_s, spent_s_max), timeout_s, fail_fast=self._fail_fast)
-            if not self._node:
-                exchange.left_queue(0.0)
-            return exchange
+            call = delayed(call, self._timeout_s - self._left_s, timeout_s / 2)
+            return Exchange(self._nodes, call, timeout_s, fail_fast=self._fail_fast)
         exchange = Exchange(self._nodes, call, timeout_s, fail_fast=self._fail_fast)
         exchange._began_at = self._began_at
-        exchange._ends_at = self._began_at + exchange._left_s - self._stalled_s
+        exchange._ends_at = self._began_at + exchange._left_s
         exchange._node = self._node
         self._replay(exchange)
         return exchange

@@ -32,8 +32,8 @@ IDLE_CONNECTIONS = 8
 class Program:
     """A client whose requests are recorded. Of six concurrent calls, the last four share a request."""
 
-    def __init__(self, url: str, name: Name) -> None:
-        self.sp = AsyncSimpul(url, timeout=DEADLINE_S)
+    def __init__(self, url: str, name: Name, **options: Any) -> None:
+        self.sp = AsyncSimpul(url, timeout=DEADLINE_S, **options)
         self.names = [name() for _ in range(6)]
         self.requests: list[tuple[str, dict[str, Any]]] = []
         self.fault: Callable[[Send], Awaitable[Any]] | None = None
@@ -102,12 +102,13 @@ class Program:
 
 
 @pytest.fixture(autouse=True)
-def _patient_cleanup(monkeypatch: pytest.MonkeyPatch) -> None:
+def _no_dependence_on_speed(monkeypatch: pytest.MonkeyPatch) -> None:
     for module in ("aio.held", "aio.combined_locks", "transport.flow_driver"):
         monkeypatch.setattr(f"simpul.{module}.RELEASE_TIMEOUT_S", DEADLINE_S)
     monkeypatch.setattr(combined_locks, "CONTENDED_S", 3600)
     monkeypatch.setattr("simpul.aio.connections.IDLE_S", 7200)
     monkeypatch.setattr("simpul.aio.connections.FRESH_S", 3600)
+    monkeypatch.setattr("simpul.aio.connections.FIRST_CHECK_S", 3600)
     monkeypatch.setattr("simpul.transport.nodes.FIRST_REFRESH_S", 100_000)
 
 
@@ -121,7 +122,7 @@ async def program(urls: list[str], name: Name) -> AsyncIterator[Program]:
 async def test_concurrent_blocks_share_their_acquires(program: Program, sp: Simpul) -> None:
     await program.hold_all()
     assert program.group_sizes() == [4]
-    assert len(program.requests) == 3 + 6
+    assert [path for path, _ in program.requests].count(ACQUIRE) == 3
     assert program.held_names(sp) == []
 
 
@@ -317,12 +318,52 @@ async def test_releases_after_a_burst_need_no_second_iteration(program: Program,
     await asyncio.gather(*tasks)
 
 
-async def test_burst_with_more_locks_than_connections_is_combined(program: Program, name: Name) -> None:
-    program.names = [name() for _ in range(200)]
-    await program.hold_all()
-    program.requests.clear()
-    await program.hold_all()
-    assert sum(program.group_sizes()) == 198
+async def test_group_leaves_the_other_idle_connections_to_releases(program: Program, sp: Simpul, name: Name) -> None:
+    holds = [await program.sp.lock(name(), ttl=60).acquire() for _ in range(IDLE_CONNECTIONS - len(program.names))]
+    tasks = program.start_acquires()
+    await asyncio.sleep(0)
+    tasks += [asyncio.create_task(held.release()) for held in holds]
+    await asyncio.sleep(0)
+    wait_until(lambda: not any(sp.lock(*held.names).locked() for held in holds), "the releases", 20)
+    await asyncio.gather(*tasks)
+    assert program.group_sizes() == [4]
+
+
+async def test_reserved_connections_get_their_whole_idle_time_again(program: Program, sp, monkeypatch) -> None:
+    monkeypatch.setattr("simpul.aio.connections.monotonic", lambda: time.monotonic() + 1000)
+    holds = await asyncio.gather(*program.start_acquires())
+    monkeypatch.setattr("simpul.aio.connections.monotonic", lambda: time.monotonic() + 7201)
+    tasks = [asyncio.create_task(held.release()) for held in holds]
+    await asyncio.sleep(0)
+    wait_until(lambda: not program.held_names(sp), "the releases", 20)
+    await asyncio.gather(*tasks)
+    assert program.group_sizes() == [4]
+
+
+async def test_combined_acquires_stay_within_max_connections(urls: list[str], name: Name) -> None:
+    program = await Program(urls[0], name, max_connections=IDLE_CONNECTIONS).get_offer()
+    async with program.sp:
+        for _ in range(2):
+            program.names = [name() for _ in range(40)]
+            await asyncio.gather(*program.start_acquires(wait=0))
+        assert len(program.sp._loop_state().connections._sockets) == IDLE_CONNECTIONS
+    assert program.group_sizes() == [6, 6]
+
+
+async def test_slots_of_a_group_do_not_count_as_parked_after_a_long_iteration(program: Program, monkeypatch) -> None:
+    """The lane would hand them to queued acquires, which would open more connections."""
+    monkeypatch.setattr("simpul.aio.lanes._PARKED_AFTER_S", 1000)
+    paused, resumed = program.pause_group()
+    tasks = program.start_acquires()
+    await asyncio.sleep(0)
+    monkeypatch.setattr("simpul.aio.lanes.steady_s", lambda: clock.steady_s() + 1001)
+    await paused.wait()
+    lane = program.sp._loop_state().lanes._waits
+    lane._tick()
+    holders = list(lane._holders)
+    resumed.set()
+    await asyncio.gather(*tasks)
+    assert holders == program.names[2:]
 
 
 async def test_acquires_are_sent_alone_if_idle_connections_may_expire_soon(program: Program, monkeypatch) -> None:
