@@ -49,23 +49,20 @@ def test_worker_can_stop_at_any_moment_without_losing_or_repeating_messages(
     # However slow the machine is, the worker has prefetched some messages, and keeps them until it stops.
     monkeypatch.setattr(Pace, "add", lambda pace, _: setattr(pace, "per_s", 100))
     monkeypatch.setattr("simpul.worker.dispatcher.STUCK_S", LEASE_S)
-    topic, begun, delays, has_ended = (
-        sp.topic(name()),
-        Counter[int](),
-        [0 if response == "in time" else 1],
-        threading.Event(),
-    )
+    topic, begun, has_ended = sp.topic(name()), Counter[int](), threading.Event()
+    # Several threads can get there at once. These are never released, so only the first one passes.
+    first_end, first_moment = threading.Lock(), threading.Lock()
     topic.publish_many(range(MESSAGES))
 
     def end() -> None:
-        if not has_ended.is_set():
-            has_ended.set()
+        if first_end.acquire(blocking=False):
             os.kill(os.getpid(), signal.SIGTERM)
+            has_ended.set()
 
     def moment() -> None:
-        if len(begun) >= ABOUT_HALF and delays:
+        if len(begun) >= ABOUT_HALF and first_moment.acquire(blocking=False):
             end()
-            time.sleep(delays.pop())  # longer than a stopping worker waits for its last fetch
+            time.sleep(0 if response == "in time" else 1)  # longer than a stopping worker waits for its last fetch
             if response == "lost":
                 raise ConnectionAbortedError
 
@@ -84,7 +81,7 @@ def test_worker_can_stop_at_any_moment_without_losing_or_repeating_messages(
 
         own.run_workers()
     left = topic.consume(MESSAGES)
-    assert not delays, "the moment came"
+    assert first_moment.locked(), "the moment came"
     assert set(begun.values()) == {1}
     assert {one.attempt for one in left} == {1}
     assert {one.data for one in left} == set(range(MESSAGES)) - set(begun)
