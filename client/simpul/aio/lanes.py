@@ -40,7 +40,7 @@ class Lane:
         self._slots = slots
         self._frees_parked = frees_parked
         self._holders: dict[object, float] = {}
-        """When each got its slot. A holder is an exchange, or stands for a call in a combined request."""
+        """When each got its slot. A holder is an exchange, or the lock name of a combined acquire."""
         self._waiters = deque[_Waiter]()
         self._is_ticking = False
 
@@ -65,7 +65,7 @@ class Lane:
         exchange.left_queue(steady_s() - max(waiter.since, self._responded_at))
 
     def note_sent(self, holder: object) -> None:
-        """Restarts the time of a slot that was taken before its request could be sent."""
+        """Counts `_PARKED_AFTER_S` from now, for a slot that was taken before its request was sent."""
         if self._frees_parked and holder in self._holders:
             self._holders[holder] = steady_s()
 

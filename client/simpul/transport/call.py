@@ -66,7 +66,7 @@ class Call(msgspec.Struct, frozen=True):
     may_get_lost: bool = False
     """Whether it waits for a lock at an address that may be a load balancer: see `lost_waits`."""
     lane: str = ""
-    """The name of its lane in `aio/lanes`, if its path does not imply that: it may serve to end a lease."""
+    """Overrides the lane that its path implies, for example because it ends a lease: see `aio/lanes`."""
     may_combine: bool = False
     """Whether it may share a request with concurrent calls: see `aio/combining`."""
     locks: tuple[str, ...] = ()
