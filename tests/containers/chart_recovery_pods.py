@@ -82,8 +82,12 @@ class TestRestore:
         assert "Only the first voter has a volume" in refusal
         small.run("kubectl delete pvc data-$NAME-0 data-$NAME-redis-0")
         install(small, image, f"--set backup.claim=backups {ARBITRARY_USER}")
-        small.follow("restore-redis", BACKUP)
-        small.follow("simpul adopt", BACKUP)
+        # `restore-redis` can end before the voters reconnect. This order always makes the first attempt too early.
+        with small.start(small.manual("simpul adopt", BACKUP)) as adopting:
+            assert "is not the id of a cluster" in adopting.stderr.readline()
+            small.follow("restore-redis", BACKUP)
+            output = adopting.communicate(timeout=HANG_S)
+            assert adopting.returncode == 0, output
         assert new_token(small) > token
         assert jobs_and_schedules(small) == [["saved"], ["saved"]]
 
