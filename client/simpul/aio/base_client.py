@@ -222,9 +222,16 @@ class AsyncBaseClient:
             return await self._send(call, headers, timeout_s)
 
     async def _send(
-        self, call: Call, headers: Mapping[str, str], timeout_s: float, exchange: Exchange | None = None
+        self,
+        call: Call,
+        headers: Mapping[str, str],
+        timeout_s: float,
+        exchange: Exchange | None = None,
+        called_at: float | None = None,
     ) -> Reply:
-        """Only combined calls have an `exchange`. Any other request first lets the waiting puts be sent."""
+        """Only combined calls have an `exchange`. Any other request first lets the waiting puts be sent.
+
+        A call that a group has delayed gives `called_at`, which keeps its place in the queue of its lane."""
         state = self._loop_state()
         if self._declared.is_watched and state.watching is None:
             _watch_later(ref(self), state)
@@ -241,7 +248,7 @@ class AsyncBaseClient:
                 if is_retry and lane is lanes.default:
                     await lanes.retries.acquire(exchange)
                 if not lane.try_acquire(exchange):
-                    await lane.acquire(exchange, first=is_retry)
+                    await lane.acquire(exchange, first=is_retry, called_at=called_at)
                 node, connect_timeout_s, response_timeout_s = exchange.begin()
                 call = exchange.call
                 response = await state.connections.send(node, call, headers, connect_timeout_s, response_timeout_s)

@@ -5,7 +5,7 @@ It should not have to connect either, so each combined acquire reserves the idle
 It also holds the slot of that connection, so that a program needs no more sockets than with single acquires.
 
 The combined request is only the first attempt of each call. A call that gets no reply from it is sent by itself, with
-its own request id and deadline. A cancelled caller also cleans up by itself, as it does after a single request.
+its own slot, request id and deadline. A cancelled caller also cleans up by itself, as it does after a single request.
 """
 
 from __future__ import annotations
@@ -64,10 +64,11 @@ class CombinedLocks(Combiner[SharedAttempt]):
         pending[name] = earlier + 1
         try:
             if gates and not gates.keys().isdisjoint(call.locks):
-                began_at = steady_s()
+                called_at = steady_s()
                 await self._order.wait(call.locks, timeout_s / 2)  # the other half is for its own request
-                call = delayed(call, steady_s() - began_at, timeout_s / 2)
-            elif not earlier and len(pending) > 1 and self._may_join(call):
+                call = delayed(call, steady_s() - called_at, timeout_s / 2)
+                return await client._send(call, headers, timeout_s, None, called_at)
+            if not earlier and len(pending) > 1 and self._may_join(call):
                 if not self._is_offered:
                     return self._note_offer(await client._send(call, {**headers, **HEADER}, timeout_s))
                 if self._expects_others() and self._reserve(client, call):
@@ -117,7 +118,8 @@ class CombinedLocks(Combiner[SharedAttempt]):
         group = self._group_for(client, call, min(timeout_s, retry_policy.RESPONSE_TIMEOUT_S))
         member: Member[SharedAttempt] = Member(call, headers, self._loop.create_future())
         group.add(member)
-        self._order.block(call.locks[0])
+        name, lane, called_at = call.locks[0], self._lanes.of(call), steady_s()
+        self._order.block(name)
         outcome = None
         try:
             outcome = await member.outcome
@@ -126,15 +128,19 @@ class CombinedLocks(Combiner[SharedAttempt]):
             exchange = outcome.continued_by(call, timeout_s)
             if exchange.pause_s:
                 await asyncio.sleep(exchange.pause_s)
+            lane.transfer(name, exchange)
         except asyncio.CancelledError:
             if all(other.outcome.cancelled() for other in group.members):
                 group.task.cancel()  # this closes the connection, and the node withdraws the grants
             raise
         finally:
-            self._order.unblock(call.locks[0])
+            self._order.unblock(name)
             self._return_connection(call)
-            self._lanes.of(call).release(call.locks[0], was_served=isinstance(outcome, Reply))
-        return await client._send(exchange.call, headers, timeout_s, exchange)
+            lane.release(name, was_served=isinstance(outcome, Reply))
+        try:
+            return await client._send(exchange.call, headers, timeout_s, exchange, called_at)
+        finally:
+            lane.release(exchange)  # a call whose wait is used up was sent in another lane
 
     async def _send_group(self, group: _Group) -> None:
         if not group.members:

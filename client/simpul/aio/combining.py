@@ -40,7 +40,12 @@ class Client(Protocol):
     _fail_fast: bool
 
     async def _send(
-        self, call: Call, headers: Mapping[str, str], timeout_s: float, exchange: Exchange | None = None
+        self,
+        call: Call,
+        headers: Mapping[str, str],
+        timeout_s: float,
+        exchange: Exchange | None = None,
+        called_at: float | None = None,
     ) -> Reply: ...
 
 

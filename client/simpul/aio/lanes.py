@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import asyncio
 import math
+from bisect import insort
 from collections import deque
 from contextvars import Context
 from typing import NamedTuple
@@ -29,6 +30,8 @@ class _Waiter(NamedTuple):
     since: float
     patience_s: float
     has_slot: asyncio.Future[bool]
+    called_at: float
+    """The queue is sorted by it."""
 
 
 class Lane:
@@ -45,24 +48,34 @@ class Lane:
         self._is_ticking = False
 
     def try_acquire(self, holder: object) -> bool:
-        if len(self._holders) >= self._slots:
+        if len(self._holders) >= self._slots and holder not in self._holders:
             return False
         self._holders[holder] = steady_s() if self._frees_parked else 0.0
         return True
 
-    async def acquire(self, exchange: Exchange, *, first: bool = False) -> None:
-        """Waits for a slot, or raises the error of the exchange. Call `release` in either case."""
+    async def acquire(self, exchange: Exchange, *, first: bool = False, called_at: float | None = None) -> None:
+        """Waits for a slot, or raises the error of the exchange. Call `release` in either case.
+
+        A call that has waited elsewhere since `called_at` goes ahead of those that have queued since then."""
         if self.try_acquire(exchange):
             return
-        waiter = _Waiter(exchange, steady_s(), exchange.patience_s, asyncio.get_running_loop().create_future())
+        now = steady_s()
+        waiter = _Waiter(exchange, now, exchange.patience_s, asyncio.get_running_loop().create_future(), now)
         if first:
-            self._waiters.appendleft(waiter)
+            self._waiters.appendleft(waiter._replace(called_at=-math.inf))
+        elif called_at is not None:
+            insort(self._waiters, waiter._replace(called_at=called_at), key=lambda queued: queued.called_at)
         else:
             self._waiters.append(waiter)
         self._schedule_tick()
         if not await waiter.has_slot:
             raise exchange.timed_out_in_queue()
         exchange.left_queue(steady_s() - max(waiter.since, self._responded_at))
+
+    def transfer(self, holder: object, successor: object) -> None:
+        """Passes on the slot of `holder`, if it still has one."""
+        if holder in self._holders:
+            self._holders[successor] = self._holders.pop(holder)
 
     def note_sent(self, holder: object) -> None:
         """Counts `_PARKED_AFTER_S` from now, for a slot that was taken before its request was sent."""
@@ -94,7 +107,7 @@ class Lane:
             for holder in parked:
                 self.release(holder)
         if now - self._responded_at >= _TICK_S:
-            for _, since, patience_s, has_slot in self._waiters:
+            for _, since, patience_s, has_slot, _ in self._waiters:
                 if now - max(since, self._responded_at) >= patience_s and not has_slot.done():
                     has_slot.set_result(False)
             self._waiters = deque(waiter for waiter in self._waiters if not waiter.has_slot.done())

@@ -350,6 +350,80 @@ async def test_combined_acquires_stay_within_max_connections(urls: list[str], na
     assert program.group_sizes() == [6, 6]
 
 
+class Burst:
+    """Acquires that queue for the slots of a program's six calls, and keep them until `finish`."""
+
+    def __init__(self, program: Program, name: Name) -> None:
+        self.program = program
+        self.names = [name() for _ in range(12)]
+        self._responding = asyncio.Event()
+        self._send, program._send = program._send, self._stall_and_send
+
+    async def _stall_and_send(self, url: str, call: Call, *arguments: Any) -> Any:
+        if json.loads(call.body or "{}").get("resource") in self.names:
+            await self._responding.wait()
+        return await self._send(url, call, *arguments)
+
+    def start(self, wait: float) -> None:
+        self._tasks = [asyncio.create_task(self.program.sp.lock(name, wait=wait).acquire()) for name in self.names]
+
+    async def until_it_has_slots(self, slots: int) -> None:
+        async def has_slots() -> bool:
+            return sum(bool(self.program.sent_alone(name)) for name in self.names) >= slots
+
+        await eventually(has_slots, "the slots")
+
+    async def finish(self) -> None:
+        self._responding.set()
+        await asyncio.gather(*self._tasks)
+
+
+@pytest.fixture
+async def burst(urls: list[str], name: Name, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Burst]:
+    monkeypatch.setattr("simpul.aio.lanes._PARKED_AFTER_S", 1000)
+    program = await Program(urls[0], name, max_connections=6).get_offer()
+    async with program.sp:
+        burst = Burst(program, name)
+        yield burst
+        await burst.finish()
+
+
+@pytest.mark.parametrize("fault", ["lost response", "firewall"])
+async def test_calls_of_a_failed_group_stay_ahead_of_a_burst(burst: Burst, fault: str) -> None:
+    """A retry would time out behind it, and leave its lock held."""
+    program = burst.program
+    program.fault = FAULTS[fault]
+    tasks = program.start_acquires(wait=0)
+    burst.start(wait=0)
+    await burst.until_it_has_slots(6)
+    assert (program.group_sizes(), [task.done() for task in tasks]) == ([4], [True] * 6)
+
+
+async def test_acquire_of_a_held_lock_keeps_its_slot_in_a_burst(burst: Burst, sp: Simpul) -> None:
+    program = burst.program
+    paused, resumed = program.pause_group()
+    with sp.lock(program.names[-1]):
+        tasks = program.start_acquires(wait=60)
+        burst.start(wait=60)
+        await paused.wait()
+        await burst.until_it_has_slots(2)
+        resumed.set()
+        await burst.until_it_has_slots(5)
+        assert program.sent_alone(program.names[-1])
+    await asyncio.gather(*tasks)
+
+
+async def test_calls_behind_a_group_stay_ahead_of_a_later_burst(burst: Burst) -> None:
+    program, name = burst.program, burst.program.names[-1]
+    tasks = program.start_acquires(wait=0)
+    tasks += [asyncio.create_task(program.sp.lock(name, owner=owner, wait=0).acquire()) for owner in "ab"]
+    burst.start(wait=0)
+    await burst.until_it_has_slots(6)
+    await asyncio.gather(burst.finish(), *tasks, return_exceptions=True)
+    order = [fields["owner"] for _, fields in program.requests if fields.get("resource") in (name, burst.names[-1])]
+    assert (program.group_sizes(), order[:2]) == ([4], ["a", "b"])
+
+
 async def test_slots_of_a_group_do_not_count_as_parked_after_a_long_iteration(program: Program, monkeypatch) -> None:
     """The lane would hand them to queued acquires, which would open more connections."""
     monkeypatch.setattr("simpul.aio.lanes._PARKED_AFTER_S", 1000)
