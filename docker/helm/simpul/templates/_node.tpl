@@ -135,8 +135,8 @@ spec:
             - -ISc
             - | {{- .Files.Get "files/voter_started.py" | trim | nindent 14 }}
         periodSeconds: 1
-        timeoutSeconds: 10
-        failureThreshold: 1800
+        timeoutSeconds: 30
+        failureThreshold: 90 # 30 minutes, because each attempt polls for 20 s
       {{- end }}
       readinessProbe:
         httpGet:
