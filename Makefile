@@ -57,7 +57,7 @@ types: $(VENV)/.test  ## mypy --strict for Linux and macOS, and over the client 
 
 imports: $(VENV)/.test  ## Modules import downwards only, and none imports a test module
 	@echo "imports"; said=$$($(BIN)/lint-imports 2>&1) || { echo "$$said"; exit 1; }
-	@$(BIN)/python -m tests.harness.import_contract
+	@$(BIN)/python -m tests.harness.suite.import_contract
 
 lua: $(VENV)/.run  ## luacheck over the sources in lua/, and over the built scripts
 	@rm -rf $(LUA_DUMP); $(BIN)/simpul scripts dump $(LUA_DUMP)

@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any
 
 from loadtest.rounds import Figure, in_turns
-from tests.harness.releases import node_command
+from tests.harness.nodes.releases import node_command
 from tests.harness.support import (
     DEFAULT_FLAVOUR,
     ROOT,

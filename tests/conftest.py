@@ -15,10 +15,10 @@ from simpul.cli.main import cli
 
 from simpul_server.decisions.node import fence_scripts
 from simpul_server.store.scripts import scripts
-from tests.harness import assertion_rewriting, quick_suite, server_flavours
-from tests.harness.client_clock import ClientClock
-from tests.harness.file_order import rank_of
-from tests.harness.script_replies import kept_commands_of
+from tests.harness.clients.client_clock import ClientClock
+from tests.harness.in_process.script_replies import kept_commands_of
+from tests.harness.suite import assertion_rewriting, quick_suite, server_flavours
+from tests.harness.suite.file_order import rank_of
 from tests.harness.support import EXTREMES, RedisServer, ServersByFlavour, redis_server
 from tests.simulator.redis import determinism
 

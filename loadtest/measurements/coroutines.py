@@ -27,7 +27,7 @@ from simpul import AsyncSimpul
 from loadtest.programs.async_tasks import CONCURRENCY, STEPS, tasks_of
 from loadtest.rounds import figure, ratio, table
 from loadtest.stage import BenchError, Missing, Stage, require_library
-from tests.harness.postgres import postgres_server
+from tests.harness.databases.postgres import postgres_server
 
 Call = Callable[[int], Awaitable[object]]
 """Gets the number of its caller."""

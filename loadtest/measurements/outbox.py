@@ -10,7 +10,7 @@ from functools import partial
 
 from loadtest.rounds import figure, ratio, table
 from loadtest.stage import BenchError, Missing, Stage, require_library
-from tests.harness.postgres import find_initdb, postgres_server
+from tests.harness.databases.postgres import find_initdb, postgres_server
 
 
 def measure(stage: Stage) -> Iterator[str]:

@@ -17,9 +17,9 @@ from loadtest.peers.waiting_redis import REPLICAS
 from loadtest.rounds import figure, ratio, table
 from loadtest.stage import Stage, new_name, run_from
 from simpul_server.access.credential import Credential
-from tests.harness.certificates import make_certificates, settings_of, trusting
-from tests.harness.redis_servers import Watched, watched
-from tests.harness.shipped_redis import AS_SHIPPED
+from tests.harness.network.certificates import make_certificates, settings_of, trusting
+from tests.harness.redis.redis_servers import Watched, watched
+from tests.harness.redis.shipped_redis import AS_SHIPPED
 from tests.harness.support import OWN_FLAVOUR, ROOT, NodeProcess, call, free_port, running, wait_until
 
 PUT = "`put` · redis.asyncio, `SET` and `WAIT`"

@@ -11,10 +11,10 @@ from functools import partial
 from loadtest.rounds import figure, table
 from loadtest.stage import Stage
 from simpul_server.limits import BODY_BYTES_MAX, LOCK_WAITERS_SHOWN_MAX, MGET_BYTES_MAX, PAYLOAD_BYTES_MAX
-from tests.harness.event_stream import watching
-from tests.harness.loop_node import LoopNode, shared_loop_node
+from tests.harness.clients.event_stream import watching
+from tests.harness.clients.wire import HOST, Wire, connected, get, post
+from tests.harness.in_process.loop_node import LoopNode, shared_loop_node
 from tests.harness.support import wait_until
-from tests.harness.wire import HOST, Wire, connected, get, post
 
 OBJECTS_HELD = 1_600_000
 """As many as 16 000 requests that wait for a lock."""

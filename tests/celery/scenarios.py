@@ -11,8 +11,8 @@ from celery import chord
 from simpul import SimpulError
 
 from tests.celery.workers import Project, kill, url_of
-from tests.harness.encrypted_cluster import Encrypted, encrypted_cluster
-from tests.harness.redis_servers import watched
+from tests.harness.nodes.encrypted_cluster import Encrypted, encrypted_cluster
+from tests.harness.redis.redis_servers import watched
 from tests.harness.support import DEFAULT_FLAVOUR, cluster, redis_server, wait_until
 
 SHORT = {"broker_transport_options": {"visibility_timeout": 3}}

@@ -12,8 +12,8 @@ from uuid import uuid4
 from celery import Celery
 
 from tests.celery import tasks  # noqa: F401 - its tasks belong to every app
-from tests.harness.client_clock import LEASE_S
-from tests.harness.leases import SOON
+from tests.harness.clients.client_clock import LEASE_S
+from tests.harness.clients.leases import SOON
 from tests.harness.support import ROOT, wait_until
 
 LONG_VISIBILITY = {"broker_transport_options": {"visibility_timeout": LEASE_S}}

@@ -24,12 +24,12 @@ from simpul_server.cli.host.redis_setup import RESTART_AFTER_S
 from simpul_server.decisions.recovery.leases import RELEASES_REMEMBERED_MAX
 from tests.chaos.second_faults import trial
 from tests.chaos.second_faults.workload import HOLDERS, is_lost
-from tests.harness.proxy import Proxy, ProxyThread
-from tests.harness.raft_cluster import complete_replicas, leader_of
-from tests.harness.redis_servers import SERVICE, Watched, ask, watched
-from tests.harness.shipped_redis import AS_SHIPPED, Overrides
+from tests.harness.clients.traffic import consume_all
+from tests.harness.network.proxy import Proxy, ProxyThread
+from tests.harness.nodes.raft_cluster import complete_replicas, leader_of
+from tests.harness.redis.redis_servers import SERVICE, Watched, ask, watched
+from tests.harness.redis.shipped_redis import AS_SHIPPED, Overrides
 from tests.harness.support import OWN_FLAVOUR, NodeProcess, RedisServer, cluster, founders, running, wait_until
-from tests.harness.traffic import consume_all
 
 AIM_S = 2.0
 LEASE_S = 30

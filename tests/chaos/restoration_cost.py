@@ -10,7 +10,7 @@ import time
 from collections.abc import Sequence
 from pathlib import Path
 
-from tests.harness.redis_servers import ask
+from tests.harness.redis.redis_servers import ask
 from tests.harness.support import NodeProcess, RedisServer, cluster, redis_server, wait_until
 
 LOCKS_PER_REQUEST = 16

@@ -18,9 +18,9 @@ from typing import Literal
 
 from tests.chaos.faulty_redis import FAKETIME, FaultyRedis, why_no_other_clock
 from tests.chaos.recorder import Address, Recorder
-from tests.harness.proxy import Proxy, ProxyThread, process_of
-from tests.harness.raft_cluster import complete_replicas, joined, leader_of
-from tests.harness.redis_servers import RedisCluster, redis_cluster, watched
+from tests.harness.network.proxy import Proxy, ProxyThread, process_of
+from tests.harness.nodes.raft_cluster import complete_replicas, joined, leader_of
+from tests.harness.redis.redis_servers import RedisCluster, redis_cluster, watched
 from tests.harness.support import DEFAULT_FLAVOUR, START_MOST_S, NodeProcess, RedisServer, free_port, wait_until
 
 NODES = 3

@@ -19,9 +19,9 @@ from simpul.common import clock
 from simpul.errors import BY_CODE
 from simpul.transport.nodes import FIRST_REFRESH_S
 
-from tests.harness.client_clock import LEASE_S
-from tests.harness.leases import renew_early
-from tests.harness.scripted_server import (
+from tests.harness.clients.client_clock import LEASE_S
+from tests.harness.clients.leases import renew_early
+from tests.harness.network.scripted_server import (
     SILENCE,
     Request,
     ScriptedServer,

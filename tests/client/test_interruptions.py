@@ -10,7 +10,7 @@ from simpul.aio.wire import Connection
 
 from tests.client.either_client import done
 from tests.client.operations import OPERATIONS, cached
-from tests.harness.scripted_server import ScriptedServer
+from tests.harness.network.scripted_server import ScriptedServer
 from tests.harness.support import DEADLINE_S, wait_until
 
 pytestmark = pytest.mark.slow

@@ -16,7 +16,7 @@ from simpul.transport import retry_policy
 
 from tests.client.either_client import done, for_client
 from tests.client.operations import OPERATIONS as LEASING
-from tests.harness.proxy import Proxy, ProxyThread
+from tests.harness.network.proxy import Proxy, ProxyThread
 from tests.harness.support import DEADLINE_S, redis_server, shared_cluster
 
 pytestmark = pytest.mark.slow

@@ -12,7 +12,7 @@ from urllib.request import urlopen
 import pytest
 from simpul import Simpul
 
-from tests.harness.certificates import make_certificates, settings_of, trusting
+from tests.harness.network.certificates import make_certificates, settings_of, trusting
 from tests.harness.support import START_MOST_S, NodeProcess, free_port, redis_server, running
 
 APPLICATION = """

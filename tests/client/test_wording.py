@@ -16,8 +16,8 @@ from simpul.cache import cache_calls
 from simpul.errors import SubscriptionUnknown, TopicFull, TopicPaused
 
 from tests.client.lock.forced import end_hold
-from tests.harness.certificates import make_certificates
-from tests.harness.scripted_server import ScriptedServer, json_response
+from tests.harness.network.certificates import make_certificates
+from tests.harness.network.scripted_server import ScriptedServer, json_response
 from tests.harness.support import NodeProcess
 
 Name = Callable[[], str]

@@ -1,6 +1,6 @@
 """Three real nodes survive the loss of their leader."""
 
-from tests.harness.raft_cluster import decide, joined, kill, leader_of, others
+from tests.harness.nodes.raft_cluster import decide, joined, kill, leader_of, others
 from tests.harness.support import PATIENT, cluster, keep_delegation, wait_until
 
 LOCK = {"resource": "r", "owner": "alice", "ttl_ms": 600_000}

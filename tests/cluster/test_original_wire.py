@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.harness.raft_cluster import joined
+from tests.harness.nodes.raft_cluster import joined
 from tests.harness.support import PATIENT, NodeProcess, cluster, keep_delegation, redis_server, wait_until
 
 

@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 from simpul_server.console import documents
 from tests.console.helpers import fail_once
 from tests.harness.manual_pages import page as read_page
-from tests.harness.released_links import destination, released_links
+from tests.harness.nodes.released_links import destination, released_links
 from tests.harness.support import NodeProcess
 
 pytestmark = pytest.mark.slow

@@ -5,8 +5,8 @@ from playwright.sync_api import Page, expect
 
 from tests.console.helpers import add_dead_letters, changed_response, open_page, ready_count
 from tests.console.locators import stuck
+from tests.harness.clients.task_stats import heartbeat
 from tests.harness.support import NodeProcess, wait_until
-from tests.harness.task_stats import heartbeat
 
 pytestmark = pytest.mark.slow
 

@@ -13,7 +13,7 @@ from simpul_server.api.response_guarantees import READ, SHOWN
 from simpul_server.catalog import OPERATIONS, READS
 from tests.console.helpers import BIG, WINDOW
 from tests.harness.manual_pages import page as read_page
-from tests.harness.nginx import CONF, nginx_before
+from tests.harness.network.nginx import CONF, nginx_before
 from tests.harness.support import cluster, redis_server
 
 pytestmark = pytest.mark.slow

@@ -12,7 +12,7 @@ from tests.containers.chart_pods import SERVERS, image_values, install, redis_cl
 from tests.containers.checkout import HANG_S
 from tests.containers.namespace import Namespace
 from tests.containers.pods import image, namespace, required
-from tests.harness.releases import LATEST
+from tests.harness.nodes.releases import LATEST
 from tests.harness.support import ROOT
 
 __all__ = ["image", "namespace"]

@@ -21,7 +21,7 @@ import pytest
 
 from simpul_server.store.lua_build.bundle import shipped
 from tests.containers.checkout import HANG_S, Checkout, example
-from tests.harness.releases import LATEST, Release
+from tests.harness.nodes.releases import LATEST, Release
 from tests.harness.support import free_port, wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(2 * HANG_S)]

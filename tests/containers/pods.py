@@ -11,7 +11,7 @@ import pytest
 
 from tests.containers.checkout import HANG_S
 from tests.containers.namespace import MANUAL, Namespace
-from tests.harness.releases import LATEST, Release
+from tests.harness.nodes.releases import LATEST, Release
 from tests.harness.support import ROOT
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(2 * HANG_S)]

@@ -9,7 +9,7 @@ import pytest
 import yaml
 
 from tests.containers.rendered_chart import CHART, HELM_MARKS, OWN_SECRETS, helm, manifests_of, pods, render
-from tests.harness.releases import COMMITS
+from tests.harness.nodes.releases import COMMITS
 from tests.harness.support import ROOT
 
 pytestmark = HELM_MARKS

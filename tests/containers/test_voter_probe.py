@@ -8,7 +8,7 @@ import sys
 
 import pytest
 
-from tests.harness.certificates import make_certificates
+from tests.harness.network.certificates import make_certificates
 from tests.harness.support import DEADLINE_S, ROOT
 
 pytestmark = pytest.mark.slow

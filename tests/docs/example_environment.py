@@ -5,7 +5,7 @@ import shutil
 import sys
 from pathlib import Path
 
-from tests.harness.edited_releases import STEP_OF_TWO, release
+from tests.harness.nodes.edited_releases import STEP_OF_TWO, release
 from tests.harness.support import ROOT
 
 OWN_CLUSTER_PAGE = "docs/operate/change-script.md"

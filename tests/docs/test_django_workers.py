@@ -12,8 +12,8 @@ import pytest
 from simpul import Simpul
 
 from tests.django.guide_project import WORKER, create_project, environment, manage
+from tests.harness.databases.postgres import postgres_server
 from tests.harness.manual_pages import page
-from tests.harness.postgres import postgres_server
 from tests.harness.support import START_MOST_S, redis_server, shared_cluster
 
 pytestmark = pytest.mark.slow

@@ -17,8 +17,8 @@ import yaml
 from simpul_server.store.lua_build import bundle
 from tests.docs.example_environment import OWN_CLUSTER_PAGE, example_environment
 from tests.docs.shell import COMMAND_S, INTERRUPT, Shell, fill, matches, run_until_interrupted
-from tests.harness.edited_releases import upgrade
 from tests.harness.manual_pages import Block, Page, all_pages, steps
+from tests.harness.nodes.edited_releases import upgrade
 from tests.harness.support import ROOT, NodeProcess, RedisServer, cluster, free_port, redis_server
 from tests.typescript import package
 

@@ -16,8 +16,8 @@ import sqlalchemy
 from simpul import Simpul
 from simpul.testing.server import server
 
+from tests.harness.databases.postgres import postgres_server
 from tests.harness.manual_pages import page
-from tests.harness.postgres import postgres_server
 from tests.harness.support import DEADLINE_S, free_port, wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(600)]

@@ -15,7 +15,7 @@ from pathlib import Path
 import pytest
 
 from tests.harness.manual_pages import page
-from tests.harness.scripted_server import Request, ScriptedServer, response
+from tests.harness.network.scripted_server import Request, ScriptedServer, response
 from tests.harness.support import DEADLINE_S, ROOT, free_port, redis_server, shared_cluster, wait_until
 
 LAST_CALLS = ("/lock/release", "/queue/ack", "/cache/get")

@@ -6,7 +6,7 @@ import pytest
 
 from simpul_server.console import documents, moved
 from tests.harness.manual_pages import Page, page
-from tests.harness.releases import COMMITS, LATEST, commits_since, require_commit
+from tests.harness.nodes.releases import COMMITS, LATEST, commits_since, require_commit
 from tests.harness.support import ROOT
 
 

@@ -5,7 +5,7 @@ from functools import cache
 import pytest
 
 from tests.harness.manual_pages import Page, page
-from tests.harness.released_links import destination, released_links
+from tests.harness.nodes.released_links import destination, released_links
 
 pytestmark = pytest.mark.slow
 

@@ -31,9 +31,9 @@ from redis.driver_info import DriverInfo
 
 from simpul_server.access.credential import Credential
 from simpul_server.settings.config import peer_port_of
-from tests.harness import forked_nodes
-from tests.harness.forked_nodes import ForkedNode
-from tests.harness.quick_suite import patient, real_server, require_slow, sharing
+from tests.harness.nodes import forked_nodes
+from tests.harness.nodes.forked_nodes import ForkedNode
+from tests.harness.suite.quick_suite import patient, real_server, require_slow, sharing
 
 Value = TypeVar("Value")
 NewName = Callable[[], str]
@@ -488,7 +488,7 @@ def running(nodes: list[NodeProcess]) -> Iterator[list[NodeProcess]]:
 def cluster(folder: Path, redis_url: str | Sequence[str], nodes: int = 3, **env: str) -> Iterator[list[NodeProcess]]:
     env = _LONG_TIMEOUTS | env
     if NODES_LIVE_HERE and nodes == 1:
-        from tests.harness.loop_node import LoopNode  # which imports this module
+        from tests.harness.in_process.loop_node import LoopNode  # which imports this module
 
         node = LoopNode(folder / "n1", str(redis_url), None, **env).start()
         try:

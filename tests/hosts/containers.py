@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 
-from tests.harness.network_namespaces import Network
+from tests.harness.network.network_namespaces import Network
 from tests.harness.support import wait_until
 from tests.hosts.image import IMAGE, output_of
 

@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 from simpul_server.tls import private_authority
-from tests.harness.releases import COMMITS, Release
+from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import wait_until
 from tests.hosts import image
 from tests.hosts.containers import Container

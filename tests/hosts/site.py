@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from tests.harness.manual_pages import Page
-from tests.harness.network_namespaces import Network
+from tests.harness.network.network_namespaces import Network
 from tests.harness.support import ROOT, wait_until
 from tests.hosts.containers import DEADLINE_S, Container, booted
 from tests.hosts.image import output_of

@@ -18,7 +18,7 @@ import pytest
 
 from simpul_server import __version__
 from tests.harness.manual_pages import page
-from tests.harness.releases import COMMITS, LAYOUT_2_BUILD, require_commit
+from tests.harness.nodes.releases import COMMITS, LAYOUT_2_BUILD, require_commit
 from tests.harness.support import DEFAULT_FLAVOUR, ROOT, START_MOST_S, call, free_port, require
 from tests.install.metadata import CLIENT, WHOLE, lowest
 

@@ -25,7 +25,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 
-from tests.harness.releases import COMMITS
+from tests.harness.nodes.releases import COMMITS
 
 Operation = dict[str, Any]
 Program = list[Operation]

@@ -15,9 +15,9 @@ from pathlib import Path
 
 from simpul import AsyncSimpul
 
-from tests.harness.memory_levels import used_bytes
 from tests.harness.metrics import metric
-from tests.harness.releases import Release
+from tests.harness.nodes.releases import Release
+from tests.harness.redis.memory_levels import used_bytes
 from tests.harness.support import ROOT, NodeProcess, RedisServer, eventually, redis_server, running
 from tests.job_programs import model
 from tests.job_programs.driver import TASK, Driver

@@ -26,7 +26,7 @@ from simpul_server.queue.topics import QUEUE_KEYS
 from simpul_server.store.lua_build import bundle
 from simpul_server.store.lua_build.bundle import LuaScript
 from simpul_server.store.scripts.script_call import ClusterValues
-from tests.harness.script_replies import check_reply, kept_commands_of, read_reply
+from tests.harness.in_process.script_replies import check_reply, kept_commands_of, read_reply
 from tests.harness.support import DEADLINE_S, RedisServer
 
 CALL_US = 50

@@ -10,7 +10,7 @@ from redis.exceptions import AskError, TryAgainError
 from simpul_server.store.lua_build.bundle import LuaScript, shipped
 from simpul_server.store.scripts.migrating_slots import for_redis_cluster, takes_absent_key
 from simpul_server.store.topology.cluster_map import slot_of
-from tests.harness.redis_servers import FLAVOURS, RedisCluster, ask, redis_cluster
+from tests.harness.redis.redis_servers import FLAVOURS, RedisCluster, ask, redis_cluster
 from tests.lua import every_script as every
 from tests.lua.runner import _KEYS, COUNTER_BITS, GENERATION, Runner
 

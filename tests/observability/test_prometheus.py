@@ -17,6 +17,7 @@ from urllib.parse import quote
 import pytest
 import yaml
 
+from tests.harness.clients.task_stats import heartbeat
 from tests.harness.support import (
     ROOT,
     Answer,
@@ -29,7 +30,6 @@ from tests.harness.support import (
     running,
     wait_until,
 )
-from tests.harness.task_stats import heartbeat
 from tests.observability.alert_rules import ALERTS, FOLDER
 
 PANELS = json.loads((FOLDER / "dashboard.json").read_text())["panels"]

@@ -14,7 +14,7 @@ from opentelemetry.util._once import Once
 from simpul import AsyncMessage, AsyncSimpul, LockHeld, Simpul, SimpulError, VersionMismatch
 from simpul.transport import tracing
 
-from tests.harness.loop_node import LoopNode
+from tests.harness.in_process.loop_node import LoopNode
 from tests.harness.support import redis_server, wait_until
 
 

@@ -4,7 +4,7 @@ from collections.abc import AsyncIterator, Iterator
 
 import pytest
 
-from tests.harness.direct_node import DirectLink, DirectNode
+from tests.harness.in_process.direct_node import DirectLink, DirectNode
 from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, RedisServer
 
 

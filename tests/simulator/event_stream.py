@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from typing import Any
 from urllib.parse import urlencode
 
-from tests.harness.event_stream import BaseStream, StreamEvent
+from tests.harness.clients.event_stream import BaseStream, StreamEvent
 from tests.simulator.timed import TimedCluster, TimedNode
 
 

@@ -14,7 +14,7 @@ import pytest
 from simpul import Simpul
 
 from simpul_server.runtime.hang_up import watch_hang_up
-from tests.harness.client_clock import LEASE_S
+from tests.harness.clients.client_clock import LEASE_S
 from tests.harness.process_state import is_running
 from tests.harness.support import START_MOST_S, HttpNode, free_port, wait_until
 

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.harness.certificates import make_certificates, settings_of, trusting
+from tests.harness.network.certificates import make_certificates, settings_of, trusting
 from tests.harness.support import PATIENT, NodeProcess, free_port, keep_delegation, redis_server, running
 from tests.typescript.package import PATH
 

@@ -2,7 +2,7 @@
 
 from unittest.mock import ANY
 
-from tests.harness.scripted_server import response
+from tests.harness.network.scripted_server import response
 from tests.typescript.programs import Program
 from tests.typescript.stage import LONG_MS, UNSAFE_MS, Stage
 

@@ -7,10 +7,10 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from tests.harness.leases import expire_deliveries
-from tests.harness.loopback import require_address
-from tests.harness.raft_cluster import kill
-from tests.harness.scripted_server import response
+from tests.harness.clients.leases import expire_deliveries
+from tests.harness.network.loopback import require_address
+from tests.harness.network.scripted_server import response
+from tests.harness.nodes.raft_cluster import kill
 from tests.harness.support import DEADLINE_S, NodeProcess, RedisServer, redis_server, shared_cluster, wait_until
 from tests.typescript import error_scenarios, rule_scenarios
 from tests.typescript.package import built

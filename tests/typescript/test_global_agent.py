@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.harness.certificates import make_certificates
+from tests.harness.network.certificates import make_certificates
 from tests.typescript.package import built, run
 
 pytestmark = pytest.mark.slow

@@ -24,9 +24,9 @@ from simpul.aio import combining
 from simpul_server.limits import SIGNALS_MAX
 from simpul_server.store.lua_build.bundle import shipped
 from tests.cluster.upgrade_load import Load
-from tests.harness.counting_client import CountingClient
-from tests.harness.edited_releases import active, simpul
-from tests.harness.releases import LATEST, Release
+from tests.harness.clients.counting_client import CountingClient
+from tests.harness.nodes.edited_releases import active, simpul
+from tests.harness.nodes.releases import LATEST, Release
 from tests.harness.support import DEADLINE_S, ROOT, NodeProcess, founders, redis_server, running, wait_until
 
 ROUNDS = 15

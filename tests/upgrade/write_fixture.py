@@ -7,7 +7,7 @@ import tarfile
 import tempfile
 from pathlib import Path
 
-from tests.harness.releases import Release
+from tests.harness.nodes.releases import Release
 from tests.harness.support import redis_server, running, wait_until
 from tests.upgrade import contents
 from tests.upgrade.stored_data import FIXTURES, RAFT_FILE, node_in, read_redis

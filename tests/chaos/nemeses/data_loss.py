@@ -7,7 +7,7 @@ from functools import partial
 from tests.chaos.nemeses.commands import command, delete
 from tests.chaos.nemeses.registry import FAULT_S, nemesis
 from tests.chaos.world import NODES, Setup, World, wait_until_ready
-from tests.harness.raft_cluster import kill
+from tests.harness.nodes.raft_cluster import kill
 from tests.harness.support import NodeProcess, wait_until
 
 LAG_S = 0.4

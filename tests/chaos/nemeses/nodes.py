@@ -5,7 +5,7 @@ import time
 
 from tests.chaos.nemeses.registry import FAULT_S, nemesis
 from tests.chaos.world import NODES, World
-from tests.harness.raft_cluster import kill, pause, resume
+from tests.harness.nodes.raft_cluster import kill, pause, resume
 
 
 @nemesis("nodes")

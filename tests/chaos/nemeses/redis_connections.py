@@ -6,7 +6,7 @@ import time
 from tests.chaos.nemeses.commands import command
 from tests.chaos.nemeses.registry import FAULT_S, nemesis
 from tests.chaos.world import World
-from tests.harness.proxy import FROM_TARGET
+from tests.harness.network.proxy import FROM_TARGET
 
 
 @nemesis("way to redis")

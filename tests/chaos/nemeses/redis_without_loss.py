@@ -10,8 +10,8 @@ from tests.chaos.nemeses.commands import command
 from tests.chaos.nemeses.registry import FAULT_S, nemesis
 from tests.chaos.run_context import EXCLUSIVE
 from tests.chaos.world import Setup, World
-from tests.harness.cache_overfill import overfill
-from tests.harness.redis_servers import ask
+from tests.harness.clients.cache_overfill import overfill
+from tests.harness.redis.redis_servers import ask
 
 CACHE_ROOM_BYTES = 12_000_000
 

@@ -15,7 +15,7 @@ from tests.chaos.nemeses.commands import command
 from tests.chaos.nemeses.registry import FAULT_S, Fault, nemesis
 from tests.chaos.recorder import Request
 from tests.chaos.world import NODES, SETTINGS, Setup, World
-from tests.harness.raft_cluster import kill, pause, resume
+from tests.harness.nodes.raft_cluster import kill, pause, resume
 from tests.harness.support import wait_until
 
 WAITS_MOST_S = 3.0

@@ -6,7 +6,7 @@ from contextlib import suppress
 from simpul import AsyncHeld, LockHeld
 from simpul.aio import combined_locks, connections
 
-from tests.harness.counting_client import CountingClient
+from tests.harness.clients.counting_client import CountingClient
 
 LOCKS = 6
 """The locks that are taken together. The first two are sent alone."""

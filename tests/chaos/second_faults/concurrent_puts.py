@@ -9,7 +9,7 @@ from simpul import AsyncSimpul, SimpulError
 from simpul.aio import combining
 
 from tests.chaos.second_faults.verdict import OK
-from tests.harness.counting_client import CountingClient
+from tests.harness.clients.counting_client import CountingClient
 
 PUTS = 6
 """The puts that begin together. The first one is sent alone."""

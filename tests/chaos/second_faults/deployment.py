@@ -20,10 +20,10 @@ from simpul_server.store.connection.redis_permissions import OF_SENTINEL, Rights
 from simpul_server.tls import private_authority
 from tests.chaos.second_faults import haproxy
 from tests.chaos.second_faults.network import MOVING_NAME, Network
-from tests.harness.raft_cluster import complete_replicas, leader_of, others
-from tests.harness.redis_servers import SERVICE, ask
-from tests.harness.releases import LATEST, Release
-from tests.harness.shipped_redis import (
+from tests.harness.nodes.raft_cluster import complete_replicas, leader_of, others
+from tests.harness.nodes.releases import LATEST, Release
+from tests.harness.redis.redis_servers import SERVICE, ask
+from tests.harness.redis.shipped_redis import (
     AS_SHIPPED,
     FAILOVER_TIMEOUT,
     NO_TLS_OR_PASSWORD,

@@ -7,8 +7,8 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from tests.chaos.second_faults.deployment import NODES, Deployment
-from tests.harness.raft_cluster import complete_replicas
-from tests.harness.redis_servers import SERVICE, ask
+from tests.harness.nodes.raft_cluster import complete_replicas
+from tests.harness.redis.redis_servers import SERVICE, ask
 
 Step = Callable[[Deployment], None]
 STAGE_S_MAX = 120

@@ -15,8 +15,8 @@ from tests.chaos.second_faults.scenarios import Scenario, scenario_of
 from tests.chaos.second_faults.steps import STAGE_S_MAX
 from tests.chaos.second_faults.verdict import Verdict, judge
 from tests.chaos.second_faults.workload import Workload
+from tests.harness.clients.traffic import consume_all
 from tests.harness.support import DEFAULT_FLAVOUR, ROOT, wait_until
-from tests.harness.traffic import consume_all
 
 log = logging.getLogger("trial")
 

@@ -10,7 +10,7 @@ import pytest
 
 from tests.chaos.nemeses import data_loss, nodes
 from tests.chaos.world import Setup, World, world
-from tests.harness.raft_cluster import joined, state
+from tests.harness.nodes.raft_cluster import joined, state
 from tests.harness.support import wait_until
 
 CHANCE = random.Random(1)

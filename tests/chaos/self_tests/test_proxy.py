@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.harness.proxy import FROM_TARGET, Proxy, ProxyThread, process_of
+from tests.harness.network.proxy import FROM_TARGET, Proxy, ProxyThread, process_of
 from tests.harness.support import DEADLINE_S, RedisServer, redis_server, wait_until
 
 PING = b"PING\r\n"

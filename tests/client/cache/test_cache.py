@@ -19,7 +19,7 @@ from simpul import AsyncSimpul, Simpul
 from simpul.transport.retry_policy import Exchange
 
 from simpul_server.limits import INVALIDATE_BATCH_MAX, PAYLOAD_BYTES_MAX
-from tests.harness.redis_servers import ask
+from tests.harness.redis.redis_servers import ask
 from tests.harness.support import DEADLINE_S, NodeProcess, RedisServer, wait_until
 
 Name = Callable[[], str]

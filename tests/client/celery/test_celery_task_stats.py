@@ -11,8 +11,8 @@ from simpul.celery import task_stats
 from simpul.celery.address import address_of
 
 from tests.celery.workers import Project, url_of
+from tests.harness.clients.task_stats import table
 from tests.harness.support import DEADLINE_S, wait_until
-from tests.harness.task_stats import table
 
 
 @pytest.mark.slow

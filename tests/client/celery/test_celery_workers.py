@@ -9,7 +9,7 @@ import pytest
 from celery import chord, group
 
 from tests.celery.workers import EXTENDS_EARLY, LONG_VISIBILITY, Project, url_of, wait_for_extensions
-from tests.harness.releases import COMMITS, Release
+from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import ROOT, wait_until
 
 WITHIN_S = 60

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
-from tests.harness import forked_nodes
+from tests.harness.nodes import forked_nodes
 
 PROGRAM = str(Path(sys.executable).with_name("simpul"))
 

@@ -11,7 +11,7 @@ import pytest
 from simpul import Simpul
 from simpul.common.spelling import is_typo_of
 
-from tests.harness import forked_nodes
+from tests.harness.nodes import forked_nodes
 
 Name = Callable[[], str]
 

@@ -9,8 +9,8 @@ from collections.abc import Callable
 import pytest
 from simpul import Simpul
 
-from tests.harness import forked_nodes
 from tests.harness.manual_pages import page
+from tests.harness.nodes import forked_nodes
 from tests.harness.support import NodeProcess
 
 

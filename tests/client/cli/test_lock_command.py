@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from tests.client.cli.processes import PROGRAM, pids, run, running
-from tests.harness.client_clock import LEASE_S
+from tests.harness.clients.client_clock import LEASE_S
 from tests.harness.process_state import is_running
 from tests.harness.support import DEADLINE_S, wait_until
 

@@ -7,8 +7,8 @@ import pytest
 from click.testing import CliRunner
 from simpul.cli.main import cli
 
-from tests.harness.certificates import make_certificates
-from tests.harness.scripted_server import ScriptedServer, json_response
+from tests.harness.network.certificates import make_certificates
+from tests.harness.network.scripted_server import ScriptedServer, json_response
 
 REFUSAL = json_response({"code": "key_missing", "retry": "no", "detail": "The request arrived."}, status=401)
 

@@ -12,7 +12,7 @@ import pytest
 from simpul import Simpul, current_job
 from simpul.queue.redrive import Skipped
 
-from tests.harness import forked_nodes
+from tests.harness.nodes import forked_nodes
 from tests.harness.support import DEADLINE_S, NodeProcess, wait_until
 
 Name = Callable[[], str]

@@ -11,8 +11,8 @@ import pytest
 from simpul import MessageUnknown, Simpul, SimpulError
 
 from tests.django.guide_project import create_project, environment, manage, run
+from tests.harness.databases.postgres import postgres_server
 from tests.harness.manual_pages import page
-from tests.harness.postgres import postgres_server
 from tests.harness.support import START_MOST_S, RedisServer, cluster, free_port, redis_server, wait_until
 
 (SETTINGS,) = (block.text for block in page("docs/guide/outbox.md").blocks if "INSTALLED_APPS" in block.text)

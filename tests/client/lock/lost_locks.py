@@ -27,8 +27,8 @@ from tests.chaos.nemeses import data_loss, nodes, redis_connections, redis_witho
 from tests.chaos.nemeses.registry import Fault
 from tests.chaos.world import Setup, World, wait_until_ready, world
 from tests.client.lock.held_and_wanted import LOSS_SIGNALS, Trial, hold_while
-from tests.harness.proxy import FROM_TARGET, Proxy, ProxyThread
-from tests.harness.raft_cluster import joined, kill, pause, resume
+from tests.harness.network.proxy import FROM_TARGET, Proxy, ProxyThread
+from tests.harness.nodes.raft_cluster import joined, kill, pause, resume
 
 LOCKS = 40
 """Of one round."""

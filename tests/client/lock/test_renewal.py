@@ -10,7 +10,7 @@ from simpul import LockLost
 from simpul.common.clock import steady_s
 from simpul.errors import LeaseUnproven
 
-from tests.harness.client_clock import LEASE_S
+from tests.harness.clients.client_clock import LEASE_S
 from tests.harness.support import DEADLINE_S, eventually, wait_until
 
 pytestmark = pytest.mark.slow

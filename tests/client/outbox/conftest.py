@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 import sqlalchemy
 
-from tests.harness.mysql import mysql_server
-from tests.harness.postgres import pgbouncer, postgres_server
+from tests.harness.databases.mysql import mysql_server
+from tests.harness.databases.postgres import pgbouncer, postgres_server
 
 
 def _administered(url: str) -> Iterator[sqlalchemy.Engine]:

@@ -11,7 +11,7 @@ from simpul.sqlalchemy import Outbox, connections, first_connect
 from sqlalchemy import MetaData, StaticPool, create_engine, event
 
 from tests.client.outbox.orms import AsyncSqlAlchemy, Django, SqlAlchemy, opened
-from tests.harness.proxy import Proxy, ProxyThread
+from tests.harness.network.proxy import Proxy, ProxyThread
 from tests.harness.support import DEADLINE_S, wait_until
 
 pytestmark = pytest.mark.slow

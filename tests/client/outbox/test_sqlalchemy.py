@@ -31,7 +31,7 @@ from sqlalchemy.util import greenlet_spawn
 
 from tests.client.outbox.orms import async_engine_of
 from tests.client.outbox.setups import SERIALIZABLE
-from tests.harness.scripted_server import ScriptedServer, response
+from tests.harness.network.scripted_server import ScriptedServer, response
 from tests.harness.support import DEADLINE_S, eventually, wait_until
 
 on_sqlite = pytest.mark.parametrize("database", ["sqlite"], indirect=True)

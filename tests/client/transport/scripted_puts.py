@@ -6,7 +6,7 @@ from typing import Any
 import msgspec
 from simpul import AsyncSimpul
 
-from tests.harness.scripted_server import Request, response
+from tests.harness.network.scripted_server import Request, response
 from tests.harness.support import DEADLINE_S
 
 TIMEOUT_S = 3 * DEADLINE_S

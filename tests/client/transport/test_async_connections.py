@@ -22,9 +22,9 @@ from simpul import AsyncSimpul, NoAnswer, SimpulError
 from simpul.aio.wire import Connection
 from simpul.transport.call import Call, read
 
-from tests.harness.certificates import make_certificates, trusting
-from tests.harness.loopback import require_address
-from tests.harness.scripted_server import (
+from tests.harness.network.certificates import make_certificates, trusting
+from tests.harness.network.loopback import require_address
+from tests.harness.network.scripted_server import (
     STORED,
     ProactorLoop,
     Request,

@@ -18,7 +18,7 @@ from simpul.common import clock
 from simpul.errors import BY_CODE, FieldInvalid
 
 from tests.client.transport.scripted_puts import TIMEOUT_S, put_all, store
-from tests.harness.scripted_server import (
+from tests.harness.network.scripted_server import (
     Request,
     ScriptedServer,
     no_timeouts,  # noqa: F401 - a fixture

@@ -12,7 +12,7 @@ from simpul.transport.nodes import Nodes
 from simpul.transport.retry_policy import Exchange
 
 from tests.client.transport.refusals import URLS, refuse
-from tests.harness.scripted_server import (
+from tests.harness.network.scripted_server import (
     Request,
     ScriptedServer,
     json_response,

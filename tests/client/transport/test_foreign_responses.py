@@ -20,8 +20,8 @@ from simpul.transport.verdict import is_success
 from simpul_server.catalog import OPERATIONS
 from tests.celery.workers import EXTENDS_EARLY, LONG_VISIBILITY, Project, url_of
 from tests.client.transport.programs import command_of, started
-from tests.harness.client_clock import LEASE_S
-from tests.harness.scripted_server import Request, ScriptedServer, response
+from tests.harness.clients.client_clock import LEASE_S
+from tests.harness.network.scripted_server import Request, ScriptedServer, response
 from tests.harness.support import DEADLINE_S, NodeProcess, wait_until
 
 PAGES = {

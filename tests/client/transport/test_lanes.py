@@ -16,7 +16,7 @@ from simpul.queue.message import fetching
 from simpul.transport.call import Call
 from simpul.transport.response_errors import ConnectionFailed
 
-from tests.harness.virtual_time import VIRTUAL_TIME, Backend
+from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend
 
 pytestmark = pytest.mark.anyio
 SUCCESS = (

@@ -12,7 +12,7 @@ from simpul import AsyncSimpul
 from simpul.aio import shutdown
 
 from tests.client.transport.scripted_puts import TIMEOUT_S, put_all, store
-from tests.harness.scripted_server import ScriptedServer, no_timeouts  # noqa: F401 - a fixture
+from tests.harness.network.scripted_server import ScriptedServer, no_timeouts  # noqa: F401 - a fixture
 from tests.harness.support import DEADLINE_S
 
 pytestmark = pytest.mark.usefixtures("no_timeouts")

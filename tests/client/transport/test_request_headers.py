@@ -18,7 +18,7 @@ from simpul.transport.call import Call, call, in_step
 from simpul.transport.nodes import Nodes
 from simpul.transport.retry_policy import Exchange
 
-from tests.harness.scripted_server import (
+from tests.harness.network.scripted_server import (
     Request,
     ScriptedServer,
     no_timeouts,  # noqa: F401 - a fixture

@@ -11,8 +11,8 @@ from simpul import AsyncSimpul, NoAnswer, Simpul
 from simpul.queue.settings_gate import SettingsGate
 from simpul.transport.call import Call
 
+from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend
 from tests.harness.support import DEADLINE_S
-from tests.harness.virtual_time import VIRTUAL_TIME, Backend
 
 CALLERS = 15
 

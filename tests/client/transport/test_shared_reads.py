@@ -19,7 +19,7 @@ from simpul.errors import BY_CODE, FieldInvalid
 from simpul.transport.call import Call
 from simpul.transport.retry_policy import Exchange
 
-from tests.harness.scripted_server import (
+from tests.harness.network.scripted_server import (
     Request,
     ScriptedServer,
     no_timeouts,  # noqa: F401 - a fixture

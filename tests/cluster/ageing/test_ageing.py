@@ -8,7 +8,7 @@ from simpul_server.cache import tag_sweeper
 from simpul_server.catalog import OPERATIONS
 from simpul_server.duties import index_sweep
 from tests.cluster.ageing.rounds import RETENTION_S, Rounds
-from tests.harness.task_stats import heartbeat
+from tests.harness.clients.task_stats import heartbeat
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 _LENGTH = {b"hash": "HLEN", b"zset": "ZCARD", b"list": "LLEN", b"stream": "XLEN", b"string": "STRLEN"}

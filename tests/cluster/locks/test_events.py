@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from tests.cluster.lock_requests import Waiting, acquire, release
-from tests.harness.event_stream import BaseStream
+from tests.harness.clients.event_stream import BaseStream
 from tests.simulator.event_stream import TimedStream, watching
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 

@@ -15,7 +15,7 @@ from simpul_server.cli.host import backups, machine
 from simpul_server.cli.host.machine import Machine
 from simpul_server.runtime import backup_status
 from simpul_server.settings import config
-from tests.harness.redis_servers import ask
+from tests.harness.redis.redis_servers import ask
 from tests.harness.support import RedisServer, cluster, free_port, redis_server, wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.needs_server("redis-7")]

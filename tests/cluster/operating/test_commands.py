@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from simpul_server.store.lua_build.bundle import shipped
-from tests.harness.edited_releases import STEP_OF_TWO, activate, release, scripts_of, simpul, stage, upgrade
+from tests.harness.nodes.edited_releases import STEP_OF_TWO, activate, release, scripts_of, simpul, stage, upgrade
 from tests.harness.support import ROOT, NodeProcess, RedisServer, cluster, wait_until
 
 

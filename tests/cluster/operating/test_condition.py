@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from tests.harness.edited_releases import simpul
-from tests.harness.redis_servers import ask
+from tests.harness.nodes.edited_releases import simpul
+from tests.harness.redis.redis_servers import ask
 from tests.harness.support import ROOT, HttpNode, NodeProcess, RedisServer, cluster, redis_server, wait_until
 from tests.simulator.http import Http
 from tests.simulator.timed import TimedCluster, on_virtual_time

@@ -16,9 +16,9 @@ from simpul import Simpul
 from simpul.errors import KeyMissing, KeyUnknown, ScopeMissing
 
 from simpul_server.access.credential import Credential
-from tests.harness.certificates import make_certificates, reissue, settings_of, trusting
-from tests.harness.edited_releases import simpul
-from tests.harness.encrypted_cluster import NEW, OLD, Encrypted, encrypted_cluster
+from tests.harness.network.certificates import make_certificates, reissue, settings_of, trusting
+from tests.harness.nodes.edited_releases import simpul
+from tests.harness.nodes.encrypted_cluster import NEW, OLD, Encrypted, encrypted_cluster
 from tests.harness.support import DEADLINE_S, ROOT, NodeProcess, call, free_port, redis_server, wait_until
 
 

@@ -11,8 +11,8 @@ from simpul_server.cluster import host_checks
 from simpul_server.runtime import backup_status
 from simpul_server.runtime.backup_status import BackupStatus
 from simpul_server.tls import certificates, private_authority
-from tests.harness.certificates import make_certificates, settings_of, trusting
-from tests.harness.loop_node import LoopNode
+from tests.harness.in_process.loop_node import LoopNode
+from tests.harness.network.certificates import make_certificates, settings_of, trusting
 from tests.harness.support import HttpNode, RedisServer, founders, running, wait_until
 
 pytestmark = pytest.mark.slow

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.harness import forked_nodes
+from tests.harness.nodes import forked_nodes
 from tests.harness.support import ROOT, RedisServer, cluster, free_port
 
 

@@ -16,8 +16,8 @@ from click.testing import CliRunner, Result
 from simpul.cli.main import cli
 
 from simpul_server.store.lua_build.bundle import shipped
-from tests.harness.edited_releases import STEP_OF_TWO, active, release, scripts_of, upgrade
-from tests.harness.releases import COMMITS, Release
+from tests.harness.nodes.edited_releases import STEP_OF_TWO, active, release, scripts_of, upgrade
+from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import (
     DEADLINE_S,
     NodeProcess,

@@ -10,7 +10,7 @@ import pytest
 
 from simpul_server.cli.common import Failure
 from simpul_server.cli.host import backups, pod_backups
-from tests.harness.redis_servers import ask
+from tests.harness.redis.redis_servers import ask
 from tests.harness.support import RedisServer, free_port, redis_server, wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.needs_server("redis-8")]

@@ -9,7 +9,7 @@ import pytest
 
 from simpul_server.store.lua_build.bundle import ScriptSet, pack, shipped
 from tests.cluster.upgrade_load import Load
-from tests.harness.edited_releases import (
+from tests.harness.nodes.edited_releases import (
     STEP_OF_TWO,
     activate,
     active,
@@ -21,7 +21,7 @@ from tests.harness.edited_releases import (
     stage,
     upgrade,
 )
-from tests.harness.raft_cluster import decided
+from tests.harness.nodes.raft_cluster import decided
 from tests.harness.support import ROOT, HttpNode, RedisServer, cluster, wait_until
 from tests.simulator.releases import newer_scripts
 from tests.simulator.timed import TimedCluster, on_virtual_time

@@ -17,10 +17,10 @@ import pytest
 import redis
 
 from simpul_server.development import local_redis
-from tests.harness.edited_releases import STEP_OF_TWO, edited_scripts, release, scripts_of, simpul
+from tests.harness.nodes.edited_releases import STEP_OF_TWO, edited_scripts, release, scripts_of, simpul
+from tests.harness.nodes.up_process import Up
 from tests.harness.process_state import is_running
 from tests.harness.support import DEADLINE_S, ROOT, START_MOST_S, RedisServer, call, free_ports, wait_until
-from tests.harness.up_process import Up
 
 
 def all_gone(pids: dict[str, int]) -> bool:

@@ -12,9 +12,9 @@ import pytest
 import redis
 
 from simpul_server.development import local_redis
+from tests.harness.nodes.up_process import Up
 from tests.harness.small_disk import fill, small_disk
 from tests.harness.support import DEADLINE_S, call, require
-from tests.harness.up_process import Up
 
 pytestmark = pytest.mark.slow
 

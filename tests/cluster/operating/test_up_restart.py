@@ -12,8 +12,8 @@ import pytest
 import redis
 
 from simpul_server.development import local_redis
+from tests.harness.nodes.up_process import Up
 from tests.harness.support import DEADLINE_S, call, wait_until
-from tests.harness.up_process import Up
 
 pytestmark = pytest.mark.slow
 

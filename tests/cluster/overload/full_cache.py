@@ -5,8 +5,8 @@ import asyncio
 import tempfile
 from pathlib import Path
 
-from tests.harness.cache_overfill import overfill
-from tests.harness.redis_servers import ask
+from tests.harness.clients.cache_overfill import overfill
+from tests.harness.redis.redis_servers import ask
 from tests.harness.support import cluster, redis_server
 
 

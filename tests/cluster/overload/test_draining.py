@@ -7,7 +7,7 @@ from uuid import uuid4
 
 import pytest
 
-from tests.harness.memory_levels import (
+from tests.harness.redis.memory_levels import (
     LIMIT_PERCENT,
     MIB,
     ballasted_node,

@@ -10,7 +10,7 @@ from simpul import Simpul, current_job
 
 from simpul_server.limits import SMALL_REQUEST_BYTES_MAX
 from tests.client.worker.running import result_of, workers_of
-from tests.harness.memory_levels import ballasted_node, filled_to, used_percent
+from tests.harness.redis.memory_levels import ballasted_node, filled_to, used_percent
 from tests.harness.support import DEADLINE_S, HttpNode, NodeProcess, RedisServer, eventually
 
 pytestmark = pytest.mark.slow

@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from tests.harness.redis_servers import ask
+from tests.harness.redis.redis_servers import ask
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, shared_cluster
 
 

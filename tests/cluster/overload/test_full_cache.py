@@ -11,11 +11,11 @@ from simpul.transport.verdict import refusal_of
 
 from simpul_server.store.connection import memory_limit
 from tests.cluster.redis.documented_user import DISPENSABLE, clustered
-from tests.harness.cache_overfill import overfill
-from tests.harness.loop_node import LoopNode
-from tests.harness.memory_levels import ballasted_node, filled_to
+from tests.harness.clients.cache_overfill import overfill
+from tests.harness.in_process.loop_node import LoopNode
 from tests.harness.metrics import metric
-from tests.harness.redis_servers import ask
+from tests.harness.redis.memory_levels import ballasted_node, filled_to
+from tests.harness.redis.redis_servers import ask
 from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, PATIENT, RedisServer, shared_cluster, wait_until
 
 ROOM_BYTES = 10_000_000

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.harness.redis_servers import FLAVOURS, ask
+from tests.harness.redis.redis_servers import FLAVOURS, ask
 from tests.harness.support import cluster, redis_server, wait_until
 
 

@@ -16,7 +16,7 @@ from simpul_server.api.operation import Operation
 from simpul_server.api.response_guarantees import DECIDED
 from simpul_server.catalog import OPERATIONS
 from simpul_server.limits import LEASE_MS_SHORT, SMALL_REQUEST_BYTES_MAX
-from tests.harness.memory_levels import ballasted_node, filled_to
+from tests.harness.redis.memory_levels import ballasted_node, filled_to
 from tests.harness.support import HttpNode, RedisServer, redis_server
 
 pytestmark = pytest.mark.slow

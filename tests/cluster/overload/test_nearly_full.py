@@ -7,9 +7,9 @@ from pathlib import Path
 import pytest
 
 from simpul_server.limits import LEASE_MS_SHORT
-from tests.harness.memory_levels import ballasted_node, filled_to, used_percent
 from tests.harness.metrics import metric
-from tests.harness.redis_servers import ask
+from tests.harness.redis.memory_levels import ballasted_node, filled_to, used_percent
+from tests.harness.redis.redis_servers import ask
 from tests.harness.support import Answer, RedisServer, wait_until
 
 pytestmark = pytest.mark.slow

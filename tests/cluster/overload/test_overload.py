@@ -6,7 +6,7 @@ from pathlib import Path
 import hiredis
 
 from tests.harness.metrics import metric
-from tests.harness.proxy import ProxyThread
+from tests.harness.network.proxy import ProxyThread
 from tests.harness.support import RedisServer, cluster, wait_until
 
 _PING = b"PING\r\n"

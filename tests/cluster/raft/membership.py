@@ -5,7 +5,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from tests.harness.raft_cluster import kill
+from tests.harness.nodes.raft_cluster import kill
 from tests.harness.support import Answer, HttpNode, NodeProcess, free_port
 
 

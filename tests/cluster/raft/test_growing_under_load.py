@@ -13,7 +13,7 @@ import pytest
 from simpul import LockHeld, Simpul
 
 from tests.cluster.raft.membership import Cluster, change, elsewhere, growing, listed, move
-from tests.harness.raft_cluster import kill
+from tests.harness.nodes.raft_cluster import kill
 from tests.harness.support import DEADLINE_S, NodeProcess, redis_server, wait_until
 
 CLIENTS = 3

@@ -9,7 +9,7 @@ import redis
 
 from simpul_server.keys import PARTITIONS
 from simpul_server.monitoring import history
-from tests.harness.raft_cluster import delegation_left_s, joined
+from tests.harness.nodes.raft_cluster import delegation_left_s, joined
 from tests.harness.support import NodeProcess, RedisServer, shared_cluster, wait_until
 from tests.simulator.timed import TimedCluster, on_virtual_time, real_report_rate
 

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from tests.cluster.raft.membership import change, growing, listed, lock
-from tests.harness.raft_cluster import decided, kill
+from tests.harness.nodes.raft_cluster import decided, kill
 from tests.harness.support import START_MOST_S, HttpNode, NodeProcess, RedisServer, redis_server, wait_until
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 

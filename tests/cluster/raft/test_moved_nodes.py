@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from tests.cluster.raft.membership import elsewhere, growing, listed, lock, move
-from tests.harness.raft_cluster import kill
+from tests.harness.nodes.raft_cluster import kill
 from tests.harness.support import START_MOST_S, NodeProcess, RedisServer, cluster, redis_server, wait_until
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 

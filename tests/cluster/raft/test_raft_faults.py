@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from tests.harness.raft_cluster import decide, decided, shows, state
+from tests.harness.nodes.raft_cluster import decide, decided, shows, state
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 STALL_S = 0.5

@@ -14,7 +14,7 @@ import pytest
 
 from simpul_server.raft.messages import Heartbeat
 from simpul_server.raft.peers import wire
-from tests.harness.raft_cluster import (
+from tests.harness.nodes.raft_cluster import (
     decide,
     decided,
     ended,

@@ -5,7 +5,7 @@ from collections import Counter
 import pytest
 
 from simpul_server.decisions.replicated.commands import CLUSTER_SETTINGS
-from tests.harness.raft_cluster import decided, state
+from tests.harness.nodes.raft_cluster import decided, state
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time, real_report_rate
 
 KEY_CHARACTERS = 513

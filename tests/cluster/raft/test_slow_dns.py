@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from tests.cluster.write_probes import puts, serves_from
-from tests.harness.raft_cluster import kill, leader_of, others
-from tests.harness.redis_servers import watched
+from tests.harness.nodes.raft_cluster import kill, leader_of, others
+from tests.harness.redis.redis_servers import watched
 from tests.harness.support import DEFAULT_FLAVOUR, founders, running, wait_until
 from tests.simulator.redis import determinism
 

@@ -24,7 +24,7 @@ from simpul_server.lock.deadlock.wait_reports import ReportedWait, WaitReport
 from simpul_server.raft.messages import Heartbeat
 from simpul_server.raft.peers import wire
 from simpul_server.raft.peers.transport import PATHS
-from tests.harness.raft_cluster import decide, decided, joined, leader_of, others, say, secret_of, state
+from tests.harness.nodes.raft_cluster import decide, decided, joined, leader_of, others, say, secret_of, state
 from tests.harness.support import Answer, NodeProcess, call, cluster, redis_server
 
 NAME = "besieged"

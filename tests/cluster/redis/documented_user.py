@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from tests.harness.manual_pages import page as read_page
-from tests.harness.redis_servers import ask, redis_cluster
+from tests.harness.redis.redis_servers import ask, redis_cluster
 from tests.harness.support import RedisServer
 
 PAGE = read_page("docs/reference/redis-user.md")

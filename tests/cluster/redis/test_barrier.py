@@ -15,7 +15,7 @@ from simpul_server.store.connection.multiplexer import Multiplexer
 from simpul_server.store.durability import barrier
 from simpul_server.store.durability.barrier import Barrier, Copies
 from simpul_server.store.durability.replication import Replication
-from tests.harness.redis_servers import ask, redis_cluster
+from tests.harness.redis.redis_servers import ask, redis_cluster
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, eventually, redis_server
 
 

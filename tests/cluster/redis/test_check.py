@@ -3,8 +3,8 @@
 import pytest
 
 from tests.cluster.redis.check_command import broken_promises, checked
-from tests.harness.redis_proxy import is_keyless_script, proxied
-from tests.harness.redis_servers import Watched, ask, redis_cluster
+from tests.harness.network.redis_proxy import is_keyless_script, proxied
+from tests.harness.redis.redis_servers import Watched, ask, redis_cluster
 from tests.harness.support import DEFAULT_FLAVOUR, cluster, free_port, redis_server, wait_until
 
 

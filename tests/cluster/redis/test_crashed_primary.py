@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from simpul_server.cli.host.start_redis import LocalRedis
-from tests.harness.redis_servers import Watched, ask, watched
-from tests.harness.shipped_redis import DOWN_AFTER, FAILOVER_TIMEOUT, ConfiguredServer
+from tests.harness.redis.redis_servers import Watched, ask, watched
+from tests.harness.redis.shipped_redis import DOWN_AFTER, FAILOVER_TIMEOUT, ConfiguredServer
 from tests.harness.support import OWN_FLAVOUR, wait_until
 
 pytestmark = pytest.mark.slow

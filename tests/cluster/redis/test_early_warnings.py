@@ -8,8 +8,8 @@ import pytest
 from simpul_server.cluster import early_warnings
 from simpul_server.queue.listing import unattended
 from tests.cluster.redis.reported_status import details, status_text
-from tests.harness.loop_node import LoopNode
-from tests.harness.redis_servers import ask, watched
+from tests.harness.in_process.loop_node import LoopNode
+from tests.harness.redis.redis_servers import ask, watched
 from tests.harness.support import (
     DEFAULT_FLAVOUR,
     HttpNode,

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from tests.cluster.redis.check_command import checked
-from tests.harness.certificates import self_signed_certificate
-from tests.harness.redis_servers import Watched, ask
+from tests.harness.network.certificates import self_signed_certificate
+from tests.harness.redis.redis_servers import Watched, ask
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, cluster, free_port, redis_server, wait_until
 
 pytestmark = pytest.mark.slow

@@ -5,10 +5,10 @@ from contextlib import ExitStack
 
 import pytest
 
-from tests.harness.redis_proxy import proxied
-from tests.harness.redis_servers import ask, redis_cluster
+from tests.harness.clients.traffic import use_every_operation
+from tests.harness.network.redis_proxy import proxied
+from tests.harness.redis.redis_servers import ask, redis_cluster
 from tests.harness.support import DEFAULT_FLAVOUR, NodeProcess, cluster, redis_server, wait_until
-from tests.harness.traffic import use_every_operation
 
 NOT_PROMISED = "one holder of a lock is not promised"
 SHORT_INFO = ("master_replid", "maxmemory")

@@ -13,11 +13,11 @@ from simpul_server.store.topology.moving_address import LONE_DIAL_EVERY_S
 from tests.cluster.redis.simulated_replicas import hidden_replica, promoted, with_replicas
 from tests.cluster.write_probes import PUBLISH, publishes
 from tests.harness import support
-from tests.harness.certificates import self_signed_certificate
-from tests.harness.proxy import Proxy, ProxyThread
-from tests.harness.raft_cluster import complete_replicas
-from tests.harness.redis_servers import ask
-from tests.harness.traffic import consume_all
+from tests.harness.clients.traffic import consume_all
+from tests.harness.network.certificates import self_signed_certificate
+from tests.harness.network.proxy import Proxy, ProxyThread
+from tests.harness.nodes.raft_cluster import complete_replicas
+from tests.harness.redis.redis_servers import ask
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 pytestmark = pytest.mark.slow

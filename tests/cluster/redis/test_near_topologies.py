@@ -18,9 +18,9 @@ from simpul_server.keys import Keys
 from tests.chaos.checkers.cache import no_stale_read, reads
 from tests.chaos.history import select
 from tests.chaos.recorder import Client, Recorder
-from tests.harness.redis_servers import RedisCluster, ask, redis_cluster, watched
+from tests.harness.clients.traffic import ok
+from tests.harness.redis.redis_servers import RedisCluster, ask, redis_cluster, watched
 from tests.harness.support import DEFAULT_FLAVOUR, Answer, NodeProcess, RedisServer, cluster, wait_until
-from tests.harness.traffic import ok
 
 KEYS = Keys("simpul")
 BOUND_MS, LONG_MS = 1_000, 20_000

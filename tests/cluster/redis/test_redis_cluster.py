@@ -19,9 +19,9 @@ from simpul_server.keys import Keys, Partition
 from simpul_server.lock.waiting.parked_requests import SESSION_MS
 from simpul_server.store.topology.cluster_map import slot_of
 from tests.chaos.faulty_redis import SETTABLE, FaultyRedis, why_no_other_clock
-from tests.harness.redis_servers import FLAVOURS, RedisCluster, ask, redis_cluster
+from tests.harness.clients.traffic import NAMES, Load, consume_all, load, ok, run_by_hand, use_every_operation
+from tests.harness.redis.redis_servers import FLAVOURS, RedisCluster, ask, redis_cluster
 from tests.harness.support import DEFAULT_FLAVOUR, Answer, NodeProcess, RedisServer, cluster, wait_until
-from tests.harness.traffic import NAMES, Load, consume_all, load, ok, run_by_hand, use_every_operation
 
 KEYS = Keys("simpul")
 TOPIC = "busy"

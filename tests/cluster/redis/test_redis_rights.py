@@ -9,10 +9,10 @@ import pytest
 
 from simpul_server.store.connection.redis_permissions import WELCOME
 from tests.cluster.redis.documented_user import ALONE, DISPENSABLE, SENTINELS, Served, clustered, with_user, words_of
-from tests.harness.edited_releases import STEP_OF_TWO, activate, release, scripts_of, simpul, stage, upgrade
-from tests.harness.redis_servers import ask, watched
+from tests.harness.clients.traffic import use_every_operation
+from tests.harness.nodes.edited_releases import STEP_OF_TWO, activate, release, scripts_of, simpul, stage, upgrade
+from tests.harness.redis.redis_servers import ask, watched
 from tests.harness.support import DEFAULT_FLAVOUR, ROOT, NodeProcess, RedisServer, cluster, redis_server, wait_until
-from tests.harness.traffic import use_every_operation
 
 
 @contextmanager

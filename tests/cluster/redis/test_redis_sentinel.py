@@ -9,9 +9,9 @@ from typing import Any
 import pytest
 
 from tests.cluster.write_probes import puts, serves_from
-from tests.harness.redis_servers import SERVICE, Watched, ask, watched
+from tests.harness.clients.traffic import consume_all, load, run_by_hand, use_every_operation
+from tests.harness.redis.redis_servers import SERVICE, Watched, ask, watched
 from tests.harness.support import DEFAULT_FLAVOUR, NodeProcess, cluster, wait_until
-from tests.harness.traffic import consume_all, load, run_by_hand, use_every_operation
 
 
 def kill_the_primary(redis: Watched) -> None:

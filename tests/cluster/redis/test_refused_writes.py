@@ -9,7 +9,7 @@ from typing import Any, Protocol
 import pytest
 
 from simpul_server.store.connection.link import BACKOFF_MOST_S
-from tests.harness.redis_servers import ask
+from tests.harness.redis.redis_servers import ask
 from tests.harness.support import Answer, NodeProcess, RedisServer, wait_until
 from tests.simulator.redis.server import DeterministicValkey
 from tests.simulator.timed import TimedCluster, on_virtual_time

@@ -17,8 +17,8 @@ from simpul_server.store.topology.electors import Electors
 from simpul_server.store.topology.sentinel import Sentinels
 from tests.cluster.redis.reported_status import in_sync_ports, wait_for_fault
 from tests.cluster.write_probes import PUBLISH, refusal_code
-from tests.harness.raft_cluster import complete_replicas
-from tests.harness.redis_servers import SERVICE, ask, hang, redis_cluster, sentinel_url, watched
+from tests.harness.nodes.raft_cluster import complete_replicas
+from tests.harness.redis.redis_servers import SERVICE, ask, hang, redis_cluster, sentinel_url, watched
 from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, cluster, eventually, wait_until
 
 pytestmark = pytest.mark.slow

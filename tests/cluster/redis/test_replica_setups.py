@@ -13,11 +13,11 @@ import pytest
 from tests.cluster.redis.check_command import broken_promises, checked
 from tests.cluster.redis.reported_status import in_sync_ports, risks
 from tests.cluster.write_probes import PUBLISH
-from tests.harness.raft_cluster import complete_replicas
-from tests.harness.redis_proxy import proxied
-from tests.harness.redis_servers import ask, redis_cluster, watched
+from tests.harness.clients.traffic import ok
+from tests.harness.network.redis_proxy import proxied
+from tests.harness.nodes.raft_cluster import complete_replicas
+from tests.harness.redis.redis_servers import ask, redis_cluster, watched
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, cluster, free_port, redis_server, wait_until
-from tests.harness.traffic import ok
 
 pytestmark = pytest.mark.slow
 

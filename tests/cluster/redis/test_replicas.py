@@ -8,11 +8,11 @@ import pytest
 
 from tests.chaos.failovers import EVENTS, measure
 from tests.cluster.redis.reported_status import risks
-from tests.harness.raft_cluster import complete_replicas
-from tests.harness.redis_servers import ask, redis_cluster
-from tests.harness.shipped_redis import QUICK_FAILOVER
+from tests.harness.clients.traffic import NAMES, ok, use_every_operation
+from tests.harness.nodes.raft_cluster import complete_replicas
+from tests.harness.redis.redis_servers import ask, redis_cluster
+from tests.harness.redis.shipped_redis import QUICK_FAILOVER
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, cluster, founders, running, wait_until
-from tests.harness.traffic import NAMES, ok, use_every_operation
 
 
 @contextmanager

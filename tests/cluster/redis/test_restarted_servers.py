@@ -4,11 +4,11 @@ from contextlib import ExitStack
 
 import pytest
 
-from tests.harness.proxy import Proxy, ProxyThread
-from tests.harness.raft_cluster import complete_replicas
-from tests.harness.redis_servers import ask
+from tests.harness.clients.traffic import consume_all
+from tests.harness.network.proxy import Proxy, ProxyThread
+from tests.harness.nodes.raft_cluster import complete_replicas
+from tests.harness.redis.redis_servers import ask
 from tests.harness.support import DEFAULT_FLAVOUR, cluster, redis_server, server_binaries, wait_until
-from tests.harness.traffic import consume_all
 
 pytestmark = pytest.mark.slow
 

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from tests.harness.proxy import Proxy, ProxyThread
+from tests.harness.network.proxy import Proxy, ProxyThread
 from tests.harness.support import DEFAULT_FLAVOUR, NodeProcess, RedisServer, cluster, redis_server, wait_until
 
 PUT = {"key": "k", "value": 1}

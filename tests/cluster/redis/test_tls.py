@@ -13,11 +13,11 @@ from simpul_server.settings.redis_url import Server
 from simpul_server.store.connection import tls
 from simpul_server.store.connection.dial import DialError, dial
 from tests.cluster.redis.check_command import checked
-from tests.harness.certificates import self_signed_certificate
-from tests.harness.redis_servers import ask, redis_cluster, watched
-from tests.harness.shipped_redis import AS_SHIPPED
+from tests.harness.clients.traffic import use_every_operation
+from tests.harness.network.certificates import self_signed_certificate
+from tests.harness.redis.redis_servers import ask, redis_cluster, watched
+from tests.harness.redis.shipped_redis import AS_SHIPPED
 from tests.harness.support import DEADLINE_S, NodeProcess, RedisServer, cluster, free_port, redis_server
-from tests.harness.traffic import use_every_operation
 
 pytestmark = [
     pytest.mark.needs_server("redis-7"),  # Debian's is built with TLS

@@ -9,10 +9,10 @@ import pytest
 from tests.cluster.redis.check_command import checked
 from tests.cluster.redis.reported_status import details, status_text, wait_for_fault
 from tests.cluster.write_probes import PUBLISH, refusal_code, serves_from
-from tests.harness.loopback import needs_loopback_range
-from tests.harness.raft_cluster import complete_replicas
-from tests.harness.redis_servers import SERVICE, Watched, ask, hang, sentinel_url, watched
-from tests.harness.shipped_redis import AS_SHIPPED
+from tests.harness.network.loopback import needs_loopback_range
+from tests.harness.nodes.raft_cluster import complete_replicas
+from tests.harness.redis.redis_servers import SERVICE, Watched, ask, hang, sentinel_url, watched
+from tests.harness.redis.shipped_redis import AS_SHIPPED
 from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, cluster, wait_until
 
 pytestmark = pytest.mark.slow

@@ -9,7 +9,7 @@ import random
 from dataclasses import dataclass, field
 from typing import Any
 
-from tests.harness.releases import COMMITS
+from tests.harness.nodes.releases import COMMITS
 from tests.job_programs.scenario import OF_SAGAS, STEP, Fault, Job, Operation, Program, Scenario, Worker, walk
 
 RELEASE = COMMITS["0.7.0"]

@@ -11,7 +11,7 @@ from pathlib import Path
 from simpul import Simpul
 from simpul.testing.server import server
 
-from tests.harness.releases import Release
+from tests.harness.nodes.releases import Release
 from tests.job_programs.races.comparison.examples import EXAMPLES
 from tests.job_programs.races.comparison.judge import RELEASE, judging
 from tests.job_programs.races.pitfalls import with_pitfall

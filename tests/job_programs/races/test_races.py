@@ -7,7 +7,7 @@ import pytest
 from simpul import Simpul
 
 from tests.client.worker import drained
-from tests.harness.releases import COMMITS, Release
+from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import NodeProcess, RedisServer, running
 from tests.job_programs.races.oracle import expected_of
 from tests.job_programs.races.pitfalls import with_pitfall

@@ -14,7 +14,7 @@ from typing import Any
 from simpul import Simpul
 from simpul.transport.call import Call
 
-from tests.harness.releases import Release
+from tests.harness.nodes.releases import Release
 from tests.harness.support import DEADLINE_S, ROOT, wait_until
 from tests.job_programs.races.oracle import Expected, expected_of
 from tests.job_programs.races.pitfalls import check_warnings

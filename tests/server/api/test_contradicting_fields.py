@@ -6,7 +6,7 @@ import pytest
 
 from simpul_server import limits
 from simpul_server.error_registry import FieldInvalid, FieldMissing, PayloadTooLarge
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_node import DirectNode
 
 RECEIPT = "1.1.1763890000123.m"
 LONG = "ö" * limits.NAME_BYTES_MAX

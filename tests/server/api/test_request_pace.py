@@ -8,7 +8,7 @@ import uvloop
 from simpul_server.api.quotas.refusal_pace import RefusalPace
 from simpul_server.api.quotas.request_pace import STEPS_PER_ITERATION, RequestPace
 from simpul_server.runtime.clock import steady_s
-from tests.harness.virtual_time import VIRTUAL_TIME, Backend
+from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend
 
 
 @pytest.fixture

@@ -8,7 +8,7 @@ import pytest
 
 from simpul_server.cache import eviction
 from simpul_server.keys import PARTITIONS
-from tests.harness.direct_node import DirectLink, DirectNode
+from tests.harness.in_process.direct_node import DirectLink, DirectNode
 from tests.harness.support import RedisServer, eventually, wait_until
 
 HOUR_MS = 3_600_000

@@ -8,7 +8,7 @@ import pytest
 
 from simpul_server.error_registry import StoreDiskFailed
 from simpul_server.keys import NAMES_MARK
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_node import DirectNode
 
 NONE = {"value": None, "found": False}
 

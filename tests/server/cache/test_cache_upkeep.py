@@ -9,7 +9,7 @@ import pytest
 from simpul_server.cache.near import anti_entropy, audit, near_cache
 from simpul_server.cache.near.audit import Auditor
 from simpul_server.error_registry import StoreLoading
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_node import DirectNode
 from tests.harness.support import eventually
 
 BOUND_S = 60.0

@@ -9,7 +9,7 @@ import pytest
 from simpul_server.cache import cross_partition_reads
 from simpul_server.store.connection.memory_limit import MemoryLimit
 from simpul_server.store.lua_build.bundle import shipped
-from tests.harness.direct_node import GENERATION, DirectNode
+from tests.harness.in_process.direct_node import GENERATION, DirectNode
 
 KEYS = [f"key{number}" for number in range(20)]
 

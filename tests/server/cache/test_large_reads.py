@@ -8,7 +8,7 @@ from simpul_server.cache.get_many import KEYS_THAT_FIT
 from simpul_server.cache.near import reading
 from simpul_server.limits import MGET_BYTES_MAX, PAYLOAD_BYTES_MAX
 from simpul_server.store.connection.incarnation import fields_of
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_node import DirectNode
 
 KEYS = [f"{{p}}{number}" for number in range(20)]
 LARGE = "x" * 500_000

@@ -8,7 +8,7 @@ import pytest
 
 from simpul_server.cache import key_names, prefix_removal
 from simpul_server.error_registry import StoreLoading, StoreOutOfMemory
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_node import DirectNode
 from tests.harness.support import eventually
 
 

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_node import DirectNode
 
 HOURLY: dict[str, Any] = {"key": "k", "limit": 2, "per_ms": 3_600_000}
 LIMIT: dict[str, Any] = {"limit": 2, "per_ms": 3_600_000}

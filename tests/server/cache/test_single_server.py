@@ -3,7 +3,7 @@
 import hiredis
 import pytest
 
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_node import DirectNode
 
 
 async def is_confirmed(node: DirectNode) -> bool:

@@ -8,7 +8,7 @@ import pytest
 from click.testing import CliRunner, Result
 
 from simpul_server import cli
-from tests.harness.scripted_server import ScriptedServer, json_response
+from tests.harness.network.scripted_server import ScriptedServer, json_response
 
 FINE = {"entries": 20, "sampled": 10, "stale": 0, "oldest_stale_ms": 0, "broken": 0, "bound_ms": 1000}
 LATE = {**FINE, "stale": 2, "oldest_stale_ms": 12}

@@ -10,9 +10,9 @@ import pytest
 
 from simpul_server.cli.common import Failure
 from simpul_server.cli.node_requests import Node, from_each
-from tests.harness.certificates import make_certificates, settings_of, trusting
-from tests.harness.loop_node import shared_loop_node
-from tests.harness.scripted_server import Request, ScriptedServer, json_response
+from tests.harness.in_process.loop_node import shared_loop_node
+from tests.harness.network.certificates import make_certificates, settings_of, trusting
+from tests.harness.network.scripted_server import Request, ScriptedServer, json_response
 from tests.harness.support import DEADLINE_S
 
 

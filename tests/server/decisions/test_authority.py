@@ -16,9 +16,9 @@ from simpul_server.decisions.status.metrics import decision_metrics
 from simpul_server.error_registry import NodeRemoved
 from simpul_server.keys import PARTITIONS, Keys
 from simpul_server.runtime.clock import steady_s
-from tests.harness.small_script_set import small_set
-from tests.harness.virtual_time import VIRTUAL_TIME, Backend, until
-from tests.harness.wired_members import Wire, url_of
+from tests.harness.in_process.small_script_set import small_set
+from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend, until
+from tests.harness.in_process.wired_members import Wire, url_of
 
 KEYS = Keys("simpul")
 

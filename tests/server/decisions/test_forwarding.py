@@ -9,7 +9,7 @@ from simpul_server.decisions.decide import PATH, REQUEST_BYTES_MAX, _Forwarder
 from simpul_server.decisions.replicated.commands import Outcome
 from simpul_server.error_registry import NotCommitted
 from simpul_server.raft.waiting import Unknown
-from tests.harness.local_listener import bound, listen, network
+from tests.harness.in_process.local_listener import bound, listen, network
 from tests.harness.support import DEADLINE_S
 
 ME = "http://127.0.0.1:1"

@@ -20,8 +20,8 @@ from simpul_server.raft.members import name_of
 from simpul_server.raft.messages import Snapshot
 from simpul_server.raft.peers.listener import JOIN_PATH
 from simpul_server.runtime.clock import steady_s
-from tests.harness.virtual_time import VIRTUAL_TIME, Backend, until
-from tests.harness.wired_members import Wire, url_of
+from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend, until
+from tests.harness.in_process.wired_members import Wire, url_of
 
 
 @pytest.fixture

@@ -30,8 +30,8 @@ from simpul_server.error_registry import (
 )
 from simpul_server.raft.peers.channel import Answer
 from simpul_server.raft.peers.connection import Unreachable
-from tests.harness.raft_members import Member, Members
-from tests.harness.virtual_time import VIRTUAL_TIME, Backend, until
+from tests.harness.in_process.raft_members import Member, Members
+from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend, until
 
 A, B, C = "http://a", "http://b", "http://c"
 

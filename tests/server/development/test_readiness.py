@@ -7,7 +7,7 @@ import pytest
 
 from simpul_server.decisions.generations.layout_2 import MIGRATION_NOTICE
 from simpul_server.development import readiness
-from tests.harness.virtual_time import VIRTUAL_TIME, Backend
+from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend
 
 READY = 200, {"ready": True, "locks": {"ok": True}}
 SILENT = 0, {"detail": "it does not respond (Connection refused)"}

@@ -8,7 +8,7 @@ from simpul_server.duties.schedules import PARTITIONS_AT_ONCE, FireSchedules
 from simpul_server.keys import Keys
 from simpul_server.store.scripts.script_reply import Reply
 from simpul_server.store.scripts.scripts import Scripts
-from tests.harness.script_replies import read_reply
+from tests.harness.in_process.script_replies import read_reply
 
 
 class _NothingDue:

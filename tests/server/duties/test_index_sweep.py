@@ -9,7 +9,7 @@ import pytest
 from simpul_server.duties import index_sweep
 from simpul_server.duties.index_sweep import IndexSweep
 from simpul_server.error_registry import StoreLoading
-from tests.harness.direct_node import DirectLink, DirectNode
+from tests.harness.in_process.direct_node import DirectLink, DirectNode
 from tests.harness.support import RedisServer, eventually
 
 

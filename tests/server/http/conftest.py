@@ -6,9 +6,9 @@ from collections.abc import Iterator
 import pytest
 
 from tests.harness import support
-from tests.harness.loop_node import LoopNode, shared_loop_node
+from tests.harness.clients.wire import Wire, connected
+from tests.harness.in_process.loop_node import LoopNode, shared_loop_node
 from tests.harness.support import NewName, NodeProcess, free_port, redis_server, shared_cluster
-from tests.harness.wire import Wire, connected
 
 
 @pytest.fixture(scope="session")

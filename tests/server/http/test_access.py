@@ -17,9 +17,9 @@ from simpul_server.api.read import Read
 from simpul_server.api.scope import VERBS, Need, NeedOfEach, NeedOfList, Needs, Scope
 from simpul_server.atomic.fields import GroupOperation
 from simpul_server.catalog import OPERATIONS, READS
+from tests.harness.clients.task_stats import heartbeat
+from tests.harness.clients.wire import connected, get
 from tests.harness.support import Answer, NodeProcess, call, founders, redis_server, running, shared_cluster, wait_until
-from tests.harness.task_stats import heartbeat
-from tests.harness.wire import connected, get
 
 SECRET = "the-secret-of-this-cluster"
 INSIDE, OUTSIDE = "{a}:x", "{b}:x"

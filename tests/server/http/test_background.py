@@ -3,7 +3,7 @@
 import asyncio
 
 from simpul_server.runtime.background import Daemon
-from tests.harness.loop_node import LoopNode
+from tests.harness.in_process.loop_node import LoopNode
 
 
 def test_a_node_does_all_its_work_in_the_background(loop_node: LoopNode) -> None:

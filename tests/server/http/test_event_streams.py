@@ -5,10 +5,10 @@ from contextlib import ExitStack, contextmanager
 
 import pytest
 
-from tests.harness.event_stream import watching
-from tests.harness.loop_node import LoopNode
+from tests.harness.clients.event_stream import watching
+from tests.harness.clients.wire import Wire, connected, get, post
+from tests.harness.in_process.loop_node import LoopNode
 from tests.harness.support import wait_until
-from tests.harness.wire import Wire, connected, get, post
 from tests.harness.work import counting_lines
 
 STREAMS = 300

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 import pytest
 
 from simpul_server import limits
-from tests.harness.releases import node_command
+from tests.harness.nodes.releases import node_command
 from tests.harness.support import ROOT, NodeProcess, RedisServer, cluster, redis_server, running, wait_until
 
 

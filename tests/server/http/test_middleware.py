@@ -16,10 +16,10 @@ from simpul_server.catalog import OPERATIONS, READS
 from simpul_server.http.middleware import load_middleware
 from simpul_server.settings.config import ConfigError
 from simpul_server.store.scripts.single_server import SingleServerCheck
-from tests.harness.event_stream import watching
-from tests.harness.loop_node import LoopNode, shared_loop_node
+from tests.harness.clients.event_stream import watching
+from tests.harness.clients.wire import Wire, connected, get, post
+from tests.harness.in_process.loop_node import LoopNode, shared_loop_node
 from tests.harness.support import DEADLINE_S, PATIENT, ROOT, cluster, redis_server, wait_until
-from tests.harness.wire import Wire, connected, get, post
 from tests.server.http.protocol import fuzz
 from tests.server.http.sample_middleware import SETTING, gates, seen, timeouts
 

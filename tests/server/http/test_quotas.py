@@ -17,9 +17,9 @@ from simpul_server.catalog import OPERATIONS
 from simpul_server.http.connection_limits import Step
 from simpul_server.runtime.clock import steady_s
 from simpul_server.runtime.rate import BURST_S
-from tests.harness.loop_node import LoopNode, shared_loop_node
+from tests.harness.clients.wire import get, post
+from tests.harness.in_process.loop_node import LoopNode, shared_loop_node
 from tests.harness.support import DEADLINE_S, wait_until
-from tests.harness.wire import get, post
 
 CONNECTIONS_MAX = 40
 

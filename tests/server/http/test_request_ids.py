@@ -7,9 +7,9 @@ import pytest
 import redis
 
 from simpul_server.catalog import OPERATIONS
-from tests.harness.loop_node import LoopNode
+from tests.harness.clients.wire import Wire, post
+from tests.harness.in_process.loop_node import LoopNode
 from tests.harness.support import DEADLINE_S, NodeProcess
-from tests.harness.wire import Wire, post
 
 Bodies = tuple[dict[str, Any], dict[str, Any]]
 _EXPORTED = {"id": "a", "state": "ready", "published_ms": 1, "data": 1}

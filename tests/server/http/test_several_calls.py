@@ -15,7 +15,7 @@ from simpul_server.queue.dead_letters import dead_letter_moves
 from simpul_server.queue.delivery.consume import ConsumeRequest, Delivery, consume
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.scripts.script_call import Script
-from tests.harness.loop_node import LoopNode
+from tests.harness.in_process.loop_node import LoopNode
 from tests.harness.support import NewName
 
 Call = Callable[..., Awaitable[Any]]

@@ -5,8 +5,8 @@ import socket
 
 from simpul_server.catalog import SECTIONS
 from simpul_server.http.api_document.openapi import ApiDocument
-from tests.harness.loop_node import LoopNode
-from tests.harness.wire import connected, get
+from tests.harness.clients.wire import connected, get
+from tests.harness.in_process.loop_node import LoopNode
 
 CLIENTS = 30
 

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from simpul_server.limits import PAYLOAD_BYTES_MAX
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_node import DirectNode
 
 LARGEST = "x" * (PAYLOAD_BYTES_MAX - 2)
 IDS = [f"m{number:02}" for number in range(12)]

@@ -7,7 +7,7 @@ import pytest
 
 from simpul_server.api.caller import Caller
 from simpul_server.error_registry import OutcomeUnknown, StoreLoading
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_node import DirectNode
 from tests.harness.support import wait_until
 
 NEVER = "1.1.1763890000123.never-was"

@@ -12,7 +12,7 @@ from simpul_server.api.names import REQUEST_ID_TTL_MS
 from simpul_server.error_registry import OutcomeUnknown
 from simpul_server.queue.request_batcher import PAYLOAD_BYTES_MAX, REQUESTS_MAX
 from simpul_server.store.lua_build.bundle import shipped
-from tests.harness.direct_node import GENERATION, DirectNode
+from tests.harness.in_process.direct_node import GENERATION, DirectNode
 
 
 async def together(node: DirectNode, path: str, *bodies: dict[str, Any]) -> list[Any]:

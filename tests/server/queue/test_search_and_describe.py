@@ -11,8 +11,8 @@ from msgspec import Raw
 from simpul_server.queue.admin import peek, search, search_text
 from simpul_server.queue.calls import Call, call_of
 from simpul_server.runtime.time_slices import TimeSlice
-from tests.harness.direct_jobs import HOUR_MS, deliver, start
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_jobs import HOUR_MS, deliver, start
+from tests.harness.in_process.direct_node import DirectNode
 
 
 def job(*args: Any, **kwargs: Any) -> dict[str, Any]:

@@ -8,8 +8,8 @@ import pytest
 
 from simpul_server.queue.task_stats import counters, dead_tasks, list_tasks
 from simpul_server.queue.task_stats.reports import TaskReport
-from tests.harness.direct_node import DirectNode
-from tests.harness.task_stats import heartbeat
+from tests.harness.clients.task_stats import heartbeat
+from tests.harness.in_process.direct_node import DirectNode
 
 
 async def table(node: DirectNode, *columns: str, **query: Any) -> dict[str, list[Any]]:

@@ -29,9 +29,9 @@ from simpul_server.raft.ready import Role
 from simpul_server.raft.runner import Runner, Timing
 from simpul_server.raft.state import Stored
 from simpul_server.raft.waiting import Superseded, Unknown
-from tests.harness.prompt_disk import PromptDisk
+from tests.harness.in_process.prompt_disk import PromptDisk
+from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend
 from tests.harness.support import eventually
-from tests.harness.virtual_time import VIRTUAL_TIME, Backend
 
 TICK_S = 0.002
 

@@ -7,7 +7,7 @@ import pytest
 from simpul_server.error_registry import StoreLoading, StoreRefused
 from simpul_server.runtime.failure_log import FORGET_AFTER_S, FailureLog
 from simpul_server.runtime.recent_result import READ_TIMEOUT_S, RECENT_S, RecentResult
-from tests.harness.virtual_time import VIRTUAL_TIME, Backend
+from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend
 
 REFUSED = StoreRefused(reason="ERR no")
 

@@ -13,7 +13,7 @@ import uvloop
 
 from simpul_server.raft.peers import network
 from simpul_server.runtime import host_lookup
-from tests.harness.loopback import needs_loopback_range
+from tests.harness.network.loopback import needs_loopback_range
 from tests.harness.support import DEADLINE_S, free_port
 
 TRIES = 40

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from simpul_server.runtime import time_slices
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_node import DirectNode
 
 MANY = 40
 PARTITIONS_OF_MANY = 25

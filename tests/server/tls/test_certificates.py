@@ -8,7 +8,7 @@ import pytest
 from cryptography.x509.oid import ExtendedKeyUsageOID
 
 from simpul_server.tls.certificates import CertificateError, Certificates
-from tests.harness.certificates import make_certificates, reissue
+from tests.harness.network.certificates import make_certificates, reissue
 
 
 def of_node(folder: Path, host: str) -> Certificates:

@@ -13,7 +13,7 @@ from simpul.transport.call import Call
 from simpul.transport.response_errors import ConnectionFailed
 
 from tests.chaos.run_context import RunContext
-from tests.harness.counting_client import is_combined
+from tests.harness.clients.counting_client import is_combined
 from tests.simulator.clients.programs import Program
 from tests.simulator.patches import replace
 

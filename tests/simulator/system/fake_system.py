@@ -33,7 +33,7 @@ from simpul_server.runtime import background, system_calls
 from simpul_server.store.connection import redis_error_texts
 from simpul_server.store.lua_build import bundle
 from simpul_server.store.scripts import scripts
-from tests.harness.script_replies import kept_commands_of
+from tests.harness.in_process.script_replies import kept_commands_of
 
 if TYPE_CHECKING:
     from tests.simulator.system.machine import Machine

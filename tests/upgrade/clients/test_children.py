@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from simpul import JobFailed, Retry, Simpul, current_job
 
-from tests.harness.releases import COMMITS, Release
+from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, RedisServer, shared_cluster, wait_until
 
 _OLD_PROGRAM = f"""

@@ -10,7 +10,7 @@ from simpul import Simpul, StepFailed, current_job
 from simpul.tasks.jobs import finding
 from simpul.testing.server import server
 
-from tests.harness.releases import COMMITS, Release
+from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import wait_until
 
 _OLD_CLIENT = """

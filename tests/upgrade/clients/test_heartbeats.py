@@ -10,7 +10,7 @@ from simpul.transport.call import Call, Reply
 from simpul.worker import heartbeat
 
 from tests.client.worker.running import workers_of
-from tests.harness.releases import COMMITS, Release
+from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, PATIENT, NodeProcess, RedisServer, keep_delegation, running
 
 

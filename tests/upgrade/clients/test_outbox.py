@@ -14,7 +14,7 @@ from simpul.sqlalchemy import Outbox
 from sqlalchemy import MetaData, create_engine, select
 from sqlalchemy.orm import Session
 
-from tests.harness.releases import COMMITS, Release
+from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, NodeProcess, redis_server, running, wait_until
 
 pytestmark = pytest.mark.slow

@@ -9,7 +9,7 @@ from simpul import AsyncSimpul, StepFailed, current_job
 from simpul.steps import activities, retrying, steps
 
 from tests.client.worker.running import workers_of
-from tests.harness.releases import COMMITS, Release
+from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, PATIENT, NodeProcess, RedisServer, running
 
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from simpul import Simpul, TopicFull
 
-from tests.harness.releases import COMMITS, Release
+from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, NodeProcess, redis_server, running
 from tests.typescript.package import install, run
 

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from simpul_server.store.lua_build.bundle import shipped
-from tests.harness.releases import LATEST, Release, require_commit
+from tests.harness.nodes.releases import LATEST, Release, require_commit
 
 _PRINT_ARGUMENTS = """
 import json

@@ -7,7 +7,7 @@ import pytest
 
 from simpul_server.store.lua_build.bundle import shipped
 from simpul_server.store.scripts import capabilities
-from tests.harness.releases import COMMITS, Release
+from tests.harness.nodes.releases import COMMITS, Release
 
 CAPABILITIES = {name: value for name, value in vars(capabilities).items() if isinstance(value, capabilities.Capability)}
 _PRINT_ARGUMENTS = """

@@ -2,8 +2,8 @@
 
 from pathlib import Path
 
+from tests.harness.clients.traffic import consume_all, run_by_hand
 from tests.harness.support import RedisServer, cluster
-from tests.harness.traffic import consume_all, run_by_hand
 
 
 def test_a_token_names_a_hold_and_a_publish_takes_several_messages(tmp_path: Path, server: RedisServer) -> None:

@@ -8,8 +8,8 @@ from simpul.cache import writer
 
 from simpul_server.keys import Keys
 from simpul_server.store.lua_build.bundle import shipped
-from tests.harness.edited_releases import activate, stage
-from tests.harness.releases import COMMITS, Release
+from tests.harness.nodes.edited_releases import activate, stage
+from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import NodeProcess, RedisServer, running, wait_until
 
 

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 from simpul import RateLimit, Simpul, SimpulError
 
-from tests.harness.releases import COMMITS, Release
+from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import NodeProcess, RedisServer, running
 from tests.upgrade.stored_data import StoredData
 

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.harness.releases import COMMITS
+from tests.harness.nodes.releases import COMMITS
 from tests.harness.support import RedisServer, running
 from tests.upgrade.stored_data import StoredData
 

@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 
 from simpul_server.store.lua_build.bundle import shipped
-from tests.harness.edited_releases import activate, stage, upgrade
-from tests.harness.releases import LATEST, Release
+from tests.harness.nodes.edited_releases import activate, stage, upgrade
+from tests.harness.nodes.releases import LATEST, Release
 from tests.harness.support import ROOT, NodeProcess, RedisServer, founders, running, wait_until
 
 

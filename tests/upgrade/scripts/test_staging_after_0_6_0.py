@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 
 from simpul_server.store.lua_build.bundle import shipped
-from tests.harness.edited_releases import active, simpul, stage, upgrade
-from tests.harness.releases import COMMITS, Release
+from tests.harness.nodes.edited_releases import active, simpul, stage, upgrade
+from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, ROOT, NodeProcess, RedisServer, founders, running, wait_until
 
 

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.harness.releases import COMMITS, Release
+from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import NodeProcess, RedisServer, running
 
 

@@ -13,7 +13,7 @@ from click.testing import CliRunner
 from simpul import Simpul
 from simpul.cli.main import cli
 
-from tests.harness.releases import COMMITS, Release, commits_since
+from tests.harness.nodes.releases import COMMITS, Release, commits_since
 from tests.harness.support import NodeProcess, RedisServer, redis_server, running, wait_until
 from tests.upgrade.stored_data import StoredData
 

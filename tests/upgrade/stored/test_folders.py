@@ -14,9 +14,9 @@ from simpul_server.raft.disk import storage
 from simpul_server.raft.disk.storage import Identity, StorageRefused
 from simpul_server.raft.disk.writer import Writer
 from simpul_server.runtime import folder_format
-from tests.harness.releases import LAYOUT_2_BUILD
+from tests.harness.nodes.releases import LAYOUT_2_BUILD
+from tests.harness.nodes.up_process import Up
 from tests.harness.support import call, free_port, redis_server, require
-from tests.harness.up_process import Up
 from tests.upgrade.stored_data import StoredData
 
 

@@ -9,8 +9,8 @@ import pytest
 from simpul import Simpul
 
 from simpul_server.store.lua_build.bundle import shipped
-from tests.harness.edited_releases import activate, stage
-from tests.harness.releases import COMMITS, Release
+from tests.harness.nodes.edited_releases import activate, stage
+from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, NodeProcess, RedisServer, running, wait_until
 from tests.typescript.package import install, run
 from tests.upgrade.stored_data import StoredData

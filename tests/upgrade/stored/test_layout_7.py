@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 
 from simpul_server.store.lua_build.bundle import shipped
-from tests.harness.edited_releases import activate, stage
-from tests.harness.releases import COMMITS, Release
+from tests.harness.nodes.edited_releases import activate, stage
+from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import RedisServer, running, wait_until
 from tests.upgrade.stored_data import StoredData
 

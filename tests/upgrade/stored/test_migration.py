@@ -13,8 +13,8 @@ from simpul_server.decisions.generations.layouts import Layouts
 from simpul_server.decisions.node.fence_scripts import Refused
 from simpul_server.error_registry import OutcomeUnknown, StoreUnsettled
 from simpul_server.keys import COUNTER_BITS, Keys
-from tests.harness.fenced_redis import FencedRedis, Log
-from tests.harness.releases import LAYOUT_2_BUILD
+from tests.harness.in_process.fenced_redis import FencedRedis, Log
+from tests.harness.nodes.releases import LAYOUT_2_BUILD
 from tests.harness.support import RedisServer
 from tests.upgrade.stored_data import StoredData, read_redis
 

@@ -14,8 +14,8 @@ from simpul_server.decisions.replicated.commands import CLUSTER_SETTINGS, Activa
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.keys import partition_number
 from simpul_server.store.lua_build.bundle import pack
-from tests.harness.fenced_redis import Log
-from tests.harness.small_script_set import small_set
+from tests.harness.in_process.fenced_redis import Log
+from tests.harness.in_process.small_script_set import small_set
 
 FROZEN = {
     "ACTIVATIONS_KEPT": 16,

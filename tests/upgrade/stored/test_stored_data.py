@@ -11,9 +11,9 @@ from simpul_server.decisions.replicated import commands
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.keys import Keys
 from simpul_server.store.lua_build import bundle
-from tests.harness import edited_releases
-from tests.harness.redis_servers import redis_cluster
-from tests.harness.releases import LATEST, LAYOUT_2_BUILD
+from tests.harness.nodes import edited_releases
+from tests.harness.nodes.releases import LATEST, LAYOUT_2_BUILD
+from tests.harness.redis.redis_servers import redis_cluster
 from tests.harness.support import DEFAULT_FLAVOUR, ROOT, NodeProcess, RedisServer, running, wait_until
 from tests.upgrade import contents
 from tests.upgrade.stored_data import RAFT_FILE, RELEASES, StoredData, unpack

@@ -11,7 +11,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import NamedTuple
 
-from tests.harness.client_clock import LEASE_S
+from tests.harness.clients.client_clock import LEASE_S
 from tests.harness.support import DEADLINE_S, ROOT, wait_until
 from tests.typescript.package import built
 

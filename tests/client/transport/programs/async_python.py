@@ -7,8 +7,8 @@ from contextlib import suppress
 
 from simpul import AsyncSimpul, Retry, StepFailed, current_job
 
-from tests.harness.client_clock import LEASE_S
-from tests.harness.leases import renew_early
+from tests.harness.clients.client_clock import LEASE_S
+from tests.harness.clients.leases import renew_early
 
 sp = AsyncSimpul(timeout=60)
 renew_early()

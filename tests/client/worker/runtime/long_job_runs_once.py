@@ -8,8 +8,8 @@ from pathlib import Path
 from simpul import AsyncSimpul
 from simpul.aio.topic import AsyncMessage
 
-from tests.harness.client_clock import LEASE_S
-from tests.harness.proxy import Proxy, ProxyThread
+from tests.harness.clients.client_clock import LEASE_S
+from tests.harness.network.proxy import Proxy, ProxyThread
 from tests.harness.support import (
     DEFAULT_FLAVOUR,
     HttpNode,

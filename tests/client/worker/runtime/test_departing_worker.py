@@ -12,9 +12,9 @@ import pytest
 from simpul import Message, Retry, Simpul
 from simpul.worker.pace import Pace
 
-from tests.harness.client_clock import LEASE_S
-from tests.harness.leases import renew_early
-from tests.harness.scripted_server import Request, ScriptedServer, json_response
+from tests.harness.clients.client_clock import LEASE_S
+from tests.harness.clients.leases import renew_early
+from tests.harness.network.scripted_server import Request, ScriptedServer, json_response
 from tests.harness.support import NodeProcess, call
 
 Name = Callable[[], str]

@@ -16,7 +16,7 @@ from simpul.transport.call import Call
 from simpul.transport.verdict import foreign_error
 from simpul.worker import worker
 
-from tests.harness.scripted_server import ScriptedServer, json_response
+from tests.harness.network.scripted_server import ScriptedServer, json_response
 from tests.harness.support import DEADLINE_S
 
 Name = Callable[[], str]

@@ -11,7 +11,7 @@ from simpul.transport.call import Reply
 from simpul.worker import leases
 from simpul.worker.delivery import Delivery
 
-from tests.harness.virtual_time import VirtualTime
+from tests.harness.in_process.virtual_time import VirtualTime
 
 VISIBILITY_S = 30
 

@@ -16,8 +16,8 @@ from simpul.worker import heartbeat
 from simpul.worker.task_reports import TaskReports
 
 from tests.client.worker.running import until, workers_of
+from tests.harness.clients.task_stats import table
 from tests.harness.support import DEADLINE_S, ROOT, NewName, NodeProcess, wait_until
-from tests.harness.task_stats import table
 
 OUTCOMES = {
     "done": (1, 0, 0),

@@ -16,7 +16,7 @@ from simpul.aio.topic import AsyncMessage, AsyncTopic
 from tests.client.worker.runtime import long_job_runs_once
 from tests.client.worker.runtime.long_job_runs_once import working
 from tests.client.worker.runtime.worker_process import Trial, kill, terminate
-from tests.harness.leases import expire_deliveries, renew_early
+from tests.harness.clients.leases import expire_deliveries, renew_early
 from tests.harness.support import DEADLINE_S, NodeProcess, RedisServer, eventually, wait_until
 
 Name = Callable[[], str]

@@ -27,8 +27,8 @@ from rich.progress import track
 from simpul import Simpul
 from simpul.transport import retry_policy
 
-from tests.harness.client_clock import LEASE_S
-from tests.harness.leases import expire_deliveries
+from tests.harness.clients.client_clock import LEASE_S
+from tests.harness.clients.leases import expire_deliveries
 from tests.harness.support import NodeProcess, RedisServer, cluster, redis_server, wait_until
 
 _processes = multiprocessing.get_context("forkserver")

@@ -17,8 +17,8 @@ from simpul.transport.retry_policy import Exchange
 from simpul.transport.verdict import refusal_of
 
 from tests.client.worker.running import result_of, until, warnings_of, workers_of
-from tests.harness import memory_levels
-from tests.harness.memory_levels import ballasted_node
+from tests.harness.redis import memory_levels
+from tests.harness.redis.memory_levels import ballasted_node
 from tests.harness.support import DEADLINE_S, redis_server
 
 pytestmark = pytest.mark.slow

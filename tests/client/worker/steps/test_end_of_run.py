@@ -16,8 +16,8 @@ from simpul.steps import run, writer
 from simpul.transport.call import Call, Reply
 
 from tests.client.worker.running import result_of, until, until_waiting, warnings_of, workers_of
-from tests.harness.client_clock import LEASE_S
-from tests.harness.leases import renew_early
+from tests.harness.clients.client_clock import LEASE_S
+from tests.harness.clients.leases import renew_early
 from tests.harness.support import DEADLINE_S
 
 Client = Simpul | AsyncSimpul

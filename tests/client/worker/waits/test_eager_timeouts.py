@@ -12,7 +12,7 @@ from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained
 from tests.client.worker.waits.waiting_jobs import HOUR_S, pass_hour, race
-from tests.harness.releases import COMMITS, Release
+from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import NodeProcess, RedisServer, running
 
 pytestmark = pytest.mark.slow

@@ -8,7 +8,7 @@ from contextlib import ExitStack, closing, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-from tests.harness.releases import LATEST, Release, node_command
+from tests.harness.nodes.releases import LATEST, Release, node_command
 from tests.harness.support import ROOT, HttpNode, NodeProcess, RedisServer, running
 from tests.job_programs.races.comparison.examples import Example
 from tests.job_programs.races.comparison.ledger import Ledger, Worker, ledgers_of

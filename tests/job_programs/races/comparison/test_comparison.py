@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.harness.releases import COMMITS, Release
+from tests.harness.nodes.releases import COMMITS, Release
 from tests.job_programs.races.comparison.examples import EXAMPLES
 from tests.job_programs.races.comparison.judge import RELEASE, Judge, judging, worker_of
 from tests.job_programs.races.comparison.ledger import ledgers_of

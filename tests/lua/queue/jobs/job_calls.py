@@ -4,7 +4,7 @@ from typing import Any
 
 from simpul_server.queue.publishing.outgoing import pack_texts
 from simpul_server.queue.records import job_of
-from tests.harness.script_replies import read_reply
+from tests.harness.in_process.script_replies import read_reply
 from tests.lua.runner import Reply, Runner, pack
 
 

@@ -4,7 +4,7 @@ from collections.abc import AsyncIterator
 
 import pytest
 
-from tests.harness.direct_node import DirectLink, DirectNode
+from tests.harness.in_process.direct_node import DirectLink, DirectNode
 from tests.lua.queue.steps.parent import Parent
 from tests.lua.stepped_redis import SteppedRedis
 from tests.simulator.redis import determinism

@@ -5,7 +5,7 @@ from typing import Any
 from simpul_server.duties.queues import ProcessDueQueues
 from simpul_server.duties.scheduler import DutyAssignment
 from simpul_server.error_registry import MessageUnknown
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_node import DirectNode
 from tests.harness.support import RedisServer
 
 MINUTE_MS, HOUR_MS = 60_000, 3_600_000

@@ -5,7 +5,7 @@ near cache, its reader and its keeper are the real ones, on one loop with the wa
 is waited for only where the bound is claimed; what is asserted then does not depend on how late a busy machine is.
 
 Use `connected_node` when a reply must be in flight while something else happens, which the blocking connection of
-`tests/harness/direct_node.py` cannot show. `simulator.py` tries random interleavings, without a Redis.
+`tests/harness/in_process/direct_node.py` cannot show. `simulator.py` tries random interleavings, without a Redis.
 """
 
 from __future__ import annotations

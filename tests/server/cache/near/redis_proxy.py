@@ -1,7 +1,7 @@
 """A Redis proxy that holds, drops and duplicates single replies and pub/sub messages.
 
 Use it to script a race step by step: it parses RESP and runs on the test's event loop. For faults of whole connections
-use `tests/harness/proxy.py`. A connection that subscribes carries MESSAGES, and the others carry CALLS.
+use `tests/harness/network/proxy.py`. A connection that subscribes carries MESSAGES, and the others carry CALLS.
 """
 
 from __future__ import annotations

@@ -31,7 +31,7 @@ from simpul_server.error_registry import OutcomeUnknown
 from simpul_server.keys import Keys
 from simpul_server.runtime import system_calls
 from simpul_server.store.scripts.script_reply import Reply
-from tests.harness.script_replies import read_reply
+from tests.harness.in_process.script_replies import read_reply
 
 BOUND_S = 1.0
 NAMES = ("{k}a", "{k}b", "{k}c")

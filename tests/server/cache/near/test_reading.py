@@ -12,8 +12,8 @@ from simpul_server.keys import Keys
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.scripts.script_reply import Reply
 from simpul_server.store.scripts.scripts import Scripts
-from tests.harness.direct_node import DirectNode
-from tests.harness.script_replies import read_reply
+from tests.harness.in_process.direct_node import DirectNode
+from tests.harness.in_process.script_replies import read_reply
 
 BOUND_S = 60.0
 KEY = "{p}k"

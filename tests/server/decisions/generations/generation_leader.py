@@ -17,8 +17,8 @@ from simpul_server.keys import PARTITIONS
 from simpul_server.store.fence_format import closed_fence
 from simpul_server.store.lua_build.bundle import pack
 from simpul_server.store.scripts.trusted_time import TrustedTime
-from tests.harness.fenced_redis import SET, FencedRedis, Log
-from tests.harness.small_script_set import small_set
+from tests.harness.in_process.fenced_redis import SET, FencedRedis, Log
+from tests.harness.in_process.small_script_set import small_set
 
 NEXT = small_set(2)
 ALL = [*range(PARTITIONS)]

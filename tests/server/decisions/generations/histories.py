@@ -44,8 +44,8 @@ from simpul_server.errors import SimpulError
 from simpul_server.runtime import system_calls
 from simpul_server.store.lua_build.bundle import pack, shipped
 from simpul_server.store.scripts.trusted_time import TrustedTime
-from tests.harness.fenced_redis import SET, FencedRedis, Log, Primary
-from tests.harness.small_script_set import small_set
+from tests.harness.in_process.fenced_redis import SET, FencedRedis, Log, Primary
+from tests.harness.in_process.small_script_set import small_set
 from tests.harness.support import RedisServer
 
 PASSES = 12

@@ -13,7 +13,7 @@ from simpul_server.decisions.replicated.commands import ActivateScripts, AdoptDa
 from simpul_server.decisions.replicated.rules.generations import SKIPPED_TO_MAX
 from simpul_server.error_registry import GenerationMoved
 from simpul_server.keys import COUNTER_BITS, PARTITIONS
-from tests.harness.fenced_redis import SET, FencedRedis
+from tests.harness.in_process.fenced_redis import SET, FencedRedis
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer
 from tests.server.decisions.generations.generation_leader import ALL, FIRST, NEXT, READ_ONLY, SECOND, Leader
 

@@ -17,7 +17,7 @@ from simpul_server.decisions.recovery.known_holds import Page
 from simpul_server.decisions.recovery.leases import KnownHold
 from simpul_server.error_registry import NotCommitted, OutcomeUnknown
 from simpul_server.runtime.clock import steady_s
-from tests.harness.fenced_redis import SET, FencedRedis
+from tests.harness.in_process.fenced_redis import SET, FencedRedis
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer
 from tests.server.decisions.generations.generation_leader import ALL, FIRST, READ_ONLY, Leader
 

@@ -21,8 +21,8 @@ from simpul_server.error_registry import DecisionUnknown, DiskInUse, DiskNotRegi
 from simpul_server.raft.peers.channel import Answer
 from simpul_server.raft.peers.connection import Unreachable
 from simpul_server.runtime.clock import steady_s
-from tests.harness.fenced_redis import Log
-from tests.harness.virtual_time import VIRTUAL_TIME, Backend
+from tests.harness.in_process.fenced_redis import Log
+from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend
 
 A, B = "http://a", "http://b"
 

@@ -10,8 +10,8 @@ from simpul_server.decisions.leader import membership
 from simpul_server.decisions.leader.membership import LEARNERS_SINCE, Membership
 from simpul_server.error_registry import NodeOutdated
 from simpul_server.errors import SimpulError
-from tests.harness.raft_members import Member, Members
-from tests.harness.virtual_time import VIRTUAL_TIME, Backend, VirtualTime
+from tests.harness.in_process.raft_members import Member, Members
+from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend, VirtualTime
 
 A, B, C = "http://a", "http://b", "http://c"
 D, AT_D = "http://d#disk", "http://d"

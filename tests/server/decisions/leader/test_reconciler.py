@@ -22,9 +22,9 @@ from simpul_server.decisions.replicated.commands import AnnounceLongestLease, Bl
 from simpul_server.error_registry import NotCommitted, RaftMessageInvalid, StoreReadOnly, StoreUnavailable
 from simpul_server.keys import PARTITIONS, Keys
 from simpul_server.limits import LEASE_MS_MIN
-from tests.harness.raft_members import Member, Members
-from tests.harness.small_script_set import small_set
-from tests.harness.virtual_time import VIRTUAL_TIME, Backend, until
+from tests.harness.in_process.raft_members import Member, Members
+from tests.harness.in_process.small_script_set import small_set
+from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend, until
 
 A, B, C = "http://a", "http://b", "http://c"
 READ_ONLY = StoreReadOnly(reason="it follows another server")

@@ -15,7 +15,7 @@ from simpul_server.store.durability.barrier import PATIENCE_S
 from simpul_server.store.durability.removal_rule import ElectorReport
 from simpul_server.store.durability.replica_probe import CONNECT_S, Probe, ReplicaState
 from simpul_server.store.durability.replication import ReplicaContacts, Replication
-from tests.harness.virtual_time import VirtualTime
+from tests.harness.in_process.virtual_time import VirtualTime
 
 REPLICA = Replica("replica:6379", "run id", is_complete=True)
 PING_EVERY_S = 1.1

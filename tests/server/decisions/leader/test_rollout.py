@@ -16,8 +16,8 @@ from simpul_server.error_registry import (
     ScriptSetUnknown,
 )
 from simpul_server.store.lua_build.bundle import pack
-from tests.harness.fenced_redis import Log
-from tests.harness.small_script_set import small_set
+from tests.harness.in_process.fenced_redis import Log
+from tests.harness.in_process.small_script_set import small_set
 
 A, B = "http://a", "http://b"
 OLD, NEW = small_set(1), small_set(2)

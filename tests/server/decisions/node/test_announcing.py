@@ -16,7 +16,7 @@ from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.error_registry import LeaseNotCovered, NoDelegation, NodeRemoved, NotCommitted
 from simpul_server.runtime import system_calls
 from simpul_server.runtime.clock import steady_s
-from tests.harness.late_decisions import LateDecisions
+from tests.harness.in_process.late_decisions import LateDecisions
 
 ME = "http://127.0.0.1:8001"
 

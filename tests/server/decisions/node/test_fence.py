@@ -30,10 +30,10 @@ from simpul_server.keys import COUNTER_BITS
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.lua_build.bundle import ScriptSet, pack
 from simpul_server.store.scripts.script_call import Script
-from tests.harness.fenced_redis import SET, FencedRedis, Log, Primary
-from tests.harness.small_script_set import small_set
+from tests.harness.in_process.fenced_redis import SET, FencedRedis, Log, Primary
+from tests.harness.in_process.small_script_set import small_set
+from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend, until
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer
-from tests.harness.virtual_time import VIRTUAL_TIME, Backend, until
 
 ACCEPTED = Blessed("run of redis1", "data of redis1")
 READ_ONLY = StoreReadOnly(reason="it follows another server")

@@ -10,8 +10,8 @@ import pytest
 from simpul_server.decisions.node.leader_connection import LeaderConnection
 from simpul_server.raft.peers.connection import Unreachable
 from simpul_server.raft.runner import Runner
-from tests.harness.local_listener import bound, network
-from tests.harness.virtual_time import VIRTUAL_TIME, Backend
+from tests.harness.in_process.local_listener import bound, network
+from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend
 
 PATH, DEADLINE_S = "/raft/office", 0.2
 

@@ -17,9 +17,9 @@ from simpul_server.raft.peers.connection import Unreachable
 from simpul_server.runtime import background
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.lua_build.bundle import pack
-from tests.harness.fenced_redis import Log
-from tests.harness.small_script_set import small_set
-from tests.harness.virtual_time import VIRTUAL_TIME, Backend
+from tests.harness.in_process.fenced_redis import Log
+from tests.harness.in_process.small_script_set import small_set
+from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend
 
 A, B = "http://a", "http://b"
 

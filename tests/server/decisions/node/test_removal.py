@@ -10,8 +10,8 @@ from simpul_server.decisions.member import Member
 from simpul_server.decisions.node import removal
 from simpul_server.decisions.node.removal import RemovalWatch
 from simpul_server.errors import SimpulError
-from tests.harness.virtual_time import VIRTUAL_TIME, Backend, until
-from tests.harness.wired_members import Wire
+from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend, until
+from tests.harness.in_process.wired_members import Wire
 
 
 @pytest.fixture

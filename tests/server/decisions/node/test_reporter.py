@@ -30,10 +30,10 @@ from simpul_server.keys import PARTITIONS
 from simpul_server.raft.peers.connection import Unreachable
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.lua_build.bundle import pack
-from tests.harness.fenced_redis import FencedRedis, Log
-from tests.harness.small_script_set import small_set
+from tests.harness.in_process.fenced_redis import FencedRedis, Log
+from tests.harness.in_process.small_script_set import small_set
+from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend, until
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer
-from tests.harness.virtual_time import VIRTUAL_TIME, Backend, until
 
 ME = "http://n1"
 ACCEPTED = Blessed("run of redis1", "data of redis1")

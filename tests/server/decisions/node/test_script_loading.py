@@ -11,7 +11,7 @@ from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.connection.link import Link
 from simpul_server.store.connection.multiplexer import Multiplexer
 from simpul_server.store.lua_build.bundle import shipped
-from tests.harness.virtual_time import VIRTUAL_TIME
+from tests.harness.in_process.virtual_time import VIRTUAL_TIME
 
 SCRIPTS = list(shipped().scripts.values())
 

@@ -23,7 +23,7 @@ from simpul_server.decisions.replicated.commands import (
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.error_registry import NotCommitted
 from simpul_server.runtime.clock import steady_s
-from tests.harness.late_decisions import LateDecisions
+from tests.harness.in_process.late_decisions import LateDecisions
 
 ME = "http://127.0.0.1:8001"
 ANNOUNCED_MS = 600_000

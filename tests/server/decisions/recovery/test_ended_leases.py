@@ -6,7 +6,7 @@ from simpul_server.decisions.recovery.ended_leases import PATH, EndedLeases
 from simpul_server.decisions.recovery.leases import Leases
 from simpul_server.raft.messages import NodeId
 from simpul_server.runtime.clock import steady_s
-from tests.harness.local_listener import bound, listen, network
+from tests.harness.in_process.local_listener import bound, listen, network
 from tests.harness.support import DEADLINE_S
 
 LOCK, DAY_MS = b"lock:r", 86_400_000

@@ -8,7 +8,7 @@ import pytest
 from simpul_server.decisions.replicated.commands import Blessed, RaiseGeneration
 from simpul_server.decisions.status import inspection
 from simpul_server.error_registry import StoreLoading
-from tests.harness.fenced_redis import FencedRedis, Log
+from tests.harness.in_process.fenced_redis import FencedRedis, Log
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer
 
 

@@ -12,7 +12,7 @@ from simpul_server.cache.context import CacheContext
 from simpul_server.cache.put_combined import PUTS_MAX
 from simpul_server.http.combining import BODY_BYTES_MAX
 from simpul_server.store.scripts.scripts import Scripts
-from tests.harness.loop_node import LoopNode, shared_loop_node
+from tests.harness.in_process.loop_node import LoopNode, shared_loop_node
 from tests.harness.support import Answer, wait_until
 
 Name = Callable[[], str]

@@ -16,7 +16,7 @@ from simpul_server.lock.lock_keys import lock_keys
 from simpul_server.store.lua_build import bundle
 from simpul_server.store.lua_build.combined_scripts import SCRIPTS as COMBINED_SCRIPTS
 from simpul_server.store.scripts.scripts import Scripts
-from tests.harness.loop_node import LoopNode, shared_loop_node
+from tests.harness.in_process.loop_node import LoopNode, shared_loop_node
 from tests.harness.support import Answer, wait_until
 
 Name = Callable[[], str]

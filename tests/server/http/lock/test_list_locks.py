@@ -7,7 +7,7 @@ from urllib.parse import quote
 import pytest
 
 from simpul_server.lock import list_locks
-from tests.harness.loop_node import LoopNode
+from tests.harness.in_process.loop_node import LoopNode
 from tests.harness.support import NodeProcess
 
 PAGE = 2

@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 
 from simpul_server.limits import LOCK_RESOURCES_MAX, LOCK_WAITERS_SHOWN_MAX
+from tests.harness.clients.wire import connected, post
 from tests.harness.support import NewName, NodeProcess, wait_until
-from tests.harness.wire import connected, post
 from tests.server.http.lock.lock_requests import acquire
 
 

@@ -1,6 +1,6 @@
 """Raw requests, grouped by whether a node accepts their framing, closes after them, or refuses them."""
 
-from tests.harness.wire import HOST, post
+from tests.harness.clients.wire import HOST, post
 
 BODY = b'{"key":"outer","value":1}'
 NEXT = post("/cache/put", {"key": "inner", "value": 1})

@@ -20,9 +20,9 @@ from typing import Any, NamedTuple
 
 from simpul_server.access.credential import Credential
 from simpul_server.api.scope import VERBS, Scope
-from tests.harness.loop_node import LoopNode
+from tests.harness.clients.wire import HOST, Reply, Wire, connected
+from tests.harness.in_process.loop_node import LoopNode
 from tests.harness.support import redis_server
-from tests.harness.wire import HOST, Reply, Wire, connected
 from tests.server.http.protocol.framing_cases import REFUSED
 
 OURS, PLAIN = "a", "b"

@@ -19,8 +19,8 @@ from simpul_server.limits import BODY_BYTES_MAX, LOCK_WAIT_S_MAX
 from simpul_server.settings.definitions import SETTINGS
 from tests.client.transport.programs import command_of, started
 from tests.harness.manual_pages import page
-from tests.harness.nginx import ALICE, CONF, HOST, Proxy, nginx_before
-from tests.harness.scripted_server import ScriptedServer, response
+from tests.harness.network.nginx import ALICE, CONF, HOST, Proxy, nginx_before
+from tests.harness.network.scripted_server import ScriptedServer, response
 from tests.harness.support import ROOT, redis_server, shared_cluster, wait_until
 
 CLOSED = (

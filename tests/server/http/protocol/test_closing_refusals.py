@@ -6,8 +6,8 @@ from simpul.transport.retry_policy import _NODE_LOCAL_ERRORS
 
 from simpul_server.error_registry import BY_CODE
 from simpul_server.http.problem import ALIKE_ON_EVERY_NODE
+from tests.harness.clients.wire import connected, get, post
 from tests.harness.support import RedisServer, cluster, wait_until
-from tests.harness.wire import connected, get, post
 
 
 def test_a_node_that_has_lost_redis_closes_the_connection_after_its_refusal(

@@ -9,8 +9,8 @@ from typing import Any
 
 import pytest
 
-from tests.harness.loop_node import LoopNode
-from tests.harness.wire import Wire, connected, get, post
+from tests.harness.clients.wire import Wire, connected, get, post
+from tests.harness.in_process.loop_node import LoopNode
 from tests.server.http.protocol.framing_cases import CHUNKED, CHUNKS, CLOSING, FINE, NEXT, REFUSED, framed
 
 

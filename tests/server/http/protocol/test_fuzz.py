@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.harness.loop_node import LoopNode
+from tests.harness.in_process.loop_node import LoopNode
 from tests.server.http.protocol.fuzz import check
 
 

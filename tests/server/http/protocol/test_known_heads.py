@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.harness.loop_node import LoopNode
-from tests.harness.wire import HOST, Wire, connected, get, post
+from tests.harness.clients.wire import HOST, Wire, connected, get, post
+from tests.harness.in_process.loop_node import LoopNode
 from tests.server.http.protocol.framing_cases import CLOSING, FINE
 
 LONG = {"key": "long", "value": "a" * 40_000}

@@ -10,10 +10,10 @@ from pathlib import Path
 
 import pytest
 
-from tests.harness.certificates import make_certificates, settings_of, trusting
-from tests.harness.loop_node import LoopNode, shared_loop_node
+from tests.harness.clients.wire import HOST, Wire, connected, get, post
+from tests.harness.in_process.loop_node import LoopNode, shared_loop_node
+from tests.harness.network.certificates import make_certificates, settings_of, trusting
 from tests.harness.support import DEADLINE_S, NodeProcess, RedisServer, call, redis_server, wait_until
-from tests.harness.wire import HOST, Wire, connected, get, post
 
 HEAD_BYTES_MAX = 16_384
 HEADERS_MAX = 100

@@ -5,8 +5,8 @@ from urllib.parse import quote
 import pytest
 
 from simpul_server.catalog import OPERATIONS
-from tests.harness.loop_node import LoopNode
-from tests.harness.wire import Wire, connected, get, post
+from tests.harness.clients.wire import Wire, connected, get, post
+from tests.harness.in_process.loop_node import LoopNode
 
 SETTING = {"name": "snapshot_entries", "value": 4096}
 

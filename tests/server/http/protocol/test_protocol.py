@@ -12,9 +12,9 @@ from simpul_server import limits
 from simpul_server.queue.delivery.consume import CONSUME, WITHDRAW
 from simpul_server.queue.delivery.undeliver import UNDELIVER
 from simpul_server.store.scripts.script_call import Script
-from tests.harness.loop_node import LoopNode
+from tests.harness.clients.wire import HOST, Wire, connected, get, post
+from tests.harness.in_process.loop_node import LoopNode
 from tests.harness.support import DEADLINE_S, eventually, wait_until
-from tests.harness.wire import HOST, Wire, connected, get, post
 
 PUT = post("/cache/put", {"key": "wire", "value": 1})
 

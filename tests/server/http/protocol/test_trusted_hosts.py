@@ -7,8 +7,8 @@ import pytest
 from simpul_server.error_registry import HostUnknown, OriginForeign, RequestMalformed
 from simpul_server.http.trusted_hosts import TrustedHosts
 from simpul_server.settings.config import load
-from tests.harness.loop_node import LoopNode
-from tests.harness.wire import Wire, connected, get
+from tests.harness.clients.wire import Wire, connected, get
+from tests.harness.in_process.loop_node import LoopNode
 
 CONFIG = load(
     {

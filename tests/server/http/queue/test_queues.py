@@ -9,7 +9,7 @@ import pytest
 from simpul_server.keys import PARTITIONS
 from simpul_server.queue.listing import cached_list, own_topics
 from simpul_server.store.all_keys import how_many
-from tests.harness.loop_node import LoopNode
+from tests.harness.in_process.loop_node import LoopNode
 from tests.harness.support import NewName, wait_until
 
 

@@ -5,8 +5,8 @@ from contextlib import ExitStack
 import pytest
 
 from simpul_server.queue.listing import topic_stream
-from tests.harness.event_stream import watching
-from tests.harness.loop_node import LoopNode
+from tests.harness.clients.event_stream import watching
+from tests.harness.in_process.loop_node import LoopNode
 from tests.harness.support import NewName, wait_until
 
 

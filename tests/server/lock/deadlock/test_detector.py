@@ -24,7 +24,7 @@ from simpul_server.raft.ready import Role, SoftState
 from simpul_server.store.lua_build import bundle
 from simpul_server.store.scripts.script_call import ClusterValues, Place, Script, commands_of
 from simpul_server.store.scripts.script_reply import Reply
-from tests.harness.script_replies import read_reply
+from tests.harness.in_process.script_replies import read_reply
 from tests.harness.support import RedisServer, eventually
 
 FENCE = b"3.set1"

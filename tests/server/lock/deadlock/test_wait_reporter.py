@@ -14,7 +14,7 @@ from simpul_server.raft.peers.connection import Unreachable
 from simpul_server.raft.peers.wire import PARCEL_BYTES_MAX
 from simpul_server.raft.ready import Role, SoftState
 from simpul_server.runtime.clock import steady_s
-from tests.harness.virtual_time import VIRTUAL_TIME, Backend, until
+from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend, until
 
 
 class Leader:

@@ -4,7 +4,7 @@ from collections.abc import AsyncIterator
 
 import pytest
 
-from tests.harness.virtual_time import VIRTUAL_TIME, Backend
+from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend
 from tests.server.lock.operations.nodes import LockNode, Redis, nodes
 from tests.simulator.redis import determinism
 from tests.simulator.timed import shared_valkey

@@ -1,8 +1,8 @@
 """The lock operations of several nodes in one process, on virtual time, with a real Valkey whose clock follows it.
 
 Use it for a rule of locks: waits, expiry, and holds after a data loss. A call returns before anything else runs, so a
-test decides between which two calls something happens. Unlike `tests/harness/direct_node.py` it needs Linux and a C
-compiler. The test plays the leader; for whole nodes on virtual time use `tests/simulator/timed.py`.
+test decides between which two calls something happens. Unlike `tests/harness/in_process/direct_node.py` it needs
+Linux and a C compiler. The test plays the leader; for whole nodes on virtual time use `tests/simulator/timed.py`.
 """
 
 from __future__ import annotations
@@ -48,7 +48,7 @@ from simpul_server.store.lua_build.bundle import shipped
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.scripts import Scripts
 from simpul_server.store.scripts.single_server import SingleServerCheck
-from tests.harness.fenced_redis import Log
+from tests.harness.in_process.fenced_redis import Log
 from tests.simulator.redis.server import DeterministicValkey
 
 _INSTALL, _RESTORE_HOLD = Script("fence.install"), Script("fence.restore_hold")

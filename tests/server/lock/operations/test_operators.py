@@ -17,7 +17,7 @@ from simpul_server.lock.deadlock.wait_graph_reader import WaitGraphReader
 from simpul_server.lock.deadlock.wait_reports import ReportedWait, WaitReport
 from simpul_server.lock.list_locks import Cursor, LockListing
 from simpul_server.runtime.time_slices import TimeSlice
-from tests.harness.virtual_time import turns_of
+from tests.harness.in_process.virtual_time import turns_of
 from tests.server.lock.operations.nodes import LockNode, Redis, at_once, loading, lost
 
 EVERYTHING = (b"",)

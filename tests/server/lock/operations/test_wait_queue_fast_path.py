@@ -11,7 +11,7 @@ from simpul_server.api.names import NOT_REPEATED, RequestIdentity
 from simpul_server.lock.lock_keys import lock_keys
 from simpul_server.store.lua_build.bundle import shipped
 from simpul_server.store.scripts.script_call import ClusterValues
-from tests.harness.script_replies import kept_commands_of, read_reply
+from tests.harness.in_process.script_replies import kept_commands_of, read_reply
 from tests.server.lock.operations.nodes import Redis
 
 STEPS = 400

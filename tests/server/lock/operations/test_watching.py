@@ -23,7 +23,7 @@ from simpul_server.runtime import background
 from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.runtime.time_slices import StepScheduler, TimeSlice
 from simpul_server.store.scripts.script_call import Script
-from tests.harness.virtual_time import turns_of, until
+from tests.harness.in_process.virtual_time import turns_of, until
 from tests.server.lock.operations.nodes import LockNode, Redis, at_once, loading
 
 

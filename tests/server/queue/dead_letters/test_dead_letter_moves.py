@@ -9,7 +9,7 @@ from simpul_server.api.caller import Caller
 from simpul_server.api.scope import Access, Scope
 from simpul_server.error_registry import OutcomeUnknown, StoreLoading
 from simpul_server.queue.dead_letters import dead_letter_moves
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_node import DirectNode
 from tests.harness.support import eventually
 
 GRAVE = "graveyard"

@@ -6,7 +6,7 @@ import pytest
 
 from simpul_server.limits import QUEUE_MOVE_MAX
 from simpul_server.runtime.clock import wall_s
-from tests.harness.direct_jobs import (
+from tests.harness.in_process.direct_jobs import (
     HOUR_MS,
     assert_nothing_is_left,
     bury,
@@ -18,7 +18,7 @@ from tests.harness.direct_jobs import (
     signal,
     start,
 )
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_node import DirectNode
 
 ROUTES = ["in place", "to itself", "by id", "by group", "to another topic", "from a dead-letter topic"]
 

@@ -8,7 +8,7 @@ import pytest
 from simpul_server.api.remote_caller import RemoteCaller
 from simpul_server.error_registry import KeyUnknown, OutcomeUnknown, StoreLoading
 from simpul_server.queue.delivery import waiting_consumers
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_node import DirectNode
 from tests.harness.support import DEADLINE_S, eventually
 
 LONG_MS = 20_000

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_node import DirectNode
 
 FIRST: dict[str, Any] = {"topic": "t", "id": "b", "messages": [{"data": 1}, {"data": 2, "id": "two"}]}
 LAST: dict[str, Any] = {"topic": "t", "id": "b", "offset": 2, "messages": [{"data": 3}], "then": {"data": "then"}}

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from simpul_server.limits import CLEANUPS_MAX, JOURNAL_BYTES_MAX, STEP_BYTES_MAX
-from tests.harness.direct_jobs import (
+from tests.harness.in_process.direct_jobs import (
     HOUR_MS,
     Delivery,
     assert_nothing_is_left,
@@ -20,7 +20,7 @@ from tests.harness.direct_jobs import (
     sleep,
     start,
 )
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_node import DirectNode
 
 
 def make_due(node: DirectNode, kind: str) -> None:

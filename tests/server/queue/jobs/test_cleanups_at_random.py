@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from tests.harness.direct_jobs import HOUR_MS, assert_nothing_is_left, export, send_dead, sleep
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_jobs import HOUR_MS, assert_nothing_is_left, export, send_dead, sleep
+from tests.harness.in_process.direct_node import DirectNode
 
 
 class Workload:

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from simpul_server.store.lua_build.bundle import shipped
-from tests.harness.direct_node import GENERATION, DirectNode
+from tests.harness.in_process.direct_node import GENERATION, DirectNode
 
 
 async def running(node: DirectNode, *ids: str, **more: Any) -> list[str]:

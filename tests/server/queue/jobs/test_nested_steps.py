@@ -1,7 +1,7 @@
 """The mark of steps that run inside another one."""
 
-from tests.harness.direct_jobs import find, signal, start
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_jobs import find, signal, start
+from tests.harness.in_process.direct_node import DirectNode
 
 
 async def test_every_kind_of_step_keeps_its_mark_through_an_export(direct_node: DirectNode) -> None:

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from tests.harness.direct_jobs import (
+from tests.harness.in_process.direct_jobs import (
     HOUR_MS,
     assert_nothing_is_left,
     bury,
@@ -16,7 +16,7 @@ from tests.harness.direct_jobs import (
     signal,
     start,
 )
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_node import DirectNode
 
 FAILURE: dict[str, Any] = {"attempt": 1, "type": "E", "error": ""}
 STOPS: dict[str, dict[str, Any]] = {

@@ -1,8 +1,8 @@
 """How long steps ran."""
 
 from simpul_server.limits import DELAY_MS_MAX, JOURNAL_BYTES_MAX, STEPS_MAX
-from tests.harness.direct_jobs import deliver, find, start
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_jobs import deliver, find, start
+from tests.harness.in_process.direct_node import DirectNode
 
 
 async def test_run_times_are_found_as_run_ms_and_exported_as_until_ms(direct_node: DirectNode) -> None:

@@ -5,8 +5,8 @@ from typing import Any
 import pytest
 
 from simpul_server.limits import JOURNAL_BYTES_MAX, JOURNAL_ERRORS_MAX, SIGNALS_MAX, STEP_BYTES_MAX, STEPS_MAX
-from tests.harness.direct_jobs import HOUR_MS, deliver, find, signal, start
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_jobs import HOUR_MS, deliver, find, signal, start
+from tests.harness.in_process.direct_node import DirectNode
 
 
 async def test_first_result_of_a_step_stays_and_a_stale_receipt_stores_nothing(direct_node: DirectNode) -> None:

@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from tests.harness.direct_jobs import deliver, find, signal, start
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_jobs import deliver, find, signal, start
+from tests.harness.in_process.direct_node import DirectNode
 
 WAIT: dict[str, Any] = {"name": "decision", "kind": "wait", "signals": ["yes", "no", "yes"]}
 

@@ -16,8 +16,8 @@ from simpul_server.runtime import time_slices
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 from simpul_server.store.scripts.scripts import Scripts
-from tests.harness.script_replies import read_reply
-from tests.harness.virtual_time import turns_of
+from tests.harness.in_process.script_replies import read_reply
+from tests.harness.in_process.virtual_time import turns_of
 
 TOPICS = 100_000
 NAMES = [b"%d" % (number * 7919 % TOPICS) for number in range(TOPICS)]

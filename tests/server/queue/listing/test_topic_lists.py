@@ -16,7 +16,7 @@ from simpul_server.queue.listing.own_topics import COUNTED_S, OwnTopics
 from simpul_server.queue.listing.topic_counts import Counted
 from simpul_server.queue.listing.topic_summaries import summary_of
 from simpul_server.queue.metrics import TopicMetrics
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_node import DirectNode
 from tests.harness.support import eventually
 
 

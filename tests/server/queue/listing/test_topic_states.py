@@ -12,7 +12,7 @@ from simpul_server.api.event_stream_limits import EventStreams
 from simpul_server.error_registry import StoreLoading
 from simpul_server.queue.listing import topic_stream
 from simpul_server.queue.listing.topic_stream import WatchedTopics, topic_states
-from tests.harness.direct_node import DirectLink, DirectNode
+from tests.harness.in_process.direct_node import DirectLink, DirectNode
 from tests.harness.support import DEADLINE_S, OWN_FLAVOUR, ServersByFlavour, eventually
 from tests.lua.stepped_redis import SteppedRedis
 from tests.simulator.redis import determinism

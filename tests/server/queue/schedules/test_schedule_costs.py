@@ -7,7 +7,7 @@ import pytest
 
 from simpul_server.duties.scheduler import DutyAssignment
 from simpul_server.duties.schedules import DUE_MAX, FireSchedules
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_node import DirectNode
 
 DAY_MS = 86_400_000
 FAR_MS = 4_000_000_000_000

@@ -8,7 +8,7 @@ from simpul_server.api.caller import Caller
 from simpul_server.api.scope import Access, Scope
 from simpul_server.limits import SCHEDULES_MAX, TICKS_SHOWN
 from simpul_server.queue.schedules import schedule
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_node import DirectNode
 
 MINUTE_MS = 60_000
 FAR_MS = 4_102_444_800_000

@@ -19,8 +19,8 @@ from simpul_server.raft.peers.connection import Connection, Unreachable
 from simpul_server.raft.peers.listener import STRANGERS_MAX, Listener
 from simpul_server.raft.peers.network import Network
 from simpul_server.tls.certificates import Certificates
-from tests.harness.certificates import make_certificates, settings_of
-from tests.harness.local_listener import SECRET, bound, listen, network
+from tests.harness.in_process.local_listener import SECRET, bound, listen, network
+from tests.harness.network.certificates import make_certificates, settings_of
 from tests.harness.support import DEADLINE_S, eventually
 
 NEXT = "known-to-all-members-next"

@@ -20,7 +20,7 @@ from simpul_server.raft.messages import (
 )
 from simpul_server.raft.peers import wire
 from simpul_server.raft.peers.transport import PATHS, QUEUE_MESSAGES_MAX, Events, Transport
-from tests.harness.local_listener import bound, listen, network
+from tests.harness.in_process.local_listener import bound, listen, network
 from tests.harness.support import DEADLINE_S, eventually
 
 OnMessage = Callable[["End", Message], None]

@@ -20,7 +20,7 @@ from simpul_server.error_registry import (
 )
 from simpul_server.errors import SimpulError
 from simpul_server.store.connection.error_replies import typed_error
-from tests.harness.redis_servers import ask
+from tests.harness.redis.redis_servers import ask
 from tests.harness.support import FLAVOURS, RedisServer, wait_until
 
 State = Callable[[RedisServer], AbstractContextManager[None]]

@@ -8,7 +8,7 @@ import pytest
 from simpul_server.errors import SimpulError
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.connection.multiplexer import Multiplexer
-from tests.harness.virtual_time import VIRTUAL_TIME
+from tests.harness.in_process.virtual_time import VIRTUAL_TIME
 
 CALL = b"c"
 

@@ -3,7 +3,7 @@
 import pytest
 
 from simpul_server.store.lua_build import bundle, combined_scripts
-from tests.harness.edited_releases import edited_scripts
+from tests.harness.nodes.edited_releases import edited_scripts
 
 
 def test_digest_is_that_of_the_shipped_lock_scripts() -> None:

@@ -11,7 +11,7 @@ from simpul_server.decisions.decide import REQUEST_BYTES_MAX
 from simpul_server.store.lua_build import bundle
 from simpul_server.store.lua_build.bundle import UNPACKED_BYTES_MAX, pack, shipped, unpack
 from simpul_server.store.lua_build.lua_header import BundleError
-from tests.harness.small_script_set import small_set
+from tests.harness.in_process.small_script_set import small_set
 
 PUT = shipped().scripts["cache.put"]
 

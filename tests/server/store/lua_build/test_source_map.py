@@ -10,7 +10,7 @@ from simpul_server.store.lua_build import bundle, movable_time
 from simpul_server.store.lua_build.lua_header import BundleError
 from simpul_server.store.lua_build.source_map import source_line
 from simpul_server.store.scripts.script_errors import located_error, syntax_error
-from tests.harness.edited_releases import edited_scripts
+from tests.harness.nodes.edited_releases import edited_scripts
 from tests.harness.support import ROOT
 
 CLOCK_LINE = "return clock[1] * 1000"

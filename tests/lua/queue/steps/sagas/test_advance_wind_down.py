@@ -4,7 +4,7 @@ import pytest
 
 from simpul_server.api.caller import Caller
 from simpul_server.api.scope import Access, parse_scopes
-from tests.harness.direct_jobs import export
+from tests.harness.in_process.direct_jobs import export
 from tests.lua.queue.steps.parent import MINUTE_MS, Parent
 
 

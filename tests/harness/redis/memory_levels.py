@@ -5,7 +5,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from tests.harness.metrics import metric
-from tests.harness.redis_servers import ask
+from tests.harness.redis.redis_servers import ask
 from tests.harness.support import HttpNode, NodeProcess, RedisServer, shared_cluster, wait_until
 
 MIB = 1024 * 1024

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.harness.import_contract import violations
+from tests.harness.suite.import_contract import violations
 
 
 def violations_in(root: Path, sources: dict[str, str]) -> list[str]:

@@ -8,7 +8,7 @@ from contextlib import contextmanager
 
 import hiredis
 
-from tests.harness.proxy import Proxy, ProxyThread
+from tests.harness.network.proxy import Proxy, ProxyThread
 from tests.harness.support import RedisServer
 
 _INFO = re.compile(rb"\$(\d+)\r\n(?=# \w+\r\n)")

@@ -12,7 +12,7 @@ from tempfile import TemporaryDirectory
 
 import pytest
 
-from tests.harness.quick_suite import patient
+from tests.harness.suite.quick_suite import patient
 from tests.harness.support import free_port, wait_until
 
 

@@ -11,7 +11,7 @@ from typing import Any
 from simpul_server.cli.host.redis_setup import SERVICE, Instance
 from simpul_server.keys import Partition
 from simpul_server.store.topology.cluster_map import slot_of
-from tests.harness.shipped_redis import (
+from tests.harness.redis.shipped_redis import (
     DOWN_AFTER,
     NO_TLS_OR_PASSWORD,
     QUICK_FAILOVER,

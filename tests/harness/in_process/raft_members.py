@@ -21,9 +21,9 @@ from simpul_server.raft.event_history import Chronicle
 from simpul_server.raft.messages import Message, NodeId
 from simpul_server.raft.runner import Runner, Timing
 from simpul_server.runtime.clock import steady_s
-from tests.harness.local_listener import network
-from tests.harness.prompt_disk import PromptDisk
-from tests.harness.virtual_time import until
+from tests.harness.in_process.local_listener import network
+from tests.harness.in_process.prompt_disk import PromptDisk
+from tests.harness.in_process.virtual_time import until
 
 TICK_S = 0.1
 

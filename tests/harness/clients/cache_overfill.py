@@ -10,7 +10,7 @@ from itertools import count
 
 from simpul import AsyncSimpul
 
-from tests.harness.redis_servers import ask
+from tests.harness.redis.redis_servers import ask
 from tests.harness.support import NodeProcess, RedisServer
 
 HOT_KEYS = [f"hot:{number}" for number in range(100)]

@@ -1,7 +1,8 @@
 """A whole node on a thread of the test's process, with real sockets and real time.
 
 Use it for the HTTP tier, or to patch or inspect a running node. For the rules of an operation
-`tests/harness/direct_node.py` is cheaper. To kill or restart nodes, use the processes of `tests/harness/support.py`.
+`tests/harness/in_process/direct_node.py` is cheaper. To kill or restart nodes, use the processes of
+`tests/harness/support.py`.
 """
 
 import asyncio
@@ -22,9 +23,9 @@ from simpul_server.http.connection import Connection
 from simpul_server.node import application, protocol_of
 from simpul_server.runtime.garbage_collection import ShortCollections
 from simpul_server.settings import config
-from tests.harness.quick_suite import patient, real_server, require_slow
+from tests.harness.clients.wire import Wire, connected
+from tests.harness.suite.quick_suite import patient, real_server, require_slow
 from tests.harness.support import PATIENT, START_MOST_S, HttpNode, free_port, keep_delegation, redis_server, wait_until
-from tests.harness.wire import Wire, connected
 
 
 class _Server(uvicorn.Server):

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from importlib import import_module
 from typing import TYPE_CHECKING
 
-from tests.harness.client_clock import LEASE_S
+from tests.harness.clients.client_clock import LEASE_S
 
 if TYPE_CHECKING:  # programs under test import this module, and should start without pytest
     from tests.harness.support import RedisServer

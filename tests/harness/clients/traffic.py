@@ -8,7 +8,7 @@ from contextlib import contextmanager
 from itertools import count
 from typing import Any
 
-from tests.harness.edited_releases import simpul
+from tests.harness.nodes.edited_releases import simpul
 from tests.harness.support import ROOT, Answer, NodeProcess
 
 NAMES = tuple(f"name-{number}" for number in range(12))

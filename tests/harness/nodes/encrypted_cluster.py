@@ -9,7 +9,7 @@ from pathlib import Path
 from simpul import Simpul
 
 from simpul_server.access.credential import Credential
-from tests.harness.certificates import make_certificates, settings_of, trusting
+from tests.harness.network.certificates import make_certificates, settings_of, trusting
 from tests.harness.support import NodeProcess, free_ports, redis_server
 
 OLD, NEW = "the-first-cluster-secret", "the-second-cluster-secret"

@@ -10,8 +10,8 @@ from tempfile import TemporaryDirectory
 
 import pytest
 
-from tests.harness.postgres import serving
-from tests.harness.quick_suite import patient
+from tests.harness.databases.postgres import serving
+from tests.harness.suite.quick_suite import patient
 from tests.harness.support import free_port
 
 

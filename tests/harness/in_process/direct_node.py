@@ -2,7 +2,7 @@
 
 The scripts and their callers are real. The connection blocks, so a test takes milliseconds and decides between which
 two calls something happens. Use it first for a rule of queues or caches. For locks use
-`tests/server/lock/operations/nodes.py`, and for what HTTP adds `tests/harness/loop_node.py`.
+`tests/server/lock/operations/nodes.py`, and for what HTTP adds `tests/harness/in_process/loop_node.py`.
 """
 
 import asyncio
@@ -38,7 +38,7 @@ from simpul_server.store.lua_build.bundle import shipped
 from simpul_server.store.scripts.script_call import Place, Request, Script
 from simpul_server.store.scripts.scripts import Scripts
 from simpul_server.store.topology.primaries import Primaries
-from tests.harness.blocking_redis import BlockingRedis
+from tests.harness.in_process.blocking_redis import BlockingRedis
 
 _PACKAGES = ("simpul_server.queue", "simpul_server.cache")
 _API: dict[str, Declared] = {one.path: one for package in _PACKAGES for one in operations_in(package)}

@@ -23,8 +23,8 @@ from simpul_server.keys import COUNTER_BITS, PARTITIONS, Keys, Partition
 from simpul_server.runtime.clock import wall_s
 from simpul_server.store.connection.incarnation import Incarnation
 from simpul_server.store.lua_build.bundle import pack, shipped
-from tests.harness.blocking_redis import BlockingRedis
-from tests.harness.small_script_set import small_set
+from tests.harness.in_process.blocking_redis import BlockingRedis
+from tests.harness.in_process.small_script_set import small_set
 
 _numbers = itertools.count(1)
 SET = small_set(1)

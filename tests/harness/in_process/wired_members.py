@@ -22,9 +22,9 @@ from simpul_server.raft.peers.transport import Counts
 from simpul_server.raft.state import Stored
 from simpul_server.runtime.histogram import LatencyHistogram
 from simpul_server.settings import config
-from tests.harness.local_listener import SECRET
-from tests.harness.prompt_disk import PromptDisk
-from tests.harness.virtual_time import until
+from tests.harness.in_process.local_listener import SECRET
+from tests.harness.in_process.prompt_disk import PromptDisk
+from tests.harness.in_process.virtual_time import until
 
 
 class Disk(PromptDisk):

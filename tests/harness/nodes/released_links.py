@@ -5,7 +5,7 @@ import subprocess
 from functools import cache
 
 from simpul_server.console import moved
-from tests.harness.releases import COMMITS, require_commit
+from tests.harness.nodes.releases import COMMITS, require_commit
 from tests.harness.support import ROOT
 
 _SHIPPED = ("service", "client", "lua", "docker")

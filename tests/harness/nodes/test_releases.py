@@ -2,7 +2,7 @@
 
 import re
 
-from tests.harness.releases import COMMITS, LAYOUT_2_BUILD
+from tests.harness.nodes.releases import COMMITS, LAYOUT_2_BUILD
 from tests.harness.support import ROOT
 
 
@@ -21,4 +21,6 @@ def test_only_the_table_names_released_commits() -> None:
     any_commit = re.compile("|".join([*COMMITS.values(), LAYOUT_2_BUILD]))
     files = [path for folder in ("tests", "loadtest") for path in (ROOT / folder).rglob("*.py")]
     naming = [path.relative_to(ROOT).as_posix() for path in files if any_commit.search(path.read_text())]
-    assert naming == ["tests/harness/releases.py"], "take the commit from COMMITS in tests/harness/releases.py"
+    assert naming == ["tests/harness/nodes/releases.py"], (
+        "take the commit from COMMITS in tests/harness/nodes/releases.py"
+    )

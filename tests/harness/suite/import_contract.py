@@ -80,4 +80,4 @@ def _folders_of(file: Path) -> list[Path]:
 
 
 if __name__ == "__main__":
-    sys.exit("\n".join(violations(Path(__file__).parents[2])) or None)
+    sys.exit("\n".join(violations(Path(__file__).parents[3])) or None)

@@ -5,7 +5,7 @@ import signal
 import subprocess
 from pathlib import Path
 
-from tests.harness import forked_nodes
+from tests.harness.nodes import forked_nodes
 from tests.harness.support import DEADLINE_S, ROOT, START_MOST_S, free_ports, wait_until
 
 

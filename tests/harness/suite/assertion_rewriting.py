@@ -5,11 +5,12 @@ from pathlib import Path
 
 import pytest
 
-_HARNESS = Path(__file__).parent
+_TESTS = Path(__file__).parents[2]
 
 
 def register_support_modules() -> None:
     """Skips what tests/conftest.py has imported already: the simulator, and the base of the harness."""
-    folders = [f"tests.{path.name}" for path in _HARNESS.parent.iterdir() if path.is_dir()]
-    harnesses = [f"tests.harness.{path.stem}" for path in _HARNESS.glob("*.py")]
+    folders = [f"tests.{path.name}" for path in _TESTS.iterdir() if path.is_dir()]
+    files = [path.relative_to(_TESTS.parent) for path in _TESTS.glob("harness/**/*.py")]
+    harnesses = [".".join(file.with_suffix("").parts) for file in files]
     pytest.register_assert_rewrite(*(name for name in folders + harnesses if name not in sys.modules))

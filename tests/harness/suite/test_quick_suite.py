@@ -6,7 +6,8 @@ from collections.abc import Callable, Iterator
 
 import pytest
 
-from tests.harness import quick_suite, support
+from tests.harness import support
+from tests.harness.suite import quick_suite
 from tests.harness.support import RedisServer, cluster, shared_cluster
 
 

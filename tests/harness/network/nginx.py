@@ -12,8 +12,8 @@ from typing import Any, NamedTuple
 
 import pytest
 
-from tests.harness.certificates import self_signed_certificate
 from tests.harness.manual_pages import page
+from tests.harness.network.certificates import self_signed_certificate
 from tests.harness.support import DEADLINE_S, NodeProcess, free_port, wait_until
 
 HOST = "simpul.example.org"

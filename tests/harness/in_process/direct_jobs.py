@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from tests.harness.direct_node import DirectNode
+from tests.harness.in_process.direct_node import DirectNode
 
 Delivery = dict[str, Any]
 

@@ -10,7 +10,7 @@ from typing import Any
 
 from simpul_server.store.lua_build import bundle
 from simpul_server.store.lua_build.bundle import ScriptSet
-from tests.harness import forked_nodes
+from tests.harness.nodes import forked_nodes
 from tests.harness.support import DEADLINE_S, ROOT, Answer, HttpNode, NodeProcess, python_path
 
 Edits = Mapping[str, tuple[tuple[str, str], ...]]

@@ -1,6 +1,6 @@
 """Nodes and commands started as forks of a process that has imported the program: that takes longer than all else.
 
-`python -m tests.harness.forked_nodes SOCKET` is that process. It ends when the test process has closed the other end.
+`python -m tests.harness.nodes.forked_nodes SOCKET` is that process. It ends when the test process closes the socket.
 """
 
 import atexit
