@@ -1,4 +1,4 @@
-"""docs/public_surface.txt: what programs may rely on, one fact a line. `make generate` only ever adds to it.
+"""public_surface.txt: what programs may rely on, one fact a line. `make generate` only ever adds to it.
 
 A line is `subject: fact`, and must stay true in every later release. Most must be found again as they are. A limit
 (`at least`, `at most`) may widen, and what a request or a call `requires` may become less.
@@ -28,7 +28,7 @@ from simpul_server.store.lua_build.bundle import shipped
 from tools.generate import ROOT
 from tools.generate.client_pages import _CLASSES, _attributes
 
-PATH = "docs/public_surface.txt"
+PATH = "tools/generate/public_surface.txt"
 _ELASTIC = re.compile(r"(.+: (at least|at most|requires)) (.*)")
 _BOUNDS = {
     "integer": ("minimum", "maximum"),
