@@ -24,6 +24,7 @@ COMMITS = {
     "0.9.0": "687f234a",
     "0.10.0": "db025306",
     "0.11.0": "f4f14a40",
+    "0.12.0": "22f8991f",
 }
 """The commit of each release, oldest first. No other test file names one."""
 LAYOUT_2_BUILD = "15a6938d"
