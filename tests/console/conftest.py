@@ -12,14 +12,16 @@ from tests.console.helpers import WINDOW, add_dead_letters, lock_waiter
 from tests.harness.support import ROOT, NodeProcess, redis_server, shared_cluster
 
 TIMEOUT_MS = 60_000
+BROWSERS = ("chromium-headless-shell", "chromium", "google-chrome")
+"""The first is Chromium without its user interface, and needs about half the CPU time."""
 CHROMIUM_FLAGS = ["--disable-quic", "--disable-background-networking", "--disable-component-update", "--disable-sync"]
 
 
 @pytest.fixture(scope="module")
 def browser() -> Iterator[Browser]:
-    program = shutil.which("chromium") or shutil.which("google-chrome")
+    program = next(filter(None, map(shutil.which, BROWSERS)), None)
     if program is None:
-        pytest.skip("no chromium on this machine (Debian: apt-get install chromium)")
+        pytest.skip("no chromium on this machine (Debian: apt-get install chromium-headless-shell)")
     expect.set_options(timeout=TIMEOUT_MS)
     with sync_playwright() as playwright:
         running = playwright.chromium.launch(executable_path=program, args=CHROMIUM_FLAGS)
