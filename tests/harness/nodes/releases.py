@@ -1,11 +1,9 @@
 """Released commits as source trees that nodes can be started from. This needs the history of the repository."""
 
-import io
 import os
 import shutil
 import subprocess
 import sys
-import tarfile
 from pathlib import Path
 
 import pytest
@@ -56,8 +54,8 @@ class Release:
         if archive.returncode:
             raise SystemExit(f"git cannot show {commit}; try git fetch --unshallow: {archive.stderr.decode().strip()}")
         self.tree = folder / commit
-        with tarfile.open(fileobj=io.BytesIO(archive.stdout)) as files:
-            files.extractall(self.tree, filter="data")
+        self.tree.mkdir(parents=True, exist_ok=True)
+        subprocess.run(["tar", "-xf", "-"], input=archive.stdout, cwd=self.tree, check=True)
         self.package = "simpul_server" if (self.tree / "service" / "simpul_server").is_dir() else "service"
         root = self.tree if self.package == "service" else self.tree / "service"
         self.python_path = os.pathsep.join((str(root), str(self.tree / "client")))
