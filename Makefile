@@ -23,7 +23,7 @@ export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help run redis servers test test-core test-full test-slow test-middle-pythons test-newest-python test-all check check-rest lint types imports lua node bun helm axe pyright js js-lint generate simulate-raft simulate mutants model job-programs fuzz chaos install-test upgrade-test hosts-test compose-test kubernetes-test pods-test version dist image celery-test django-test clients bench load clean
+.PHONY: help run redis servers test test-core test-full test-slow test-release test-middle-pythons test-newest-python test-core-and-client test-full-newest-python test-all check check-rest check-release linters lint types imports lua node bun helm axe pyright js js-lint generate simulate-raft simulate mutants model job-programs fuzz chaos install-test upgrade-test hosts-test compose-test kubernetes-test pods-test version dist image celery-test django-test clients bench load clean
 
 ##@ Start here
 
@@ -32,17 +32,24 @@ run: $(VENV)/.run $(if $(findstring --redis-url,$(ARGS)),,redis)  ## Start Redis
 
 test: $(if $(ARGS),test-full,test-core)  ## The core tests of every capability; ARGS="tests/lua -k fence" chooses among those of test-full
 
-PYTEST := $(BIN)/python -m pytest -q --dist loadfile --no-loadscope-reorder
+# DURATIONS=15 prints the 15 slowest tests and files.
+PYTEST := $(BIN)/python -m pytest -q --dist loadfile --no-loadscope-reorder $(if $(DURATIONS),--durations=$(DURATIONS))
+CORE_FILES := $$(grep '^tests/' tests/core.txt)
 test-core: $(VENV)/.core redis
-	@$(PYTEST) -n 3 -m "not slow" $$(grep '^tests/' tests/core.txt)
+	@$(PYTEST) -n 3 -m "not slow" $(CORE_FILES)
 	@echo "More tests: make test-full (all logic, TypeScript, integrations), make test-slow (clusters under faults), make check (all of CI)"
-
-check: test-full test-middle-pythons test-newest-python check-rest  ## All linters, type checkers and tests that CI runs
-
-##@ While you change the code
 
 generate: $(VENV)/.test  ## Regenerate the derived files: errors, reference pages, OpenAPI, the blocking client
 	@$(BIN)/python -m tools.generate
+
+check: linters test-full test-middle-pythons test-newest-python test-slow install-test  ## The linters and tests of CI. It leaves out check-release, long generated runs, other projects' suites, hosts, Compose and Kubernetes
+
+check-release:  ## What CI has no time for: full matrices, further seeds and faults, older releases, benchmark smoke runs
+	@$(MAKE) --no-print-directory --keep-going test-release test-full-newest-python
+
+##@ While you change the code
+
+linters: lint imports lua types js-lint  ## All linters and type checkers
 
 with_node = if tools/has-node; then $(1); else echo "$@: SKIPPED, there is no Node 20 with npm (make node)"; fi
 js:  ## Build the TypeScript client with tsc --strict; its types are made from docs/api_spec.yaml
@@ -90,24 +97,36 @@ help:  ## Show this list
 test-full: $(VENV)/.test redis js  ## All tests that are not slow; installs the frameworks and the TypeScript tools; takes ARGS
 	@$(PYTEST) -n 3 -m "not slow" $(ARGS)
 
-test-slow: $(VENV)/.test $(VENV)/.test-slow $(VENV)/.load redis js axe pyright  ## The tests that test-full leaves out: long ones, and repeats on other versions of Redis; takes ARGS
-	@$(PYTEST) -n 4 -m slow $(ARGS)
+# Many slow tests mostly wait, so more of them run at once.
+SLOW_TOOLS := $(VENV)/.test $(VENV)/.test-slow $(VENV)/.load redis js axe pyright
+test-slow: $(SLOW_TOOLS)  ## The slow tests of CI: real servers under faults, and repeats on other versions of Redis; takes ARGS
+	@$(PYTEST) -n 6 -m "slow and not release" $(ARGS)
+
+test-release: $(SLOW_TOOLS)  ## The slow tests that CI leaves out; takes ARGS
+	@$(PYTEST) -n 4 -m release $(ARGS)
+
+# Makes the target $(1) with the Python of version $(2), in an environment of its own.
+on_python = if command -v micromamba > /dev/null; then echo "$(1) on Python $(2)"; $(MAKE) -s build/python-$(2) \
+	&& $(MAKE) -s $(1) PYTHON="$(CURDIR)/build/python-$(2)/bin/python3" VENV=build/venv-$(2); \
+	else echo "$(1) on Python $(2): SKIPPED, there is no micromamba"; fi
 
 MIDDLE := 3.12 3.13
 test-middle-pythons:  ## The core tests on Python 3.12 and 3.13; needs micromamba
-	@if command -v micromamba > /dev/null; then for version in $(MIDDLE); do echo "test-core on Python $$version"; \
-	$(MAKE) -s build/python-$$version && $(MAKE) -s test-core PYTHON="$(CURDIR)/build/python-$$version/bin/python3" VENV=build/venv-$$version \
-	|| exit; done; else echo "$@: SKIPPED, there is no micromamba"; fi
+	@code=0; for version in $(MIDDLE); do $(call on_python,test-core,$$version) || code=1; done; exit $$code
 
 NEWEST := 3.14
-test-newest-python:  ## make test-full on Python 3.14, with Django 6; needs micromamba
-	@if command -v micromamba > /dev/null; then echo "test-newest-python"; $(MAKE) -s build/python-$(NEWEST) \
-	&& $(MAKE) -s test-full PYTHON="$(CURDIR)/build/python-$(NEWEST)/bin/python3" VENV=build/venv-$(NEWEST); \
-	else echo "$@: SKIPPED, there is no micromamba"; fi
+test-newest-python:  ## The core and the client on Python 3.14, with Django 6; ARGS chooses among the tests of test-full; needs micromamba
+	@$(call on_python,$(if $(ARGS),test-full,test-core-and-client),$(NEWEST))
 
-test-all: test-full test-slow test-middle-pythons test-newest-python install-test  ## make test-full, test-slow and install-test, and the tests on other versions of Python
+test-core-and-client: $(VENV)/.test $(VENV)/.test-slow redis js
+	@$(PYTEST) -n 4 -m "not slow or (asyncio_internals and not release)" tests/client tests/regressions $(CORE_FILES)
 
-check-rest: lint imports lua types js-lint test-slow install-test  ## All of make check except test-full and the tests on other versions of Python
+test-full-newest-python:
+	@$(call on_python,test-full,$(NEWEST))
+
+test-all: test-full test-slow test-middle-pythons test-newest-python install-test check-release  ## The tests of check and check-release
+
+check-rest: linters test-slow install-test  ## All of make check except test-full and the tests on other versions of Python
 
 ##@ Generated tests and fault injection
 

@@ -17,7 +17,7 @@ from simpul_server.decisions.node import fence_scripts
 from simpul_server.store.scripts import scripts
 from tests.harness.clients.client_clock import ClientClock
 from tests.harness.in_process.script_replies import kept_commands_of
-from tests.harness.suite import assertion_rewriting, quick_suite, server_flavours
+from tests.harness.suite import assertion_rewriting, file_durations, quick_suite, release_tier, server_flavours
 from tests.harness.suite.file_order import rank_of
 from tests.harness.support import EXTREMES, RedisServer, ServersByFlavour, redis_server
 from tests.simulator.redis import determinism
@@ -43,6 +43,7 @@ if _MEMORY.is_dir() and shutil.disk_usage(_MEMORY).free > 4 << 30 and not os.sta
 
 def pytest_configure(config: pytest.Config) -> None:
     config.pluginmanager.register(quick_suite)
+    config.pluginmanager.register(file_durations)
 
 
 @pytest.hookimpl(wrapper=True)
@@ -60,6 +61,7 @@ def pytest_collection() -> Generator[None, object, object]:
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> Generator[None, None, None]:
     server_flavours.select(items)
     quick_suite.mark_slow_tests(items)
+    release_tier.mark_release_tests(items)
     yield
     if hasattr(config, "workerinput"):  # a worker of xdist
         items.sort(key=lambda item: rank_of(item.path))

@@ -5,49 +5,54 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 2 * * *"
   workflow_dispatch:
+
+env:
+  DURATIONS: 15
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
   test:
-    name: make ${{ matrix.target }} (Python ${{ matrix.python }})
+    name: make ${{ matrix.target }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - {python: "3.11", target: test}
-          - {python: "3.11", target: test-full}
-          - {python: "3.11", target: servers bun helm check-rest}
-          - {python: "3.12", target: test}
-          - {python: "3.13", target: test}
-          - {python: "3.14", target: test-full}
+        target:
+          - linters
+          - test
+          - test-full
+          - test-middle-pythons test-newest-python
+          - servers bun helm test-slow install-test
     steps:
       - uses: actions/checkout@v5
         with:
           # The upgrade tests run earlier releases from the history.
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-python@v6
+      - uses: ./.github/actions/test-programs
+      - run: make --keep-going ${{ matrix.target }}
+
+  check-release:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    steps:
+      - uses: actions/checkout@v5
         with:
-          python-version: ${{ matrix.python }}
-      - uses: actions/setup-node@v5
-        with:
-          node-version: 20
-      - uses: mamba-org/setup-micromamba@v2
-      # The runner has PostgreSQL, nginx, Chrome and Go. Its MySQL is replaced by MariaDB, which .ci/run uses too.
-      - name: Install the programs that the tests start
-        run: |
-          sudo apt-get update
-          sudo apt-get install -y --no-install-recommends redis-server lua-check wrk faketime prometheus pgbouncer mariadb-server-core uwsgi-plugin-python3
-      - run: make ${{ matrix.target }}
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: ./.github/actions/test-programs
+      - run: make --keep-going servers bun helm check-release
 
   build:
     runs-on: ubuntu-24.04

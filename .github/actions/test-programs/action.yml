@@ -1,0 +1,18 @@
+name: Test programs
+description: Installs Python, Node, micromamba and the programs that the tests start.
+runs:
+  using: composite
+  steps:
+    - uses: actions/setup-python@v6
+      with:
+        python-version: "3.11"
+    - uses: actions/setup-node@v5
+      with:
+        node-version: 20
+    - uses: mamba-org/setup-micromamba@v2
+    # The runner has PostgreSQL, nginx, Chrome and Go. Its MySQL is replaced by MariaDB, which .ci/run uses too.
+    - name: Install the programs that the tests start
+      shell: bash
+      run: |
+        sudo apt-get update
+        sudo apt-get install -y --no-install-recommends redis-server lua-check wrk faketime haproxy prometheus pgbouncer mariadb-server-core uwsgi-plugin-python3
