@@ -21,7 +21,14 @@ from tests.chaos.recorder import Address, Recorder
 from tests.harness.network.proxy import Proxy, ProxyThread, process_of
 from tests.harness.nodes.raft_cluster import complete_replicas, joined, leader_of
 from tests.harness.redis.redis_servers import RedisCluster, redis_cluster, watched
-from tests.harness.support import DEFAULT_FLAVOUR, START_MOST_S, NodeProcess, RedisServer, free_port, wait_until
+from tests.harness.support import (
+    DEFAULT_FLAVOUR,
+    NodeProcess,
+    RedisServer,
+    free_port,
+    wait_until,
+    wait_until_serving,
+)
 
 NODES = 3
 SETTINGS = {
@@ -145,8 +152,7 @@ def world(folder: Path, setup: Setup) -> Iterator[World]:
         stack.callback(_end, made)
         for node in made.nodes:
             node.spawn()
-        for node in made.nodes:
-            wait_until_ready(node)
+        wait_until_serving(*made.nodes)
         joined(made.nodes)
         made.nodes[0].post("/cluster/settings", {"name": "delegation_ms", "value": DELEGATION_MS})
         replicas = {"one": int(setup.replica), "sentinel": 2, "cluster": 3}[setup.servers]
@@ -216,23 +222,6 @@ def _node(made: World, number: int, ports: list[int], for_peers: int, redis_url:
         **SETTINGS,
         **clock,
     )
-
-
-def wait_until_ready(node: NodeProcess) -> None:
-    """Wait for a node that was spawned; if it does not come, say what it said last."""
-    try:
-        wait_until(lambda: _is_ready(node), f"{node.name}", START_MOST_S)
-    except AssertionError as late:
-        raise AssertionError(f"{late}: {node.log.read_text()[-2000:]}") from None
-
-
-def _is_ready(node: NodeProcess) -> bool:
-    assert node.process
-    assert node.process.poll() is None, f"{node.name} ended: {node.log.read_text()[-2000:]}"
-    try:
-        return node.get("/readyz").status == 200
-    except OSError:
-        return False
 
 
 def _end(made: World) -> None:

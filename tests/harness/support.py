@@ -21,7 +21,7 @@ from collections import deque
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
 from typing import Any, TypeVar, cast, overload
 
@@ -373,6 +373,26 @@ class HttpNode:
         return answer.json
 
 
+def is_serving(node: HttpNode, *, generation: int = 0) -> bool:
+    """Whether the node accepts new locks, messages and values, in at least this generation.
+
+    That comes after it is listed, after it has accepted a primary, and after /readyz returns 200 for some of them.
+    """
+    try:
+        if generation and node.get("/raft/state").json["generation"] < generation:
+            return False
+        readiness = node.get("/readyz")
+    except OSError:
+        return False
+    return readiness.status == 200 and all(readiness.json[part]["ok"] for part in ("locks", "queues", "caches"))
+
+
+def wait_until_serving(*nodes: "NodeProcess", generation: int = 0) -> None:
+    """Call this after a start, a join or a failover, before a request that must succeed."""
+    for node in nodes:
+        node.wait_until(partial(is_serving, node, generation=generation), f"{node.url} to serve")
+
+
 @real_server
 class NodeProcess(HttpNode):
     """One real node."""
@@ -419,14 +439,22 @@ class NodeProcess(HttpNode):
 
     def wait_for(self, path: str) -> None:
         """Wait until GET `path` returns 200."""
+        self.wait_until(partial(self._is, path), f"{path} of {self.url}")
+
+    def wait_until(self, condition: Callable[[], bool], what: str) -> None:
+        """Fails with the node's log at the deadline, or as soon as the node exits."""
+
+        def check() -> bool:
+            assert self.process
+            assert self.process.poll() is None, f"the node ended with {self.process.returncode}: {self.log.read_text()}"
+            return condition()
+
         try:
-            wait_until(lambda: self._is(path), f"{path} of {self.url}", START_MOST_S)
+            wait_until(check, what, START_MOST_S)
         except AssertionError as error:
             raise AssertionError(f"{error}; {self.log}: {self.log.read_text()[-2000:]}") from None
 
     def _is(self, path: str) -> bool:
-        assert self.process
-        assert self.process.poll() is None, f"the node ended with {self.process.returncode}: {self.log.read_text()}"
         try:
             return self.get(path).status == 200
         except OSError:

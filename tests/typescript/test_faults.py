@@ -11,7 +11,15 @@ from tests.harness.clients.leases import expire_deliveries
 from tests.harness.network.loopback import require_address
 from tests.harness.network.scripted_server import response
 from tests.harness.nodes.raft_cluster import kill
-from tests.harness.support import DEADLINE_S, NodeProcess, RedisServer, redis_server, shared_cluster, wait_until
+from tests.harness.support import (
+    DEADLINE_S,
+    NodeProcess,
+    RedisServer,
+    redis_server,
+    shared_cluster,
+    wait_until,
+    wait_until_serving,
+)
 from tests.typescript import error_scenarios, rule_scenarios
 from tests.typescript.package import built
 from tests.typescript.programs import COMMANDS
@@ -350,7 +358,7 @@ def test_with_three_nodes(scenario: Callable[[Stage], None], world) -> None:
     for node in nodes:
         if node.process.poll() is not None:
             node.spawn()
-        node.wait_for("/readyz")
+    wait_until_serving(*nodes)
     # The leader stays well: how long an election takes is no matter of the clients.
     nodes = sorted(nodes, key=lambda node: node.get("/raft/state").json["role"] == "leader")
     try:

@@ -6,7 +6,7 @@ from functools import partial
 
 from tests.chaos.nemeses.commands import command, delete
 from tests.chaos.nemeses.registry import FAULT_S, nemesis
-from tests.chaos.world import NODES, Setup, World, wait_until_ready
+from tests.chaos.world import NODES, Setup, World
 from tests.harness.nodes.raft_cluster import kill
 from tests.harness.support import NodeProcess, wait_until
 
@@ -71,7 +71,7 @@ def restart_everything_empty(world: World, _: random.Random) -> None:
     for node in world.nodes:
         node.spawn()
     for node in world.nodes:
-        wait_until_ready(node)
+        node.wait_for("/readyz")
 
 
 @nemesis("another primary", loses=True, setup=WITH_REPLICA)

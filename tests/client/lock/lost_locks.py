@@ -25,7 +25,7 @@ from rich.table import Table
 
 from tests.chaos.nemeses import data_loss, nodes, redis_connections, redis_without_loss
 from tests.chaos.nemeses.registry import Fault
-from tests.chaos.world import Setup, World, wait_until_ready, world
+from tests.chaos.world import Setup, World, world
 from tests.client.lock.held_and_wanted import LOSS_SIGNALS, Trial, hold_while
 from tests.harness.network.proxy import FROM_TARGET, Proxy, ProxyThread
 from tests.harness.nodes.raft_cluster import joined, kill, pause, resume
@@ -54,7 +54,7 @@ def all_nodes_are_killed(world: World, _: random.Random) -> None:
     for node in world.nodes:
         node.spawn()
     for node in world.nodes:
-        wait_until_ready(node)
+        node.wait_for("/readyz")
 
 
 FAULTS: tuple[Fault, ...] = (

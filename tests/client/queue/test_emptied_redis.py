@@ -12,7 +12,15 @@ from simpul.common import clock
 from simpul.queue import declarations
 from simpul.queue.declarations import Declarations
 
-from tests.harness.support import NodeProcess, RedisServer, cluster, eventually, redis_server, wait_until
+from tests.harness.support import (
+    NodeProcess,
+    RedisServer,
+    cluster,
+    eventually,
+    redis_server,
+    wait_until,
+    wait_until_serving,
+)
 
 
 @pytest.fixture(scope="module")
@@ -37,7 +45,7 @@ def checks(monkeypatch: pytest.MonkeyPatch) -> list[None]:
 
 
 def await_generation_after(node: NodeProcess, before: int) -> None:
-    wait_until(lambda: node.get("/readyz").status == 200 and generation_of(node) > before, "a new generation")
+    wait_until_serving(node, generation=before + 1)
 
 
 def generation_of(node: NodeProcess) -> int:

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from tests.harness.nodes.raft_cluster import kill
-from tests.harness.support import Answer, HttpNode, NodeProcess, free_port
+from tests.harness.support import Answer, HttpNode, NodeProcess, free_port, wait_until_serving
 
 
 class Cluster:
@@ -20,7 +20,7 @@ class Cluster:
     def add(self, join: NodeProcess | None = None, **env: str) -> NodeProcess:
         """One more node: the first founds the cluster, the others join it."""
         node = self.spawn(join, **env)
-        node.wait_for("/readyz")
+        wait_until_serving(node)
         return node
 
     def spawn(self, join: NodeProcess | None = None, **env: str) -> NodeProcess:

@@ -14,7 +14,7 @@ from simpul import LockHeld, Simpul
 
 from tests.cluster.raft.membership import Cluster, change, elsewhere, growing, listed, move
 from tests.harness.nodes.raft_cluster import kill
-from tests.harness.support import DEADLINE_S, NodeProcess, redis_server, wait_until
+from tests.harness.support import DEADLINE_S, NodeProcess, redis_server, wait_until, wait_until_serving
 
 CLIENTS = 3
 
@@ -104,8 +104,7 @@ class Load:
 
 def _add(cluster: Cluster, join: NodeProcess, count: int) -> list[NodeProcess]:
     nodes = [cluster.spawn(join) for _ in range(count)]
-    for node in nodes:
-        node.wait_for("/readyz")
+    wait_until_serving(*nodes)
     return nodes
 
 

@@ -8,7 +8,15 @@ import pytest
 
 from tests.cluster.raft.membership import elsewhere, growing, listed, lock, move
 from tests.harness.nodes.raft_cluster import kill
-from tests.harness.support import START_MOST_S, NodeProcess, RedisServer, cluster, redis_server, wait_until
+from tests.harness.support import (
+    START_MOST_S,
+    NodeProcess,
+    RedisServer,
+    cluster,
+    redis_server,
+    wait_until,
+    wait_until_serving,
+)
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 
@@ -31,7 +39,7 @@ def test_a_voter_moves_and_keeps_its_vote_and_its_locks(tmp_path: Path, redis: R
         wait_until(lambda: moved.get("/readyz").json.get("code") == "node_moved", "the reason")
         answer = move(first, third, moved.url)
         assert answer.status == 200, answer.body
-        moved.wait_for("/readyz")
+        wait_until_serving(moved)
         for node in (first, moved):
             wait_until(lambda node=node: listed(node)["n3"]["url"] == moved.url, "its address")  # type: ignore[misc]
             assert listed(node)["n3"]["votes"]

@@ -12,7 +12,16 @@ from tests.cluster.redis.documented_user import ALONE, DISPENSABLE, SENTINELS, S
 from tests.harness.clients.traffic import use_every_operation
 from tests.harness.nodes.edited_releases import STEP_OF_TWO, activate, release, scripts_of, simpul, stage, upgrade
 from tests.harness.redis.redis_servers import ask, watched
-from tests.harness.support import DEFAULT_FLAVOUR, ROOT, NodeProcess, RedisServer, cluster, redis_server, wait_until
+from tests.harness.support import (
+    DEFAULT_FLAVOUR,
+    ROOT,
+    NodeProcess,
+    RedisServer,
+    cluster,
+    redis_server,
+    wait_until,
+    wait_until_serving,
+)
 
 
 @contextmanager
@@ -55,7 +64,7 @@ def test_the_documented_acl_user_permits_everything_that_nodes_do(
             refused = redis.refusals()
             generation = node.get("/raft/state").json["generation"]
             redis.lose_data()
-            wait_until(lambda: node.get("/raft/state").json["generation"] > generation, "a new generation")
+            wait_until_serving(node, generation=generation + 1)
             wait_until(lambda: b"simpul_store_up 1.0" in node.get("/metrics").body, "all of Redis")
             use_every_operation(node, "after")
             assert node.get("/locks?prefix=before").status == 200

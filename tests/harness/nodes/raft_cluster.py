@@ -12,7 +12,15 @@ from simpul_server.raft.peers.channel import Answer as Reply
 from simpul_server.raft.peers.connection import Connection
 from simpul_server.raft.peers.network import Network
 from simpul_server.raft.peers.wire import PARCEL_BYTES_MAX
-from tests.harness.support import DEADLINE_S, START_MOST_S, Answer, HttpNode, NodeProcess, wait_until
+from tests.harness.support import (
+    DEADLINE_S,
+    START_MOST_S,
+    Answer,
+    HttpNode,
+    NodeProcess,
+    wait_until,
+    wait_until_serving,
+)
 
 SETTING = "outcomes_kept"
 """A harmless setting to propose, which is shown by GET /cluster."""
@@ -42,8 +50,8 @@ def leader_of(nodes: Iterable[NodeProcess], deadline_s: float = DEADLINE_S) -> N
 
 
 def joined(nodes: Iterable[NodeProcess]) -> NodeProcess:
-    """The leader, once every one of `nodes` is registered and shows it. On timeout, reports each node's state and
-    latest output."""
+    """The leader, once every one of `nodes` is registered, shows it, and serves. On timeout, reports each node's
+    state and latest output."""
     nodes = list(nodes)
     leader = leader_of(nodes, START_MOST_S)
     wanted = {node.url for node in nodes}
@@ -52,6 +60,7 @@ def joined(nodes: Iterable[NodeProcess]) -> NodeProcess:
     except AssertionError as late:
         stand = [f"{node.name}: {decided(node)}\n{state(node)}\n{node.log.read_text()[-2000:]}" for node in nodes]
         raise AssertionError("\n".join([str(late), *stand])) from None
+    wait_until_serving(*nodes)
     return leader
 
 

@@ -14,7 +14,7 @@ from simpul import Simpul
 from simpul.cli.main import cli
 
 from tests.harness.nodes.releases import COMMITS, Release, commits_since
-from tests.harness.support import NodeProcess, RedisServer, redis_server, running, wait_until
+from tests.harness.support import NodeProcess, RedisServer, redis_server, running, wait_until, wait_until_serving
 from tests.upgrade.stored_data import StoredData
 
 pytestmark = pytest.mark.slow
@@ -125,7 +125,7 @@ def test_backup_of_a_release_is_restored_into_a_new_cluster(
         node.start(ready=False)
         adoption = {"cluster_id": before["cluster_id"], "quarantine_ms": 0}
         wait_until(lambda: node.post("/cluster/adopt", adoption).status == 200, "the adoption")
-        wait_until(lambda: node.get("/readyz").status == 200, "the node to be ready")
+        wait_until_serving(node)
         sp = stack.enter_context(Simpul(node.url))
         for topic, export in exports.items():
             _assert_has_all(_export(sp, topic), export)
