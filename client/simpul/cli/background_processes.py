@@ -15,7 +15,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
-from simpul.cli import command_processes
+from simpul.common.process_table import Process
 
 assert sys.platform != "win32"  # noqa: S101 - for mypy
 
@@ -43,7 +43,7 @@ class BackgroundDetector:
                 os.dup2(flagged, 0)
                 os.close(flagged)
 
-    def foreground_ids(self, processes: Sequence[command_processes.Process]) -> set[int]:
+    def foreground_ids(self, processes: Sequence[Process]) -> set[int]:
         """Those processes that are known to lack the marks, and do not descend from one that `&` has started."""
         marks_by_id = {}
         for process in processes:

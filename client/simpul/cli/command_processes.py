@@ -4,29 +4,19 @@ from __future__ import annotations
 
 import os
 import signal
-import subprocess
 import sys
 import time
-from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
-from typing import NamedTuple
 
 from simpul.common.clock import steady_s
+from simpul.common.process_table import Process, descendants_of, list_processes
 
 assert sys.platform != "win32"  # noqa: S101 - for mypy
 
 _POLL_INTERVAL_S = 0.05
-
-
-class Process(NamedTuple):
-    id: int
-    parent: int
-    group: int
-    name: str
-    is_zombie: bool = False
 
 
 @dataclass(frozen=True)
@@ -62,7 +52,7 @@ class CommandProcesses:
         signal_groups(_groups_with_descendants(self.running()), signal.SIGKILL)
 
     def _scan(self) -> list[Process]:
-        processes = list(_all_processes())
+        processes = list(list_processes())
         groups = {self.group, *(process.group for process in processes if self._has_marker(process))}
         members = [process for process in processes if process.group in groups]
         if not members and signal_groups([self.group], 0):
@@ -88,34 +78,6 @@ def signal_groups(groups: Iterable[int], number: int) -> bool:
     return exists
 
 
-def _groups_with_descendants(processes: Iterable[Process]) -> set[int]:
-    children: defaultdict[int, list[Process]] = defaultdict(list)
-    for process in _all_processes():
-        children[process.parent].append(process)
-    pending, groups = list(processes), set[int]()
-    while pending:
-        process = pending.pop()
-        groups.add(process.group)
-        pending += children.pop(process.id, ())
-    return groups
-
-
-def _all_processes() -> Iterator[Process]:
-    if not os.path.exists("/proc/self/stat"):
-        with suppress(OSError):
-            ps = ["ps", "-A", "-o", "pid=", "-o", "ppid=", "-o", "pgid=", "-o", "stat=", "-o", "comm="]
-            for line in subprocess.run(ps, capture_output=True, check=False).stdout.splitlines():
-                pid, parent, group, state, *words = line.decode(errors="replace").split()
-                yield Process(int(pid), int(parent), int(group), " ".join(words), state.startswith("Z"))
-        return
-    if os.readlink("/proc/self") != str(os.getpid()):
-        return  # these are the ids of another PID namespace
-    for pid in filter(str.isdigit, os.listdir("/proc")):
-        with suppress(OSError):
-            head, _, tail = Path(f"/proc/{pid}/stat").read_text(errors="replace").rpartition(")")
-            fields = tail.split()
-            state, parent, group, threads = *fields[:3], fields[17]
-            # A process whose main thread has ended has the state Z, although its other threads run.
-            is_zombie = state in "ZX" and int(threads) <= 1
-            if int(group) > 0:
-                yield Process(int(pid), int(parent), int(group), head.partition("(")[2], is_zombie)
+def _groups_with_descendants(processes: list[Process]) -> set[int]:
+    descendants = descendants_of([process.id for process in processes], list_processes())
+    return {process.group for process in [*processes, *descendants]}

@@ -18,6 +18,7 @@ from types import FrameType
 from simpul.cli import background_processes, command_processes, terminal
 from simpul.cli.lock_exits import report
 from simpul.cli.lock_holding import OWNER_VARIABLE
+from simpul.common.process_table import Process
 
 assert sys.platform != "win32"  # noqa: S101 - for mypy
 
@@ -152,9 +153,7 @@ class ProcessGroup:
                     "Start a process with setsid if it should outlive the lock"
                 )
 
-    def _foreground(
-        self, processes: list[command_processes.Process], awaited_ids: set[int]
-    ) -> list[command_processes.Process]:
+    def _foreground(self, processes: list[Process], awaited_ids: set[int]) -> list[Process]:
         ids = awaited_ids | self._background.foreground_ids(processes)
         return [process for process in processes if process.id in ids]
 
@@ -197,7 +196,7 @@ class ProcessGroup:
                     command_processes.signal_groups([self.id], signal.SIGCONT)
 
 
-def _names(processes: list[command_processes.Process]) -> str:
+def _names(processes: list[Process]) -> str:
     return ", ".join(f"{process.id} ({process.name})" for process in processes)
 
 
