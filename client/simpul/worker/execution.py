@@ -256,6 +256,11 @@ def logged_failure(attempt: Attempt, error: BaseException) -> Failure:
     return failure
 
 
+def is_stopped(attempt: Attempt, error: BaseException) -> bool:
+    """Whether a function that has raised this error counts as ended by the stop timeout."""
+    return attempt.is_past_stop_timeout and not isinstance(error, Reject)
+
+
 def logged_stop(attempt: Attempt, delay_s: float = 0) -> Failure:
     """Logs and returns the outcome of a job that the stop timeout has ended."""
     if not attempt.message.is_settled:
@@ -264,7 +269,7 @@ def logged_stop(attempt: Attempt, delay_s: float = 0) -> Failure:
 
 
 def _logged_failure(attempt: Attempt, error: BaseException) -> Failure:
-    if attempt.is_past_stop_timeout and not isinstance(error, Reject):
+    if is_stopped(attempt, error):
         return logged_stop(attempt)
     failure = failure_of(error)
     number = attempt.message.attempt

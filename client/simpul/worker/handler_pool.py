@@ -23,7 +23,7 @@ from simpul.common.tracebacks import free_locals
 from simpul.error import TimeLimitExceeded
 from simpul.queue.failure import Failure, described, encodable
 from simpul.queue.message import WorkerStopped, in_job_context
-from simpul.worker.busy_threads import until_thread_pools_are_idle
+from simpul.worker.busy_pools import until_pools_are_idle
 from simpul.worker.delivery import Delivery
 from simpul.worker.execution import (
     Outcome,
@@ -127,7 +127,7 @@ class Tasks(HandlerPool):
             self._running[delivery].cancel(str(delivery.interruption))
 
     async def stop(self, deliveries: list[Delivery]) -> None:
-        await until_thread_pools_are_idle(unless=lambda: not self._running)
+        await until_pools_are_idle(unless=lambda: not self._running)
         await super().stop(deliveries)
 
     def withdraw_waiting(self) -> Iterator[Delivery]:

@@ -2,9 +2,9 @@
 
 1. No further step starts. Async functions are cancelled, and blocking ones get `WorkerStopped` at their next step or
    check. A function that ends within `UNWIND_S` has stored its steps and released its locks.
-2. Child processes that still run a job are killed.
+2. Child processes that still run a job are killed, with their process groups.
 3. Any other function can only be stopped by the end of this process. Its job is requeued with a delay that outlasts the
-   process, and its locks expire.
+   process, and its locks expire. The descendants of the process are killed last.
 """
 
 from __future__ import annotations
@@ -12,12 +12,12 @@ from __future__ import annotations
 import asyncio
 import faulthandler
 import logging
-import os
 import sys
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from typing import NoReturn
 
+from simpul.worker.job_processes import exit_with_descendants
 from simpul.worker.worker import Worker
 
 UNWIND_S = 2.0
@@ -66,4 +66,4 @@ async def _requeue_and_exit(workers: Sequence[Worker], exit_code: int) -> NoRetu
         sys.stdout.flush()
         sys.stderr.flush()
     finally:
-        os._exit(exit_code)  # exit handlers could take any time, during which the threads would continue
+        exit_with_descendants(exit_code)  # exit handlers could take any time, during which the threads would continue

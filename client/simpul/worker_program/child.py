@@ -20,8 +20,18 @@ from simpul.common import stop_signals
 from simpul.queue import settling
 from simpul.queue.failure import Failure
 from simpul.queue.message import Attempt, Delivered, Interruption, WorkerStopped, cancelled
-from simpul.worker.busy_threads import until_thread_pools_are_idle
-from simpul.worker.execution import Outcome, Returned, logged_failure, release, result_or_raise, run, start_async
+from simpul.worker.busy_pools import until_pools_are_idle
+from simpul.worker.execution import (
+    Outcome,
+    Returned,
+    is_stopped,
+    logged_failure,
+    release,
+    result_or_raise,
+    run,
+    start_async,
+)
+from simpul.worker.job_processes import kill_own_group_unless_alone
 from simpul.worker.registration import RegisteredWorker
 from simpul.worker_program import frames
 from simpul.worker_program.event_loop import program_runner
@@ -151,11 +161,12 @@ def _handle(
     except BaseException as error:
         if attempt.is_forked:
             raise
+        if is_stopped(attempt, error) and not attempt.message.is_settled:
+            _flush_output()
+            kill_own_group_unless_alone()  # the parent then requeues the job
         outcome = logged_failure(attempt, error)
     attempt.end()
-    # A later kill must not lose what this job has printed.
-    with suppress(OSError, ValueError):
-        sys.stdout.flush()
+    _flush_output()
     if reports and isinstance(outcome, Failure) and not attempt.message.is_settled:
         parent.send(frames.Reporting())
         # The job may have left this process unable to send anything. Then the parent reports the failure.
@@ -168,11 +179,17 @@ def _handle(
     return ended
 
 
+def _flush_output() -> None:
+    """A later kill must not lose what this job has printed."""
+    with suppress(OSError, ValueError):
+        sys.stdout.flush()
+
+
 async def _until_cancelled(worker: RegisteredWorker, attempt: Attempt) -> Returned:
     task = start_async(worker, attempt)
     while not task.done() and attempt.poll_interruption() is None:
         if attempt.is_past_stop_timeout:
-            await until_thread_pools_are_idle(unless=task.done)
+            await until_pools_are_idle(unless=task.done)
             attempt.interruption = WorkerStopped()
         else:
             await asyncio.wait([task], timeout=_POLL_EVERY_S)
