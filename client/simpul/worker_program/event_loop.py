@@ -27,9 +27,11 @@ def program_runner() -> Iterator[asyncio.Runner]:
 
 
 def _shared_loop() -> asyncio.AbstractEventLoop | None:
-    """With nest_asyncio, all calls of `asyncio.run` share one loop, in which the import may have opened connections."""
+    """With nest_asyncio, all calls of `asyncio.run` share one loop, in which the import may have opened connections.
+    A loop that the program already runs in another thread is left alone.
+    """
     if hasattr(asyncio, "_nest_patched"):
         with suppress(RuntimeError):  # the program has since installed a policy that has no loop
             loop = asyncio.get_event_loop()
-            return None if loop.is_closed() else loop
+            return None if loop.is_closed() or loop.is_running() else loop
     return None
