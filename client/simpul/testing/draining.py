@@ -7,15 +7,12 @@ import logging
 import sys
 import time
 from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor
-from contextvars import copy_context
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from simpul.aio.base_client import clients as async_clients
 from simpul.blocking.base_client import clients
 from simpul.common import clock
-from simpul.common.own_threads import in_own_thread
 from simpul.common.owner import new_process_name
 from simpul.errors import NotFound
 from simpul.outbox import in_tests
@@ -26,14 +23,13 @@ from simpul.queue.message import Attempt, Delivered
 from simpul.steps.children import ChildCalls
 from simpul.steps.retrying import LONG_BACKOFF_S
 from simpul.testing.leases import Lease
+from simpul.testing.threads import JobThread, in_new_thread, start_call
 from simpul.transport.call import Call, Flow
 from simpul.worker import task_schedules
 from simpul.worker.execution import result_or_raise, run, start_async
 from simpul.worker.registration import RegisteredWorker
 from simpul.worker.result_wait import NO_SLOT
 from simpul.worker.worker import Worker, running
-
-Result = TypeVar("Result")
 
 TICK_S = 0.001
 """The server counts milliseconds."""
@@ -80,20 +76,20 @@ class Drain:
             self._run_blocking()
             if _async_workers():
                 # This uses another thread, because this one may run an event loop.
-                with ThreadPoolExecutor(1) as thread:
-                    thread.submit(copy_context().run, asyncio.run, self._run_in_own_loop()).result()
+                start_call(asyncio.run, self._run_in_own_loop()).result()
             if not self._prepare_next_round():
                 return self._handled
 
     async def run_in_this_loop(self) -> int:
+        job_thread = JobThread()
         while True:
             for (store, publisher, topic, is_async), ids in in_tests.recorded():
                 if is_async:
-                    send = partial(in_own_thread, self._fixture._run)
+                    send = partial(in_new_thread, self._fixture._run)
                     await Sweeper(store, publisher, send, store.run).check(topic, ids)
-            await _in_thread(self._run_blocking)
+            await job_thread.run(self._run_blocking)
             await self._run_async()
-            if not await in_own_thread(self._prepare_next_round):
+            if not await in_new_thread(self._prepare_next_round):
                 return self._handled
 
     def _run_blocking(self) -> None:
@@ -215,15 +211,6 @@ def _blocking_workers() -> list[RegisteredWorker]:
 
 def _async_workers() -> list[RegisteredWorker]:
     return [worker for client in list(async_clients) for worker in client._workers]
-
-
-async def _in_thread(function: Callable[[], Result]) -> Result:
-    """With Django, that is the thread which has the test's database connection."""
-    if "django.db" not in sys.modules:
-        return await in_own_thread(function)
-    from asgiref.sync import sync_to_async  # noqa: PLC0415 - Django requires it
-
-    return await sync_to_async(function)()
 
 
 class _RetryPolicy:

@@ -7,10 +7,10 @@ import threading
 from contextvars import copy_context
 
 from simpul.blocking import Simpul
-from simpul.common.process import start_thread
 from simpul.error import SimpulError
 from simpul.queue import settling
 from simpul.queue.message import Attempt
+from simpul.testing.threads import UnpatchedThread
 from simpul.worker.registration import RegisteredWorker
 
 _EXTEND_AFTER = 1 / 3
@@ -28,13 +28,20 @@ class Lease:
         self._worker = worker
         self._attempt = attempt
         self._ended = threading.Event()
+        self._stopped = threading.Event()
 
     def __enter__(self) -> None:
-        self._thread = start_thread("simpul-drain-lease", copy_context().run, self._renew)
+        UnpatchedThread(target=copy_context().run, args=[self._run], name="simpul-drain-lease", daemon=True).start()
 
     def __exit__(self, *_: object) -> None:
         self._ended.set()
-        self._thread.join()
+        self._stopped.wait()
+
+    def _run(self) -> None:
+        try:
+            self._renew()
+        finally:
+            self._stopped.set()
 
     def _renew(self) -> None:
         source, message = self._worker.topic, self._attempt.message
