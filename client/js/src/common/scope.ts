@@ -48,7 +48,7 @@ export class Scope {
   mayBeFree = false;
   /** For a lock that is held: releases it without waiting for its function. */
   release: (() => Promise<void>) | undefined;
-  /** For a lock that is held: asks its function to stop, and keeps the lock. */
+  /** For a lock that is held or requested: asks its function to stop, and keeps the lock. */
   abortWork: ((reason: Error) => void) | undefined;
   /** For the outermost scope: the name of a numbered signal that the run has sent outside a step. */
   unstoredSend: string | undefined;

@@ -47,14 +47,18 @@ export async function withLock<Result>(
   if (typeof work !== "function") throw new TypeError("withLock needs the function to run as its last argument");
   const names = listOf(given);
   const run = async (scope?: Scope): Promise<Awaited<Result>> => {
-    if (scope) scope.lockNames = names;
+    let abortedWhileWaiting: Error | undefined;
+    if (scope) {
+      scope.lockNames = names;
+      scope.abortWork = (reason) => (abortedWhileWaiting ??= reason);
+    }
     const hold = await acquire(transport, names, options, scope);
     // In a job, `work` never ends if the job is suspended in it, and does not begin if it was suspended meanwhile.
     if (scope?.isClosed) await hold.end().then(() => new Promise(() => {}));
     if (!scope) return await runUnder(hold, work);
     scope.release = () => hold.revoke("its job was suspended or has ended");
     scope.abortWork = (reason) => hold.abortWork(reason);
-    if (scope.enclosingTimeout) hold.abortWork(scope.enclosingTimeout);
+    if (abortedWhileWaiting) hold.abortWork(abortedWhileWaiting);
     return await runUnder(hold, async () => {
       try {
         return await work(hold);

@@ -23,8 +23,8 @@ export interface Held {
   /** The fencing token of `name`. The protected resource can refuse a writer whose token is lower than the last. */
   readonly token: number;
   /**
-   * Aborted with `lock_lost` when the lock is lost, or only a fifth of its lease is left. The `timeoutMs` of a step around
-   * `withLock` aborts it with a TimeoutError, and the lock then stays held.
+   * Aborted with `lock_lost` when the lock is lost, or only a fifth of its lease is left. If a step times out during a
+   * `withLock` in it, that aborts it with a TimeoutError, and the lock stays held.
    */
   readonly signal: AbortSignal;
   /** For how long the lease is still valid unless it is renewed; 0 once the lock is lost or released. */
