@@ -20,7 +20,7 @@ from loadtest.cpu import cost_of
 from loadtest.operations import WAVE, Crowd
 from loadtest.rounds import figure, ratio, table
 from loadtest.stage import BenchError, Stage, pid
-from simpul_server.duties.schedules import REFUSED_S
+from simpul_server.duties.schedules import REFUSED_S, STAYS_FULL_S
 from simpul_server.lock.deadlock.wait_reporter import GRACE_S
 from simpul_server.queue.listing.own_topics import COUNT_EVERY_S
 from tests.harness.support import START_MOST_S, wait_until
@@ -213,6 +213,8 @@ def rows_of(stage: Stage, smaller: Cluster, larger: Cluster, kind: Kind) -> Iter
     usual = stage.size(kind.usual, 10)
     kind.build(larger, 10 * usual)
     kind.build(smaller, usual)
+    if kind is DUE_SCHEDULES and not stage.options.quick:
+        time.sleep(STAYS_FULL_S)
     avoids_counts = kind.is_counted and not stage.options.quick
     if avoids_counts:
         time.sleep(COUNT_EVERY_S)

@@ -30,6 +30,9 @@ PUBLISH_SCHEDULED = Script("queue.publish_scheduled", needs_memory=True)
 
 REFUSED_S = 0.25
 """Pause if a topic accepts no messages now. Its tick stays due."""
+STAYS_FULL_S = 10.0
+"""A full topic that has refused every tick for this long gets one attempt in each pass. Until then every schedule is
+tried, because they compete with other publishers for the room that consumers make."""
 DUE_MAX = 16
 """Number of schedules that one call of queue.due_schedules returns."""
 PARTITIONS_AT_ONCE = 4
@@ -46,9 +49,24 @@ class _Pass:
     blocked: int = 0
     """Number of schedules that have stayed due. The next page skips them, so that they do not starve the others."""
     refusals: dict[str, str] = field(default_factory=dict)
-    """For each topic that has refused its first tick, the error code."""
-    accepting: set[str] = field(default_factory=set)
-    """Topics that have accepted a tick. Their consumers may make room at any moment, so every schedule is tried."""
+    """For each topic that is paused or stays full, the error code."""
+    full_since_s: dict[str, float] = field(default_factory=dict)
+    """For each topic that this pass has found full, since when it has refused every tick."""
+    earlier_full_since_s: dict[str, float] = field(default_factory=dict)
+    """The same from the pass before. A topic that no longer refuses ticks is thus forgotten."""
+
+    def on_refused(self, topic: str, code: str) -> None:
+        if code == "topic_full":
+            now_s = steady_s()
+            since_s = self.full_since_s.setdefault(topic, self.earlier_full_since_s.get(topic, now_s))
+            if now_s - since_s < STAYS_FULL_S:
+                return
+        self.refusals[topic] = code
+
+    def on_accepted(self, topic: str) -> None:
+        self.refusals.pop(topic, None)
+        self.full_since_s.pop(topic, None)
+        self.earlier_full_since_s.pop(topic, None)
 
 
 def _needs_room(times: Times, spec: Spec, tick: int, now_ms: int) -> bool:
@@ -65,7 +83,7 @@ class FireSchedules:
         self._rates = rates
         self._topics = topics
         self._passes: dict[int, _Pass] = {}
-        """The unfinished passes, by the number of their partition."""
+        """The unfinished or next pass of each partition, by its number."""
         self._logged_at_s = -LOGGED_EVERY_S
         self._semaphore = asyncio.Semaphore(PARTITIONS_AT_ONCE)
         self._failures = FailureLog("publishing scheduled messages")
@@ -86,6 +104,7 @@ class FireSchedules:
         if len(reply.schedules) == DUE_MAX:
             self._passes[partition.number] = this_pass
             return 0.0
+        self._passes[partition.number] = _Pass(earlier_full_since_s=this_pass.full_since_s)
         return max(reply.left_ms / 1000, REFUSED_S if this_pass.blocked else 0.0) if reply.left_ms >= 0 else None
 
     async def _fire(self, due: Record, now_ms: int, assigned: DutyAssignment, this_pass: _Pass) -> bool:
@@ -115,13 +134,12 @@ class FireSchedules:
             fired, next_at = fired[:half], fired[half]
         part = f"schedule {name} of topic {topic_name}"
         if not reply.is_ok:
-            if topic_name not in this_pass.accepting:
-                this_pass.refusals[topic_name] = reply.code
+            this_pass.on_refused(topic_name, reply.code)
             if reply.code != "topic_paused":
                 self._failures.failed(reply.code, part)
             return False
         if fired:
-            this_pass.accepting.add(topic_name)
+            this_pass.on_accepted(topic_name)
         self._failures.succeeded(part)
         self._rates.published(topic, len(fired) * reply.fired)
         return True

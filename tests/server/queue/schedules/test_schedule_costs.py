@@ -1,12 +1,14 @@
 """Listing and retrying schedules reads and sends no more than it needs."""
 
 import re
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
+from simpul_server.duties import schedules as schedule_duty
 from simpul_server.duties.scheduler import DutyAssignment
-from simpul_server.duties.schedules import DUE_MAX, FireSchedules
+from simpul_server.duties.schedules import DUE_MAX, STAYS_FULL_S, FireSchedules
 from tests.harness.in_process.direct_node import DirectNode
 
 DAY_MS = 86_400_000
@@ -31,6 +33,13 @@ def duty(direct_node: DirectNode) -> FireSchedules:
     )
 
 
+@pytest.fixture
+def clock(monkeypatch: pytest.MonkeyPatch) -> SimpleNamespace:
+    clock = SimpleNamespace(now_s=0.0)
+    monkeypatch.setattr(schedule_duty, "steady_s", lambda: clock.now_s)
+    return clock
+
+
 async def publishes_of_one_pass(direct_node: DirectNode, duty: FireSchedules) -> int:
     direct_node.scripts.calls.clear()
     delay_s: float | None = 0
@@ -40,14 +49,16 @@ async def publishes_of_one_pass(direct_node: DirectNode, duty: FireSchedules) ->
 
 
 @pytest.mark.parametrize("cause", ["full", "paused"])
-async def test_topic_that_refuses_a_tick_is_tried_once_in_each_pass(
-    direct_node: DirectNode, duty: FireSchedules, cause: str
+async def test_topic_that_is_paused_or_stays_full_is_tried_once_in_each_pass(
+    direct_node: DirectNode, duty: FireSchedules, clock: SimpleNamespace, cause: str
 ) -> None:
     await direct_node.ask("/queue/publish", topic="t", data=1)
     await direct_node.ask("/queue/settings", topic="t", max_length=1 if cause == "full" else 1000)
     await direct_node.ask("/queue/pause", topic="t", publish=cause == "paused", consume=False)
     for number in range(SEVERAL_PAGES):
         await add_due(direct_node, f"s{number}")
+    assert await publishes_of_one_pass(direct_node, duty) == (SEVERAL_PAGES if cause == "full" else 1)
+    clock.now_s += STAYS_FULL_S
     assert [await publishes_of_one_pass(direct_node, duty) for _ in range(2)] == [1, 1]
 
     await direct_node.ask("/queue/settings", topic="t", max_length=1000)
@@ -55,21 +66,24 @@ async def test_topic_that_refuses_a_tick_is_tried_once_in_each_pass(
     assert [await publishes_of_one_pass(direct_node, duty) for _ in range(2)] == [SEVERAL_PAGES, 0]
 
 
-async def test_topic_that_is_being_drained_gets_more_ticks_in_the_same_pass(
-    direct_node: DirectNode, duty: FireSchedules
+async def test_full_topic_that_is_being_drained_is_tried_for_every_schedule(
+    direct_node: DirectNode, duty: FireSchedules, clock: SimpleNamespace
 ) -> None:
     await direct_node.ask("/queue/settings", topic="t", max_length=1)
     for number in range(SEVERAL_PAGES):
         await add_due(direct_node, f"s{number}")
-    for _page in range(3):
-        await duty.work(direct_node.keys.partition_of(b"t"), DutyAssignment(1, "n1"))
+    for accepted in range(3):
+        assert await publishes_of_one_pass(direct_node, duty) == SEVERAL_PAGES - accepted
+        clock.now_s += STAYS_FULL_S - 1
+        assert await publishes_of_one_pass(direct_node, duty) == SEVERAL_PAGES - accepted - 1
         (message,) = (await direct_node.ask("/queue/consume", topic="t", max=10))["messages"]
         await direct_node.ask("/queue/ack", topic="t", receipt=message["receipt"])
 
 
 async def test_full_topic_holds_back_no_schedule_that_needs_no_room_in_it(
-    direct_node: DirectNode, duty: FireSchedules
+    direct_node: DirectNode, duty: FireSchedules, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    monkeypatch.setattr(schedule_duty, "STAYS_FULL_S", 0)
     partition = direct_node.keys.partition_of(b"t")
     names = (f"t{number}" for number in range(10_000))
     neighbour = next(name for name in names if direct_node.keys.partition_of(name.encode()) is partition)
