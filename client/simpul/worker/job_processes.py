@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import os
 import signal
+import stat
 import sys
 from collections.abc import Callable
 from contextlib import suppress
@@ -18,17 +19,19 @@ _SCANS_MAX = 10
 """A process of another user cannot be suspended, and may keep starting new ones."""
 _PROMPT_SWITCH_S = 0.0001
 _NO_SWITCH_S = 60.0
+_STDOUT, _STDERR = 1, 2
 
 
 def exit_with_descendants(exit_code: int) -> NoReturn:
-    """Skips the exit handlers, and spares the descendants that have called `setsid`."""
+    """Skips the exit handlers, and spares log filters and the descendants that have called `setsid`."""
     try:
         if sys.platform != "win32" and hasattr(os, "getsid"):
             # Each read of the process table releases the GIL, and must get it back from the busy threads.
             sys.setswitchinterval(_PROMPT_SWITCH_S)
             descendants: set[int] = set()
             for _ in range(_SCANS_MAX):
-                family = descendants_of([os.getpid()], _others_with_same(os.getsid))
+                candidates = [process for process in _others_with_same(os.getsid) if not _is_log_filter(process.id)]
+                family = descendants_of([os.getpid()], candidates)
                 found = {process.id for process in family} - descendants
                 if not found:
                     break
@@ -58,6 +61,15 @@ def _others_with_same(id_of: Callable[[int], int]) -> list[Process]:
         return False
 
     return [process for process in list_processes(is_member) if not process.is_zombie]
+
+
+def _is_log_filter(pid: int) -> bool:
+    """Whether that process reads the worker's output, as after a script's `exec > >(tee log)`. Only Linux shows it."""
+    with suppress(OSError):
+        stdin = os.stat(f"/proc/{pid}/fd/0")
+        if stat.S_ISFIFO(stdin.st_mode):
+            return any(os.path.samestat(stdin, os.fstat(output)) for output in (_STDOUT, _STDERR))
+    return False
 
 
 def _resource_tracker_pid() -> int | None:
