@@ -46,8 +46,10 @@ def exit_with_descendants(exit_code: int) -> NoReturn:
 
 def kill_own_group_unless_alone() -> None:
     """For a child of `--processes`. One without other processes in its group lives on, and runs its exit handlers."""
-    if sys.platform != "win32" and hasattr(os, "killpg") and _others_with_same(os.getpgid):
-        os.killpg(os.getpgrp(), signal.SIGKILL)
+    if sys.platform != "win32" and hasattr(os, "killpg"):
+        others = {process.id for process in _others_with_same(os.getpgid)}
+        if others - {_fork_server_pid()}:
+            os.killpg(os.getpgrp(), signal.SIGKILL)
 
 
 def _others_with_same(id_of: Callable[[int], int]) -> list[Process]:
@@ -76,6 +78,12 @@ def _resource_tracker_pid() -> int | None:
     """This process of `multiprocessing` frees shared memory and semaphores after the others have ended."""
     tracker = getattr(sys.modules.get("multiprocessing.resource_tracker"), "_resource_tracker", None)
     return getattr(tracker, "_pid", None)
+
+
+def _fork_server_pid() -> int | None:
+    """This process of `multiprocessing` outlives its pools, and runs no work itself."""
+    server = getattr(sys.modules.get("multiprocessing.forkserver"), "_forkserver", None)
+    return getattr(server, "_forkserver_pid", None)
 
 
 def _signal_all(pids: set[int], number: int) -> None:
