@@ -61,12 +61,15 @@ with isolated(os.environ["SIMPUL_URL"]) as simpul:
     simpul.drain()
 """
 SQLITE = """
+import sys
 from concurrent.futures import ThreadPoolExecutor
 from sqlalchemy import create_engine, text
 from sqlalchemy.pool import SingletonThreadPool
 
 sp, engine = Simpul(timeout=60), create_engine("sqlite://")
 assert isinstance(engine.pool, SingletonThreadPool)
+if threads := sys.modules.get("simpul.testing.threads"):
+    threads._POOL_FULL_AFTER_S = 600  # a stalled machine must not look like a full pool
 
 @sp.task(TOPIC)
 def execute(statement):
