@@ -9,6 +9,7 @@ from collections.abc import Generator, Iterator
 from pathlib import Path
 
 import pytest
+import simpul.testing.server
 from click.testing import CliRunner
 from hypothesis import HealthCheck, settings
 from simpul.cli.main import cli
@@ -119,6 +120,13 @@ def _commands_are_invoked_through_their_program() -> Iterator[None]:
 def servers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, RedisServer]]:
     with ServersByFlavour(RedisServer, tmp_path_factory) as started:
         yield started
+
+
+@pytest.fixture(scope="session")
+def shared_movable_url(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
+    """The server of `simpul.testing`. Earlier tests may have moved its time."""
+    with simpul.testing.server.server(tmp_path_factory.mktemp("movable")) as url:
+        yield url
 
 
 @pytest.fixture(params=EXTREMES)

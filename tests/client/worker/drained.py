@@ -6,13 +6,11 @@ import pytest
 from simpul import AsyncSimpul
 from simpul.testing import SimpulFixture
 from simpul.testing.isolation import isolated
-from simpul.testing.server import server
 
 
 @pytest.fixture(scope="module")
-def movable_url(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    with server(tmp_path_factory.mktemp("server")) as url:
-        yield url
+def movable_url(shared_movable_url: str) -> str:
+    return shared_movable_url
 
 
 @pytest.fixture
