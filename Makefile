@@ -23,7 +23,7 @@ export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help run redis servers test test-core test-full test-slow test-release test-middle-pythons test-newest-python test-core-and-client test-full-newest-python test-all check check-rest check-release linters lint types imports lua node bun helm axe pyright js js-lint generate simulate-raft simulate mutants model job-programs fuzz chaos install-test upgrade-test hosts-test compose-test kubernetes-test pods-test version dist image celery-test django-test clients bench load clean
+.PHONY: help run redis servers test test-core test-full test-slow test-release test-middle-pythons test-newest-python test-core-and-client test-full-newest-python test-all check check-rest check-release linters lint types imports lua node bun helm axe pyright js js-lint generate simulate-raft simulate mutants model job-programs fuzz chaos second-faults other-environments install-test upgrade-test hosts-test compose-test kubernetes-test pods-test version dist image celery-test django-test clients bench load clean
 
 ##@ Start here
 
@@ -45,7 +45,7 @@ generate: $(VENV)/.test  ## Regenerate the derived files: errors, reference page
 check: linters test-full test-middle-pythons test-newest-python test-slow install-test  ## The linters and tests of CI. It leaves out check-release, long generated runs, other projects' suites, hosts, Compose and Kubernetes
 
 check-release:  ## What CI has no time for: full matrices, further seeds and faults, older releases, benchmark smoke runs
-	@$(MAKE) --no-print-directory --keep-going test-release test-full-newest-python
+	@$(MAKE) --no-print-directory --keep-going test-release test-full-newest-python upgrade-test second-faults
 
 ##@ While you change the code
 
@@ -99,10 +99,10 @@ test-full: $(VENV)/.test redis js  ## All tests that are not slow; installs the 
 
 # Many slow tests mostly wait, so more of them run at once.
 SLOW_TOOLS := $(VENV)/.test $(VENV)/.test-slow $(VENV)/.load redis js axe pyright
-test-slow: $(SLOW_TOOLS)  ## The slow tests of CI: real servers under faults, and repeats on other versions of Redis; takes ARGS
-	@$(PYTEST) -n 6 -m "slow and not release" $(ARGS)
+test-slow: $(SLOW_TOOLS)  ## The slow tests of CI: real servers under faults, and repeats on other versions of Redis; ARGS chooses among all slow tests
+	@$(PYTEST) -n 6 -m "$(if $(ARGS),slow,slow and not release)" $(ARGS)
 
-test-release: $(SLOW_TOOLS)  ## The slow tests that CI leaves out; takes ARGS
+test-release: $(SLOW_TOOLS)  ## The slow tests that CI leaves out
 	@$(PYTEST) -n 4 -m release $(ARGS)
 
 # Makes the target $(1) with the Python of version $(2), in an environment of its own.
@@ -123,6 +123,11 @@ test-core-and-client: $(VENV)/.test $(VENV)/.test-slow redis js
 
 test-full-newest-python:
 	@$(call on_python,test-full,$(NEWEST))
+
+# .ci/run installs these while the linters run.
+other-environments:
+	@for version in $(MIDDLE); do $(call on_python,build/venv-$$version/.core,$$version) || exit; done
+	@$(call on_python,build/venv-$(NEWEST)/.test build/venv-$(NEWEST)/.test-slow,$(NEWEST))
 
 test-all: test-full test-slow test-middle-pythons test-newest-python install-test check-release  ## The tests of check and check-release
 
@@ -155,6 +160,9 @@ chaos: SEEDS := 60
 chaos: $(VENV)/.test redis js  ## Real clusters under faults, SEEDS=60 runs; ARGS="--nemesis flushall" chooses some
 	@$(if $(ARGS),,$(BIN)/python -m pytest -q tests/chaos/self_tests/test_nemeses.py &&) $(BIN)/python -m tests.chaos --seeds $(SEEDS) --history build/chaos $(ARGS)
 	@$(if $(ARGS),,$(BIN)/python -m tests.chaos.second_faults --seeds $(SEEDS))
+
+second-faults: $(VENV)/.test redis js  ## All named scenarios of a second fault during a failover; needs HAProxy and Linux namespaces
+	@$(BIN)/python -m tests.chaos.second_faults --seeds 0 $(ARGS)
 
 ##@ Tests of installation and deployment
 

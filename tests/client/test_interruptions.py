@@ -13,7 +13,7 @@ from tests.client.operations import OPERATIONS, cached
 from tests.harness.network.scripted_server import ScriptedServer
 from tests.harness.support import DEADLINE_S, wait_until
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.asyncio_internals]
 
 
 class Interrupted(BaseException):

@@ -43,6 +43,7 @@ def test_a_heading_of_a_split_page_opens_on_its_new_page(page: Page) -> None:
     expect(page.get_by_role("heading", name="Restore Redis")).to_be_in_viewport()
 
 
+@pytest.mark.release
 def test_released_links_to_moved_sections_open_them(page: Page) -> None:
     """The test of the sidebar finds the anchors of the sections that have not moved."""
     links = [link for link in released_links() if "#" in link and link != "#".join(destination(link))]
@@ -55,12 +56,14 @@ def test_released_links_to_moved_sections_open_them(page: Page) -> None:
 
 
 @pytest.mark.parametrize(("link", "text"), [("worker.go", "package main"), ("OpenAPI 3.1", "operationId")])
+@pytest.mark.first_cases(1)
 def test_a_linked_file_opens_as_plain_text(page: Page, link: str, text: str) -> None:
     page.goto("/docs/guide/http.md")
     page.get_by_role("link", name=link).click()
     expect(page.locator("body > pre")).to_contain_text(text)
 
 
+@pytest.mark.release
 def test_sidebar_opens_every_page_with_its_anchors_and_colours_on_a_phone(page: Page) -> None:
     page.set_viewport_size(PHONE)
     page.goto("/docs/operate/change.md")  # the only page that the index does not list
@@ -151,6 +154,7 @@ def test_anchor_in_another_case_finds_its_heading(page: Page) -> None:
 
 
 @pytest.mark.parametrize("file", ["moved.json", "index.md"])
+@pytest.mark.first_cases(1)
 def test_page_opens_when_a_list_fails_to_load_and_the_next_click_loads_the_list(page: Page, file: str) -> None:
     fail_once(page, file)
     page.goto("/docs/guide/flask.md")
@@ -161,6 +165,7 @@ def test_page_opens_when_a_list_fails_to_load_and_the_next_click_loads_the_list(
 
 
 @pytest.mark.parametrize(("path", "script"), [("/docs/index.md", "highlight.js"), ("/", "topics.js")])
+@pytest.mark.first_cases(1)
 def test_page_advises_a_reload_when_a_script_fails_to_load(page: Page, path: str, script: str) -> None:
     fail_once(page, script)
     page.goto(path)

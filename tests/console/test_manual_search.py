@@ -74,6 +74,7 @@ def test_markup_and_patterns_in_a_query_stay_text(page: Page) -> None:
 
 
 @pytest.mark.parametrize("status", [404, 422])
+@pytest.mark.first_cases(1)
 def test_search_works_without_a_page_that_fails_to_load_and_adds_it_when_reopened(page: Page, status: int) -> None:
     open_manual(page)
     fail_once(page, "flask.md", status)

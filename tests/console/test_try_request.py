@@ -111,6 +111,7 @@ def test_edited_example_is_sent_after_confirmation_and_response_stays_text(page:
         ),
     ],
 )
+@pytest.mark.first_cases(1)
 def test_examples_work_in_sequence_without_copying_a_value(page: Page, group: str, operations: str) -> None:
     page.goto(API_PAGE)
     page.on("dialog", lambda dialog: dialog.accept())

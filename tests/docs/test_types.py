@@ -40,5 +40,6 @@ def test_the_examples_that_use_the_client_pass_mypy_strict(programs: Path) -> No
     assert done.returncode == 0, done.stdout + done.stderr
 
 
+@pytest.mark.release
 def test_the_examples_that_use_the_client_pass_pyright(programs: Path) -> None:
     assert_passes_pyright(programs, ".")

@@ -6,12 +6,14 @@ from pathlib import Path
 
 import pytest
 
+from tests.harness.suite.release_tier import cases
 from tests.job_programs import model, trial
 from tests.job_programs.scenario import FAULTS, OF_SAGAS, RELEASE, STEP, Job, Scenario, Worker, generate, replay_command
 
 pytestmark = pytest.mark.timeout(600)  # a trial has its own deadline, after which its history is printed
 
-SEEDS = range(1, 33)
+SEEDS = (4, 8, 9, 11, 14, 19, 26, 28, 29, 30)
+"""Those of CI. The first two tests check what they cover."""
 
 
 @pytest.fixture(scope="module")
@@ -37,7 +39,7 @@ def test_seeds_cover_sagas_children_and_cleanups_on_each_interpreter(kind: str) 
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("seed", cases(range(1, 33), in_ci=SEEDS))
 def test_job_programs_keep_their_guarantees(seed: int, shared: trial.Servers, tmp_path: Path) -> None:
     violations, history = trial.run(generate(seed), shared, tmp_path)
     print(history.timeline())
@@ -96,6 +98,7 @@ def _flushes_in_outbox_step(scenario: Scenario) -> bool:
         pytest.param(_flushes_in_outbox_step, ("neither a job nor a row in the outbox",), id="outbox after a flush"),
     ],
 )
+@pytest.mark.release
 def test_model_finds_bug_of_release(
     is_candidate: Callable[[Scenario], bool], expected: tuple[str, ...], shared: trial.Servers, tmp_path: Path
 ) -> None:

@@ -17,7 +17,6 @@ def bench(*arguments: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "name",
     [
@@ -39,6 +38,7 @@ def bench(*arguments: str) -> subprocess.CompletedProcess[str]:
         "middleware",
     ],
 )
+@pytest.mark.release
 def test_each_measurement_prints_figures(name: str) -> None:
     if name == "endpoints" and not shutil.which("wrk"):
         pytest.skip("no wrk on this machine")

@@ -4,6 +4,8 @@ import pytest
 
 from tests.client.worker.program.shop import Shop, log_at_exit
 
+pytestmark = pytest.mark.asyncio_internals
+
 TEST = """
 import faulthandler, threading
 from unittest import mock

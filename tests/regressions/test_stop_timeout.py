@@ -14,6 +14,8 @@ from tests.client.worker.program.shop import Shop, log_at_exit
 from tests.harness.process_state import is_running
 from tests.harness.support import DEADLINE_S, NodeProcess, wait_until
 
+pytestmark = pytest.mark.asyncio_internals
+
 WORKER = """
 import atexit, multiprocessing, subprocess
 from concurrent.futures import ProcessPoolExecutor

@@ -7,6 +7,8 @@ import pytest
 from tests.client.worker.program.shop import Shop, log_at_exit
 from tests.harness.nodes.releases import Release
 
+pytestmark = pytest.mark.asyncio_internals
+
 BLOCKING_JOB = """
 from simpul.worker import stop_timeout
 

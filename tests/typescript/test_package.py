@@ -76,6 +76,7 @@ def test_the_exported_types_describe_the_values(folder: Path) -> None:
 @pytest.mark.slow
 @pytest.mark.skipif(not shutil.which("bun"), reason="no Bun on this machine: see docs/contributing.md")
 @pytest.mark.parametrize("environment", ["env", "tls_env"])
+@pytest.mark.first_cases(1)
 def test_a_worker_runs_a_durable_job_under_bun(environment: str, folder: Path, request: pytest.FixtureRequest) -> None:
     env = {**request.getfixturevalue(environment), "DO_NOT_TRACK": "1"}
     assert run("bun", "--no-install", "bun.mjs", cwd=folder, env=env).split() == ["stopped"]
@@ -127,7 +128,7 @@ def test_a_throw_away_server_is_removed_by_stop_and_when_its_program_is_killed(f
         assert probe.connect_ex(("127.0.0.1", port)) != 0
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_the_install_command_of_the_guide_works_with_a_fresh_checkout(tmp_path: Path) -> None:
     built()  # skips without Node
     command = re.search(r"^npm install .*", (ROOT / "docs/guide/typescript.md").read_text(), re.MULTILINE)[0]

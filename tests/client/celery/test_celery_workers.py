@@ -58,6 +58,7 @@ def test_commands_and_settings_work_without_importing_simpul(nodes, tmp_path):
     assert f"prefix: {project.prefix}" in python("-m", "celery", "-b", url, "simpul")
 
 
+@pytest.mark.release
 def test_workers_and_senders_of_this_release_and_of_0_4_0_finish_each_others_work(nodes, tmp_path, sp):
     url, gate = url_of(nodes), tmp_path / "gate"
     project, old = Project(tmp_path, url), {"PYTHONPATH": Release(COMMITS["0.4.0"], tmp_path).python_path}

@@ -10,12 +10,13 @@ import simpul.celery  # noqa: F401 - registers simpul://
 from kombu import Connection
 
 from tests.celery.workers import url_of
+from tests.harness.suite.release_tier import cases
 from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, START_MOST_S, redis_server, wait_until
 
 pytestmark = pytest.mark.slow
 
 
-@pytest.fixture(scope="module", params=["redis", "simpul"])
+@pytest.fixture(scope="module", params=cases(["redis", "simpul"], in_ci=["simpul"]))
 def url(request, nodes, tmp_path_factory):
     if request.param == "simpul":
         yield url_of(nodes)

@@ -76,6 +76,7 @@ def test_signal_warns_of_pending_input_and_leaves_it_unread(sp: Simpul, name: Na
 @pytest.mark.slow
 @pytest.mark.parametrize("command", ["queue publish", "cache put"])
 @pytest.mark.parametrize("character", ["x", " "])
+@pytest.mark.each_value
 def test_endless_line_is_refused_with_the_limit(name: Name, command: str, character: str) -> None:
     done = shell(f"ulimit -v 400000 && tr '\\0' '{character}' < /dev/zero | simpul {command} {name()}")
     assert done.returncode == 1

@@ -13,6 +13,7 @@ from simpul import MessageUnknown, Simpul, SimpulError
 from tests.django.guide_project import create_project, environment, manage, run
 from tests.harness.databases.postgres import postgres_server
 from tests.harness.manual_pages import page
+from tests.harness.suite.release_tier import cases
 from tests.harness.support import START_MOST_S, RedisServer, cluster, free_port, redis_server, wait_until
 
 (SETTINGS,) = (block.text for block in page("docs/guide/outbox.md").blocks if "INSTALLED_APPS" in block.text)
@@ -51,7 +52,7 @@ def url(tmp_path_factory: pytest.TempPathFactory, redis: RedisServer) -> Iterato
         yield node.url
 
 
-@pytest.fixture(scope="module", params=["sqlite", pytest.param("postgresql", marks=pytest.mark.slow)])
+@pytest.fixture(scope="module", params=cases(["sqlite", "postgresql"], in_ci=["postgresql"]))
 def project(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory, url: str) -> Iterator[Path]:
     with postgres_server() if request.param == "postgresql" else nullcontext() as port:
         database = {"NAME": "postgres", "USER": "postgres", "HOST": "127.0.0.1", "PORT": port}

@@ -61,6 +61,7 @@ def history(kind, connection, name, seed):
 
 
 @pytest.mark.parametrize("seed", range(20))
+@pytest.mark.first_cases(5)
 def test_random_calls_have_the_same_outcomes_as_with_redis_py(sp, redis, name, seed):
     resource = name()
     with Redis.from_url(redis.url) as connection:

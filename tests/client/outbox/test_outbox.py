@@ -1,4 +1,7 @@
-"""The guarantees of the outbox, for each ORM. The tests that cover the queries of a store run in every set-up."""
+"""The guarantees of the outbox, for each ORM. The tests that cover the queries of a store run in every set-up.
+
+CI runs each test with each ORM and each database, and the first test in every set-up.
+"""
 
 import asyncio
 import json
@@ -27,6 +30,8 @@ from simpul.tasks import jobs
 from tests.client.outbox.orms import DEFAULTS, AsyncSqlAlchemy, Django, Orm, Setup, SqlAlchemy, opened
 from tests.client.outbox.setups import SERIALIZABLE, in_every_setup
 from tests.harness.support import DEADLINE_S, cluster, eventually, free_port, redis_server, wait_until
+
+pytestmark = pytest.mark.each_value
 
 DAY_S = 86400
 _SERIALIZABLE_SESSION = "SET SESSION TRANSACTION ISOLATION LEVEL SERIALIZABLE"
@@ -115,6 +120,7 @@ def test_burst_waits_until_the_relay_has_checked_its_rows(
 
 
 @in_every_setup
+@pytest.mark.each_value("kind", "database")
 def test_rollback_drops_the_jobs_of_its_transaction_or_savepoint(sp: Simpul, orm: Orm, note: Any, ran: list) -> None:
     with rolled_back(orm.transaction):
         orm.enqueue(note.call("transaction"))
@@ -176,6 +182,7 @@ def test_job_beyond_the_longest_delay_waits_in_its_row_and_an_expired_one_is_dro
 
 @pytest.mark.slow
 @in_every_setup
+@pytest.mark.each_value("kind", "database")
 def test_rows_of_dead_and_cancelled_jobs_are_deleted(sp: Simpul, orm: Orm, note: Any, ran: list) -> None:
     dead, cancelled = orm.commit(note.call("fail"), note.call("cancelled"))
     sp.job(note.topic, cancelled).cancel()
@@ -247,6 +254,7 @@ def test_stopping_worker_deletes_the_rows_of_its_last_jobs(
 
 
 @in_every_setup
+@pytest.mark.each_value("kind", "database")
 def test_running_relay_publishes_a_purged_job_again_and_then_backs_off(sp: Simpul, orm: Orm, note: Any) -> None:
     topic = sp.topic(note.topic)
     topic.pause(publish=False)
@@ -360,6 +368,7 @@ def test_job_that_the_cluster_would_refuse_raises_before_the_commit(orm: Orm, no
 @pytest.mark.slow
 @mock.patch.object(relay, "_BATCH_SIZE", 10)
 @in_every_setup
+@pytest.mark.each_value("kind", "database")
 def test_two_relays_run_each_job_of_a_backlog_once(
     sp: Simpul, orm: Orm, note: Any, ran: list, caplog: pytest.LogCaptureFixture
 ) -> None:

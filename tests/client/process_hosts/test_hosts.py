@@ -9,6 +9,7 @@ from urllib.request import urlopen
 import pytest
 
 from tests.client.process_hosts.hosts import HOSTS, Host, debian_uwsgi, newest_uwsgi
+from tests.harness.suite.release_tier import cases
 from tests.harness.support import DEADLINE_S, ROOT, wait_until
 
 pytestmark = pytest.mark.slow
@@ -37,7 +38,9 @@ def reports_of(host, folder, workers):
     return {file.stem: json.loads(file.read_text()) for file in folder.glob("*.report")}
 
 
-@pytest.mark.parametrize("history", ["only-imported", "used-before-fork", "replaced-workers"])
+@pytest.mark.parametrize(
+    "history", cases(["only-imported", "used-before-fork", "replaced-workers"], in_ci=["used-before-fork"])
+)
 @pytest.mark.parametrize("make_host", HOSTS.values(), ids=HOSTS)
 def test_each_worker_of_a_host_is_a_separate_client(make_host, history, *, sp, urls, name, tmp_path):
     subject = name()

@@ -38,6 +38,7 @@ def pass_retentions(cluster: TimedCluster, node: TimedNode, seconds: int = RETEN
 @on_virtual_time
 @pytest.mark.slow
 @pytest.mark.parametrize("policy", ["noeviction", "volatile-lru"])
+@pytest.mark.first_cases(1)
 def test_ten_times_the_rounds_leave_the_same_in_redis(cluster: TimedCluster, policy: str) -> None:
     cluster.redis.command(f"CONFIG SET maxmemory 1gb maxmemory-policy {policy}")
     try:

@@ -12,6 +12,7 @@ from simpul_server.store.scripts.trusted_time import SLEW_MAX
 from tests.cluster.lock_requests import Waiting, acquire, acquire_all, holder, in_partitions, release
 from tests.cluster.redis.simulated_replicas import with_replicas
 from tests.harness.metrics import metric
+from tests.harness.suite.release_tier import cases
 from tests.simulator.system.world import MS
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
@@ -95,6 +96,7 @@ def test_first_request_of_the_holder_after_a_jump_finds_its_hold(cluster: TimedC
     ids=["shared", "semaphore", "reentrant", "max_hold"],
 )
 @on_virtual_time
+@pytest.mark.each_value
 def test_every_kind_of_hold_lasts_until_its_release_after_a_jump(
     cluster: TimedCluster, held: dict[str, Any], asked: dict[str, Any], releases: int, by_s: int
 ) -> None:
@@ -145,7 +147,7 @@ def test_waiter_and_upgrade_are_not_granted_by_a_jump(cluster: TimedCluster) -> 
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("by_s", [0.3, 0.6, 0.7, 0.75, 0.8, 1.2])
+@pytest.mark.parametrize("by_s", cases([0.3, 0.6, 0.7, 0.75, 0.8, 1.2], in_ci=[0.7, 0.8]))
 @on_virtual_time
 def test_small_jump_shortens_a_lease_by_less_than_the_stated_bound(cluster: TimedCluster, by_s: float) -> None:
     _, one, two = cluster.leader_and_followers()

@@ -45,6 +45,7 @@ def retry_later(node: NodeProcess, receipts: list[str]) -> None:
 @pytest.mark.parametrize(
     ("end", "state", "is_kept"), [(succeed, "done", True), (fail, "dead", False), (retry_later, "delayed", False)]
 )
+@pytest.mark.first_cases(1)
 def test_draining_small_jobs_stays_below_maxmemory(
     tmp_path: Path, server: RedisServer, end: Callable[[NodeProcess, list[str]], None], state: str, *, is_kept: bool
 ) -> None:

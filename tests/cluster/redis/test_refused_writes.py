@@ -82,6 +82,7 @@ def test_data_loss_while_redis_refuses_writes_costs_one_generation_and_clients_g
 @pytest.mark.parametrize("reason", ["no replica", "no memory", "no disk"])
 @pytest.mark.parametrize("replica_for_s", [0, 1.5])
 @on_virtual_time
+@pytest.mark.each_value
 def test_after_a_role_change_and_back_every_node_names_why_writes_are_refused(
     cluster: TimedCluster, reason: str, replica_for_s: float
 ) -> None:

@@ -3,11 +3,13 @@
 from pathlib import Path
 
 _LONG = (
+    "chaos/second_faults/test_scenarios",
     "docs/test_examples",
     "observability/test_prometheus",
     "measuring/test_bench",
     "console/test_console",
     "typescript/test_faults",
+    "typescript/test_package",
     "cluster/operating/test_up",
     "cluster/raft/test_raft_processes",
     "server/raft/test_simulator",

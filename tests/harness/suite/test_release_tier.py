@@ -36,6 +36,11 @@ def test_named(letter, digit): pass
 
 @pytest.mark.parametrize("seed", cases([1, 2], in_ci=[1]))
 def test_seeds(seed): pass
+
+@pytest.mark.slow
+@pytest.mark.first_cases(1)
+@letters
+def test_variants(letter): pass
 """
 
 
@@ -52,5 +57,6 @@ def test_release_tier_gets_further_combinations_and_seeds_but_no_quick_case_of_a
         "named[a-2]",
         "named[b-2]",
         "seeds[2]",
+        "variants[b]",
     ]
-    assert "7 cases  test_sample.py" in output
+    assert "8 cases  test_sample.py" in output

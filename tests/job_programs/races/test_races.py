@@ -1,6 +1,6 @@
 """Races and gathers do what they would do in memory: in both clients, after outages, and across releases."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 import pytest
@@ -93,14 +93,18 @@ def test_replay_does_not_start_a_deferred_timeout_early(trial: Trial, kind: str)
     assert trial.stored_steps()["paid got paid"] == 10
 
 
-def test_generated_programs_run_as_in_memory_and_keep_their_winners_after_outages(trial: Trial, kind: str) -> None:
+@pytest.mark.parametrize("seeds", [range(3, 5), pytest.param([1, 2, *range(5, 13)], marks=pytest.mark.release)])
+def test_generated_programs_run_as_in_memory_and_keep_their_winners_after_outages(
+    trial: Trial, kind: str, seeds: Iterable[int]
+) -> None:
     with trial.worker(kind):
-        for seed in range(1, 13):
+        for seed in seeds:
             print("seed", seed)
             program = with_pitfall(generate(seed, can_cancel=kind == "python"), seed)
             trial.check(program, has_outages=seed % 4 == 0)
 
 
+@pytest.mark.release
 def test_job_passes_between_old_and_new_workers_and_through_an_old_export(
     trial: Trial, release: Release, movable_url: str
 ) -> None:
@@ -127,6 +131,7 @@ def test_job_passes_between_old_and_new_workers_and_through_an_old_export(
     trial.check_order_of_outcomes()
 
 
+@pytest.mark.release
 def test_new_worker_on_an_old_node_waits_for_one_call_at_a_time_and_warns(
     release: Release, server: RedisServer, tmp_path: Path, kind: str
 ) -> None:

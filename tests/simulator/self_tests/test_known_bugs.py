@@ -20,8 +20,8 @@ RUNS_MAX = 3
 """The first run nearly always finds the bug. The others run only if it does not."""
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("one", KNOWN_BUGS, ids=lambda one: one.name)
+@pytest.mark.release
 def test_a_known_bug_applies_to_the_sources(one: KnownBug) -> None:
     in_fork(one.inject)
 

@@ -9,6 +9,8 @@ from simpul import JobFailed, Retry, Simpul, current_job
 from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, RedisServer, shared_cluster, wait_until
 
+pytestmark = pytest.mark.release
+
 _OLD_PROGRAM = f"""
 import json, sys, simpul
 assert RELEASE_TREE in simpul.__file__
@@ -27,7 +29,6 @@ with sp.running_workers():
 """
 
 
-@pytest.mark.slow
 def test_worker_of_0_6_0_runs_children_and_its_client_reads_their_parent(tmp_path: Path, server: RedisServer) -> None:
     errors = [Retry(0)]
 

@@ -13,6 +13,8 @@ from simpul.testing.server import server
 from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import wait_until
 
+pytestmark = pytest.mark.release
+
 _OLD_CLIENT = """
 import sys, simpul
 assert RELEASE_TREE in simpul.__file__
@@ -23,7 +25,6 @@ with open(sys.argv[2], "w+b") as file:
 """
 
 
-@pytest.mark.slow
 def test_export_of_0_6_0_keeps_cleanups_failed_steps_and_children(tmp_path: Path) -> None:
     def exported_job(topic: str) -> tuple[object, object]:
         sp.topic(topic).export_to(file := io.BytesIO())

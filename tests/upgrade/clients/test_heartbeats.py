@@ -13,6 +13,8 @@ from tests.client.worker.running import workers_of
 from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, PATIENT, NodeProcess, RedisServer, keep_delegation, running
 
+pytestmark = pytest.mark.release
+
 
 async def cancel_after_a_report(node: NodeProcess, monkeypatch: pytest.MonkeyPatch) -> None:
     sp = AsyncSimpul(node.url, timeout=DEADLINE_S)
@@ -42,7 +44,6 @@ async def cancel_after_a_report(node: NodeProcess, monkeypatch: pytest.MonkeyPat
         await is_cancelled.wait()
 
 
-@pytest.mark.slow
 async def test_reporting_worker_gets_cancellations_from_each_node_of_a_mixed_cluster(
     tmp_path: Path, server: RedisServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:

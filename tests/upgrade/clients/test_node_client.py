@@ -9,8 +9,9 @@ from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import NodeProcess, redis_server, running
 from tests.typescript.package import install, run
 
+pytestmark = pytest.mark.release
 
-@pytest.mark.slow
+
 def test_batches_and_evictable_values_work_with_a_node_of_release_0_4_0(tmp_path: Path) -> None:
     (folder := tmp_path / "program").mkdir()
     install(folder)
@@ -33,7 +34,6 @@ def test_batches_and_evictable_values_work_with_a_node_of_release_0_4_0(tmp_path
     assert printed.split() == ["1", "2"]
 
 
-@pytest.mark.slow
 def test_durable_jobs_work_with_a_node_of_release_0_5_0_and_new_features_say_what_they_need(tmp_path: Path) -> None:
     (folder := tmp_path / "program").mkdir()
     install(folder)

@@ -15,6 +15,7 @@ from sqlalchemy import MetaData, create_engine, select
 from sqlalchemy.orm import Session
 
 from tests.harness.nodes.releases import COMMITS, Release
+from tests.harness.suite.release_tier import cases
 from tests.harness.support import DEADLINE_S, NodeProcess, redis_server, running, wait_until
 
 pytestmark = pytest.mark.slow
@@ -67,7 +68,7 @@ def url(release: Release, tmp_path_factory: pytest.TempPathFactory) -> Iterator[
             yield node.url
 
 
-@pytest.mark.parametrize("workers", [["old"], ["new"], ["old", "new"]], ids="+".join)
+@pytest.mark.parametrize("workers", cases([["old"], ["new"], ["old", "new"]], in_ci=[["new"]]), ids="+".join)
 def test_django_relays_run_the_rows_of_both_releases(
     release: Release, url: str, tmp_path: Path, workers: list[str]
 ) -> None:

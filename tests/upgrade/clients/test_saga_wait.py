@@ -13,7 +13,7 @@ from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, NodeProcess, redis_server, running
 from tests.typescript.package import install, run
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.release
 
 
 @pytest.fixture(scope="module")

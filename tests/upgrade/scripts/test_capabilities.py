@@ -7,7 +7,8 @@ import pytest
 
 from simpul_server.store.lua_build.bundle import shipped
 from simpul_server.store.scripts import capabilities
-from tests.harness.nodes.releases import COMMITS, Release
+from tests.harness.nodes.releases import COMMITS, LATEST, Release
+from tests.harness.suite.release_tier import cases
 
 CAPABILITIES = {name: value for name, value in vars(capabilities).items() if isinstance(value, capabilities.Capability)}
 _PRINT_ARGUMENTS = """
@@ -38,7 +39,7 @@ def test_shipped_scripts_have_every_capability() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("commit", COMMITS.values())
+@pytest.mark.parametrize("commit", cases(COMMITS.values(), in_ci=[LATEST]))
 def test_release_has_exactly_the_capabilities_listed_up_to_it(commit: str, tmp_path: Path) -> None:
     release = Release(commit, tmp_path)
     (bundle,) = (release.tree / "service").rglob("bundle.py")

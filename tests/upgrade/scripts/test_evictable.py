@@ -12,6 +12,8 @@ from tests.harness.nodes.edited_releases import activate, stage
 from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import NodeProcess, RedisServer, running, wait_until
 
+pytestmark = pytest.mark.release
+
 
 def write_in_every_way(client: Simpul, prefix: str) -> None:
     @client.cached(f"{prefix}:cached", ttl=60)
@@ -26,7 +28,6 @@ def write_in_every_way(client: Simpul, prefix: str) -> None:
     assert client.get_many(keys, strong=True) == dict(zip(keys, (1, 2, 3, 4), strict=True))
 
 
-@pytest.mark.slow
 def test_evictable_writes_fall_back_on_old_nodes_and_old_scripts(
     tmp_path: Path, server: RedisServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -9,6 +9,8 @@ from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import NodeProcess, RedisServer, running
 from tests.upgrade.stored_data import StoredData
 
+pytestmark = pytest.mark.release
+
 
 def test_old_scripts_serve_an_increment_and_refuse_what_they_lack(tmp_path: Path, server: RedisServer) -> None:
     stored = StoredData(COMMITS["0.2.0"], tmp_path / "stored")
@@ -22,7 +24,6 @@ def test_old_scripts_serve_an_increment_and_refuse_what_they_lack(tmp_path: Path
         assert node.ok("/cache/increment", key="new", must_exist=False)["value"] == 2
 
 
-@pytest.mark.slow
 def test_local_cache_keeps_nothing_from_a_node_of_0_4_0(tmp_path: Path, server: RedisServer) -> None:
     node = Release(COMMITS["0.4.0"], tmp_path).install(NodeProcess(tmp_path / "node", server.url))
     with running([node]), Simpul(node.url, local_cache=10) as one, Simpul(node.url, local_cache=10) as many:
@@ -42,7 +43,6 @@ def node_with(older: str, commit: str, tmp_path: Path, server: RedisServer) -> N
     return node
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("older", ["node", "scripts"])
 def test_rate_limit_of_0_10_0_works_and_its_wait_and_reset_name_the_release(
     tmp_path: Path, server: RedisServer, older: str
@@ -55,7 +55,6 @@ def test_rate_limit_of_0_10_0_works_and_its_wait_and_reset_name_the_release(
         assert [bool(sp.rate_limit("k", limit=1, per=600)) for _ in range(2)] == [True, False]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("older", ["node", "scripts"])
 def test_reset_of_0_11_0_works_without_a_result_and_rate_limits_names_the_release(
     tmp_path: Path, server: RedisServer, older: str

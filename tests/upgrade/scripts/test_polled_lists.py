@@ -8,8 +8,9 @@ import pytest
 from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import NodeProcess, RedisServer, running, wait_until
 
+pytestmark = pytest.mark.release
 
-@pytest.mark.slow
+
 def test_locks_waits_and_schedules_are_listed_with_the_scripts_of_0_11_0(tmp_path: Path, server: RedisServer) -> None:
     node = NodeProcess(tmp_path / "node", server.url)
     founder = NodeProcess(tmp_path / "node", server.url, HTTP_PORT=str(node.port))

@@ -9,8 +9,9 @@ from tests.harness.nodes.edited_releases import active, simpul, stage, upgrade
 from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, ROOT, NodeProcess, RedisServer, founders, running, wait_until
 
+pytestmark = pytest.mark.release
 
-@pytest.mark.slow
+
 def test_cluster_of_0_6_0_activates_the_scripts_after_a_premature_stage(tmp_path: Path, server: RedisServer) -> None:
     release = Release(COMMITS["0.6.0"], tmp_path)
     with running([release.install(node) for node in founders(tmp_path, server.url)]) as nodes:

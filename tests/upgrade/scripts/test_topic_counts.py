@@ -7,8 +7,9 @@ import pytest
 from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import NodeProcess, RedisServer, running
 
+pytestmark = pytest.mark.release
 
-@pytest.mark.slow
+
 def test_topics_and_tags_work_with_the_scripts_of_0_6_0(tmp_path: Path, server: RedisServer) -> None:
     node = NodeProcess(tmp_path / "node", server.url)
     founder = Release(COMMITS["0.6.0"], tmp_path).install(

@@ -13,7 +13,8 @@ from click.testing import CliRunner
 from simpul import Simpul
 from simpul.cli.main import cli
 
-from tests.harness.nodes.releases import COMMITS, Release, commits_since
+from tests.harness.nodes.releases import COMMITS, LATEST, Release, commits_since
+from tests.harness.suite.release_tier import cases
 from tests.harness.support import NodeProcess, RedisServer, redis_server, running, wait_until, wait_until_serving
 from tests.upgrade.stored_data import StoredData
 
@@ -101,7 +102,7 @@ def test_topic_export_of_each_format_is_imported_whole(
 
 
 @pytest.mark.needs_server("redis-7")
-@pytest.mark.parametrize("commit", commits_since("0.6.0"))
+@pytest.mark.parametrize("commit", cases(commits_since("0.6.0"), in_ci=[COMMITS["0.6.0"], LATEST]))
 def test_backup_of_a_release_is_restored_into_a_new_cluster(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, commit: str
 ) -> None:

@@ -61,6 +61,7 @@ def assert_clients_skip_key_hold(node: NodeProcess, folder: Path, caplog: pytest
     assert "upgrade all nodes to 0.12.0" in ended.stderr
 
 
+@pytest.mark.release
 def test_clients_warn_of_key_hold_on_an_old_node_and_apply_their_other_settings(
     tmp_path: Path, server: RedisServer, caplog: pytest.LogCaptureFixture
 ) -> None:

@@ -19,8 +19,16 @@ from tests.upgrade import contents
 from tests.upgrade.stored_data import RAFT_FILE, RELEASES, StoredData, unpack
 
 
-@pytest.mark.parametrize(("kind", "is_redis_restarted"), [("log", False), ("snapshot", False), ("log", True)])
-@pytest.mark.parametrize("release", RELEASES)
+@pytest.mark.parametrize(
+    ("release", "kind", "is_redis_restarted"),
+    [
+        pytest.param(
+            release, kind, is_restarted, marks=() if release == LATEST or kind == "snapshot" else pytest.mark.release
+        )
+        for release in RELEASES
+        for kind, is_restarted in [("log", False), ("snapshot", False), ("log", True)]
+    ],
+)
 def test_all_that_a_release_stored_can_be_used(
     tmp_path: Path, server: RedisServer, release: str, kind: str, is_redis_restarted: bool
 ) -> None:

@@ -6,7 +6,7 @@ from simpul import JobFailed, Simpul
 from tests.client.worker.program.shop import Shop, log_at_exit
 from tests.harness.support import DEADLINE_S, NodeProcess
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.asyncio_internals]
 
 # The worker of deploy n is stopped inside step n. That step hangs, or with FINISHES ends just after the stop timeout.
 SAGA = """

@@ -18,6 +18,8 @@ from tests.client.worker import drained
 from tests.client.worker.sample_jobs import start
 from tests.harness.support import DEADLINE_S
 
+pytestmark = pytest.mark.asyncio_internals
+
 movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp
 
 PROGRAM = """

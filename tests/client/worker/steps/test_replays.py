@@ -16,7 +16,7 @@ from simpul.transport.call import Call, Reply
 from tests.client.worker import drained
 from tests.client.worker.sample_jobs import Flaky, scan, start
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.asyncio_internals]
 Log = pytest.LogCaptureFixture
 movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp
 Body = Callable[[Any], Any]

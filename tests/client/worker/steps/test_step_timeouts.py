@@ -20,7 +20,7 @@ from tests.client.worker import drained
 from tests.client.worker.sample_jobs import start
 from tests.harness.support import DEADLINE_S, wait_until
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.asyncio_internals]
 movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp
 
 
@@ -42,6 +42,7 @@ async def hang_and_raise_another_error() -> None:
 
 @pytest.mark.parametrize("work", [hang, hang_and_swallow_the_cancellation, hang_and_raise_another_error])
 @pytest.mark.parametrize("is_async_client", [False, True])
+@pytest.mark.each_value
 def test_step_that_timed_out_fails_in_every_run_and_never_runs_again(
     sp: SimpulFixture, asp: AsyncSimpul, work: Any, is_async_client: bool
 ) -> None:

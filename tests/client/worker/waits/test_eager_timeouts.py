@@ -70,6 +70,7 @@ def test_eager_timeouts_refuses_a_value_that_is_not_a_bool(asp: AsyncSimpul, val
             register(eager_timeouts=value)(incident)
 
 
+@pytest.mark.release
 class TestOlderNode:
     @pytest.fixture
     def movable_url(self, server: RedisServer, tmp_path: Path) -> Iterator[str]:

@@ -13,7 +13,7 @@ from tests.client.worker import drained
 from tests.client.worker.waits.waiting_jobs import HOUR_S, pass_hour, race, start
 from tests.harness.support import DEADLINE_S
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.asyncio_internals]
 movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp
 
 

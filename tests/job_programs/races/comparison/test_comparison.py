@@ -30,15 +30,18 @@ def judge(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFacto
 
 
 @pytest.mark.parametrize("name", EXAMPLES)
+@pytest.mark.each_value
 def test_example_differs_from_the_release_only_by_its_correction(judge: Judge, name: str) -> None:
     judge.check_example(EXAMPLES[name])
 
 
 @pytest.mark.parametrize("seed", range(1, 5))
+@pytest.mark.each_value("judge")
 def test_generated_program_has_the_ledger_of_the_release(judge: Judge, seed: int) -> None:
     judge.check_generated(generate_for_comparison(seed, can_cancel=judge.kind == "python"))
 
 
+@pytest.mark.release
 def test_changes_since_0_8_0_are_detected_and_their_remedies_restore_the_effects(judge: Judge, tmp_path: Path) -> None:
     """docs/operate/earlier-releases.md has these programs."""
     shipping, survey = [wait("paid"), step("ship")], [sleep("pause", 1), step("survey")]

@@ -160,6 +160,7 @@ def test_chunk_extensions_and_trailers_have_the_limit_of_a_head(wire: Wire, rest
         (b"", None, "head_time"),
     ],
 )
+@pytest.mark.each_value
 def test_client_that_stalls_mid_request_is_disconnected(
     impatient: LoopNode, sent: bytes, status: int | None, limit: str
 ) -> None:

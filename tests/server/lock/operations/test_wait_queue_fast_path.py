@@ -85,6 +85,7 @@ class Scenario:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(2))
+@pytest.mark.first_cases(1)
 async def test_fast_paths_reply_publish_and_store_the_same_as_the_general_code(redis: Redis, seed: int) -> None:
     scenarios = []
     for is_general in (False, True):
