@@ -15,7 +15,14 @@ from simpul_server.runtime.clock import steady_s
 from simpul_server.store.connection.incarnation import Incarnation
 from simpul_server.store.connection.link import VERIFY_EVERY_S, Link
 from simpul_server.store.topology.observer import SURVEY_DIALS, Observer
-from simpul_server.store.topology.primary_rule import Accepted, Observation, Rank, better_primary, rank
+from simpul_server.store.topology.primary_rule import (
+    Accepted,
+    Observation,
+    Rank,
+    better_primary,
+    eligible_primaries,
+    rank,
+)
 
 log = logging.getLogger("simpul.store")
 
@@ -58,8 +65,9 @@ class MovingAddress(background.Daemon, work="following the address of Redis"):
         if self._move is None or self._move.connected != self._link.incarnation:
             return ""
         return (
-            f"{self._link.address} now leads to another primary ({self._move.other}), which is no promoted replica. "
-            f"This node still writes to the old one ({self._move.connected}), and the other lacks those writes."
+            f"{self._link.address} now leads to another primary ({self._move.other}), which is no promoted replica of "
+            f"the old one ({self._move.connected}). This node still writes to the old one, and the other lacks those "
+            "writes."
         )
 
     def on_misrouted_subscription(self) -> None:
@@ -89,6 +97,10 @@ class MovingAddress(background.Daemon, work="following the address of Redis"):
     def _in_sync_replicas(self) -> tuple[str, ...]:
         return self._link.barrier.copies.replicas if self._link.barrier else ()
 
+    def _has_intact_set(self) -> bool:
+        replicas = self._in_sync_replicas()
+        return bool(replicas) and not any(map(self._link.replica_contacts.is_silent, replicas))
+
     async def _check(self, connected: Incarnation, dials: int) -> None:
         found = await self._primaries_at_address(dials)
         if not found:
@@ -97,12 +109,13 @@ class MovingAddress(background.Daemon, work="following the address of Redis"):
             self._move = None
             return
         for _ in range(_SURVEYS_MAX):
-            if not self._is_conclusive(found):
+            if not self._is_conclusive(connected, found):
                 found += await self._primaries_at_address(SURVEY_DIALS)
         # An admitted server is the accepted one, and may hang: it is not asked.
         own = self._as_accepted(connected) if self._link.is_up else await self.observer.connected()
         if self._link.incarnation is not connected:
             return
+        own = own._replace(has_intact_set=self._has_intact_set())
         if better := better_primary(own, found, self.accepted):
             self._link.move_to(better.identity.run_id, "its address leads to a more recent primary")
         elif any(_is_same(server, connected) for server in found):
@@ -114,10 +127,12 @@ class MovingAddress(background.Daemon, work="following the address of Redis"):
     def _as_accepted(self, connected: Incarnation) -> Observation:
         return Observation(connected, False, self.accepted.cluster_id, self.accepted.generation)
 
-    def _is_conclusive(self, found: Collection[Observation]) -> bool:
+    def _is_conclusive(self, connected: Incarnation, found: Collection[Observation]) -> bool:
         """Whether further dials are needless. It takes many to show that the address has left a server."""
         is_known_move = self._move is not None and all(server.identity == self._move.other for server in found)
-        return is_known_move or any(rank(server, self.accepted) >= Rank.ACCEPTED for server in found)
+        own = self._as_accepted(connected)._replace(has_intact_set=self._has_intact_set())
+        eligible = eligible_primaries(own, found, self.accepted)
+        return is_known_move or any(rank(server, self.accepted) >= Rank.ACCEPTED for server in eligible)
 
     async def _primaries_at_address(self, dials: int) -> list[Observation]:
         return [server for server in await self.observer.at_address(dials) if server.identity.is_writable_primary]

@@ -24,6 +24,8 @@ class Observation(NamedTuple):
     """Whether it refuses writes until a replica connects."""
     own_address: str = ""
     """Empty if it was reached through the address in REDIS_URL."""
+    has_intact_set: bool = False
+    """Whether it has in-sync replicas, and none of them is silent. A node knows this only of its connected server."""
 
 
 class Accepted(NamedTuple):
@@ -83,11 +85,24 @@ def rank(server: Observation, accepted: Accepted) -> Rank:
     return Rank.SUCCESSOR
 
 
+def eligible_primaries(
+    connected: Observation, at_address: Collection[Observation], accepted: Accepted
+) -> Collection[Observation]:
+    """The servers whose rank counts when a node decides whether to leave the one that it is connected to.
+
+    A restored copy that had its own failover has the same rank as the last of several promoted replicas. But such a
+    series begins with a replica that falls silent.
+    """
+    if connected.has_intact_set and rank(connected, accepted) is Rank.ACCEPTED:
+        return [server for server in at_address if _has_data_directly(server.identity, accepted)]
+    return at_address
+
+
 def better_primary(
     connected: Observation, at_address: Collection[Observation], accepted: Accepted
 ) -> Observation | None:
     """The server for which a node leaves the one that it is connected to; None if it stays."""
-    best = _best_proven(at_address, accepted)
+    best = _best_proven(eligible_primaries(connected, at_address, accepted), accepted)
     if best is None:
         return None
     own_rank, best_rank = rank(connected, accepted), rank(best, accepted)
@@ -130,6 +145,12 @@ def objection(
     if was_replaced and not is_demoted and since_contact_s < ADDRESS_MOVE_S:
         return Objection(None)
     return None
+
+
+def _has_data_directly(identity: Incarnation, accepted: Accepted) -> bool:
+    """Whether a server is the accepted primary, or has its data from that primary with no other in between."""
+    is_known = identity.run_id in (accepted.run_id, *accepted.in_sync_run_ids)
+    return is_known or identity.earlier_replication_id == accepted.replication_id
 
 
 def _best_proven(servers: Collection[Observation], accepted: Accepted) -> Observation | None:

@@ -4,12 +4,13 @@ The operator or Sentinel *intends* one server to be the primary. After each even
 the node reacts, and one write is tried. That write is *misplaced* if another server than the intended one acknowledges
 it. Time passes only in the event `wait`.
 
-Left out: several nodes, hung servers, lagging replicas, a minimum above 0, races within one reaction, and that the
-leader asks nobody if Redis has never had a replica.
+Left out: several nodes, hung servers, races within one reaction, and that the leader asks nobody if Redis has never had
+a replica. maintenance_model.py adds lagging replicas and a minimum above 0.
 """
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
+from types import ModuleType
 from typing import NamedTuple
 
 from simpul_server.store.connection.incarnation import Incarnation
@@ -31,6 +32,8 @@ class Server(NamedTuple):
     has_generation: bool = False
     detached_as: str = ""
     """Either "replica" or "backup", if the operator has made it a primary that is not meant to be used."""
+    has_own_replica: bool = False
+    """Whether a replica outside the three hosts follows it."""
     # What the log says about this process:
     is_accepted: bool = False
     was_replaced: bool = False
@@ -61,12 +64,12 @@ class World:
         others = (Server(is_up=True, follows=0) if host <= count else Server() for host in HOSTS[1:])
         return cls((primary, *others), reachable).after(("wait",))
 
-    def after(self, *events: Event) -> "World":
+    def after(self, *events: Event, rule: ModuleType = primary_rule) -> "World":
         world = replace(self)
         for name, *arguments in events:
             getattr(world, name)(*arguments)
             world._replicate()
-            world._react(ADDRESS_MOVE_S if name == "wait" else 0)
+            world._react(rule, ADDRESS_MOVE_S if name == "wait" else 0)
             world._renumber_ids()
         return world
 
@@ -132,7 +135,7 @@ class World:
         self._change(host, is_up=True, replication_id="new", earlier_id=earlier_id, has_generation=has_generation)
 
     def attach(self, host: int) -> None:
-        self._change(host, is_up=True, follows=self.intended, is_backup=False, detached_as="")
+        self._change(host, is_up=True, follows=self.intended, is_backup=False, detached_as="", has_own_replica=False)
 
     def detach(self, host: int) -> None:
         self._stop_following(host)
@@ -222,7 +225,7 @@ class World:
             backup_run_ids=tuple(run_id for run_id, server in verified.items() if server.is_backup),
         )
 
-    def _react(self, waited_s: float) -> None:
+    def _react(self, rule: ModuleType, waited_s: float) -> None:
         host = self.link if self.is_primary(self.link) else next(iter(self.at_address()), None)
         if self.link is None:
             self.since_contact_s = max(self.since_contact_s, waited_s)
@@ -230,9 +233,11 @@ class World:
         if host is None:
             return
         at_address, accepted = [self.observe(other) for other in self.at_address()], self._accepted()
-        if better := primary_rule.better_primary(self.observe(host), at_address, accepted):
+        has_intact_set = {self.servers[member].follows for member in self.in_sync_hosts} == {host}
+        connected = self.observe(host)._replace(has_intact_set=has_intact_set)
+        if better := rule.better_primary(connected, at_address, accepted):
             host = int(better.identity.run_id)
-        objection = primary_rule.objection(
+        objection = rule.objection(
             self.observe(host),
             at_address + self._ask_known_servers(host),
             accepted,
@@ -244,6 +249,8 @@ class World:
             self.refused = host
             return
         if not self.observe(host).identity.is_same(accepted.run_id, accepted.replication_id):
+            if self.observe(host).lacks_replicas:
+                return  # Redis refuses the new fence
             self._begin_generation(host)
         self.link, self.since_contact_s = host, 0
         self._keep_in_sync(waited_s)

@@ -4,6 +4,7 @@ import pytest
 
 from simpul_server.store.topology.primary_rule import Accepted, better_primary, objection
 from tests.server.store.topology.address_model import Transition, World, transitions
+from tests.server.store.topology.maintenance_model import MaintainedWorld
 
 STARTS = {
     "lone": World.with_replicas(0),
@@ -123,6 +124,22 @@ def test_a_replaced_primary_waits_unless_its_successor_responds_as_a_replica():
 def test_a_primary_that_restarts_beside_a_detached_backup_is_not_refused():
     world = STARTS["two replicas"].after(("balance_from", 0), ("detach_backup", 1), ("restart", 0, "aof"))
     assert (world.link, world.is_write_acknowledged) == (0, True)
+
+
+@pytest.mark.parametrize("reachable", [True, False])
+@pytest.mark.parametrize("move", ["point_to", "balance_from"])
+def test_a_copy_that_had_its_own_failover_is_not_followed_while_the_set_is_intact(move, reachable):
+    world = MaintainedWorld.with_replicas(1, reachable=reachable).after(("restore_and_fail_over", 2), (move, 2))
+    assert (world.link, world.is_write_acknowledged) == (0, True)
+
+
+@pytest.mark.parametrize("start", ["two replicas", "unreachable replicas"])
+def test_the_second_of_two_promotions_is_followed(start):
+    assert STARTS[start].after(("promote", 1), ("fail_over", 2)).link == 2
+
+
+def test_a_promoted_replica_outside_an_intact_set_is_followed():
+    assert MaintainedWorld.with_replicas(2).after(("promote_lagging", 1), ("point_to", 1)).link == 1
 
 
 def test_a_successor_without_its_minimum_of_replicas_is_followed_only_when_the_address_has_left_the_primary():
