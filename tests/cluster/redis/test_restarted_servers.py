@@ -4,39 +4,13 @@ from contextlib import ExitStack
 
 import pytest
 
+from tests.cluster.redis.proxied_site import Site
 from tests.harness.clients.traffic import consume_all
-from tests.harness.network.proxy import Proxy, ProxyThread
 from tests.harness.nodes.raft_cluster import complete_replicas
 from tests.harness.redis.redis_servers import ask
-from tests.harness.support import DEFAULT_FLAVOUR, cluster, redis_server, server_binaries, wait_until
+from tests.harness.support import DEFAULT_FLAVOUR, server_binaries, wait_until
 
 pytestmark = pytest.mark.slow
-
-
-class Site:
-    """A node whose address leads to a primary with one in-sync replica."""
-
-    def __init__(self, stack, folder, flavour):
-        self._stack, self._folder, self._flavour = stack, folder, flavour
-        self.primary, self.replica = self.start_server("primary"), self.start_server("replica")
-        ask(self.replica, "REPLICAOF", "127.0.0.1", self.primary.port)
-        proxies = ProxyThread()
-        stack.callback(proxies.stop)
-        self.proxy = Proxy(proxies, self.primary.port)
-        (self.node,) = stack.enter_context(cluster(folder, f"redis://127.0.0.1:{self.proxy.port}", nodes=1))
-        wait_until(lambda: complete_replicas(self.node) == 1, "the replica to be verified")
-
-    def start_server(self, name):
-        server = redis_server(self._folder / name, self._flavour, "--repl-diskless-sync-delay", "0")
-        return self._stack.enter_context(server)
-
-    def publish(self, data):
-        body = {"topic": "t", "data": data, "request_id": data}
-        wait_until(lambda: self.node.post("/queue/publish", body).status == 200, "writes")
-
-    def warning(self, kind):
-        warnings = self.node.get("/cluster").json["early_warnings"]
-        return next((warning for warning in warnings if warning["kind"] == kind), None)
 
 
 @pytest.fixture
@@ -64,11 +38,50 @@ def test_a_killed_primary_that_returns_after_the_promotion_is_refused_until_the_
     site.primary.kill()
     ask(site.replica, "REPLICAOF", "NO", "ONE")
     site.primary.start()
-    reason = f"a more recent primary responds at 127.0.0.1:{site.replica.port}"
-    wait_until(lambda: reason in str(site.node.get("/cluster").json["wrong"]), "the refusal")
+    assert "address lead only to" in site.wait_for_fault(f"responds at 127.0.0.1:{site.replica.port}")
     site.proxy.target_port = site.replica.port
     site.publish("after")
     assert consume_all(site.node, "t") == ["before", "after"]
+
+
+@pytest.mark.parametrize("minimum", [0, 1])
+def test_a_primary_that_restarts_beside_a_detached_replica_is_accepted_once_that_server_stops(site, minimum):
+    site.start_replica("remaining", site.primary)
+    wait_until(lambda: complete_replicas(site.node) == 2, "both replicas to be verified")
+    for server in (site.primary, site.replica):
+        ask(server, "CONFIG", "SET", "min-replicas-to-write", minimum)
+    site.publish("before")
+    ask(site.replica, "REPLICAOF", "NO", "ONE")
+    ask(site.primary, "SAVE")
+    site.primary.kill()
+    site.primary.start("--min-replicas-to-write", str(minimum))
+    advice = site.wait_for_fault(f"responds at 127.0.0.1:{site.replica.port}")
+    assert "If you have only detached it, stop it" in advice
+    assert ("give it a replica" in advice) == bool(minimum)
+    site.replica.kill()
+    site.publish("after")
+    assert consume_all(site.node, "t") == ["before", "after"]
+
+
+def test_a_primary_that_restarts_after_a_detached_replica_has_stopped_is_never_refused(site):
+    site.publish("before")
+    ask(site.replica, "REPLICAOF", "NO", "ONE")
+    site.wait_for_fault("it has become a primary")
+    site.replica.kill()
+    ask(site.primary, "SAVE")
+    site.primary.kill()
+    site.primary.start()
+    site.publish("after")
+    assert consume_all(site.node, "t") == ["before", "after"]
+    assert "responds at" not in site.node.log.read_text()
+
+
+def test_the_refusal_of_a_primary_that_restarts_empty_advises_moving_to_the_detached_replica(site):
+    ask(site.replica, "REPLICAOF", "NO", "ONE")
+    site.primary.kill()
+    site.primary.start("--dbfilename", "missing.rdb")
+    site.wait_for_fault(f"a more recent primary responds at 127.0.0.1:{site.replica.port}")
+    assert "If you have only detached it" not in site.node.log.read_text()
 
 
 def test_the_status_warns_of_a_chained_replica(site):

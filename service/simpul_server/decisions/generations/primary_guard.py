@@ -21,7 +21,15 @@ from simpul_server.store.durability.removal_rule import ADDRESS_MOVE_S
 from simpul_server.store.durability.replica_probe import RESPONSE_S
 from simpul_server.store.durability.replication import replication_of
 from simpul_server.store.topology.observer import SURVEY_DIALS, Observer
-from simpul_server.store.topology.primary_rule import Objection, Observation, is_undisputed, objection
+from simpul_server.store.topology.primary_rule import (
+    Accepted,
+    Objection,
+    Observation,
+    Rank,
+    is_undisputed,
+    objection,
+    rank,
+)
 
 log = logging.getLogger("simpul.decisions")
 
@@ -77,7 +85,7 @@ class PrimaryGuard:
         )
         if found is not None:
             self._refused_since_s = min(self._refused_since_s, self._clock())
-            reason = _reason(found, was_replaced=was_replaced)
+            reason = _reason(found, candidate, accepted, was_replaced=was_replaced)
             raise Refused(StoreUnblessed(address=link.address, incarnation=accepted.run_id[:8], reason=reason))
 
     def _note_contact(self) -> None:
@@ -115,14 +123,22 @@ class PrimaryGuard:
         return self._last_responses.get(address)
 
 
-def _reason(found: Objection, *, was_replaced: bool) -> str:
+def _reason(found: Objection, candidate: Observation, accepted: Accepted, *, was_replaced: bool) -> str:
     if found.rival is None or was_replaced:
         return (
             "it was replaced, and is accepted again only when no node has reached its successor for "
             f"{ADDRESS_MOVE_S:g} s. Move the address to the successor. To return and lose the writes since the "
             "failover, stop the successor or make it a replica"
         )
+    address = found.rival.own_address or "the same address"
+    if rank(candidate, accepted) is Rank.LEVEL and rank(found.rival, accepted) is not Rank.ACCEPTED:
+        # Either server may have the later writes, and only the operator knows which.
+        preparation = "give it a replica and " if found.rival.lacks_replicas else ""
+        return (
+            f"a promoted or detached replica responds at {address}. If you have only detached it, stop it until "
+            f"writes resume. If a failover has promoted it, {preparation}let the address lead only to that server"
+        )
     return (
-        f"a more recent primary responds at {found.rival.own_address or 'the same address'}. Let the address lead only "
-        f"to that server. To give up its data instead, stop it, or keep the nodes from it for {ADDRESS_MOVE_S:g} s"
+        f"a more recent primary responds at {address}. Let the address lead only to that server. "
+        f"To give up its data instead, stop it, or keep the nodes from it for {ADDRESS_MOVE_S:g} s"
     )
