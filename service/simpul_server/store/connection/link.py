@@ -436,6 +436,7 @@ class Link(background.Daemon, work="redis link"):
         if self._barrier is not None:
             copies = self._barrier.copies
             self.wait_for(copies.replicas, copies.minimum, copies.excused)  # `appendonly` may have changed
+            self._barrier.keep_alive()
         if isinstance(published, hiredis.ReplyError):
             self._must_check_rights = True
         await self._verify_rights(server)

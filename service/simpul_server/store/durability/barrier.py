@@ -10,6 +10,7 @@ In a planned failover, the primary becomes a replica while callers wait. They pa
 """
 
 import asyncio
+import contextlib
 import logging
 from collections import deque
 from collections.abc import Callable, Sequence
@@ -20,7 +21,7 @@ from typing import Any, NamedTuple
 
 import hiredis
 
-from simpul_server.error_registry import OutcomeUnknown, StoreDiskFailed, StoreTooFewReplicas
+from simpul_server.error_registry import OutcomeUnknown, StoreBusy, StoreDiskFailed, StoreTooFewReplicas
 from simpul_server.errors import SimpulError
 from simpul_server.runtime import background
 from simpul_server.settings.redis_url import Server
@@ -140,6 +141,12 @@ class Barrier:
             self._fsync_is_late = True
             self._stall()
         self._start_rounds()
+
+    def keep_alive(self) -> None:
+        """Keep a proxy from closing the idle connection. A new one may reach another server at the same address."""
+        if self._multiplexer is not None and self._rounds is None:
+            with contextlib.suppress(StoreBusy):  # earlier pings are still in flight
+                self._multiplexer.send(_PING).cancel()
 
     def passed(self) -> "asyncio.Future[None]":
         """Wait until all that the primary has done so far is copied. Raises OutcomeUnknown."""
