@@ -100,6 +100,8 @@ def _lines(findings: Sequence["Finding"], *, has_electors: bool) -> Iterable[str
         yield from entry("note", f"no replica{of_some}: no failover is possible, and the data has no second copy")
     if not has_electors and any(finding.replicas for finding in findings):
         yield from entry("note", "a failover behind one address is less safe than with Sentinel's URL")
+        yield from entry("note", "to drain a host, fail over before you stop its node")
+        yield from entry("note", "if the address is that of HAProxy, use `balance roundrobin`")
     for promise, holds in zip(Promise, _promises(findings).values(), strict=True):
         yield from entry("promised", promise.value, "green") if holds else entry("at risk", promise.value, "yellow")
     for risk in dict.fromkeys(risk for finding in findings for risk in finding.risks):

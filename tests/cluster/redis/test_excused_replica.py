@@ -64,6 +64,29 @@ def test_a_late_move_to_an_excused_replica_gives_no_second_holder(cluster, fault
     assert "granted" not in codes
 
 
+@pytest.mark.parametrize(
+    ("node_stops", "address_moves_after_s", "outcome"),
+    [("before", 11, "lock_quarantine"), ("before", 2, "granted"), ("after", 11, "granted")],
+)
+@on_virtual_time
+def test_draining_a_host_causes_a_quarantine_only_if_its_node_stops_before_a_late_move(
+    cluster, node_stops, address_moves_after_s, outcome
+):
+    replica, _ = with_replicas(cluster)
+    _, staying, drained = cluster.leader_and_followers()
+    grant = acquire(staying, "held", "alice", ttl_ms=30_000)
+    if node_stops == "before":
+        drained.stop()
+    with promoted(cluster, replica) as successor:
+        cluster.pass_time(address_moves_after_s)
+        cluster.move_address(successor, cluster.nodes)
+        cluster.wait_until(lambda: publishes(staying), "writes at the new primary", 10)
+        if node_stops == "after":
+            drained.stop()
+        assert acquire(staying, "free", "bob").get("code", "granted") == outcome
+        assert bool(renew(staying, grant).get("renewed")) == (outcome == "granted")
+
+
 @on_virtual_time
 def test_an_excused_replica_that_stayed_complete_would_give_a_second_holder(cluster):
     with pytest.MonkeyPatch.context() as patch:
