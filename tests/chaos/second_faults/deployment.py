@@ -60,6 +60,8 @@ class Setup:
     """Whether REDIS_URL has only MOVING_NAME. That is also the only name in the certificate of Redis."""
     balance: str = ""
     """If it is set, the one address is that of an HAProxy with this algorithm."""
+    proxy_idle_s: int = 0
+    """If it is set, it replaces the manual's timeouts after which HAProxy closes an idle connection."""
     has_tls: bool = True
     are_replicas_hidden: bool = False
     """Whether replicas announce an address at which the nodes get no response, as at a provider."""
@@ -82,6 +84,7 @@ class Deployment:
         """Whether the nodes must offer combined puts. Earlier releases may lack them."""
         self._folder, self._flavour = folder, flavour
         self._stalled: set[str] = set()
+        self._stopped_nodes: set[str] = set()
         self._env_by_host: dict[str, dict[str, str]] = {}
         url = self._start_cluster() if setup.is_cluster else self._start_sentinels()
         self.nodes = dict(zip(NODES, self._start_nodes(url, release), strict=True))
@@ -158,7 +161,7 @@ class Deployment:
             host, env = self.network.add_machine()
             self.hosts["proxy"] = host
             servers = [self.servers[name].host for name in self.data_servers]
-            haproxy.start(self._folder, host, env, servers, self.setup.balance)
+            haproxy.start(self._folder, host, env, servers, self.setup.balance, idle_s=self.setup.proxy_idle_s)
         server = f"{user}:secret@{host}:{_PORT}"
         return f"rediss://{server}?ssl_ca_certs={self._folder}/ca.pem" if self.setup.has_tls else f"redis://{server}"
 
@@ -250,6 +253,10 @@ class Deployment:
             if process := (self.nodes.get(name) or self.servers[name]).process:
                 process.send_signal(number)
 
+    def stop_node(self, name: str) -> None:
+        self._stopped_nodes.add(name)
+        self.nodes[name].stop()
+
     def cut(self, side: Iterable[str], other_side: Iterable[str] = ()) -> int:
         """Without `other_side`, `side` is cut off from all other servers and nodes. Clients reach every node."""
         hosts = {self.hosts[name] for name in side if name in self.hosts}
@@ -276,6 +283,8 @@ class Deployment:
                 server.start()
         if not self.setup.sentinels and self.is_primary("candidate"):
             self.replicate("primary")
+        while self._stopped_nodes:
+            self.nodes[self._stopped_nodes.pop()].start()
 
     def rename_promoted_to_candidate(self) -> None:
         """With the shipped settings, Sentinel prefers neither replica."""
@@ -287,7 +296,11 @@ class Deployment:
 
     def responding(self, names: Iterable[str]) -> list[str]:
         running = {name for name, server in self.servers.items() if server.process} | self.nodes.keys()
-        return [name for name in names if name in running - self._stalled]
+        return [name for name in names if name in running - self._stalled - self._stopped_nodes]
+
+    def had_quarantine(self) -> bool:
+        """Whether the holds were ever restored while a node was missing."""
+        return any("without those of" in node.log.read_text() for node in self.nodes.values())
 
     def is_primary(self, name: str) -> bool:
         return self._replication(name)["role"] == "master"

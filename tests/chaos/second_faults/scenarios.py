@@ -21,6 +21,7 @@ from tests.chaos.second_faults.steps import (
     Skew,
     Stall,
     Step,
+    StopNode,
     Until,
     WinElection,
 )
@@ -40,6 +41,8 @@ class Scenario(NamedTuple):
     serves_before_repair: bool = False
     keeps_locks: bool = False
     """Whether the holders of default leases must keep them."""
+    avoids_quarantine: bool = False
+    steps_before_traffic: tuple[Step, ...] = ()
 
 
 SHIPPED = Setup(is_as_shipped=True)
@@ -165,6 +168,7 @@ def _behind_haproxy(balance: str) -> dict[str, Scenario]:
     reaches_all = balance == "roundrobin"
     in_sync, save = Until("in sync"), Command("primary", "SAVE")
     crash = [save, Kill(("primary",)), Until("promoted")]
+    crash_by_hand = [save, Kill(("primary",)), PromoteByHand()]
     restarts = [
         *_PLANNED,
         in_sync,
@@ -184,8 +188,16 @@ def _behind_haproxy(balance: str) -> dict[str, Scenario]:
             by_hand,
             fails_no_request=True,
         ),
+        "drain": Scenario(
+            [*_PLANNED, Until("accepted"), StopNode("follower2")],
+            replace(setup, minimum=1),
+            serves_before_repair=True,
+            keeps_locks=reaches_all,
+            avoids_quarantine=True,
+        ),
     }
     for data in ("rdb", "aof", "nothing"):
+        # With `first`, a node that has not written yet could not open the barrier's connection after the restart.
         scenarios[f"replica-restarts-from-{data}"] = Scenario(
             [*crash, Until("serving"), Restart("primary"), in_sync, save, Restart("primary", data), in_sync],
             setup,
@@ -196,9 +208,19 @@ def _behind_haproxy(balance: str) -> dict[str, Scenario]:
         scenarios[f"primary-returns-from-{data}"] = Scenario(returns, setup, keeps_locks=reaches_all)
     if reaches_all:
         scenarios["by-hand"] = Scenario([PromoteByHand()], by_hand, serves_before_repair=True, keeps_locks=True)
+        returns = [Cut(("proxy",), CANDIDATE), *crash_by_hand, Restart("primary", "rdb"), Until("restart decided")]
+        scenarios["by-hand-primary-returns"] = Scenario(
+            [*returns, HealCuts()], by_hand, serves_before_repair=True, keeps_locks=True
+        )
+        scenarios["drain-node-first"] = scenarios["drain"]._replace(steps=[StopNode("follower2"), *_PLANNED])
         scenarios["old-followers"] = Scenario(
             [*crash, Restart("primary", "rdb"), in_sync], replace(setup, has_old_followers=True)
         )
+    else:
+        # New connections reach only the old primary, and the nodes are idle for longer than the proxy's timeout.
+        # The manual's timeout would race with the index sweep, which writes once a minute.
+        idle = (*crash_by_hand, Until("serving"), Restart("primary"), Continue(35), Until("serving"))
+        scenarios["idle"] = Scenario([], replace(by_hand, proxy_idle_s=15), steps_before_traffic=idle)
     return {f"haproxy-{balance}-{name}": scenario for name, scenario in scenarios.items()}
 
 

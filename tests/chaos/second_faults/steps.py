@@ -6,6 +6,7 @@ import time
 from collections.abc import Callable
 from dataclasses import dataclass
 
+from simpul_server.store.connection.incarnation import describes
 from tests.chaos.second_faults.deployment import NODES, Deployment
 from tests.harness.nodes.raft_cluster import complete_replicas
 from tests.harness.redis.redis_servers import SERVICE, ask
@@ -120,6 +121,14 @@ class Kill:
 
 
 @dataclass
+class StopNode:
+    name: str
+
+    def __call__(self, site: Deployment) -> None:
+        site.stop_node(self.name)
+
+
+@dataclass
 class Stall:
     names: tuple[str, ...]
     for_s: float = 0
@@ -194,6 +203,13 @@ def _is_removed(site: Deployment) -> bool:
     return any(site.servers["candidate"].address not in view["in_sync"] for view in site.accepted("follower1").values())
 
 
+def _is_restart_decided(site: Deployment) -> bool:
+    """Whether the restarted primary was refused or accepted. A wrong acceptance is left to the verdict."""
+    run_id = site.servers["primary"].info("server")["run_id"]
+    is_accepted = any(describes(view["incarnation"], run_id) for view in site.accepted("leader").values())
+    return is_accepted or any("responds at" in str(node.get("/cluster").json["wrong"]) for node in site.nodes.values())
+
+
 def _is_in_sync(site: Deployment) -> bool:
     primary = site.sole_primary()
     is_in_use = primary is not None and all(primary.address in site.accepted(node) for node in NODES)
@@ -219,6 +235,7 @@ STAGES: dict[str, Callable[[Deployment], bool]] = {
 _CONDITIONS = STAGES | {
     "unverified": _is_unverified,
     "removed": _is_removed,
+    "restart decided": _is_restart_decided,
     "serving": _is_serving,
     "in sync": _is_in_sync,
 }
@@ -226,8 +243,8 @@ _CONDITIONS = STAGES | {
 
 @dataclass
 class Until:
-    """Wait for a stage, until the candidate is `unverified` or `removed` from the set, until all nodes are
-    `serving`, or until all replicas are `in sync`."""
+    """Wait for a stage, until the candidate is `unverified` or `removed` from the set, until the primary's
+    restart is decided, until all nodes are `serving`, or until all replicas are `in sync`."""
 
     condition: str
 

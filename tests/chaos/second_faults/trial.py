@@ -6,13 +6,14 @@ import shutil
 import subprocess
 import sys
 import time
+from collections.abc import Iterable
 from pathlib import Path
 from typing import NamedTuple
 
 from tests.chaos.second_faults import network
 from tests.chaos.second_faults.deployment import NODES, Deployment
 from tests.chaos.second_faults.scenarios import Scenario, scenario_of
-from tests.chaos.second_faults.steps import STAGE_S_MAX
+from tests.chaos.second_faults.steps import STAGE_S_MAX, Step
 from tests.chaos.second_faults.verdict import Verdict, judge
 from tests.chaos.second_faults.workload import Workload
 from tests.harness.clients.traffic import consume_all
@@ -52,13 +53,17 @@ def run(name: str, folder: Path, flavour: str = DEFAULT_FLAVOUR, release: str = 
     return Result(*json.loads(ended.stdout))
 
 
+def _run_steps(steps: Iterable[Step], site: Deployment) -> None:
+    for step in steps:
+        log.info("%s", step)
+        step(site)
+
+
 def _run_here(scenario: Scenario, site: Deployment, workload: Workload) -> Result:
     try:
         workload.wait_for_progress("traffic")
         workload.http_errors.clear()
-        for step in scenario.steps:
-            log.info("%s", step)
-            step(site)
+        _run_steps(scenario.steps, site)
         ended_s = time.monotonic()
         if scenario.serves_before_repair or scenario.fails_no_request:
             workload.wait_for_progress("service during the fault")
@@ -99,6 +104,8 @@ def _run_here(scenario: Scenario, site: Deployment, workload: Workload) -> Resul
     locks_lost = workload.lost_locks()
     if scenario.keeps_locks and locks_lost:
         violations.append(f"{locks_lost} held locks were lost")
+    if scenario.avoids_quarantine and site.had_quarantine():
+        violations.append("there was a quarantine")
     # A grant that was in flight at the last step does not count.
     granted_s = [at_s for at_s, _ in workload.grants if at_s > ended_s][1]
     return Result(
@@ -133,6 +140,7 @@ def _main(name: str, folder: str, flavour: str, release: str) -> None:
     logging.basicConfig(level=logging.INFO, format="%(asctime)s %(name)s %(message)s")
     scenario = scenario_of(name)
     site = Deployment(Path(folder), scenario.setup, flavour, release)
+    _run_steps(scenario.steps_before_traffic, site)
     print(json.dumps(_run_here(scenario, site, Workload(site, Path(folder)))))
 
 
