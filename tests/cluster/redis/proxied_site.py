@@ -2,7 +2,6 @@
 
 from tests.harness.network.proxy import Proxy, ProxyThread
 from tests.harness.nodes.raft_cluster import complete_replicas
-from tests.harness.nodes.releases import COMMITS, Release, require_commit
 from tests.harness.redis.redis_servers import ask
 from tests.harness.support import DEFAULT_FLAVOUR, cluster, redis_server, wait_until
 
@@ -10,18 +9,15 @@ from tests.harness.support import DEFAULT_FLAVOUR, cluster, redis_server, wait_u
 class Site:
     """A node whose address leads to a primary with one in-sync replica."""
 
-    def __init__(self, stack, folder, flavour=DEFAULT_FLAVOUR, version=""):
-        """With a `version`, the node is of that release."""
+    def __init__(self, stack, folder, flavour=DEFAULT_FLAVOUR, release=None):
+        """With a `release`, the node is of that release."""
         self._stack, self._folder, self._flavour = stack, folder, flavour
         self.primary = self.start_server("primary")
         self.replica = self.start_replica("replica", self.primary)
         proxies = ProxyThread()
         stack.callback(proxies.stop)
         self.proxy = Proxy(proxies, self.primary.port)
-        sources = {}
-        if version:
-            require_commit(COMMITS[version])
-            sources["PYTHONPATH"] = Release(COMMITS[version], folder).python_path
+        sources = {"PYTHONPATH": release.python_path} if release else {}
         (self.node,) = stack.enter_context(cluster(folder, f"redis://127.0.0.1:{self.proxy.port}", nodes=1, **sources))
         wait_until(lambda: complete_replicas(self.node) == 1, "the replica to be verified")
 

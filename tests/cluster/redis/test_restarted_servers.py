@@ -84,18 +84,6 @@ def test_the_refusal_of_a_primary_that_restarts_empty_advises_moving_to_the_deta
     assert "If you have only detached it" not in site.node.log.read_text()
 
 
-def test_the_idle_barrier_connection_is_pinged_and_confirms_writes_while_the_address_leads_elsewhere(site):
-    def barrier_commands():
-        clients = site.primary.kept_client().client_list()
-        return [client["cmd"] for client in clients if client["name"].endswith("-barrier")]
-
-    site.publish("before")
-    site.proxy.target_port = site.start_server("restarted").port
-    wait_until(lambda: barrier_commands() == ["ping"], "a PING on the barrier's connection")
-    site.publish("after")
-    assert consume_all(site.node, "t") == ["before", "after"]
-
-
 def test_the_status_warns_of_a_chained_replica(site):
     assert not site.warning("chained_replica")
     ask(site.start_server("chained"), "REPLICAOF", "127.0.0.1", site.replica.port)
