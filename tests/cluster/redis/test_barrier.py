@@ -76,6 +76,25 @@ async def test_barrier_wakes_redis_while_waitaof_blocks_and_does_not_wait_for_th
     waiting.close("the test is over")
 
 
+@pytest.mark.parametrize("reply", [b"+PONG", b"-NOPERM", b"-LOADING", b"-BUSY"])
+async def test_keep_alive_sends_nothing_during_a_round_and_its_late_reply_is_ignored(reply: bytes) -> None:
+    text = b"# Replication\r\nrole:master\r\nmaster_repl_offset:1\r\n"
+    info = b"$%d\r\n%b\r\n" % (len(text), text)
+    connection = Multiplexer(address="here", in_flight_max=100, timeout_s=600, on_lost=Mock())
+    connection.attach(Mock(**{"get_extra_info.return_value": None}))
+    waiting = Barrier(Mock(), incarnation.parse(b""), lambda: [b"key"], client_name="", timeout_s=600)
+    waiting._multiplexer = connection
+
+    waiting.keep_alive()
+    passed = waiting.passed()
+    await eventually(lambda: connection.in_flight == 5, "a PING and the four commands of a round")
+    waiting.keep_alive()
+    assert connection.in_flight == 5
+    connection.data_received(reply + b"\r\n:1\r\n" + info + b":0\r\n" + info)
+    await passed
+    waiting.close("the test is over")
+
+
 async def test_round_that_began_without_waitaof_does_not_pass_the_fsync_probe() -> None:
     """`appendonly` is switched on under `appendfsync no` while a round waits for a replica."""
     replica = b"slave0:ip=replica,port=1,state=online,offset=1,lag=0\r\n"

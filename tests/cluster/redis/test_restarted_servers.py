@@ -4,6 +4,7 @@ from contextlib import ExitStack
 
 import pytest
 
+from simpul_server.store.durability.removal_rule import ADDRESS_MOVE_S
 from tests.cluster.redis.proxied_site import Site
 from tests.harness.clients.traffic import consume_all
 from tests.harness.nodes.raft_cluster import complete_replicas
@@ -59,6 +60,8 @@ def test_a_primary_that_restarts_beside_a_detached_replica_is_accepted_once_that
     assert "If you have only detached it, stop it" in advice
     assert ("give it a replica" in advice) == bool(minimum)
     site.replica.kill()
+    # The usual deadline would outlast the refusal, which also ends by itself.
+    wait_until(lambda: site.node.get("/raft/state").json["generation"] > 1, "the acceptance", ADDRESS_MOVE_S * 0.75)
     site.publish("after")
     assert consume_all(site.node, "t") == ["before", "after"]
 
