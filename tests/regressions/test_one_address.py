@@ -44,7 +44,7 @@ def test_a_node_stays_and_warns_when_the_address_leads_to_a_copy_that_had_its_ow
     wait_until(has_decided, "a decision")
     site.publish("after")
     assert consume_all(site.node, "t") == ["before", "after"]
-    assert site.warning("address_moved")
+    assert "Do not stop the old primary or its replicas" in str(site.warning("address_moved"))
 
 
 def test_a_node_follows_two_promotions_in_a_row_that_began_with_an_in_sync_replica(site):

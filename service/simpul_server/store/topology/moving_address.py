@@ -38,8 +38,9 @@ _SURVEYS_MAX = 3
 """A proxy that chooses at random may skip a primary in one survey."""
 
 MOVE_ACTION = (
-    "Do not stop the old primary or restart the nodes. If the other server has only restarted, make it a replica. To "
-    "move to it, first move the address back and make it a replica. Promote it when `simpul status` shows it in sync."
+    "Do not stop the old primary or its replicas, or restart the nodes. If the other server has only restarted, make "
+    "it a replica. To move to it, first move the address back and make it a replica. Promote it when `simpul status` "
+    "shows it in sync."
 )
 
 
