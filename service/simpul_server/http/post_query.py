@@ -16,6 +16,7 @@ from simpul_server.http.field_hints import FieldHints
 REMOVAL_TARGETS = {
     "/queue/purge": ("topic", "subscription", "state", "ids", "group"),
     "/queue/cancel": ("topic", "subscription", "id"),
+    "/queue/rerun": ("topic", "subscription", "ids", "step", "stored_before_ms"),
     "/queue/delete": ("topic",),
     "/queue/unschedule": ("topic", "name"),
     "/queue/unsubscribe": ("topic", "subscription"),
@@ -29,6 +30,8 @@ REMOVAL_TARGETS = {
 
 `key` only gets a warning: gateways append their API key under that name, and no default takes its place.
 """
+_DRY_RUN = re.compile(r"dry([-_]?run)?", re.IGNORECASE)
+_FALSE_WORDS = ("false", "0", "no", "off", "none", "null")
 _OTHER_NUMBER = {"key": "keys", "keys": "key"}
 _LIST_INDEX = re.compile(r"(\[\d*\]|\.\d+)$")
 """HTTP libraries write the items of a list as `ids[]`, `ids[0]` or `ids.0`."""
@@ -41,6 +44,7 @@ class QueryRules:
 
     def __init__(self, path: str, hints: FieldHints) -> None:
         self.targets = REMOVAL_TARGETS.get(path, ())
+        self.guards_dry_run = path == "/queue/rerun"
         self.hints = hints
         self.fields_in = finder(*hints.names)
 
@@ -50,6 +54,7 @@ class PostQuery:
 
     def __init__(self, rules: QueryRules, target: bytes, body: bytes) -> None:
         self._targets = rules.targets
+        self._guards_dry_run = rules.guards_dry_run
         self._parameters = _parameters_of(target)
         fields = {name: field for name in self._parameters if (field := rules.hints.field_meant_by(name))}
         in_body = rules.fields_in(body) if fields else []
@@ -58,7 +63,11 @@ class PostQuery:
         self._ignored = set(self._fields.values()).difference(in_body)
 
     def compare(self, request: msgspec.Struct) -> None:
-        """Raises FieldInvalid if the request would remove something other than what the query names."""
+        """Raises FieldInvalid if the request would remove something other than what the query names, or if only
+        the query asks for a dry run."""
+        if self._guards_dry_run and not _value_of(request, "dry_run") and self._asks_for_dry_run():
+            reason = "only the query asks for a dry run. A POST ignores its query: put it in the body"
+            raise FieldInvalid(field="dry_run", reason=reason)
         for name, field in self._fields.items():
             value, texts = _value_of(request, field), self._parameters[name]
             if _agrees(texts, value):
@@ -67,6 +76,11 @@ class PostQuery:
             if field in self._targets and any(texts):
                 reason = "the query names another target than the body. A POST ignores its query: put it in the body"
                 raise FieldInvalid(field=field, reason=reason)
+
+    def _asks_for_dry_run(self) -> bool:
+        """A parameter without a value asks for one, too."""
+        names = (name for name in self._parameters if _DRY_RUN.fullmatch(name))
+        return any(text.lower() not in _FALSE_WORDS for name in names for text in self._parameters[name])
 
     @property
     def warning(self) -> str | None:

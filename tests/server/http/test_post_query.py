@@ -68,6 +68,21 @@ def test_warning_names_only_ignored_fields(node: NodeProcess, target: str, body:
     assert node.ok(target, **body).get("warning") == expected
 
 
+@pytest.mark.parametrize("query", ["dry_run=true", "dry_run", "dryRun=1", "dry-run=yes", "dry_run=0&dry_run=True"])
+def test_rerun_is_refused_if_only_its_query_asks_for_a_dry_run(node: NodeProcess, query: str) -> None:
+    body = {"ids": ["j"], "step": "price"}
+    for refused in (body, {**body, "dry_run": False}):
+        response = node.post(f"/queue/rerun?{query}", refused)
+        assert (response.status, response.json.get("field")) == (422, "dry_run")
+    assert node.ok(f"/queue/rerun?{query}", **body, dry_run=True)["jobs"]
+
+
+@pytest.mark.parametrize("query", ["key=s3cret", "name=app", "dry_run=false", "id=j&step=price"])
+def test_rerun_and_search_accept_a_query_that_contradicts_nothing(node: NodeProcess, query: str) -> None:
+    assert node.ok(f"/queue/rerun?{query}", ids=["j"], step="price")["jobs"]
+    assert node.ok(f"/queue/search?{query}", topic="query", key="k")["messages"] == []
+
+
 def test_worker_with_topic_only_in_query_keeps_working(node: NodeProcess) -> None:
     node.ok("/queue/publish?topic=mails", data=1)
     delivery = node.ok("/queue/consume?topic=mails")
