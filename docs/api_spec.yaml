@@ -4909,7 +4909,7 @@ paths:
   /queue/search:
     post:
       operationId: searchMessages
-      summary: Find the messages that contain a text, in all states, page by page.
+      summary: Find the messages that contain a text or have an ordering key, in all states, page by page.
       description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
@@ -15081,7 +15081,8 @@ components:
             maxLength: 512
             minLength: 1
           maxItems: 1000
-          description: Removes the messages with these ids.
+          description: Removes the messages with these ids. With the `state` dead, only those that are dead letters, moved
+            ones included.
         group:
           type: string
           maxLength: 12
@@ -15389,13 +15390,17 @@ components:
           maxLength: 2048
           pattern: ^[A-Za-z0-9_=-]*$
           description: 'Value of `cursor` in the previous page. Default: `""`.'
+        key:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Finds only messages with exactly this ordering key. Give `text`, `key` or both.
         request_id:
           type: string
           minLength: 1
           maxLength: 512
           description: Ignored, because a repeat of this request is harmless.
-      required:
-      - text
       additionalProperties: false
     SettingsRequest:
       type: object
@@ -17682,9 +17687,40 @@ components:
           description: '`cancelling`: it is in flight, and its consumer is notified. It ends as `cancelled` when the delivery
             is nacked or times out, and as `done` if it is still acknowledged. `dead`: it is a dead letter that has moved,
             or is moving, to another topic.'
+        elsewhere:
+          $ref: '#/components/schemas/Elsewhere'
+          description: Given if the request may have missed messages that are in another queue.
       required:
       - cancelled
       - state
+    Elsewhere:
+      type: object
+      description: Messages that the request may have meant, and has not reached.
+      properties:
+        detail:
+          type: string
+          description: Where they are and what to do, for people.
+        subscriptions:
+          type: array
+          items:
+            type: string
+          description: The subscriptions of the topic. Each has its own messages.
+        dead_letter_topic:
+          type: string
+          description: The topic to which dead letters move.
+        moved_ids:
+          type: object
+          additionalProperties:
+            type: string
+          description: 'For up to 100 jobs that are kept here and were found in `dead_letter_topic`: the id of each in that
+            topic.'
+        source_topics:
+          type: array
+          items:
+            type: string
+          description: Topics whose dead letters are among the first ready messages of this one.
+      required:
+      - detail
     ChildrenProgress:
       type: object
       description: The outcomes of the children, or what the job must do next.
@@ -17943,6 +17979,9 @@ components:
           type: integer
           format: int64
           description: Number of dead letters that were grouped. If there are very many, these are the oldest.
+        elsewhere:
+          $ref: '#/components/schemas/Elsewhere'
+          description: Given if the request may have missed messages that are in another queue.
       required:
       - groups
       - others
@@ -18441,6 +18480,9 @@ components:
           $ref: '#/components/schemas/AwaitedJob'
           description: 'For a job in a saga that has ended, and for its waiting cleanups: a descendant or a cleanup that must
             end before the family goes on. It may be some seconds out of date.'
+        elsewhere:
+          $ref: '#/components/schemas/Elsewhere'
+          description: Given if the request may have missed messages that are in another queue.
       required:
       - id
       - message
@@ -18569,6 +18611,9 @@ components:
           type: integer
           format: int64
           description: Number of delayed messages that are left.
+        elsewhere:
+          $ref: '#/components/schemas/Elsewhere'
+          description: Given if the request may have missed messages that are in another queue.
       required:
       - kicked
       - left
@@ -18614,6 +18659,9 @@ components:
         settings:
           $ref: '#/components/schemas/TopicSettings'
           description: All settings, including those that were not changed.
+        elsewhere:
+          $ref: '#/components/schemas/Elsewhere'
+          description: Given by a pause of deliveries if the topic has subscriptions, which it does not pause.
       required:
       - topic
       - settings
@@ -18657,7 +18705,7 @@ components:
           type:
           - string
           - 'null'
-          description: Topic to which the dead letters move; null if they stay.
+          description: Topic to which dead letters move automatically. Without it, they stay.
         retention_ms:
           type:
           - integer
@@ -18950,6 +18998,9 @@ components:
             type: string
           description: Those of `ids` that stay because they are in flight; /queue/cancel ends them. Given only if there are
             any.
+        elsewhere:
+          $ref: '#/components/schemas/Elsewhere'
+          description: Given if the request may have missed messages that are in another queue.
       required:
       - purged
       - more
@@ -18964,7 +19015,8 @@ components:
         left:
           type: integer
           format: int64
-          description: Number of dead letters that are left. If not all ready messages could be checked, all of them are counted.
+          description: Number of dead letters that are left. If not all ready or waiting messages could be checked, all of
+            them are counted.
         skipped:
           type: integer
           format: int64
@@ -18975,6 +19027,20 @@ components:
           items:
             $ref: '#/components/schemas/SkippedJob'
           description: The first 100 of them, each with the reason.
+        more:
+          type: boolean
+          description: Given if the time for the letters of an ordering key ran out. Send another request to continue.
+        child_topics:
+          type: array
+          items:
+            type: string
+          description: 'After a restart: the topics in which a redrive would still run dead children of the earlier runs.'
+        warning:
+          type: string
+          description: Explains `child_topics`, or that letters wait for their ordering keys, for people.
+        elsewhere:
+          $ref: '#/components/schemas/Elsewhere'
+          description: Given if the request may have missed messages that are in another queue.
       required:
       - redriven
       - left
@@ -19005,6 +19071,22 @@ components:
           items:
             $ref: '#/components/schemas/RerunJob'
           description: In the order of `ids`, each once.
+        dead:
+          type: integer
+          format: int64
+          description: How many of the skipped jobs stay dead letters, moved ones included. Given only if there are any.
+        child_topics:
+          type: array
+          items:
+            type: string
+          description: The topics with descendants of the removed steps that are not marked as undone, so a redrive may run
+            them.
+        warning:
+          type: string
+          description: Explains `child_topics`, for people.
+        elsewhere:
+          $ref: '#/components/schemas/Elsewhere'
+          description: Given if the request may have missed messages that are in another queue.
       required:
       - jobs
     RerunJob:
@@ -19109,6 +19191,9 @@ components:
           type: integer
           format: int64
           description: Time of the response, in milliseconds since 1970 by the clock of Redis.
+        elsewhere:
+          $ref: '#/components/schemas/Elsewhere'
+          description: Given on the last page if further matches may be in another queue.
       required:
       - messages
       - cursor
@@ -19216,6 +19301,9 @@ components:
           $ref: '#/components/schemas/SignalOutcome'
           description: 'Only with `stored` does the job get this signal. `duplicate`: it has an earlier one of this name.
             `late`: its wait has timed out. `ended`: it is finished, or is a dead letter that moves to another topic.'
+        elsewhere:
+          $ref: '#/components/schemas/Elsewhere'
+          description: Given if the job has moved to a dead-letter topic.
       required:
       - outcome
     StoredStep:

@@ -174,6 +174,7 @@ LINES: dict[str, Callable[[Runner], Reply]] = {
     "queue.stop_children": lambda run: run.call(
         "queue.stop_children", "topic", stem="c", topic_name="topic", parent="p", count=1, offset=0
     ),
+    "queue.undo_children": lambda run: run.call("queue.undo_children", "topic", stem="c", count=1),
     "queue.advance_wind_down": lambda run: run.call(
         "queue.advance_wind_down", "topic", id="m1", revision=1, claimed_until=1, progress=b"\x80"
     ),

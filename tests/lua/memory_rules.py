@@ -46,6 +46,7 @@ ESSENTIAL = {
     "queue.stop_awaiting_child",
     "queue.stop_awaiting_cleanup",
     "queue.stop_children",
+    "queue.undo_children",
 }
 """Background work that must pass."""
 DISPENSABLE = {

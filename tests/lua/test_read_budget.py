@@ -278,7 +278,17 @@ def stop_large_children(run: Runner) -> None:
     assert run.counted()["ready"] == 0
 
 
+def undo_large_children(run: Runner) -> None:
+    left = len(IDS)
+    for index in range(left):
+        run.publish(Message(f"c-{index}", LARGEST))
+    while left:
+        left = run.call("queue.undo_children", "topic", stem="c", count=left).fields[0]
+    assert run.counted()["ready"] == 0
+
+
 SCENARIOS = [
+    undo_large_children,
     stop_large_children,
     *(time_out_with_large_journals, release_and_skip_large_journals, remove_journals_with_many_pages),
     *(redrive, kick_delayed_by_id, move_dead_letters_by_id, end_delays, expire, consume_behind_expired),

@@ -5,10 +5,12 @@
 --   state?: ready, delayed, waiting, dead or finished: remove messages in this state; topic: remove the whole topic; empty =
 --     remove the messages with the given ids
 --   is_forced?: 1 = remove the topic even while messages are in flight, empty = refuse that
---   id?+: of a message, empty = those in the state; with the state dead, only dead letters are removed
+--   id?+: of a message, empty = those in the state; with the state dead, only dead letters are removed, including those
+--     that have moved to or from another topic
 -- Replies:
 --   OK removed more inflight?:array: number of removed messages; more = 1 when the caller must call again to remove the rest;
 --     those of the given ids that stay because they are in flight
+--   FIELD_INVALID field:text: refused: ids are given with the state ready or waiting
 --   TOPIC_IN_USE why:text: refused: messages are in flight, or the topic has subscriptions, or it is a subscription that was
 --     not removed with queue.unsubscribe
 --   TOPIC_UNKNOWN: refused: the whole topic is to be removed, but there is none
@@ -20,6 +22,8 @@ local Ending = require("queue.lib.delivery.ending")
 local WaitingConsumers = require("queue.lib.delivery.waiting_consumers")
 local Job = require("queue.lib.jobs.job")
 local Due = require("queue.lib.storage.due")
+local Headers = require("queue.lib.storage.headers")
+local JobRecord = require("queue.lib.storage.job_record")
 local Message = require("queue.lib.storage.message")
 local Queue = require("queue.lib.storage.queue")
 local ReadBudget = require("queue.lib.storage.read_budget")
@@ -32,6 +36,10 @@ if early_reply then
   return early_reply
 end
 local state, config = ARGV.state, queue.config
+local has_ids = (ARGV[FIRST.id] or "") ~= ""
+if has_ids and (state == "ready" or state == "waiting") then
+  return { FIELD_INVALID, "id" }
+end
 -- A purge has twice the usual budget, because it sends none of the records back.
 queue.bytes_read = -Limits.script_read_bytes_max
 local batch_max = config.has_jobs and Limits.jobs_at_once_max or Limits.queue_move_max
@@ -104,12 +112,29 @@ local function purge_state(name, count)
   return purge_set(name == "dead" and queue.dead or queue.delayed, count)
 end
 
+-- Whether a dead letter has moved away and is kept here as finished, or was sent here by another topic.
+local function is_moved_letter(id)
+  local ended_as = JobRecord.read(queue.messages, id).state
+  if ended_as then
+    return ended_as == "dead"
+  end
+  -- Only the records of likely letters are read. Others would use up the budget in each repeat of the call.
+  local has_id_of_move = string.find(id, "~%x%x%x%x%x%x%x%x%x%x%x%x$") ~= nil
+  return has_id_of_move and Headers.was_sent_here(ReadBudget.read_record(queue, id))
+end
+
 -- Also returns the ids that are in flight, if there are any.
 local function purge_ids()
   local removed, is_left, running = 0, false, {}
   for at = FIRST.id, math.min(#ARGV, FIRST.id + Limits.queue_move_max - 1) do
     local id = ARGV[at]
     local is_selected = state == "" or redis.call("ZSCORE", queue.dead, id)
+    if not is_selected and state == "dead" then
+      if not ReadBudget.has_room(queue) then
+        return removed, removed > 0, running[1] and running
+      end
+      is_selected = is_moved_letter(id)
+    end
     if is_selected and redis.call("ZSCORE", queue.inflight, id) then
       running[#running + 1] = id
     elseif is_selected and redis.call("HEXISTS", queue.messages, id) == 1 then
@@ -145,11 +170,10 @@ local function purge_topic()
 end
 
 Memory.ignore_maxmemory(queue.due)
-local uses_ids = state == "" or (ARGV[FIRST.id] or "") ~= "" and state ~= "ready" and state ~= "waiting"
 local removed, more, running
 if state == "topic" then
   removed, more = purge_topic()
-elseif uses_ids then
+elseif state == "" or has_ids then
   removed, more, running = purge_ids()
 else
   removed, more = purge_state(state, batch_max)

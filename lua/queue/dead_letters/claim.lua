@@ -12,11 +12,12 @@
 --   id?+: of a message, empty = the first ones
 -- Replies:
 --   OK claimed_until:digits count more unexamined? letters[id:text delivered:bytes record:bytes reason:text traceback?:text
---     journal?:bytes unresumable?:text]: end of the claim in ms since 1970; count = number of messages that this request has
+--     journal?:bytes unresumable?:text child_topics?:text]:
+--     end of the claim in ms since 1970; count = number of messages that this request has
 --     claimed, including its earlier calls; more = 1 when there are other dead letters, 2 when there may be more among the ready
 --     messages; unexamined = number of given ids that the call did not reach; delivered and journal are described in
 --     queue/lib/storage/record; reason = redrive for a message that was ready. Unless `which` is dead, journal is the one with
---     which the job resumes, and unresumable says why it cannot (see queue/lib/jobs/redrive)
+--     which the job resumes, and unresumable says why it cannot (see queue/lib/jobs/redrive); child_topics as in queue.kick
 -- Complexity: O(n log m) with n = 1000 messages examined, or the ids, and m in the topic; see also queue/lib/storage/read_budget
 -- Retry: safe with the same request id; a retry claims what is left of the same messages
 local Idempotency = require("lib.idempotency")
@@ -72,8 +73,13 @@ local function claimable_letter(id, is_ready)
   local payload = ReadBudget.count_read(queue, queue.shared and (redis.call("HGET", queue.shared, id) or SharedPayloads.missing))
   local journal = ReadBudget.count_read(queue, queue.config.has_jobs and Journal.read(messages, id))
   local unresumable
+  local child_topics = {}
   if which ~= "dead" and queue.config.has_jobs then
-    journal, unresumable = Redrive.journal_after(queue, JobRecord.read(messages, id), journal, ARGV.restart == "1")
+    local job, restarts = JobRecord.read(messages, id), ARGV.restart == "1"
+    if restarts then
+      Redrive.add_child_topics(queue, job, journal, child_topics)
+    end
+    journal, unresumable = Redrive.journal_after(queue, job, journal, restarts)
   end
   return {
     id = id,
@@ -83,6 +89,7 @@ local function claimable_letter(id, is_ready)
     is_ready = is_ready,
     journal = journal,
     unresumable = unresumable,
+    child_topics = table.concat(child_topics, "\0"),
   }
 end
 
@@ -206,6 +213,7 @@ for place, letter in ipairs(found) do
   local traceback = redis.call("HGET", messages, Record.traceback_field .. letter.id) or ""
   local values = {
     letter.id, letter.delivered or "", letter.record, letter.reason, traceback, letter.journal or "", letter.unresumable or "",
+    letter.child_topics,
   }
   for _, value in ipairs(values) do
     reply[#reply + 1] = value

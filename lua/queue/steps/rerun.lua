@@ -1,7 +1,7 @@
 --- queue.rerun: remove a step and all later ones from the journal of a job, and let the job run again.
 -- Promises: a skipped job is unchanged. Any other has all its attempts again. One that had ended loses its expiry, and goes to the
---   end of its ordering key; any other keeps its expiry, and its slot if it holds one. The children of removed open steps are
---   cancelled. The journal records the rerun as an error of attempt 0.
+--   end of its ordering key; any other keeps its expiry, and its slot if it holds one. The children of removed steps are
+--   cancelled and marked as undone by a wind-down. The journal records the rerun as an error of attempt 0.
 -- KEYS: fence outcome queue
 -- ARGV:
 --   id: of the job
@@ -11,12 +11,14 @@
 --     received
 --   dry_run?: 1 = nothing is changed
 -- Replies:
---   OK reason:text step_count? steps?:array signals?:array: why the job is skipped (see simpul_server/queue/steps/rerun.py), or
---     empty; how many steps the rerun removes, and the first 100 names; the signals that need a choice
+--   OK reason:text step_count? steps?:array signals?:array groups?:bytes: why the job is skipped (see
+--     simpul_server/queue/steps/rerun.py), or empty; how many steps the rerun removes, and the first 100 names; the signals that
+--     need a choice; the children of the removed steps, packed as in queue/lib/jobs/wind_down
 -- Complexity: O(b + log m) with b bytes in the journal, about 1 MiB at most, and m messages of the topic
 local Idempotency = require("lib.idempotency")
 local WaitingConsumers = require("queue.lib.delivery.waiting_consumers")
 local CleanupEntry = require("queue.lib.jobs.cleanup_entry")
+local WindDown = require("queue.lib.jobs.wind_down")
 local ChildChecks = require("queue.lib.steps.child_checks")
 local Children = require("queue.lib.steps.children")
 local Journal = require("queue.lib.steps.journal")
@@ -154,6 +156,11 @@ end
 Journal.replace(queue, id, JournalCut.apply(text, cut, choices))
 Journal.add_error(queue, id, 0, "rerun from step " .. ARGV.name)
 cancel_removed_children()
+local groups = WindDown.groups_in(queue, table.concat(cut.steps))
+if groups[1] then
+  WindDown.begin_unawaited(queue, groups)
+  reply[#reply + 1] = cmsgpack.pack(groups)
+end
 if has_ended then
   requeue_ended_job()
 else

@@ -3,6 +3,7 @@ local CleanupEntry = require("queue.lib.jobs.cleanup_entry")
 local WindDown = require("queue.lib.jobs.wind_down")
 local ChildChecks = require("queue.lib.steps.child_checks")
 local Journal = require("queue.lib.steps.journal")
+local JournalEntry = require("queue.lib.steps.journal_entry")
 local JournalFailures = require("queue.lib.steps.journal_failures")
 local JobRecord = require("queue.lib.storage.job_record")
 local ReadBudget = require("queue.lib.storage.read_budget")
@@ -53,9 +54,33 @@ local function supersede_cleanups(queue, journal)
   end
 end
 
--- Keeps the dead letters of a saga's run from being redriven after a new run. An import does not mark released cleanups in `job`.
+-- An import does not mark released cleanups in `job`.
+local function is_saga_run(job, journal)
+  return JobRecord.is_in_saga(job) or CleanupEntry.has_cleanup(journal, "released")
+end
+
+-- Adds to `topics` those in which a restart of this job may leave dead children that a redrive would run. `topics` is a list of at
+-- most 100 names, and also their set.
+function Redrive.add_child_topics(queue, job, journal, topics)
+  if not job.children or is_saga_run(job, journal) then
+    return
+  end
+  local topics_max = 100
+  for _, entry in ipairs(JournalEntry.entries_in(journal, JournalEntry.step_section)) do
+    ReadBudget.count_work(queue, ReadBudget.journal_entry_cost)
+    local state = JournalEntry.state_of(entry)
+    if state == "children" or state == "child_failed" or JournalEntry.has_returned_failures(entry) then
+      local _, topic = ChildChecks.stem_and_topic(ChildChecks.check_of_step(entry))
+      if not topics[topic] and #topics < topics_max then
+        topics[#topics + 1], topics[topic] = topic, true
+      end
+    end
+  end
+end
+
+-- Keeps the dead letters of a saga's run from being redriven after a new run.
 function Redrive.supersede_run(queue, id, job, journal)
-  if JobRecord.is_in_saga(job) or CleanupEntry.has_cleanup(journal, "released") then
+  if is_saga_run(job, journal) then
     supersede_cleanups(queue, journal)
     WindDown.begin(queue, id, WindDown.groups_in(queue, journal), true, true)
   end

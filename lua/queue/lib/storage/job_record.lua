@@ -17,7 +17,7 @@
 --   in_saga               its parent was in a saga. A job that has cleanups is in one without this mark
 --   cleanup_of            of a released cleanup: the id of its job
 --   is_awaited            of a released cleanup: its job's parent waits for it
---   is_undone             a job above it was undone or restarted, so no redrive may run it
+--   is_undone             a job above it was undone, restarted or rerun, so no redrive may run it
 --   is_superseded         a job above it was restarted, so no redrive may run it. A child with this mark has passed it on
 --   has_dead_descendants  it is kept like a dead letter, so that a later wind-down finds them. Its own dead cleanup counts, too
 --

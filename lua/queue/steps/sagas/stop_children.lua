@@ -22,14 +22,11 @@
 -- Retry: always safe
 local Memory = require("lib.memory")
 local Limits = require("limits")
-local Ending = require("queue.lib.delivery.ending")
+local ChildStop = require("queue.lib.delivery.child_stop")
 local WaitingConsumers = require("queue.lib.delivery.waiting_consumers")
 local Chain = require("queue.lib.jobs.chain")
-local Redrive = require("queue.lib.jobs.redrive")
 local WindDown = require("queue.lib.jobs.wind_down")
 local Children = require("queue.lib.steps.children")
-local Journal = require("queue.lib.steps.journal")
-local JobRecord = require("queue.lib.storage.job_record")
 local Queue = require("queue.lib.storage.queue")
 local ReadBudget = require("queue.lib.storage.read_budget")
 
@@ -39,35 +36,6 @@ if refusal then
 end
 local stem, count = ARGV.stem, tonumber(ARGV.count)
 local undoes, supersedes = ARGV.undoes == "1", ARGV.supersedes == "1"
-
-local function mark_stopped(id, job, is_superseded)
-  Queue.mark_jobs(queue)
-  JobRecord.mark_stopped(queue.messages, id, job, undoes, is_superseded)
-end
-
--- Cancels an unfinished child. One that has ended passes `undoes` and `supersedes` on to its own children, once.
-local function stop_child(id)
-  local state, job = Children.state_of_child(queue, id)
-  if state == "unfinished" then
-    mark_stopped(id, job)
-    if not job.is_cancelled then
-      Ending.cancel(queue, id, job)
-    end
-  elseif undoes and state == "vanished" then
-    -- Its record is gone, but its wind-down may remain. That begins again, with no new groups, if it lacks one of the marks.
-    local wind_down = WindDown.read(queue, id)
-    if wind_down and (not wind_down.undoes or supersedes and not wind_down.supersedes) then
-      WindDown.begin(queue, id, {}, true, supersedes)
-    end
-  elseif supersedes and not job.is_superseded and (state ~= "done" or job.children) then
-    mark_stopped(id, job, true)
-    Redrive.supersede_run(queue, id, job, ReadBudget.count_read(queue, (Journal.read(queue.messages, id))))
-  elseif undoes and not job.is_undone and (state == "dead" or job.children) then
-    mark_stopped(id, job)
-    local journal = ReadBudget.count_read(queue, (Journal.read(queue.messages, id)))
-    WindDown.begin(queue, id, WindDown.groups_in(queue, journal), true)
-  end
-end
 
 -- A batch reports only the first end of a child, and not that of a wind-down which began later.
 local function await_wind_down(id)
@@ -86,7 +54,7 @@ local stopped, settled, has_dead, unsettled_id = 0, 0, false, nil
 while stopped < math.min(count - ARGV.offset, Limits.jobs_at_once_max) and ReadBudget.has_room(queue) do
   stopped = stopped + 1
   local id = Children.child_id(stem, count - ARGV.offset - stopped)
-  stop_child(id)
+  ChildStop.stop(queue, id, undoes, supersedes)
   -- All children are stopped, but only those before the first unsettled one count as settled.
   if not unsettled_id then
     local state, job = Children.state_of_child(queue, id)

@@ -1,6 +1,7 @@
 """Make delayed messages ready now."""
 
 import msgspec
+from msgspec import UNSET, UnsetType
 
 from simpul_server.api.memory_classes import BEGUN
 from simpul_server.api.names import Name, RequestId
@@ -10,9 +11,11 @@ from simpul_server.api.scope import Need
 from simpul_server.error_registry import SubscriptionUnknown
 from simpul_server.limits import QUEUE_MOVE_MAX
 from simpul_server.queue.admin.inspect import state_of
+from simpul_server.queue.admin.whereabouts import Whereabouts
 from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.context import QueueContext
-from simpul_server.queue.dead_letters.skipped_jobs import SKIPPED_MAX
+from simpul_server.queue.dead_letters.skipped_jobs import SKIPPED_MAX, RedriveNotes
+from simpul_server.queue.elsewhere import Elsewhere
 from simpul_server.queue.fields import TOPIC_DEFAULT, Ids, MoveMax, checked_ids
 from simpul_server.store.scripts.multi_call_requests import Changes
 from simpul_server.store.scripts.script_call import Script
@@ -39,6 +42,8 @@ class Kicked(msgspec.Struct):
     """Number of messages that were made ready."""
     left: int
     """Number of delayed messages that are left."""
+    elsewhere: Elsewhere | UnsetType = UNSET
+    """Given if the request may have missed messages that are in another queue."""
 
 
 @operation(
@@ -54,9 +59,13 @@ async def kick(queues: QueueContext, request: KickRequest) -> Kicked:
     if request.ids == []:
         return Kicked(0, (await state_of(queues, request.topic, request.subscription)).delayed)
     identities = CallIdentities("queue.kick", request, request.request_id)
-    return await make_ready(
-        queues, request, identities, checked_ids(request.ids), request.max, skipped={}, state="delayed"
-    )
+    ids, whereabouts = checked_ids(request.ids), Whereabouts(queues, request.topic, request.subscription)
+    response = await make_ready(queues, request, identities, ids, request.max, notes=RedriveNotes(), state="delayed")
+    if not ids:
+        response.elsewhere = await whereabouts.of_topic(with_dead_letters=False)
+    elif response.kicked < len(ids):
+        response.elsewhere = await whereabouts.of_ids(ids)
+    return response
 
 
 async def make_ready(
@@ -66,13 +75,14 @@ async def make_ready(
     ids: list[str],
     count: int,
     *,
-    skipped: dict[str, str],
+    notes: RedriveNotes,
     **arguments: object,
 ) -> Kicked:
     """Make the messages with these ids ready; without ids, the first `count`. Large messages take several calls.
 
-    Jobs that cannot resume do not count. They are added to `skipped` with the reason.
+    Jobs that cannot resume do not count. They are added to `notes` with the reason.
     """
+    skipped = notes.skipped
     identity = identities.next() if skipped else None  # only the first call has the id of the request itself
     reply = await queues.call(KICK, request, identity, items=ids, max=count, **arguments)
     kicked, offset = 0, 0
@@ -81,6 +91,7 @@ async def make_ready(
             kicked, offset = kicked + reply.kicked, offset + reply.skipped
             texts = [text.decode() for text in reply.unresumable or ()]
             skipped.update(zip(texts[::2], texts[1::2], strict=True))
+            notes.add_child_topics(reply.child_topics)
             count = reply.unexamined
             if not count or len(skipped) >= SKIPPED_MAX:
                 return Kicked(kicked, reply.left)

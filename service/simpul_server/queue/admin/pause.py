@@ -13,6 +13,7 @@ from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import SubscriptionUnknown
 from simpul_server.queue.admin.settings import DEFAULT, Configured, TopicSettings, change
+from simpul_server.queue.admin.whereabouts import Whereabouts
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT
 
@@ -46,4 +47,7 @@ async def pause(queues: QueueContext, request: PauseRequest) -> Configured:
     if not changes:
         hint = "Set consume to true to stop deliveries, or publish to true to refuse new messages. false resumes them."
         raise ChoiceMissing("publish", "consume", hint=hint)
-    return await change(queues, request, changes)
+    response = await change(queues, request, changes)
+    if request.consume is True and request.subscription is None:
+        response.elsewhere = await Whereabouts(queues, request.topic, None).of_topic(with_dead_letters=False)
+    return response

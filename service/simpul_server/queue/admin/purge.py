@@ -11,10 +11,12 @@ from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
-from simpul_server.error_registry import FieldInvalid, SubscriptionUnknown
+from simpul_server.error_registry import FieldInvalid, ScriptAbsent, SubscriptionUnknown
 from simpul_server.limits import QUEUE_MOVE_MAX
+from simpul_server.queue.admin.whereabouts import Whereabouts
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.dead_letters.dead_groups import GroupName, ids_in_group
+from simpul_server.queue.elsewhere import Elsewhere
 from simpul_server.queue.fields import TOPIC_DEFAULT, Ids, checked_ids
 from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
@@ -33,7 +35,8 @@ class PurgeRequest(msgspec.Struct, forbid_unknown_fields=True):
     state: RestingState | None = None
     """Removes the messages in this state. Messages in flight stay."""
     ids: Ids | None = None
-    """Removes the messages with these ids."""
+    """Removes the messages with these ids. With the `state` dead, only those that are dead letters, moved ones
+    included."""
     group: GroupName | UnsetType = UNSET
     """Removes the dead letters of this group of /queue/dead-groups."""
     request_id: RequestId | None = None
@@ -47,6 +50,8 @@ class Purged(msgspec.Struct):
     """Whether there are more messages to remove. If so, send the request again."""
     inflight: list[str] | UnsetType = UNSET
     """Those of `ids` that stay because they are in flight; /queue/cancel ends them. Given only if there are any."""
+    elsewhere: Elsewhere | UnsetType = UNSET
+    """Given if the request may have missed messages that are in another queue."""
 
 
 @operation(
@@ -61,14 +66,38 @@ async def purge(queues: QueueContext, request: PurgeRequest) -> Purged:
     """Remove messages permanently."""
     if isinstance(request.group, str):
         return await _purge_group(queues, request, request.group)
-    if (request.state is None) == (request.ids is None):
-        if request.state is None:
-            raise ChoiceMissing("state", "ids", "group")
-        raise FieldInvalid(field="ids", reason="cannot be combined with state")
+    if request.ids is not None:
+        return await _purge_ids(queues, request)
+    if request.state is None:
+        raise ChoiceMissing("state", "ids", "group")
     if request.state == "finished":
         queues.scripts.require(capabilities.JOBS, "finished")
-    reply = await queues.call(PURGE, request, items=checked_ids(request.ids), state=request.state or b"")
-    return Purged(reply.removed, reply.more == 1, [message_id.decode() for message_id in reply.inflight or ()] or UNSET)
+    elsewhere = await Whereabouts(queues, request.topic, request.subscription).of_state(request.state)
+    reply = await queues.call(PURGE, request, items=[], state=request.state)
+    return Purged(reply.removed, reply.more == 1, elsewhere=elsewhere)
+
+
+async def _purge_ids(queues: QueueContext, request: PurgeRequest) -> Purged:
+    if request.state not in (None, "dead"):  # scripts before 0.13.0 would ignore the ids
+        raise FieldInvalid(field="ids", reason="cannot be combined with a state other than dead")
+    ids = checked_ids(request.ids)
+    state = request.state if ids else None  # a state without ids selects all its messages
+    if state:
+        _require_narrowing(queues)
+    # The purge removes the records from which the ids of moved jobs are derived.
+    elsewhere = await Whereabouts(queues, request.topic, request.subscription).of_ids(ids)
+    reply = await queues.call(PURGE, request, items=ids, state=state or b"")
+    inflight = [message_id.decode() for message_id in reply.inflight or ()]
+    return Purged(reply.removed, reply.more == 1, inflight or UNSET, elsewhere)
+
+
+def _require_narrowing(queues: QueueContext) -> None:
+    """Refuses as nodes before 0.13.0 do, because clients would retry ScriptAbsent until their timeout."""
+    try:
+        queues.scripts.require(capabilities.PURGE_OF_MOVED_LETTERS)
+    except ScriptAbsent:
+        reason = "cannot be combined with state until the scripts of 0.13.0 are active"
+        raise FieldInvalid(field="ids", reason=reason) from None
 
 
 async def _purge_group(queues: QueueContext, request: PurgeRequest, group: str) -> Purged:
@@ -77,4 +106,6 @@ async def _purge_group(queues: QueueContext, request: PurgeRequest, group: str) 
     topic = queues.topics.get(request.topic, request.subscription)
     ids = await ids_in_group(queues, topic, group, QUEUE_MOVE_MAX)
     reply = await queues.call(PURGE, request, items=ids, state="dead")
-    return Purged(reply.removed, reply.more == 1 or QUEUE_MOVE_MAX in (len(ids), reply.removed))
+    more = reply.more == 1 or QUEUE_MOVE_MAX in (len(ids), reply.removed)
+    elsewhere = await Whereabouts(queues, request.topic, request.subscription).of_topic(with_dead_letters=True)
+    return Purged(reply.removed, more, elsewhere=elsewhere)

@@ -1,4 +1,4 @@
-"""Find the messages of a topic that contain a text, with a paged scan.
+"""Find the messages of a topic that contain a text or have an ordering key, with a paged scan.
 
 The scan reads the hash of all records and not the sets of the states, so a change of state hides no message.
 """
@@ -7,10 +7,11 @@ from base64 import urlsafe_b64decode, urlsafe_b64encode
 from typing import Annotated, Literal, cast
 
 import msgspec
-from msgspec import Meta
+from msgspec import UNSET, Meta, UnsetType
 
 from simpul_server.api.memory_classes import STORES_NOTHING
-from simpul_server.api.names import Name
+from simpul_server.api.missing_choice import ChoiceMissing
+from simpul_server.api.names import Name, encode_name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import SHOWN
 from simpul_server.api.scope import Need
@@ -19,9 +20,12 @@ from simpul_server.limits import NACK_ERROR_LENGTH_MAX, NAME_BYTES_MAX, PEEK_MAX
 from simpul_server.queue.admin.inspect import check_known
 from simpul_server.queue.admin.peek import DescribedMessage, MessageState, described_fields, peek_ids
 from simpul_server.queue.admin.search_text import SearchText
+from simpul_server.queue.admin.whereabouts import Whereabouts
 from simpul_server.queue.context import QueueContext
+from simpul_server.queue.elsewhere import Elsewhere
 from simpul_server.queue.fields import TOPIC_DEFAULT
 from simpul_server.queue.publishing.message import Message
+from simpul_server.queue.records import message_of
 from simpul_server.queue.topics import Topic
 from simpul_server.runtime.time_slices import TimeSlice
 from simpul_server.store.connection.congestion import Rank
@@ -38,7 +42,7 @@ SearchState = Literal[MessageState, "done", "cancelled", "expired"]
 class SearchRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Which text to search for, and where to continue."""
 
-    text: Annotated[str, Meta(min_length=1, max_length=NACK_ERROR_LENGTH_MAX)]
+    text: Annotated[str, Meta(min_length=1, max_length=NACK_ERROR_LENGTH_MAX)] | UnsetType = UNSET
     """Text in the id, the ordering key, the task, the arguments, a header's value, the last error or the reason; for a
     message that is no job, anywhere in its data. Case and the escapes of JSON do not matter, and there are no
     wildcards."""
@@ -48,6 +52,8 @@ class SearchRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Finds only messages in this state. `finished` includes `done`, `cancelled` and `expired`."""
     cursor: Annotated[str, Meta(max_length=4 * NAME_BYTES_MAX, pattern="^[A-Za-z0-9_=-]*$")] = ""
     """Value of `cursor` in the previous page."""
+    key: Name | UnsetType = UNSET
+    """Finds only messages with exactly this ordering key. Give `text`, `key` or both."""
 
 
 class SearchMatch(DescribedMessage, kw_only=True):
@@ -70,6 +76,8 @@ class SearchPage(msgspec.Struct):
     """Number of messages in all states."""
     now_ms: int
     """Time of the response, in milliseconds since 1970 by the clock of Redis."""
+    elsewhere: Elsewhere | UnsetType = UNSET
+    """Given on the last page if further matches may be in another queue."""
 
 
 class _Cursor(msgspec.Struct, array_like=True):
@@ -94,22 +102,27 @@ _MATCH = SearchMatch(
     examples=(Example({"topic": "t", "text": "4711"}, SearchPage([_MATCH], None, 1, 1, 1_763_890_400_000)),),
 )
 async def search(queues: QueueContext, request: SearchRequest) -> SearchPage:
-    """Find the messages that contain a text, in all states, page by page.
+    """Find the messages that contain a text or have an ordering key, in all states, page by page.
 
     A message that exists during the whole scan is found even if its state changes, unless Redis restarts or fails over.
     It may come twice.
     """
     topic, cursor = queues.topics.get(request.topic, request.subscription), _decode_cursor(request.cursor)
-    text = SearchText(request.text)
+    if request.key is not UNSET:
+        encode_name("key", request.key)
+    elif request.text is UNSET:
+        raise ChoiceMissing("text", "key")
+    text = SearchText(request.text) if request.text else None
+    first_id = UNSET if request.key else request.text
     # Other fields of the hash begin with a control character, and <nul> separates ids.
-    ids = [request.text] if not request.cursor and min(request.text) >= " " else []
+    ids = [first_id] if first_id and not request.cursor and min(first_id) >= " " else []
     matches, scanned, bytes_read = list[SearchMatch](), 0, 0
     for calls in range(1, _CALLS_MAX + 1):
         page = await queues.scripts.call(SEARCH, topic, cursor=str(cursor.position), after=cursor.after)
         cursor = _Cursor(int(page.cursor), page.after)
         scanned += len(page.messages)
         bytes_read += sum(len(stored.record) + len(stored.retries) for stored in page.messages)
-        ids += [found for found in await _matching_ids(page.messages, text) if found != request.text]
+        ids += [found for found in await _matching_ids(page.messages, text, request.key) if found != first_id]
         is_last = cursor == _Cursor() or calls == _CALLS_MAX or bytes_read > SCRIPT_READ_BYTES_MAX
         if is_last or len(matches) + len(ids) >= PEEK_MAX:
             in_state, now_ms = await _read_matches(queues, topic, ids, request.state)
@@ -119,7 +132,11 @@ async def search(queues: QueueContext, request: SearchRequest) -> SearchPage:
     if not page.total:
         await check_known(queues, topic)
     next_cursor = None if cursor == _Cursor() else urlsafe_b64encode(msgspec.msgpack.encode(cursor)).decode()
-    return SearchPage(matches, next_cursor, scanned, page.total, now_ms)
+    response = SearchPage(matches, next_cursor, scanned, page.total, now_ms)
+    if next_cursor is None:
+        whereabouts = Whereabouts(queues, request.topic, request.subscription)
+        response.elsewhere = await whereabouts.of_topic(with_dead_letters=request.state in (None, "dead"))
+    return response
 
 
 def _decode_cursor(text: str) -> _Cursor:
@@ -129,10 +146,11 @@ def _decode_cursor(text: str) -> _Cursor:
         raise FieldInvalid(field="cursor", reason="is not the `cursor` of a previous page") from None
 
 
-async def _matching_ids(messages: list[Record], text: SearchText) -> list[str]:
+async def _matching_ids(messages: list[Record], text: SearchText | None, key: str | UnsetType) -> list[str]:
     ids, time_slice = [], TimeSlice()
     for stored in messages:
-        if text.is_in(stored):
+        has_key = key is UNSET or message_of(stored.record).key == key
+        if has_key and (text is None or text.is_in(stored)):
             ids.append(stored.id)
         if time_slice.is_over:
             await time_slice.yield_to_loop()

@@ -6,7 +6,7 @@ from heapq import nlargest
 from typing import Annotated
 
 import msgspec
-from msgspec import Meta
+from msgspec import UNSET, Meta, UnsetType
 
 from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.names import Name
@@ -16,7 +16,9 @@ from simpul_server.api.scope import Need
 from simpul_server.error_registry import SubscriptionUnknown
 from simpul_server.limits import DEAD_GROUPS_MAX, DEAD_LETTERS_GROUPED_MAX
 from simpul_server.queue.admin.inspect import check_known
+from simpul_server.queue.admin.whereabouts import Whereabouts
 from simpul_server.queue.context import QueueContext
+from simpul_server.queue.elsewhere import Elsewhere
 from simpul_server.queue.fields import TOPIC_DEFAULT
 from simpul_server.queue.topics import Topic
 from simpul_server.store.connection.congestion import Rank
@@ -69,6 +71,8 @@ class DeadGroups(msgspec.Struct):
     """Number of dead letters."""
     examined: int
     """Number of dead letters that were grouped. If there are very many, these are the oldest."""
+    elsewhere: Elsewhere | UnsetType = UNSET
+    """Given if the request may have missed messages that are in another queue."""
 
 
 _GROUP = DeadGroup(
@@ -97,7 +101,8 @@ async def dead_groups(queues: QueueContext, request: DeadGroupsRequest) -> DeadG
                 group.count += len(ids)
                 group.ids = [*reversed(ids), *group.ids][:_IDS_SHOWN]
     largest = nlargest(DEAD_GROUPS_MAX, groups.values(), key=lambda group: group.count)
-    return DeadGroups(largest, page.next - sum(group.count for group in largest), page.total, page.next)
+    elsewhere = await Whereabouts(queues, request.topic, request.subscription).of_state("dead")
+    return DeadGroups(largest, page.next - sum(group.count for group in largest), page.total, page.next, elsewhere)
 
 
 async def ids_in_group(

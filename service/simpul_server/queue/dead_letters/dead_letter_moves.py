@@ -12,6 +12,7 @@ from __future__ import annotations
 
 from contextlib import AsyncExitStack
 from hashlib import blake2b
+from math import inf
 from typing import Any, Literal, NamedTuple
 
 import msgspec
@@ -29,6 +30,7 @@ from simpul_server.error_registry import (
 from simpul_server.errors import SimpulError
 from simpul_server.limits import COPIED_AT_ONCE_MAX, NAME_BYTES_MAX
 from simpul_server.queue.call_identities import CallIdentities
+from simpul_server.queue.dead_letters.skipped_jobs import RedriveNotes
 from simpul_server.queue.publishing.fan_out import FanOut
 from simpul_server.queue.publishing.message import Message
 from simpul_server.queue.publishing.outgoing import DEAD_LETTER_CAUSE_HEADERS, HEADERS_OF_DEAD_LETTERS, PublishOptions
@@ -53,7 +55,8 @@ CLAIM_MS = 5_000
 _REMOTE_CLAIM_MS = 4_500
 """How much of `CLAIM_MS` counts by the clock of another server, which may run faster or slower."""
 _SEARCH_S = 2.0
-"""How long a redrive searches for other letters behind refused ones. The claims on refused letters must last longer."""
+"""How long a redrive searches for other letters behind refused ones, or behind those of the same ordering key. The
+claims on refused letters must last longer."""
 _DESTINATION_ERRORS = (ScopeMissing, TopicFull, TopicPaused, SubscriptionUnknown)
 """Refusals that concern one destination only. Other topics may still accept messages."""
 _OTHERS_MAY_BE_READY = 2
@@ -76,6 +79,7 @@ class _Letter(NamedTuple):
     """Its steps and signals, as they are stored."""
     unresumable: str
     """Why a redrive skips it; empty if it does not."""
+    child_topics: str
 
 
 class _Move(NamedTuple):
@@ -108,12 +112,28 @@ class _Refused(NamedTuple):
     moves: list[_Move]
 
 
-class Moved(NamedTuple):
+class Moved(msgspec.Struct):
+    """The progress of a redrive."""
+
     redriven: int
-    refused: int
+    refused: int = 0
     """Number of dead letters among the ready messages that no topic accepted, or that were skipped."""
-    may_be_ready: bool
+    may_be_ready: bool = False
     """Whether there may be more dead letters among the ready messages."""
+    has_freed_key: bool = False
+    """Whether the latest pass may have made the next letter of an ordering key ready."""
+    is_out_of_time: bool = False
+    """Whether another request would continue with such letters."""
+
+    def add(self, claim: _Claim, staying: list[_Letter]) -> list[_Letter]:
+        """Count the letters of a claim, and return those that have left."""
+        staying_ids = {letter.id for letter in staying}
+        gone = [letter for letter in claim.letters if letter.id not in staying_ids]
+        self.redriven += claim.claimed - len(staying)
+        self.refused += sum(letter.is_ready for letter in staying)
+        self.has_freed_key |= any(letter.is_ready and letter.message.key for letter in gone)
+        self.may_be_ready = claim.may_be_ready or self.has_freed_key
+        return gone
 
 
 class DeadLetterMoves:
@@ -144,7 +164,7 @@ class DeadLetterMoves:
         identities: CallIdentities,
         *,
         access: Access,
-        skipped: dict[str, str],
+        notes: RedriveNotes,
         restart: bool,
         redriven: int,
     ) -> Moved:
@@ -152,12 +172,17 @@ class DeadLetterMoves:
 
         A letter stays if the destination refuses it or if `access` does not allow publishing there. `redriven` is the
         number of letters that the request has already redriven in place; they count towards `limit`. Jobs that cannot
-        resume stay, too, and are added to `skipped` with the reason.
+        resume stay, too, and are added to `notes` with the reason.
+
+        A move makes the next letter of its ordering key ready, which takes another pass. Those passes leave the letters
+        that have arrived meanwhile, because this request may have redriven them already.
 
         Raises the refusal when nothing was redriven, and OutcomeUnknown when it is unknown what was redriven.
         """
         which: Which = "sent" if to is None else "all"
-        until_s, refused, offset, has_more = steady_s() + _SEARCH_S, 0, 0, True
+        until_s, offset, has_more = steady_s() + _SEARCH_S, 0, True
+        moved, all_ids, before_pass = Moved(redriven), ids, redriven
+        began_ms, arrived_by_ms = 0, inf
         errors: dict[Topic, SimpulError] = {}
         # Refused letters stay claimed until the end, so that the next call claims the letters behind them. The last
         # claim is ended first, because returned letters go to the head.
@@ -165,7 +190,7 @@ class DeadLetterMoves:
             async with AsyncExitStack() as cleanup:
                 while has_more:
                     batch_ids = ids[:COPIED_AT_ONCE_MAX]
-                    batch_limit = min(limit - redriven, COPIED_AT_ONCE_MAX)
+                    batch_limit = min(limit - moved.redriven, COPIED_AT_ONCE_MAX)
                     claim = await self._claim(
                         source,
                         identities.next(),
@@ -176,36 +201,50 @@ class DeadLetterMoves:
                         restart=1 if restart else b"",
                     )
                     unresumable = [letter for letter in claim.letters if letter.unresumable]
-                    skipped.update((letter.id, letter.unresumable) for letter in unresumable)
+                    notes.skipped.update((letter.id, letter.unresumable) for letter in unresumable)
                     offset += sum(not letter.is_ready for letter in unresumable)
                     ids = ids[max(len(batch_ids) - claim.unexamined, 0) :]
-                    staying = await self._move_each(source, claim, to, errors, access)
+                    began_ms = began_ms or claim.until - CLAIM_MS
+                    staying = await self._move_each(source, claim, to, errors, access, arrived_by_ms=arrived_by_ms)
                     if staying:
                         cleanup.push_async_callback(self._release, source, claim, staying)
-                    if len(staying) < len(claim.letters):
+                    for letter in moved.add(claim, staying):
                         changes.note()
-                    redriven += claim.claimed - len(staying)
-                    refused += sum(letter.is_ready for letter in staying)
+                        notes.add_child_topics(letter.child_topics)
                     has_more = bool(ids) if batch_ids else claim.has_more and claim.claimed > 0
-                    is_searching = bool(errors or refused or offset)
-                    if (
-                        redriven >= limit
-                        or (errors and to)
-                        or (is_searching and _should_stop_searching(errors, until_s))
-                    ):
+                    if moved.redriven >= limit or _ends_redrive(errors, to):
                         break
+                    # Only counts decide, because a retry must make the same claims without seeing the moved letters.
+                    needs_pass = moved.redriven > before_pass and not has_more
+                    if (needs_pass or errors or moved.refused or offset) and steady_s() > until_s:
+                        moved.is_out_of_time = moved.has_freed_key
+                        break
+                    if needs_pass:
+                        ids, before_pass, arrived_by_ms = all_ids, moved.redriven, began_ms
+                        has_more, moved.has_freed_key = True, False
         for error in sorted(errors.values(), key=promises_no_change):
-            if not redriven or not promises_no_change(error):
+            if not moved.redriven or not promises_no_change(error):
                 raise error
-        return Moved(redriven, refused, claim.may_be_ready)
+        return moved
 
     async def _move_each(
-        self, source: Topic, claim: _Claim, to: str | None, errors: dict[Topic, SimpulError], access: Access
+        self,
+        source: Topic,
+        claim: _Claim,
+        to: str | None,
+        errors: dict[Topic, SimpulError],
+        access: Access,
+        *,
+        arrived_by_ms: float,
     ) -> list[_Letter]:
         """Move each claimed letter to its destination and return those to release. Refusals are added to `errors`. A
         destination that is already in `errors` is not tried again."""
-        staying = {letter.id for letter in claim.letters if letter.unresumable}
-        resumable = [letter for letter in claim.letters if not letter.unresumable]
+        staying = {
+            letter.id
+            for letter in claim.letters
+            if letter.unresumable or round(letter.message.ts * 1000) > arrived_by_ms
+        }
+        resumable = [letter for letter in claim.letters if letter.id not in staying]
         for destination, moves in self._destinations(source, resumable, to).items():
             error, left = errors.get(destination), moves
             if error is None:
@@ -297,7 +336,9 @@ class DeadLetterMoves:
         """Store the letters in the other topic. Raises ClaimExpired, and what a publish raises."""
         options, items = _pack([_options(move) for move in moves]), list[Any]()
         for move in moves:
-            items += (_id_of_move(source, move.letter), move.name, bytes(move.letter.message.data))
+            letter = move.letter
+            moved_id = id_after_move(source, letter.id, letter.message, letter.last_delivered)
+            items += (moved_id, move.name, bytes(letter.message.data))
         journals = [move.letter.journal for move in moves]
         is_same_server = self._scripts.are_on_one_server(source.partition, to.partition)
         script = MOVE_IN if is_same_server else MOVE_TO_ANOTHER_SERVER
@@ -338,15 +379,24 @@ def _check_access(access: Access, to: Topic, moves: list[_Move]) -> _Refused | N
     return None
 
 
-def _should_stop_searching(errors: dict[Topic, SimpulError], until_s: float) -> bool:
-    """Whether to stop searching for letters to other topics: the time is up, or an error concerns more than one
-    destination."""
-    return steady_s() > until_s or not all(isinstance(error, _DESTINATION_ERRORS) for error in errors.values())
+def _ends_redrive(errors: dict[Topic, SimpulError], to: str | None) -> bool:
+    """Whether an error concerns all destinations."""
+    return any(to or not isinstance(error, _DESTINATION_ERRORS) for error in errors.values())
+
+
+def _headers_in(message: Message) -> dict[str, str]:
+    return _headers_of(message.headers) if message.headers is not None else {}
+
+
+def source_topic_of(record: bytes) -> str | None:
+    """The topic that has sent this message here as a dead letter, if one has."""
+    headers = _headers_in(message_of(record))
+    return headers.get("dead-topic") if "dead-reason" in headers else None
 
 
 def _letter(claimed: Record) -> _Letter:
     message, last = message_of(claimed.record), last_delivery(claimed.delivered)
-    headers = _headers_of(message.headers) if message.headers is not None else {}
+    headers = _headers_in(message)
     cause_headers = {"dead-reason": claimed.reason, "dead-attempts": str(last.attempts), "dead-consumer": last.consumer}
     if last.error:
         cause_headers["dead-error"] = last.error
@@ -362,6 +412,7 @@ def _letter(claimed: Record) -> _Letter:
         claimed.reason == "redrive",
         journal,
         claimed.unresumable,
+        claimed.child_topics,
     )
 
 
@@ -381,11 +432,11 @@ def _options(move: _Move) -> PublishOptions:
     return PublishOptions(priority=message.priority, key=message.key or "", headers=headers)
 
 
-def _id_of_move(source: Topic, letter: _Letter) -> str:
+def id_after_move(source: Topic, message_id: str, message: Message, last_delivered: str) -> str:
     """Id for this move: the same when the move is repeated, and different for every other message. If a message is
     redriven and dies again, that is another move, because it was delivered since."""
-    published_ms = round(letter.message.ts * 1000)
-    identity = "\0".join((source.name, source.subscription or "", letter.id, str(published_ms), letter.last_delivered))
+    published_ms = round(message.ts * 1000)
+    identity = "\0".join((source.name, source.subscription or "", message_id, str(published_ms), last_delivered))
     suffix = "~" + blake2b(identity.encode(), digest_size=6).hexdigest()
-    first = letter.headers.get("dead-id", letter.id).encode()[: NAME_BYTES_MAX - len(suffix)]
+    first = _headers_in(message).get("dead-id", message_id).encode()[: NAME_BYTES_MAX - len(suffix)]
     return first.decode(errors="ignore") + suffix

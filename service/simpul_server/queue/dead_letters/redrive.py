@@ -1,5 +1,6 @@
 """Redrive dead letters: send them to another topic, or back to the topic where each first died."""
 
+from collections.abc import Iterator
 from functools import partial
 
 import msgspec
@@ -20,16 +21,23 @@ from simpul_server.error_registry import (
     TopicPaused,
     TopicSubscribed,
 )
-from simpul_server.limits import QUEUE_MOVE_MAX
+from simpul_server.limits import PEEK_MAX, QUEUE_MOVE_MAX
 from simpul_server.queue.admin.inspect import state_of
 from simpul_server.queue.admin.kick import make_ready
+from simpul_server.queue.admin.whereabouts import Whereabouts
 from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.dead_letters.dead_groups import GroupName, ids_in_group
-from simpul_server.queue.dead_letters.skipped_jobs import SKIPPED_MAX, SkippedJob, first_skipped
+from simpul_server.queue.dead_letters.dead_letter_moves import source_topic_of
+from simpul_server.queue.dead_letters.skipped_jobs import SKIPPED_MAX, RedriveNotes, SkippedJob, first_skipped
+from simpul_server.queue.elsewhere import Elsewhere, listed
 from simpul_server.queue.fields import TOPIC_DEFAULT, Ids, MoveMax, checked_ids
 from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.multi_call_requests import Changes
+from simpul_server.store.scripts.script_call import Script
+
+_PEEK_AFTER_CHANGES = Script("queue.peek")
+"""Congestion does not refuse it as early as a peek that begins a request."""
 
 
 class RedriveRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -57,12 +65,21 @@ class Redriven(msgspec.Struct):
     redriven: int
     """Number of dead letters that were redriven."""
     left: int
-    """Number of dead letters that are left. If not all ready messages could be checked, all of them are counted."""
+    """Number of dead letters that are left. If not all ready or waiting messages could be checked, all of them are
+    counted."""
     skipped: int | UnsetType = UNSET
     """Number of durable jobs that were skipped, because their work may be undone. They count in `left`, and not
     towards `max`. Given only if there are any."""
     skipped_jobs: list[SkippedJob] | UnsetType = UNSET
     """The first 100 of them, each with the reason."""
+    more: bool | UnsetType = UNSET
+    """Given if the time for the letters of an ordering key ran out. Send another request to continue."""
+    child_topics: list[str] | UnsetType = UNSET
+    """After a restart: the topics in which a redrive would still run dead children of the earlier runs."""
+    warning: str | UnsetType = UNSET
+    """Explains `child_topics`, or that letters wait for their ordering keys, for people."""
+    elsewhere: Elsewhere | UnsetType = UNSET
+    """Given if the request may have missed messages that are in another queue."""
 
 
 @operation(
@@ -87,8 +104,15 @@ async def redrive(queues: QueueContext, request: RedriveRequest, caller: Caller)
         response = await run.redrive_group(request.group)
     else:
         raise FieldInvalid(field="ids", reason="cannot be combined with group")
-    if run.skipped:
-        response.skipped, response.skipped_jobs = len(run.skipped), first_skipped(run.skipped)
+    skipped, whereabouts = run.notes.skipped, Whereabouts(queues, request.topic, request.subscription)
+    if skipped:
+        response.skipped, response.skipped_jobs = len(skipped), first_skipped(skipped)
+    response.child_topics = sorted(run.notes.child_topics) or UNSET
+    response.warning = " ".join(run.warnings()) or UNSET
+    if request.ids is None:
+        response.elsewhere = await whereabouts.of_topic(with_dead_letters=True)
+    elif response.redriven + len(skipped) < len(ids):
+        response.elsewhere = await whereabouts.of_ids(ids)
     return response
 
 
@@ -96,25 +120,35 @@ class _Redrive:
     """The calls of one request."""
 
     def __init__(self, queues: QueueContext, request: RedriveRequest, caller: Caller) -> None:
-        self.skipped: dict[str, str] = {}
-        """The reason for each job that cannot resume."""
+        self.notes = RedriveNotes()
         self._queues = queues
         self._request = request
         self._caller = caller
         self._topic = queues.topics.get(request.topic, request.subscription)
         self._identities = CallIdentities("queue.redrive", request, request.request_id)
         self._redriven = 0
+        self._has_blocked_letters = False
+
+    def warnings(self) -> Iterator[str]:
+        if self.notes.child_topics:
+            topics = listed(sorted(self.notes.child_topics))
+            yield (
+                f"Dead children of the earlier run can still run, if you redrive {topics} "
+                "or a dead-letter topic to which they have moved. Purge those whose work the new run repeats."
+            )
+        if self._has_blocked_letters and self._request.group is UNSET:
+            yield "Some dead letters wait behind an earlier message of their ordering key. Redrive or purge that first."
 
     async def redrive_group(self, group: str) -> Redriven:
         """Each further round takes other letters of the group in place of those that were skipped."""
         wanted, examined = self._request.max, set[str]()
         for _ in range(SKIPPED_MAX // QUEUE_MOVE_MAX):
-            skipped_before = len(self.skipped)
+            skipped_before = len(self.notes.skipped)
             with Changes(are_made=self._redriven > 0):
                 ids = await ids_in_group(self._queues, self._topic, group, wanted, examined)
                 response = await self.redrive(ids, wanted)
             examined.update(ids)
-            wanted = len(self.skipped) - skipped_before
+            wanted = len(self.notes.skipped) - skipped_before
             if not wanted:
                 break
         return response
@@ -129,7 +163,7 @@ class _Redrive:
             self._identities,
             ids,
             request.max,
-            skipped=self.skipped,
+            notes=self.notes,
             state="dead",
             restart=1 if request.restart else b"",
         )
@@ -150,11 +184,22 @@ class _Redrive:
             ids,
             self._identities,
             access=self._caller.access,
-            skipped=self.skipped,
+            notes=self.notes,
             restart=bool(request.restart),
             redriven=self._redriven,
         )
         self._redriven = moved.redriven
         with Changes(are_made=moved.redriven > 0):
             state = await state_of(queues, request.topic, request.subscription)
-        return Redriven(moved.redriven, state.dead + (state.ready if moved.may_be_ready else moved.refused))
+            waiting = await self._waiting_letters(state.waiting) if state.waiting else 0
+        ready = state.ready if moved.may_be_ready else moved.refused
+        self._has_blocked_letters = waiting > 0 and moved.redriven < limit and not moved.is_out_of_time
+        return Redriven(moved.redriven, state.dead + ready + waiting, more=moved.is_out_of_time or UNSET)
+
+    async def _waiting_letters(self, total: int) -> int:
+        """How many of the waiting messages other topics have sent. If the first page has any, all later ones count."""
+        page = await self._queues.scripts.call(
+            _PEEK_AFTER_CHANGES, self._topic, state="waiting", offset=0, limit=PEEK_MAX
+        )
+        letters = sum(source_topic_of(stored.record) is not None for stored in page.messages)
+        return letters + max(total - len(page.messages), 0) if letters else 0

@@ -18,8 +18,10 @@ _DETAILS = {
         "Check by hand what the earlier run has left, and purge this cleanup."
     ),
     "parent_undone": (
-        "Its parent, or a job above that, has been undone by its cleanups or was restarted. "
-        "Purge this child once none of its cleanups is dead: a restart of that job starts new children."
+        "Its parent, or a job above that, has been undone by its cleanups, or was restarted or rerun. "
+        "A new run starts its own children, so purge this child once none of its cleanups is dead. "
+        "If its work is still needed, first enqueue it anew: call its task with the same arguments, "
+        "or use 'Publish a copy' on its page in the console."
     ),
 }
 
@@ -34,6 +36,20 @@ class SkippedJob(msgspec.Struct):
     `parent_undone`."""
     detail: str
     """The reason and what to do, for people."""
+
+
+class RedriveNotes:
+    """What the calls of one redrive have found out about durable jobs."""
+
+    def __init__(self) -> None:
+        self.skipped: dict[str, str] = {}
+        """The reason for each job that cannot resume."""
+        self.child_topics: set[str] = set()
+        """The topics in which old children of restarted jobs can still be redriven."""
+
+    def add_child_topics(self, names: str) -> None:
+        """`names`: as scripts reply with them."""
+        self.child_topics.update(filter(None, names.split("\0")))
 
 
 def first_skipped(reasons_by_id: dict[str, str]) -> list[SkippedJob]:

@@ -3,6 +3,7 @@
 from typing import Literal
 
 import msgspec
+from msgspec import UNSET, UnsetType
 
 from simpul_server.api.memory_classes import ENDING
 from simpul_server.api.names import Name, RequestId, encode_name
@@ -10,7 +11,9 @@ from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import MessageUnknown, SubscriptionUnknown
+from simpul_server.queue.admin.whereabouts import Whereabouts
 from simpul_server.queue.context import QueueContext
+from simpul_server.queue.elsewhere import Elsewhere
 from simpul_server.queue.fields import TOPIC_DEFAULT
 from simpul_server.store.scripts.script_call import Script
 
@@ -36,6 +39,8 @@ class Cancelled(msgspec.Struct):
     """`cancelling`: it is in flight, and its consumer is notified. It ends as `cancelled` when the delivery is nacked
     or times out, and as `done` if it is still acknowledged. `dead`: it is a dead letter that has moved, or is moving,
     to another topic."""
+    elsewhere: Elsewhere | UnsetType = UNSET
+    """Given if the request may have missed messages that are in another queue."""
 
 
 @operation(
@@ -49,5 +54,10 @@ class Cancelled(msgspec.Struct):
 async def cancel(queues: QueueContext, request: CancelRequest) -> Cancelled:
     """End a message in any state. One that is in flight is never delivered again."""
     encode_name("id", request.id)
-    reply = await queues.call(CANCEL, request, id=request.id)
-    return Cancelled(reply.state in ("cancelled", "cancelling"), reply.state)
+    whereabouts = Whereabouts(queues, request.topic, request.subscription)
+    try:
+        reply = await queues.call(CANCEL, request, id=request.id)
+    except MessageUnknown:
+        raise await whereabouts.unknown(request.id) from None
+    elsewhere = await whereabouts.of_ids([request.id]) if reply.state == "dead" else UNSET
+    return Cancelled(reply.state in ("cancelled", "cancelling"), reply.state, elsewhere)

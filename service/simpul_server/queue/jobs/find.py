@@ -21,7 +21,9 @@ from simpul_server.error_registry import (
 from simpul_server.limits import CONSUME_WAIT_MS_MAX
 from simpul_server.queue.admin.inspect import check_known
 from simpul_server.queue.admin.peek import StoredMessage, stored_fields
+from simpul_server.queue.admin.whereabouts import Whereabouts
 from simpul_server.queue.context import QueueContext
+from simpul_server.queue.elsewhere import Elsewhere
 from simpul_server.queue.fields import TOPIC_DEFAULT
 from simpul_server.queue.jobs.job_notices import ended
 from simpul_server.queue.jobs.wind_down import AwaitedJob
@@ -81,6 +83,8 @@ class Found(StoredMessage, kw_only=True):
     awaits: AwaitedJob | UnsetType = UNSET
     """For a job in a saga that has ended, and for its waiting cleanups: a descendant or a cleanup that must end before
     the family goes on. It may be some seconds out of date."""
+    elsewhere: Elsewhere | UnsetType = UNSET
+    """Given if the request may have missed messages that are in another queue."""
 
 
 _WAITING = Found(
@@ -117,6 +121,9 @@ async def find(queues: QueueContext, request: FindRequest, caller: Caller = PRES
         reply = await read()
     fields = stored_fields(request.id, reply)
     is_dropped = reply.result == RESULT_DROPPED
+    elsewhere: Elsewhere | UnsetType = UNSET
+    if fields["state"] == "dead":
+        elsewhere = await Whereabouts(queues, request.topic, request.subscription).of_ids([request.id])
     return Found(
         **fields | {"state": fields["state"] or reply.state},
         ahead=reply.ahead if reply.ahead >= 0 else None,
@@ -127,6 +134,7 @@ async def find(queues: QueueContext, request: FindRequest, caller: Caller = PRES
         journal=decode_journal(reply.journal) if reply.journal else UNSET,
         journal_dropped=job_of(reply.job).is_journal_dropped,
         awaits=AwaitedJob(reply.awaited_topic or request.topic, reply.awaited_id) if reply.awaited_id else UNSET,
+        elsewhere=elsewhere,
     )
 
 
@@ -134,7 +142,7 @@ async def _read(queues: QueueContext, topic: Topic, request: FindRequest) -> Rep
     reply: Reply = await queues.scripts.call(FIND, topic, id=encode_name("id", request.id))
     if not reply.is_ok:
         await check_known(queues, topic)
-        raise MessageUnknown(topic=request.topic, id=request.id)
+        raise await Whereabouts(queues, request.topic, request.subscription).unknown(request.id)
     if request.wait_ms and not reply.is_kept and reply.state not in _ENDED:
         raise MessageNotKept(topic=request.topic, id=request.id)
     return reply

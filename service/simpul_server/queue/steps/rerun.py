@@ -4,7 +4,7 @@ import re
 from typing import Annotated
 
 import msgspec
-from msgspec import Meta
+from msgspec import UNSET, Meta, UnsetType
 
 from simpul_server.api.memory_classes import NEW_WORK
 from simpul_server.api.names import Name, RequestId, encode_name, encode_names
@@ -13,9 +13,12 @@ from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import FieldInvalid, StoreNearlyFull, SubscriptionUnknown
 from simpul_server.limits import SIGNALS_MAX
+from simpul_server.queue.admin.whereabouts import Whereabouts, locate
 from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.context import QueueContext
+from simpul_server.queue.elsewhere import Elsewhere
 from simpul_server.queue.fields import TOPIC_DEFAULT
+from simpul_server.queue.steps.removed_children import RemovedChildren
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.multi_call_requests import Changes
 from simpul_server.store.scripts.script_call import Script
@@ -25,6 +28,10 @@ _IDS_MAX = 100
 _NUMBERED = re.compile(r"(.+) #[0-9]+")
 _SignalNames = Annotated[list[Name], Meta(max_length=SIGNALS_MAX)]
 _RESTART = "If it is a dead letter, redrive it with restart."
+_DEAD_WITHOUT_STEP = (
+    "It has not stored this step, and stays a dead letter. If this is the step that failed, redrive the job, "
+    "which continues there. Otherwise check the name in the job's history."
+)
 _DETAILS = {
     "unknown": "There is no such job. Check the id and the topic; a job that has ended is known only while it is kept.",
     "step_missing": "It has not stored this step. Check the name in the job's history.",
@@ -32,12 +39,18 @@ _DETAILS = {
     "running": "A worker is running it. Try again when it waits or has ended.",
     "cancelled": "It was cancelled. Enqueue a new job.",
     "expired": "It has expired. Enqueue a new job.",
-    "moved": "It was moved to a dead-letter topic. Pause its own topic, redrive the job, and rerun it there.",
+    "moved": (
+        "It was moved to a dead-letter topic. Pause the deliveries of its own topic (`simpul queue pause --only "
+        "consume`), redrive the job from the dead-letter topic, rerun it in its own, and resume that."
+    ),
     "finished_child": "It is a finished child, whose parent may have used its result. Rerun the parent.",
     "journal_dropped": "Its steps were deleted, because Redis was nearly full. Enqueue a new job.",
     "continued_after_failure": f"It ran further steps after a failure, which may have undone its work. {_RESTART}",
     "has_cleanups": f"It has or had cleanups, which could undo the wrong run. {_RESTART}",
-    "in_saga": "It is a child or a cleanup in a saga. Redrive it, or restart the saga's first job.",
+    "in_saga": (
+        "It is a child or a cleanup in a saga: redrive it, or restart the saga's first job. "
+        "Or a rerun of its parent has replaced it: then purge it."
+    ),
     "has_signals": "It has signals that no kept wait has received. Choose for each whether to keep or drop it.",
 }
 
@@ -86,6 +99,14 @@ class Rerun(msgspec.Struct):
 
     jobs: list[RerunJob]
     """In the order of `ids`, each once."""
+    dead: int | UnsetType = UNSET
+    """How many of the skipped jobs stay dead letters, moved ones included. Given only if there are any."""
+    child_topics: list[str] | UnsetType = UNSET
+    """The topics with descendants of the removed steps that are not marked as undone, so a redrive may run them."""
+    warning: str | UnsetType = UNSET
+    """Explains `child_topics`, for people."""
+    elsewhere: Elsewhere | UnsetType = UNSET
+    """Given if the request may have missed messages that are in another queue."""
 
 
 @operation(
@@ -116,16 +137,40 @@ async def rerun(queues: QueueContext, request: RerunRequest) -> Rerun:
         "dry_run": b"1" if request.dry_run else b"",
     }
     identities, jobs = CallIdentities("queue.rerun", request, request.request_id), list[RerunJob]()
+    topic, children = queues.topics.get(request.topic, request.subscription), RemovedChildren(queues)
     with Changes() as changes:
         for job_id in dict.fromkeys(request.ids):
+            unmarked = await children.topics_without_marks(topic, job_id, request.step)
             reply = await queues.call(RERUN, request, identities.next(), id=job_id, **arguments)
             if not reply.reason and not request.dry_run:
                 changes.note()
+                children.add(reply.groups, unmarked)
             steps = [name.decode() for name in reply.steps or ()]
             signals = [name.decode() for name in reply.signals or ()]
             detail = _DETAILS.get(reply.reason)
             jobs.append(RerunJob(job_id, reply.reason or None, detail, reply.step_count, steps, signals))
-    return Rerun(jobs)
+    await children.mark()
+    warning = " ".join(children.warnings())
+    response = Rerun(jobs, child_topics=children.unmarked_topics() or UNSET, warning=warning or UNSET)
+    await _explain_skipped(queues, request, response)
+    return response
+
+
+async def _explain_skipped(queues: QueueContext, request: RerunRequest, response: Rerun) -> None:
+    """Add to the response which jobs stay dead, and where the missing ones are."""
+    skipped = {job.id: job for job in response.jobs if job.reason}
+    located = await locate(queues, queues.topics.get(request.topic, request.subscription), list(skipped))
+    dead = {job_id for job_id, message in located.items() if message.is_dead}
+    moved = {job.id for job in skipped.values() if job.reason == "moved"}
+    response.dead = len(dead | moved) or UNSET
+    for job_id in dead:
+        if skipped[job_id].reason == "step_missing":
+            skipped[job_id].detail = _DEAD_WITHOUT_STEP
+    whereabouts = Whereabouts(queues, request.topic, request.subscription)
+    if moved - dead:  # this is their dead-letter topic
+        response.elsewhere = await whereabouts.of_state("dead")
+    elif missing := [job.id for job in skipped.values() if job.reason in ("unknown", "moved")]:
+        response.elsewhere = await whereabouts.of_ids(missing)
 
 
 def _pack_signal_choices(request: RerunRequest) -> bytes:

@@ -20,7 +20,9 @@ from simpul_server.error_registry import (
     SubscriptionUnknown,
 )
 from simpul_server.limits import STEP_BYTES_MAX
+from simpul_server.queue.admin.whereabouts import Whereabouts
 from simpul_server.queue.context import QueueContext
+from simpul_server.queue.elsewhere import Elsewhere
 from simpul_server.queue.fields import TOPIC_DEFAULT
 from simpul_server.store.scripts.script_call import Script
 
@@ -55,6 +57,8 @@ class Signalled(msgspec.Struct):
     outcome: SignalOutcome
     """Only with `stored` does the job get this signal. `duplicate`: it has an earlier one of this name. `late`: its
     wait has timed out. `ended`: it is finished, or is a dead letter that moves to another topic."""
+    elsewhere: Elsewhere | UnsetType = UNSET
+    """Given if the job has moved to a dead-letter topic."""
 
 
 @operation(
@@ -77,5 +81,11 @@ async def signal(queues: QueueContext, request: SignalRequest) -> Signalled:
         reason = f"has {len(name)} bytes, the name of a numbered signal has at most {_NUMBERED_NAME_BYTES_MAX}"
         raise FieldInvalid(field="name", reason=reason)
     numbered = b"1" if request.numbered else b""
-    reply = await queues.call(SIGNAL, request, id=request.id, name=name, data=data, numbered=numbered)
-    return Signalled(reply.outcome)
+    try:
+        reply = await queues.call(SIGNAL, request, id=request.id, name=name, data=data, numbered=numbered)
+    except MessageUnknown:
+        raise await Whereabouts(queues, request.topic, request.subscription).unknown(request.id) from None
+    response = Signalled(reply.outcome)
+    if reply.outcome == "ended":
+        response.elsewhere = await Whereabouts(queues, request.topic, request.subscription).of_ids([request.id])
+    return response

@@ -73,3 +73,6 @@ SCHEDULE_TIMES = Capability("0.12.0", "queue.next_schedules", "times_only")
 COMBINED_LOCKS = Capability("0.12.0", "lock.acquire_combined")
 STEP_RUN_TIMES = Capability("0.12.0", "queue.step", "run_ms")
 KEY_HOLD = Capability("0.12.0", "queue.find_blocked_job", "frees_slots")
+
+RERUN_UNDOES_CHILDREN = Capability("0.13.0", "queue.undo_children")
+PURGE_OF_MOVED_LETTERS = Capability("0.13.0", "queue.undo_children")

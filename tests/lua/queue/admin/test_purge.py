@@ -37,6 +37,13 @@ def test_purge_by_state_removes_only_messages_in_that_state(run: Runner, state: 
     assert run.ack(receipt) == ["ok"]
 
 
+@pytest.mark.parametrize("state", ["ready", "waiting"])
+def test_purge_with_an_id_refuses_to_remove_a_whole_state(run: Runner, state: str) -> None:
+    fill(run)
+    before = states(run)
+    assert (run.purge(state, "ready1").code, states(run)) == ("field_invalid", before)
+
+
 def test_purge_by_id_removes_messages_in_any_state_except_in_flight(run: Runner) -> None:
     receipt = fill(run)
     assert run.purge("", "dead1", "fly1", "ready1", "ready2", "late1", "wait1", "none").fields == [5, 0, [b"fly1"]]

@@ -157,7 +157,8 @@ async def test_no_redrive_takes_a_letter_whose_move_to_the_dead_letter_topic_was
         await send(direct_node)
     del direct_node.scripts.after["queue.move_in"]
     await outlast_claim(direct_node, 2_000)
-    assert await direct_node.ask("/queue/redrive", topic="t", **to) == {"redriven": 0, "left": 1}
+    response = await direct_node.ask("/queue/redrive", topic="t", **to)
+    assert (response["redriven"], response["left"], response["elsewhere"]["dead_letter_topic"]) == (0, 1, "graveyard")
     await send(direct_node)
     assert (await found(direct_node, "t", "dead"), await found(direct_node, GRAVE)) == ([], ["a"])
 
@@ -257,7 +258,7 @@ async def test_a_redrive_in_several_steps_takes_as_many_as_were_asked_for(
         direct_node.scripts.calls.clear()
     assert await found(direct_node, "u") == (ids or ["a", "b", "c"])
     assert (await direct_node.ask("/queue/redrive", topic="t", to="u"))["redriven"] == 2
-    assert direct_node.scripts.calls.count("queue.claim") == 1, "there are no others"
+    assert direct_node.scripts.calls.count("queue.claim") == 2, "the second pass finds no others"
     other = await direct_node.refusal("/queue/redrive", topic="t", to="v", request_id="r", **asked)
     assert other.code == "request_id_reused"
 

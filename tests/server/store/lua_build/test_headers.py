@@ -57,6 +57,7 @@ OF_CHILDREN = {
     "queue.check_parent",
     "queue.schedule_check",
     "queue.stop_children",
+    "queue.undo_children",
     "queue.advance_wind_down",
     "queue.check_cleanup_wait",
     "queue.check_child_wait",

@@ -1,0 +1,42 @@
+-- How a child is stopped when the run of its parent has ended or was replaced (see queue/lib/jobs/wind_down).
+local Ending = require("queue.lib.delivery.ending")
+local Redrive = require("queue.lib.jobs.redrive")
+local WindDown = require("queue.lib.jobs.wind_down")
+local Children = require("queue.lib.steps.children")
+local Journal = require("queue.lib.steps.journal")
+local JobRecord = require("queue.lib.storage.job_record")
+local Queue = require("queue.lib.storage.queue")
+local ReadBudget = require("queue.lib.storage.read_budget")
+
+local ChildStop = {}
+
+local function mark_child_stopped(queue, id, job, undoes, is_superseded)
+  Queue.mark_jobs(queue)
+  JobRecord.mark_stopped(queue.messages, id, job, undoes, is_superseded)
+end
+
+-- Cancels an unfinished child. One that has ended passes `undoes` and `supersedes` on to its own children, once.
+function ChildStop.stop(queue, id, undoes, supersedes)
+  local state, job = Children.state_of_child(queue, id)
+  if state == "unfinished" then
+    mark_child_stopped(queue, id, job, undoes)
+    if not job.is_cancelled then
+      Ending.cancel(queue, id, job)
+    end
+  elseif undoes and state == "vanished" then
+    -- Its record is gone, but its wind-down may remain. That begins again, with no new groups, if it lacks one of the marks.
+    local wind_down = WindDown.read(queue, id)
+    if wind_down and (not wind_down.undoes or supersedes and not wind_down.supersedes) then
+      WindDown.begin(queue, id, {}, true, supersedes)
+    end
+  elseif supersedes and not job.is_superseded and (state ~= "done" or job.children) then
+    mark_child_stopped(queue, id, job, undoes, true)
+    Redrive.supersede_run(queue, id, job, ReadBudget.count_read(queue, (Journal.read(queue.messages, id))))
+  elseif undoes and not job.is_undone and (state == "dead" or job.children) then
+    mark_child_stopped(queue, id, job, undoes)
+    local journal = ReadBudget.count_read(queue, (Journal.read(queue.messages, id)))
+    WindDown.begin(queue, id, WindDown.groups_in(queue, journal), true)
+  end
+end
+
+return ChildStop

@@ -1,0 +1,91 @@
+"""Marks the descendants of the steps that a rerun has removed, so that no redrive runs them beside the new run's.
+
+queue.rerun also begins a wind-down, which sets the same marks whatever happens to this node. But a redrive that follows
+the response would often be faster than the wind-down.
+"""
+
+from collections import Counter, deque
+from collections.abc import Iterator
+from itertools import dropwhile
+
+import msgspec
+
+from simpul_server.errors import SimpulError
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.elsewhere import listed
+from simpul_server.queue.jobs.find import FIND
+from simpul_server.queue.jobs.wind_down import Group
+from simpul_server.queue.steps.journal import decode_journal
+from simpul_server.queue.topics import Topic
+from simpul_server.store.scripts import capabilities
+from simpul_server.store.scripts.script_call import Script
+
+UNDO_CHILDREN = Script("queue.undo_children")
+_CALLS_MAX = 300
+_groups_of = msgspec.msgpack.Decoder(list[Group]).decode
+
+
+class RemovedChildren:
+    """Serves one request."""
+
+    def __init__(self, queues: QueueContext) -> None:
+        self._queues = queues
+        self._pending = deque[Group]()
+        self._moved = Counter[str]()
+        """Dead children by their dead-letter topic, or by their own if it has none."""
+        self._unsupported = set[str]()
+
+    async def topics_without_marks(self, topic: Topic, job_id: str, step: str) -> set[str]:
+        """The topics of the children that a rerun would remove, if the active scripts cannot mark them."""
+        if self._queues.scripts.supports(capabilities.RERUN_UNDOES_CHILDREN):
+            return set()
+        reply = await self._queues.scripts.call(FIND, topic, id=job_id)
+        steps = decode_journal(reply.journal).steps if reply.is_ok else []
+        removed = dropwhile(lambda stored: stored.name != step, steps)
+        return {stored.children.topic for stored in removed if stored.children}
+
+    def add(self, packed_groups: bytes, topics_without_marks: set[str]) -> None:
+        """Add the children of a job that was rerun."""
+        self._unsupported |= topics_without_marks
+        if packed_groups:
+            self._pending.extend(reversed(_groups_of(packed_groups)))
+
+    async def mark(self) -> None:
+        """Stops at a store error, because the jobs run again anyway. What is left is reported."""
+        for _ in range(_CALLS_MAX):
+            if not self._pending:
+                return
+            group = self._pending[0]
+            topic = self._queues.topics.get(group.topic)
+            try:
+                page = await self._queues.topics.call(UNDO_CHILDREN, topic, stem=group.stem, count=group.count)
+            except SimpulError:
+                return
+            group.count = page.left
+            if not page.left:
+                self._pending.popleft()
+            self._pending.extend(reversed(_groups_of(page.groups)))
+            if page.moved:
+                self._moved[page.dead_letter_topic or group.topic] += page.moved
+
+    def unmarked_topics(self) -> list[str]:
+        return sorted({group.topic for group in self._pending}.union(self._moved, self._unsupported))
+
+    def warnings(self) -> Iterator[str]:
+        if self._moved:
+            yield (
+                f"{self._moved.total()} dead child job(s) of the removed steps have left their topic, so a redrive "
+                f"would still run them. See {listed(sorted(self._moved))}, and purge them where they are now."
+            )
+        if self._pending:
+            topics = sorted({group.topic for group in self._pending})
+            yield (
+                f"Old children in {listed(topics)} are still being marked as undone, so a redrive may run them or "
+                "their descendants. Wait until `child_check` is `none` in the topics of the family, and purge any "
+                "that are in a dead-letter topic."
+            )
+        if self._unsupported:
+            yield (
+                f"A redrive of {listed(sorted(self._unsupported))} would still run dead children of the removed steps, "
+                "because the scripts of 0.13.0 are not active. Purge those children."
+            )
