@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { client, durable, range, shorten, until } from "./helpers.mjs";
+import { client, durable, mockNode, range, shorten, until } from "./helpers.mjs";
 
 test("search yields the matches of all pages, reports progress and can be aborted", async (t) => {
   const topic = client(t).sp.topic("searched");
@@ -13,6 +13,47 @@ test("search yields the matches of all pages, reports progress and can be aborte
   assert.deepEqual(calls, Array(599).fill('greet("Zoë")'));
   assert.deepEqual([progress.length > 1, progress.at(-1)], [true, [600, 600]]);
   await assert.rejects(topic.search("zoë", { signal: AbortSignal.abort() }).next(), { name: "AbortError" });
+});
+
+test("search by key finds no longer key", async (t) => {
+  const topic = client(t).sp.topic("searched-by-key");
+  await topic.publishMany(["m-1", "m-12"].map((key) => ({ data: "order", id: key, key })));
+  for (const matches of [topic.search({ key: "m-1" }), topic.search("order", { key: "m-1" })]) {
+    const ids = [];
+    for await (const { id } of matches) ids.push(id);
+    assert.deepEqual(ids, ["m-1"]);
+  }
+});
+
+test("purge and redrive split 1,500 ids, and an error says how many were done", async (t) => {
+  const { sp } = client(t);
+  const topic = sp.topic("split");
+  const messages = [..."abcd"].map((id) => ({ id, data: 1, state: "dead", published_ms: Date.now() }));
+  await sp.call("/queue/import", { topic: topic.name, messages });
+  const around = (first, last) => [first, ...range(1498).map(String), last];
+  assert.deepEqual(await topic.redrive(around("a", "b")), { redriven: 2, left: 2, skipped: 0, skippedJobs: [] });
+  assert.equal(await topic.purge(around("a", "b")), 2);
+  await assert.rejects(topic.redrive(around("c", "")), { code: "field_invalid", message: /^1 message.* redriven/ });
+  await assert.rejects(topic.purge(around("d", "")), ({ fields }) => fields.purged === 1);
+});
+
+test("redrive continues only for the letters that were left at first", async (t) => {
+  const { address, requests } = await mockNode(t, () => [200, { redriven: 2, left: 4, more: true }]);
+  assert.equal((await client(t, { urls: address }).sp.topic("grave").redrive()).redriven, 6);
+  assert.equal(new Set(requests.map(({ body }) => body.request_id)).size, 3);
+});
+
+test("calls that miss subscriptions name them once, and keep their results", async (t) => {
+  const warnings = [];
+  const { sp } = client(t, { log: { warn: (text) => warnings.push(text) } });
+  const topic = sp.topic("fanned-out");
+  await sp.call("/queue/subscribe", { topic: topic.name, subscription: "mails" });
+  await topic.publish(1, { id: "j" });
+  await assert.rejects(sp.call("/queue/cancel", { topic: topic.name, id: "j" }), /'mails'/);
+  assert.deepEqual([await topic.pause(), await topic.purge(), await topic.purge()], [undefined, 0, 0]);
+  assert.deepEqual(await topic.redrive(), { redriven: 0, left: 0, skipped: 0, skippedJobs: [] });
+  const operations = warnings.map((text) => /^(\w+).*'mails'/.exec(text)[1]);
+  assert.deepEqual(operations, ["pause", "purge", "redrive"]);
 });
 
 test("redrive says why it skips a job, and restart takes it", async (t) => {

@@ -14,6 +14,7 @@ from simpul.common.argument_names import explains_arguments
 from simpul.common.decorator_order import registered_by
 from simpul.common.seconds import Seconds, to_ms, to_seconds
 from simpul.errors import MessageUnknown
+from simpul.queue.hints import warn_of_subscriptions
 from simpul.queue.publish_options import JobOptions, checked, outgoing
 from simpul.steps.running_job import current_run
 from simpul.tasks import jobs
@@ -70,7 +71,8 @@ class AsyncJob(Generic[Result]):
         """
         try:
             return await self._topic.cancel(self.id)
-        except MessageUnknown:
+        except MessageUnknown as error:
+            warn_of_subscriptions("cancel", error)
             for relay in self._topic._client._relays:
                 relay.on_unknown_cancel(self.topic, self.id)
             return False

@@ -24,9 +24,11 @@ from simpul.common.warn_once import warn_once
 from simpul.errors import AlreadyAcked, TopicFull
 from simpul.queue import schedules, settling, topic_admin, topic_status, transfer
 from simpul.queue.failure import Failure
+from simpul.queue.hints import Hints, elsewhere_in
 from simpul.queue.message import Delivered, cancelled, fetching
 from simpul.queue.publish_options import PublishOptions, checked, outgoing, takes_publish_options
 from simpul.queue.publishing import Published, publish_all
+from simpul.queue.purge import Purge
 from simpul.queue.redrive import Redrive, Skipped
 from simpul.queue.rerun import RerunJob, rerunning
 from simpul.queue.schedules import Missed, Schedule
@@ -305,7 +307,8 @@ class Topic(Generic[Data]):
         False leaves a side as it is, so `pause(publish=False)` pauses only deliveries. The topic's subscriptions keep
         delivering: pause each with `topic(name, subscription=...).pause()`.
         """
-        self._client._call(topic_status.pause(self, publish or None, consume or None))
+        response = self._client._call(topic_status.pause(self, publish or None, consume or None))
+        Hints("pause").elsewhere(elsewhere_in(response.body))
 
     def resume(self) -> None:
         """End a pause."""
@@ -330,8 +333,9 @@ class Topic(Generic[Data]):
 
     def search(
         self,
-        text: str,
+        text: str | None = None,
         *,
+        key: str | None = None,
         state: State | FoundState | None = None,
         max: int = 100,
         progress: Callable[[int, int], object] | None = None,
@@ -339,9 +343,10 @@ class Topic(Generic[Data]):
         """Find up to `max` messages with `text` in their id, ordering key, task, arguments, headers or error.
 
         This ignores case, and scans the whole topic in no order. `progress` gets the number of messages scanned so far,
-        and of all.
+        and of all. With `key`, it finds only messages with exactly that ordering key, and needs no `text`.
         """
-        return self._client._run(searching(self, text, self._kind, state=state, limit=max, progress=progress))
+        requests = searching(self, text, self._kind, key=key, state=state, limit=max, progress=progress)
+        return self._client._run(requests)
 
     def cancel(self, id: str) -> bool:
         """Cancel a message in any state, so that it is never delivered again. Returns False if it had ended before.
@@ -352,7 +357,7 @@ class Topic(Generic[Data]):
 
     def dead_groups(self) -> DeadGroups:
         """The dead letters, grouped by their error. This reads all of them."""
-        return self._client._run(topic_admin.dead_groups(self))
+        return self._client._run(topic_admin.dead_groups(self, Hints("dead_groups")))
 
     def redrive(
         self,
@@ -405,7 +410,7 @@ class Topic(Generic[Data]):
             stored_before=stored_before,
             dry_run=dry_run,
         )
-        return self._client._run(requests)
+        return self._client._run(requests).jobs
 
     def purge(
         self, state: RestingState = "ready", *, ids: Sequence[str] | None = None, group: str | None = None
@@ -418,8 +423,7 @@ class Topic(Generic[Data]):
         one that is in flight or awaits a retry. To remove them all, purge "waiting" first. The topic's subscriptions
         keep their messages: purge each with `topic(name, subscription=...).purge()`.
         """
-        removed, _ = self._client._run(topic_admin.purging(self, state, ids, group))
-        return removed
+        return self._client._run(Purge(self).run(state, ids, group))
 
     def export_to(self, file: IO[bytes], *, progress: Callable[[int], object] | None = None) -> Exported:
         """Write the topic to a file as JSON lines: its messages, settings, subscriptions and schedules.

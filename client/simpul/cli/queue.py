@@ -5,6 +5,7 @@ from __future__ import annotations
 import sys
 from collections import deque
 from collections.abc import Iterator
+from contextlib import suppress
 from datetime import datetime
 from textwrap import indent
 from typing import TYPE_CHECKING
@@ -16,7 +17,16 @@ from simpul.cli.data_input import argument_value, line_values
 from simpul.cli.main import Commands
 from simpul.cli.options import Seconds, client, json_option, url_option
 from simpul.cli.output import as_line, compact, echo, echo_data, one_line
-from simpul.cli.queue_options import check_topic_name, counted, in_utc, moment_of, subscription_option, topic_of
+from simpul.cli.queue_options import (
+    check_topic_name,
+    counted,
+    in_utc,
+    moment_of,
+    no_match,
+    subscription_option,
+    topic_of,
+)
+from simpul.error import SimpulError
 
 if TYPE_CHECKING:
     from simpul.blocking.topic import Message
@@ -209,9 +219,15 @@ def peek(
     Example:
       simpul queue peek mails --state dead
     """
-    source = topic_of(topic, subscription, url)
+    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
+    from simpul.queue.topic_admin import dead_groups  # noqa: PLC0415
+
+    source, hints = topic_of(topic, subscription, url), PrintedHints()
     found = source.peek(state, most)
-    if not found:
+    if not found and state == "dead":
+        with suppress(SimpulError):  # a hint must not change the exit code
+            source._client._run(dead_groups(source, hints))
+    if not found and not hints.has_named_other_queue:
         check_topic_name(source)
     for message in found:
         if as_json:
@@ -224,7 +240,8 @@ def peek(
 
 @queue.command()
 @click.argument("topic")
-@click.argument("text")
+@click.argument("text", required=False)
+@click.option("--key", help="Only messages with exactly this ordering key.")
 @click.option(
     "--state",
     type=click.Choice((*_STATES, "done", "cancelled", "expired"), case_sensitive=False),
@@ -238,7 +255,8 @@ def peek(
 @json_option
 def search(
     topic: str,
-    text: str,
+    text: str | None,
+    key: str | None,
     state: State | FoundState | None,
     most: int,
     subscription: str | None,
@@ -255,7 +273,11 @@ def search(
       simpul queue search orders user_id=4712 --state done
       simpul queue search orders TimeoutError --state dead
     """
+    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
     from simpul.queue.search import searching  # noqa: PLC0415
+
+    if text is None and key is None:
+        raise click.UsageError("give TEXT, --key or both")
 
     def show(found: Found) -> None:
         message = found.message
@@ -265,10 +287,13 @@ def search(
             echo(f"{', '.join(_history(message, found.state))}: {as_line(message.call or message.data)}")
 
     source = topic_of(topic, subscription, url)
-    matches = source._client._run(searching(source, text, source._kind, state=state, limit=most, on_match=show))
+    hints = PrintedHints()
+    requests = searching(source, text, source._kind, key=key, state=state, limit=most, on_match=show, hints=hints)
+    matches = source._client._run(requests)
     if not matches:
-        check_topic_name(source)
-        echo(f"simpul: no {f'{state} ' if state else ''}message of {topic} contains {text!r}", err=True)
+        if not hints.has_named_other_queue:
+            check_topic_name(source)
+        echo(f"simpul: {no_match(topic, text, key, state)}", err=True)
         sys.exit(1)
     if len(matches) == most:
         echo(f"simpul: stopped after {counted(most, 'message')}. Raise --max to search further", err=True)

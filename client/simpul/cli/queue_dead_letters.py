@@ -13,12 +13,16 @@ from click.core import ParameterSource
 from simpul.cli.options import json_option, url_option
 from simpul.cli.output import compact, echo, one_line
 from simpul.cli.queue_options import check_topic_name, counted, in_utc, subscription_option, topic_of
+from simpul.common.terminal_text import escaped
 from simpul.error import SimpulError
 
 if TYPE_CHECKING:
     from simpul.blocking.topic import Topic
+    from simpul.cli.queue_hints import PrintedHints
+    from simpul.queue.purge import Purge
     from simpul.queue.redrive import Skipped
     from simpul.queue.topic_admin import RestingState
+    from simpul.queue.topic_status import TopicStatus
 
 _REDRIVEN_MAX = 1000
 _REASONS_SHOWN = 5
@@ -38,9 +42,12 @@ def dead(topic: str, subscription: str | None, url: str | None, as_json: bool) -
 
     Each line begins with the name of a group, for --group of `redrive` and `purge`.
     """
-    source = topic_of(topic, subscription, url)
-    groups, others = source.dead_groups()
-    if not groups:
+    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
+    from simpul.queue.topic_admin import dead_groups  # noqa: PLC0415
+
+    source, hints = topic_of(topic, subscription, url), PrintedHints()
+    groups, others = source._client._run(dead_groups(source, hints))
+    if not groups and not hints.has_named_other_queue:
         check_topic_name(source)
     for group in groups:
         if as_json:
@@ -93,7 +100,8 @@ def redrive(
       simpul queue redrive mails --id order-7
       simpul queue redrive mails --group 3f1c0a9be274
     """
-    from simpul.errors import ScopeMissing  # noqa: PLC0415
+    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
+    from simpul.queue.redrive import Redrive  # noqa: PLC0415
 
     if sum(map(bool, (ids, reason, group is not None))) > 1:
         raise click.UsageError("give only one of --id, --reason and --group")
@@ -101,10 +109,10 @@ def redrive(
     if group is not None and click.get_current_context().get_parameter_source("most") == ParameterSource.DEFAULT:
         most = sys.maxsize
     reports: list[Skipped] = []
-    count = source.redrive(
-        most, to=to, ids=ids or None, reason=reason, group=group, restart=restart, on_skipped=reports.append
-    )
-    _print_count(source, count, None if reports else group)
+    hints = PrintedHints(ids)
+    requests = Redrive(source, to, restart, hints)
+    count = source._client._run(requests.run(most, ids or None, reason, group, reports.append))
+    _print_count(source, count, None if reports else group, hints)
     for total, jobs in reports:
         for job in jobs:
             echo(f"simpul: skipped {job.id}: {job.detail}", err=True)
@@ -112,14 +120,13 @@ def redrive(
         advice = ". With --restart, jobs run from their beginning" if needs_restart else ""
         echo(f"simpul: {counted(total, 'job')} skipped{advice}", err=True)
     matched = count + sum(total for total, _jobs in reports)
-    if count < most:
-        _explain_unmatched_ids(ids, matched, "dead letter")
+    _explain_unmatched_ids(ids, matched, "dead letter")
     if reason is not None and not matched:
         _explain_unmatched_reason(source, reason)
-    if count == most and not ids:
-        with suppress(ScopeMissing):  # the key of the user may redrive, and no more
-            if left := source.status().dead:
-                echo(f"simpul: stopped at --max {most}, with {counted(left, 'dead letter')} left", err=True)
+    if count == most and not ids and requests.left:
+        status = _status_if_allowed(source)
+        left = counted(status.dead, "dead letter") if status and status.dead else f"up to {requests.left}"
+        echo(f"simpul: stopped at --max {most}, with {left} left", err=True)
 
 
 @click.command()
@@ -129,7 +136,7 @@ def redrive(
     type=click.Choice(("ready", "delayed", "waiting", "dead", "finished"), case_sensitive=False),
     default="ready",
     show_default=True,
-    help="State of the messages.",
+    help="State of the messages. Only dead narrows --id.",
 )
 @id_option
 @group_option
@@ -155,31 +162,87 @@ def purge(
       simpul queue purge mails --state dead
       simpul queue purge mails --id order-7
     """
-    from simpul.queue.topic_admin import purging  # noqa: PLC0415
+    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
+    from simpul.queue.purge import Purge  # noqa: PLC0415
 
     if ids and group is not None:
         raise click.UsageError("give --id or --group, not both")
     has_state = click.get_current_context().get_parameter_source("state") != ParameterSource.DEFAULT
     if group is not None and has_state and state != "dead":
         raise click.UsageError(f"a --group has only dead letters: leave out --state {state}")
+    source, hints = topic_of(topic, subscription, url), PrintedHints(ids)
+    if ids and has_state and state != "dead":
+        hints.warning(f"--state {state} does not narrow --id: these messages are removed in any state")
     if not yes:
-        what = f"{', '.join(ids)} from {topic}" if ids else f"all messages of {topic} that are {state}"
-        click.confirm(
-            f"Remove {what if group is None else f'the dead letters of {topic} in group {group}'}?",
-            abort=True,
-            err=True,
-        )
-    source = topic_of(topic, subscription, url)
-    count, running = source._client._run(purging(source, state, ids or None, group))
-    _print_count(source, count, group)
+        click.confirm(escaped(f"Remove {_describe_purge(source, state, ids, group)}?"), abort=True, err=True)
+    requests = Purge(source, hints)
+    if ids and state == "dead":
+        count = _purge_dead_ids(source, requests, ids)
+    else:
+        count = source._client._run(requests.run(state, ids or None, group))
+    _print_count(source, count, group, hints)
     if not ids and group is None:
         _report_remaining(source)
-    _explain_unmatched_ids(ids, count + len(running), "message")
-    for message_id in running:
+    _explain_unmatched_ids(ids, count + len(requests.inflight), "dead letter" if state == "dead" else "message")
+    for message_id in requests.inflight:
+        command = hints.command("cancel", topic=topic, subscription=subscription, ids=(message_id,))
+        hints.warning(f"{message_id} is in flight, and stays. To end it: {command}")
+
+
+def _status_if_allowed(source: Topic) -> TopicStatus | None:
+    from simpul.errors import ScopeMissing  # noqa: PLC0415
+
+    try:
+        return source.status()
+    except ScopeMissing:  # the key of the user may do what was asked, and no more
+        return None
+
+
+def _describe_purge(source: Topic, state: RestingState, ids: tuple[str, ...], group: str | None) -> str:
+    if group is not None:
+        return f"the dead letters of {source.name} in group {group}"
+    if ids:
+        return f"{', '.join(ids)} from {source.name}{', if dead' if state == 'dead' else ''}"
+    selection = f"all messages of {source.name} that are {state}"
+    status = _status_if_allowed(source)
+    if status is None:
+        return f"{selection}, and those that wait behind them" if state == "ready" else selection
+    if state != "ready" or not status.ready or not status.waiting:
+        return f"{selection} ({getattr(status, state)})"
+    # Messages that wait behind a delayed one, or behind one in flight, stay.
+    bound = "up to " if status.delayed or status.inflight else ""
+    return (
+        f"{bound}{status.ready + status.waiting} messages of {source.name}: {status.ready} ready, "
+        f"and {bound}{status.waiting} waiting behind them"
+    )
+
+
+def _purge_dead_ids(source: Topic, requests: Purge, ids: tuple[str, ...]) -> int:
+    """Nodes and scripts before 0.13.0 cannot narrow ids, so each message is then read just before the purge."""
+    from simpul.errors import FieldInvalid, ScopeMissing  # noqa: PLC0415
+
+    try:
+        return source._client._run(requests.run("dead", ids, None, only_dead_ids=True))
+    except FieldInvalid as error:
+        if error.field != "ids":
+            raise
+    try:
+        ids = tuple(message_id for message_id in ids if _is_dead(source, message_id))
+    except ScopeMissing:
         echo(
-            f"simpul: {message_id} is in flight, and stays. To end it: simpul queue cancel {topic} {message_id}",
-            err=True,
+            "simpul: --state dead is ignored: it needs release 0.13.0 in the cluster, or the scope queue:read", err=True
         )
+    return source._client._run(requests.run("dead", ids, None))
+
+
+def _is_dead(source: Topic, message_id: str) -> bool:
+    from simpul.errors import MessageUnknown  # noqa: PLC0415
+
+    try:
+        state, _, message = source.find(message_id)
+    except MessageUnknown:
+        return False
+    return state == "dead" or ("dead-reason" in message.headers and not message.ended)
 
 
 def _report_remaining(source: Topic) -> None:
@@ -197,9 +260,9 @@ def _report_remaining(source: Topic) -> None:
             echo(f"simpul: left after the purge: {', '.join(remaining)}", err=True)
 
 
-def _print_count(source: Topic, count: int, group: str | None) -> None:
+def _print_count(source: Topic, count: int, group: str | None, hints: PrintedHints) -> None:
     echo(count)
-    if not count:
+    if not count and not hints.has_named_other_queue:
         check_topic_name(source)
         if group is not None:
             echo(f"simpul: no dead letter of group {group} was found: see `simpul queue dead {source.name}`", err=True)
@@ -219,9 +282,12 @@ def _explain_unmatched_ids(ids: tuple[str, ...], matched: int, noun: str) -> Non
 
 
 def _explain_unmatched_reason(source: Topic, reason: str) -> None:
+    from simpul.queue.topic_admin import dead_groups  # noqa: PLC0415
+
     hint = f"simpul: no dead letter has exactly the reason {reason!r}"
     with suppress(SimpulError):  # a hint must not change the exit code
-        if reasons := list(dict.fromkeys(group.reason for group in source.dead_groups().groups)):
+        groups, _ = source._client._run(dead_groups(source))
+        if reasons := list(dict.fromkeys(group.reason for group in groups)):
             hint += f". Reasons in this topic include {', '.join(map(repr, reasons[:_REASONS_SHOWN]))}"
     echo(hint, err=True)
 

@@ -45,11 +45,15 @@ def find(
       simpul queue find mails order-7
       simpul queue find images job-3 --wait 60 --json | jq .result
     """
+    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
+    from simpul.queue.hints import elsewhere_in  # noqa: PLC0415
     from simpul.queue.topic_admin import found  # noqa: PLC0415
     from simpul.tasks.jobs import finding  # noqa: PLC0415
 
     source = topic_of(topic, subscription, url)
-    response = source._client._run(finding(source, message_id, wait or 0))
+    hints = PrintedHints([message_id])
+    with hints.exit_if_unknown():
+        response = source._client._run(finding(source, message_id, wait or 0))
     state, ahead, message = found(response, msgspec.Raw)
     signals = _awaited_signals(response) if state == "delayed" else []
     awaited = list(map(_describe_wait, _open_steps(response))) if state == "delayed" else []
@@ -82,6 +86,7 @@ def find(
                 echo(f"{name:<{_LABEL_WIDTH}}{value}")
         if message.traceback:
             echo(indent(message.traceback.rstrip(), "    "))
+    hints.elsewhere(elsewhere_in(response))
     if wait is not None and state != "done":
         sys.exit(1 if state in _ENDED else EXIT_PENDING)
 
@@ -133,11 +138,15 @@ def signal(
     Example:
       simpul queue signal orders order-7 approved '{"by": "ops"}'
     """
+    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
     from simpul.tasks import jobs  # noqa: PLC0415
 
     source = topic_of(topic, subscription, url)
     value = None if data is None else single_value(data, "simpul queue signal TOPIC ID NAME - < FILE")
-    if not source._client._run(jobs.signal(source, job_id, name, value, numbered=numbered)):
+    hints = PrintedHints([job_id])
+    with hints.exit_if_unknown():
+        is_stored = source._client._run(jobs.signal(source, job_id, name, value, numbered=numbered, hints=hints))
+    if not is_stored:
         raise SimpulError(
             f"{job_id} will not get the signal {compact(name)}: it has an earlier signal of this name, its wait has "
             "timed out, or it has ended.",
@@ -173,34 +182,50 @@ def _similar_awaited_signal(source: Topic, job_id: str, name: str) -> str | None
 
 @click.command()
 @click.argument("topic")
-@click.argument("ids", metavar="ID...", nargs=-1, required=True)
+@click.argument("ids", metavar="[ID]...", nargs=-1)
+@click.option(
+    "--key", help="All unfinished and dead jobs with this ordering key, except cleanups and their descendants."
+)
+@click.option("--dry-run", is_flag=True, help="Show what --key would cancel, and change nothing.")
 @subscription_option
 @url_option
-def cancel(topic: str, ids: tuple[str, ...], subscription: str | None, url: str | None) -> None:
+def cancel(
+    topic: str, ids: tuple[str, ...], key: str | None, dry_run: bool, subscription: str | None, url: str | None
+) -> None:
     """Cancel messages in any state, so that they are never delivered again. A worker that runs one is asked to stop.
 
-    The exit code is 1 if one of them is unknown or had ended before.
+    The exit code is 1 if an ID is unknown or had ended before, or if --key cannot read a job's ancestors.
 
     \b
-    Example:
+    Examples:
       simpul queue cancel images job-3
+      simpul queue cancel orders --key customer-7 --dry-run
     """
+    from simpul.cli.cancel_by_key import cancel_by_key  # noqa: PLC0415
+    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
     from simpul.errors import MessageUnknown  # noqa: PLC0415
     from simpul.queue.topic_admin import cancel_state  # noqa: PLC0415
 
+    if bool(ids) == (key is not None):
+        raise click.UsageError("give either IDs or --key")
+    if ids and dry_run:
+        raise click.UsageError("--dry-run applies only to --key")
     source, has_failed = topic_of(topic, subscription, url), False
+    if key is not None:
+        has_failed = not cancel_by_key(source, key, dry_run=dry_run)
     for message_id in ids:
+        hints = PrintedHints([message_id])
         try:
-            state = source._client._run(cancel_state(source, message_id))
-            if state not in ("cancelled", "cancelling"):
-                raise SimpulError(f"{message_id} is not cancelled: it was {state} before.")
-        except SimpulError as error:
-            if error.code not in ("", MessageUnknown.code):
-                raise
-            echo(f"simpul: {error}", err=True)
+            state = source._client._run(cancel_state(source, message_id, hints))
+        except MessageUnknown as error:
+            hints.unknown(error)
             has_failed = True
-        else:
+            continue
+        if state in ("cancelled", "cancelling"):
             echo(f"{message_id}: {'cancelled' if state == 'cancelled' else 'its worker is asked to stop'}")
+        else:
+            echo(f"simpul: {message_id} is not cancelled: it was {state} before.", err=True)
+            has_failed = True
     sys.exit(int(has_failed))
 
 

@@ -13,10 +13,19 @@ import click
 from simpul.cli.options import json_option, url_option
 from simpul.cli.output import compact, echo
 from simpul.cli.queue_dead_letters import id_option
-from simpul.cli.queue_options import check_topic_name, counted, in_utc, moment_of, subscription_option, topic_of
+from simpul.cli.queue_options import (
+    check_topic_name,
+    counted,
+    in_utc,
+    moment_of,
+    no_match,
+    subscription_option,
+    topic_of,
+)
 
 if TYPE_CHECKING:
     from simpul.blocking.topic import Topic
+    from simpul.queue.hints import Hints
     from simpul.queue.rerun import RerunJob
     from simpul.queue.topic_admin import FoundState, State
 
@@ -29,6 +38,7 @@ _STATES = ("ready", "delayed", "waiting", "inflight", "dead", "finished", "done"
 @click.option("--step", required=True, metavar="NAME", help="This step and all that were stored after it run again.")
 @id_option
 @click.option("--search", "text", help="All jobs that `simpul queue search` finds with this text.")
+@click.option("--key", help="All jobs with exactly this ordering key. It narrows --search.")
 @click.option("--state", type=click.Choice(_STATES, case_sensitive=False), help="Search only in this state.")
 @click.option(
     "--stored-before",
@@ -50,6 +60,7 @@ def rerun(
     step: str,
     ids: tuple[str, ...],
     text: str | None,
+    key: str | None,
     state: State | FoundState | None,
     stored_before: str | None,
     keep: tuple[str, ...],
@@ -68,17 +79,19 @@ def rerun(
       simpul queue rerun orders --step price --id order-7 --drop-signal approved
       simpul queue rerun orders --step price --search fulfil --stored-before 2026-01-31T09:00Z
     """
+    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
     from simpul.queue.rerun import needing_attention, rerunning  # noqa: PLC0415
 
-    if bool(ids) == (text is not None):
-        raise click.UsageError("select the jobs with either --id or --search")
+    if bool(ids) == (text is not None or key is not None):
+        raise click.UsageError("select the jobs with either --id or --search, or with --key")
     if ids and state:
-        raise click.UsageError("--state applies only to --search")
+        raise click.UsageError("--state applies only to --search and --key")
     before = None if stored_before is None else moment_of(stored_before)
     if before and before > datetime.now(UTC):
         echo(f"simpul: {in_utc(before.timestamp())} is in the future, so a repeat would rerun the jobs again", err=True)
     source = topic_of(topic, subscription, url)
-    selected = list(dict.fromkeys(ids)) if text is None else _search(source, text, state)
+    hints = PrintedHints(ids)
+    selected = list(dict.fromkeys(ids)) or _search(source, text, key, state, hints)
     numbers = count(1)
 
     def show(job: RerunJob) -> None:
@@ -96,19 +109,26 @@ def rerun(
         stored_before=before,
         dry_run=dry_run,
         on_job=show,
+        hints=hints,
     )
-    jobs = source._client._run(requests)
-    echo(f"simpul: {_summary(jobs, dry_run)}", err=True)
+    jobs, dead = source._client._run(requests)
+    ending = f"; {counted(dead, 'job')} {'stays' if dead == 1 else 'stay'} dead" if dead else ""
+    echo(f"simpul: {_summary(jobs, dry_run)}{ending}", err=True)
     sys.exit(1 if needing_attention(jobs) else 0)
 
 
-def _search(source: Topic, text: str, state: State | FoundState | None) -> list[str]:
+def _search(
+    source: Topic, text: str | None, key: str | None, state: State | FoundState | None, hints: Hints
+) -> list[str]:
     """The ids of the matches, oldest first, because jobs that have ended rejoin their ordering key in this order."""
+    from simpul.queue.search import searching  # noqa: PLC0415
+
     echo(f"simpul: searching {source.name}", err=True)
-    messages = [found.message for found in source.search(text, state=state, max=sys.maxsize)]
+    requests = searching(source, text, source._kind, key=key, state=state, limit=sys.maxsize, hints=hints)
+    messages = [found.message for found in source._client._run(requests)]
     if not messages:
         check_topic_name(source)
-        raise click.ClickException(f"no {f'{state} ' if state else ''}message of {source.name} contains {text!r}")
+        raise click.ClickException(no_match(source.name, text, key, state))
     messages.sort(key=lambda message: (message.published_at or 0, message.delivered_at or 0, message.id))
     return [message.id for message in messages]
 

@@ -9,7 +9,9 @@ from typing import NamedTuple
 import msgspec
 
 from simpul.api_types import PeekedPage, Redriven, RedriveRequest
-from simpul.common.require_list import require_list
+from simpul.error import SimpulError
+from simpul.queue.hints import Hints
+from simpul.queue.id_parts import add_progress, parts_of
 from simpul.queue.message import Source
 from simpul.queue.topic_admin import State, dead_groups, peek, reason_of
 from simpul.transport.call import Flow, call
@@ -46,10 +48,13 @@ class Skipped(NamedTuple):
 class Redrive:
     """The requests of one call of `Topic.redrive`."""
 
-    def __init__(self, source: Source, to: str | None, restart: bool) -> None:
+    def __init__(self, source: Source, to: str | None, restart: bool, hints: Hints | None = None) -> None:
         self._source, self._to, self._restart = source, to, restart
         self._redriven = 0
         self._skipped = Skipped(0, [])
+        self._hints = hints or Hints("redrive")
+        self.left = 0
+        """The most dead letters that may be left, by the last response."""
 
     def run(
         self,
@@ -61,14 +66,18 @@ class Redrive:
     ) -> Flow[int]:
         if sum(selector is not None for selector in (ids, reason, group)) > 1:
             raise TypeError("redrive: give only one of ids, reason and group")
-        if group is not None:
-            yield from self._by_group(group, limit)
-        elif reason is not None:
-            yield from self._by_reason(reason, limit)
-        elif ids is not None:
-            self._skipped = yield from self._send(ids=require_list("ids", ids))
-        else:
-            self._skipped = yield from self._send(limit=limit)
+        try:
+            if group is not None:
+                yield from self._by_group(group, limit)
+            elif reason is not None:
+                yield from self._by_reason(reason, limit)
+            elif ids is not None:
+                yield from self._by_ids(ids)
+            else:
+                self._skipped = yield from self._send(limit=limit)
+        except SimpulError as error:
+            add_progress(error, "redriven", self._redriven)
+            raise
         if self._skipped.total:
             (on_skipped or self._warn)(self._skipped)
         return self._redriven
@@ -91,10 +100,27 @@ class Redrive:
         tried = set[str]()
         while limit and (ids := (yield from _ids_with(self._source, reason, limit, tried))):
             tried.update(ids)
-            limit, jobs = yield from self._send(ids=ids)
-            self._skipped = Skipped(self._skipped.total + limit, (self._skipped.jobs + jobs)[:_PAGE])
+            skipped_before = self._skipped.total
+            yield from self._by_ids(ids)
+            limit = self._skipped.total - skipped_before
+
+    def _by_ids(self, ids: Sequence[str]) -> Flow[None]:
+        for part in parts_of(ids):
+            total, jobs = yield from self._send(ids=part)
+            self._skipped = Skipped(self._skipped.total + total, (self._skipped.jobs + jobs)[:_PAGE])
 
     def _send(self, ids: list[str] | None = None, group: str | None = None, limit: int | None = None) -> Flow[Skipped]:
+        """Continues while a node runs out of time, up to the number of letters that there were at first."""
+        response = yield from self._request(ids, group, limit)
+        self._hints.elsewhere(response.elsewhere)
+        wanted = min((limit or _REDRIVEN_MAX) - response.redriven, response.left)
+        while response.more and wanted > 0:
+            response = yield from self._request(ids, group, wanted)
+            wanted -= response.redriven
+        jobs = [SkippedJob(job.id, job.reason, job.detail) for job in response.skipped_jobs or ()]
+        return Skipped(response.skipped or 0, jobs)
+
+    def _request(self, ids: list[str] | None, group: str | None, limit: int | None) -> Flow[Redriven]:
         request = RedriveRequest(
             topic=self._source.name,
             subscription=self._source.subscription,
@@ -107,8 +133,9 @@ class Redrive:
         )
         response = msgspec.json.decode((yield call(request)).body, type=Redriven)
         self._redriven += response.redriven
-        jobs = [SkippedJob(job.id, job.reason, job.detail) for job in response.skipped_jobs or ()]
-        return Skipped(response.skipped or 0, jobs)
+        self.left = response.left
+        self._hints.warning(response.warning)
+        return response
 
     def _warn(self, skipped: Skipped) -> None:
         first = skipped.jobs[0]
@@ -119,10 +146,10 @@ class Redrive:
 
 def _ids_with(source: Source, reason: str, limit: int, excluded: set[str]) -> Flow[list[str]]:
     """The ids of the first dead letters with this reason. Those that other topics sent here are ready messages, at the
-    head of a `dead_letter_topic`.
+    head of a `dead_letter_topic`, or wait there for their ordering keys.
     """
     found = list[str]()
-    states: tuple[State, ...] = ("dead", "ready")
+    states: tuple[State, ...] = ("dead", "ready", "waiting")
     for state in states:
         offset: int | None = 0
         while offset is not None and len(found) < limit:

@@ -14,6 +14,7 @@ from simpul.common.moment import moment
 from simpul.common.require_list import require_list
 from simpul.error import SimpulError
 from simpul.errors import NotFound
+from simpul.queue.hints import Hints
 from simpul.queue.message import Source
 from simpul.transport.call import Flow, call
 from simpul.transport.request_id import new_request_id
@@ -40,6 +41,12 @@ class RerunJob(NamedTuple):
     """The signals that no kept wait has received, as `keep_signals` and `drop_signals` name them."""
 
 
+class RerunOutcome(NamedTuple):
+    jobs: list[RerunJob]
+    dead: int
+    """How many of the skipped jobs stay dead letters."""
+
+
 def rerunning(
     source: Source,
     ids: Iterable[str],
@@ -50,7 +57,8 @@ def rerunning(
     stored_before: datetime | float | None,
     dry_run: bool,
     on_job: Callable[[RerunJob], object] | None = None,
-) -> Flow[list[RerunJob]]:
+    hints: Hints | None = None,
+) -> Flow[RerunOutcome]:
     """`on_job` gets each outcome as it arrives. Without it, skipped jobs are logged."""
     distinct_ids = list(dict.fromkeys(require_list("ids", ids)))
     before_ms = None if stored_before is None else round(moment("stored_before", stored_before).timestamp() * 1000)
@@ -64,17 +72,29 @@ def rerunning(
         drop_signals=require_list("drop_signals", drop_signals),
         dry_run=dry_run,
     )
-    jobs = list[RerunJob]()
+    jobs, dead, hints = list[RerunJob](), 0, hints or Hints("rerun")
     for start in range(0, len(distinct_ids), _IDS_MAX):
         page = msgspec.structs.replace(request, ids=distinct_ids[start : start + _IDS_MAX], request_id=new_request_id())
-        for job in (yield from _send(page)):
-            jobs.append(job)
+        response = yield from _send(page)
+        for job in response.jobs:
+            jobs.append(RerunJob(**msgspec.structs.asdict(job)))
             if on_job:
-                on_job(job)
-    if not on_job and not dry_run and (skipped := needing_attention(jobs)):
-        text = "Rerun in %r skipped %d job(s). The first is %r: %s"
-        _log.warning(text, source.name, len(skipped), skipped[0].id, skipped[0].detail)
-    return jobs
+                on_job(jobs[-1])
+        dead += response.dead or 0
+        hints.warning(response.warning)
+        hints.elsewhere(response.elsewhere)
+    if not on_job and not dry_run:
+        _warn_of_skipped(source, needing_attention(jobs), dead)
+    return RerunOutcome(jobs, dead)
+
+
+def _warn_of_skipped(source: Source, skipped: list[RerunJob], dead: int) -> None:
+    if skipped:
+        text = "Rerun in %r skipped %d job(s). The first is %r: %s%s"
+        ending = f" {dead} job(s) stay dead." if dead else ""
+        _log.warning(text, source.name, len(skipped), skipped[0].id, skipped[0].detail, ending)
+    elif dead:
+        _log.warning("Rerun in %r skipped %d job(s) that stay dead. A redrive continues them.", source.name, dead)
 
 
 def needing_attention(jobs: list[RerunJob]) -> list[RerunJob]:
@@ -84,10 +104,10 @@ def needing_attention(jobs: list[RerunJob]) -> list[RerunJob]:
     return [job for job in jobs if job.reason not in (None, "step_missing", "step_newer")]
 
 
-def _send(request: RerunRequest) -> Flow[list[RerunJob]]:
+def _send(request: RerunRequest) -> Flow[Rerun]:
     try:
         reply = yield call(request)
     except NotFound as error:
         SimpulError.__init__(error, "A rerun needs release 0.12.0 on all nodes.", "Upgrade them.", error.fields)
         raise
-    return [RerunJob(**msgspec.structs.asdict(job)) for job in msgspec.json.decode(reply.body, type=Rerun).jobs]
+    return msgspec.json.decode(reply.body, type=Rerun)

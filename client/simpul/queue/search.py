@@ -1,4 +1,4 @@
-"""Searches a topic for a text, page by page."""
+"""Searches a topic for a text or an ordering key, page by page."""
 
 from __future__ import annotations
 
@@ -8,6 +8,9 @@ from typing import Any, Literal, cast
 import msgspec
 
 from simpul.api_types import SearchPage, SearchRequest
+from simpul.error import SimpulError
+from simpul.errors import FieldUnknown
+from simpul.queue.hints import Hints
 from simpul.queue.message import Source
 from simpul.queue.topic_admin import Found, FoundState, State, check_state, peeked_of
 from simpul.transport.call import Flow, call
@@ -15,15 +18,19 @@ from simpul.transport.call import Flow, call
 
 def searching(
     source: Source,
-    text: str,
+    text: str | None,
     kind: type[Any] | None,
     *,
     state: State | FoundState | None,
     limit: int,
+    key: str | None = None,
+    hints: Hints | None = None,
     progress: Callable[[int, int], object] | None = None,
     on_match: Callable[[Found], object] | None = None,
 ) -> Flow[list[Found]]:
     """The first `limit` matches, each once."""
+    if text is None and key is None:
+        raise TypeError("search: give a text, a key or both")
     if state is not None:
         check_state(state, Literal[State, FoundState])
     if limit < 1:
@@ -31,9 +38,9 @@ def searching(
     matches, scanned, cursor = dict[str, Found](), 0, None
     while True:
         request = SearchRequest(
-            text=text, topic=source.name, subscription=source.subscription, state=state, cursor=cursor
+            text=text, topic=source.name, subscription=source.subscription, state=state, cursor=cursor, key=key
         )
-        page = msgspec.json.decode((yield call(request)).body, type=SearchPage)
+        page = yield from _send(request)
         for entry in page.messages:
             if entry.id not in matches and len(matches) < limit:
                 message = peeked_of(entry, kind)._replace(call=entry.call)
@@ -41,7 +48,18 @@ def searching(
                 if on_match:
                     on_match(matches[entry.id])
         scanned, cursor = scanned + page.scanned, page.cursor
+        if hints:
+            hints.elsewhere(page.elsewhere)
         if progress:
             progress(scanned, max(scanned, page.total))
         if cursor is None or len(matches) == limit:
             return list(matches.values())
+
+
+def _send(request: SearchRequest) -> Flow[SearchPage]:
+    try:
+        reply = yield call(request)
+    except FieldUnknown as error:
+        SimpulError.__init__(error, "A search by key needs release 0.13.0 on all nodes.", "Upgrade them.", error.fields)
+        raise
+    return msgspec.json.decode(reply.body, type=SearchPage)

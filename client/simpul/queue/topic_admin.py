@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from typing import Any, Literal, NamedTuple, cast, get_args
 
 import msgspec
@@ -12,18 +12,16 @@ from simpul.api_types import (
     TOPIC_LIST_MAX,
     PeekedPage,
     PeekRequest,
-    Purged,
-    PurgeRequest,
     SubscribeRequest,
     TopicList,
     Unsubscribed,
     UnsubscribeRequest,
 )
 from simpul.common.payload import decode
-from simpul.common.require_list import require_list
 from simpul.common.seconds import to_ms
 from simpul.common.unfit_items import raising_item, value_or_error
 from simpul.queue.extended_tuple import ExtendedTuple
+from simpul.queue.hints import Hints, elsewhere_in
 from simpul.queue.message import Source
 from simpul.transport.call import Call, Flow, call, read
 from simpul.transport.request_id import new_request_id
@@ -272,9 +270,11 @@ def check_state(state: str, states: Any = State) -> None:
         raise ValueError(f"state: {state!r} is none of {', '.join(get_args(states))}")
 
 
-def dead_groups(source: Source) -> Flow[DeadGroups]:
+def dead_groups(source: Source, hints: Hints | None = None) -> Flow[DeadGroups]:
     reply = yield call(api_types.DeadGroupsRequest(topic=source.name, subscription=source.subscription))
     found = msgspec.json.decode(reply.body, type=api_types.DeadGroups)
+    if hints:
+        hints.elsewhere(found.elsewhere)
     groups = [
         DeadGroup(
             group.group,
@@ -299,35 +299,14 @@ def _headers_of(message: _Entry) -> dict[str, str]:
     return decode(message.message.headers) if message.message.headers else {}
 
 
-def purging(
-    source: Source, state: RestingState, ids: Sequence[str] | None, group: str | None
-) -> Flow[tuple[int, list[str]]]:
-    """Returns how many messages were removed, and those of the `ids` that stay because they are in flight."""
-    check_state(state, RestingState)
-    if ids is not None and group is not None:
-        raise TypeError("purge: give ids or a group")
-    named, removed = None if ids is None else require_list("ids", ids), 0
-    while True:
-        request = PurgeRequest(
-            topic=source.name,
-            subscription=source.subscription,
-            state=state if ids is None and group is None else None,
-            ids=named,
-            group=group,
-            request_id=new_request_id(),
-        )
-        response = msgspec.json.decode((yield call(request)).body, type=Purged)
-        removed += response.purged
-        if not response.more:
-            return removed, response.inflight or []
-
-
-def cancel_state(source: Source, message_id: str) -> Flow[str]:
+def cancel_state(source: Source, message_id: str, hints: Hints) -> Flow[str]:
     """Cancels a message. Returns cancelled, cancelling, or how it had ended before."""
     request = api_types.CancelRequest(
         topic=source.name, subscription=source.subscription, id=message_id, request_id=new_request_id()
     )
-    return str(msgspec.json.decode((yield call(request)).body)["state"])
+    reply = yield call(request)
+    hints.elsewhere(elsewhere_in(reply.body))
+    return str(msgspec.json.decode(reply.body)["state"])
 
 
 def batch_state(topic: str, batch: str) -> Flow[dict[str, Any]]:

@@ -24,6 +24,7 @@ from simpul.error import JobCancelled, JobFailed, JobPending, SimpulError
 from simpul.errors import FieldUnknown, MessageUnknown, ScriptAbsent
 from simpul.former_modules import pickled_by_former_name
 from simpul.queue import topic_admin
+from simpul.queue.hints import Hints, elsewhere_of
 from simpul.queue.message import Source
 from simpul.queue.publishing import Published, in_requests
 from simpul.queue.topic_admin import batch_state, cancel_state
@@ -116,6 +117,8 @@ def _finding_job(source: Source, job_id: str, wait: float | None, check: WorkerC
         return (yield from finding(source, job_id, wait, check))
     except MessageUnknown as error:
         action = "A job is known after its end only for as long as `keep` of its task or its topic says."
+        if elsewhere := elsewhere_of(error):
+            action += f" {elsewhere.detail}"
         SimpulError.__init__(error, f"{source.name} has no job {job_id}.", action, error.fields)
         raise
 
@@ -179,10 +182,12 @@ def result(source: Source, job_id: str, wait: float | None, kind: Any, check: Wo
 
 
 def cancelling(source: Source, message_id: str) -> Flow[bool]:
-    return (yield from cancel_state(source, message_id)) in ("cancelled", "cancelling")
+    return (yield from cancel_state(source, message_id, Hints("cancel"))) in ("cancelled", "cancelling")
 
 
-def signal(source: Source, job_id: str, name: str, data: Any, *, numbered: bool = False) -> Flow[bool]:
+def signal(
+    source: Source, job_id: str, name: str, data: Any, *, numbered: bool = False, hints: Hints | None = None
+) -> Flow[bool]:
     request = SignalRequest(
         topic=source.name,
         subscription=source.subscription,
@@ -199,7 +204,9 @@ def signal(source: Source, job_id: str, name: str, data: Any, *, numbered: bool 
             detail = "Job.send() and numbered signals need release 0.11.0 on all nodes."
             SimpulError.__init__(error, detail, "Upgrade them, and activate their scripts.", error.fields)
         raise
-    return msgspec.json.decode(reply.body, type=api_types.Signalled).outcome == "stored"
+    response = msgspec.json.decode(reply.body, type=api_types.Signalled)
+    (hints or Hints("signal")).elsewhere(response.elsewhere)
+    return response.outcome == "stored"
 
 
 class CreatedBatch(NamedTuple):

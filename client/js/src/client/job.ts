@@ -5,6 +5,7 @@ import { now } from "../common/clock";
 import { clientClosed, explainOldNodes, JobFailed, SimpulError } from "../common/errors";
 import { newRequestId } from "../common/names";
 import { checkOptions } from "../common/options";
+import { logHints } from "../queue/hints";
 import { noteSend } from "../common/scope";
 import { queueName } from "../steps/signal-queues";
 import { jobStorage } from "../tasks/message";
@@ -52,7 +53,9 @@ export class Job<Result = unknown> {
   /** A waiting job never starts, and a running one has its signal aborted. False if it had already ended otherwise. */
   async cancel(): Promise<boolean> {
     const request = { topic: this.topic, id: this.id, request_id: newRequestId() };
-    return (await this.#context.transport.post("/queue/cancel", request)).cancelled;
+    const response = await this.#context.transport.post("/queue/cancel", request);
+    logHints(this.#context.log, "cancel", response);
+    return response.cancelled;
   }
 
   /**
@@ -61,7 +64,9 @@ export class Job<Result = unknown> {
    */
   async signal(name: string, data: unknown = null): Promise<boolean> {
     const request = { topic: this.topic, id: this.id, name, data, request_id: newRequestId() };
-    return (await this.#context.transport.post("/queue/signal", request)).outcome === "stored";
+    const response = await this.#context.transport.post("/queue/signal", request);
+    logHints(this.#context.log, "signal", response);
+    return response.outcome === "stored";
   }
 
   /**

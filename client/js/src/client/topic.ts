@@ -1,11 +1,15 @@
 /** A topic: messages of one kind, and the workers for them. */
 
 import type { Schemas } from "../common/api";
+import { explainOldNodes } from "../common/errors";
 import { hide } from "../common/hide";
 import { newRequestId } from "../common/names";
 import { checkOptions, isCollection } from "../common/options";
+import { logHints } from "../queue/hints";
 import { listSchedules } from "../queue/listings";
 import { encodeMessage, type Published, type PublishOptions } from "../queue/outgoing";
+import { purge } from "../queue/purge";
+import { redrive, type Redriven } from "../queue/redrive";
 import { rerun, type RerunJob, type RerunOptions } from "../queue/rerun";
 import type { ScheduleOptions } from "../queue/schedules";
 import { configure, readTopic, type Settings } from "../queue/settings";
@@ -28,6 +32,8 @@ type Ids = Iterable<string> & object;
 type PurgeTarget = Exclude<Schemas["MessageState"], "inflight"> | Ids | { ids: Ids } | { group: string };
 
 export interface SearchOptions {
+  /** Finds only messages with exactly this ordering key. */
+  key?: string;
   /** Finds only messages in this state. */
   state?: NonNullable<Schemas["SearchRequest"]["state"]>;
   /** Gets the number of messages scanned so far, and of all. */
@@ -47,14 +53,7 @@ export interface RedriveOptions {
   restart?: boolean;
 }
 
-export interface Redriven {
-  redriven: number;
-  left: number;
-  /** How many durable jobs stay dead letters, because their work may have been undone. */
-  skipped: number;
-  /** The first 100 of them, with the reasons. */
-  skippedJobs: Schemas["SkippedJob"][];
-}
+export type { Redriven };
 
 export class Topic<Data = unknown> {
   readonly name: string;
@@ -124,17 +123,25 @@ export class Topic<Data = unknown> {
 
   /**
    * Yields the messages with `text` in their id, ordering key, task, arguments, headers or error, ignoring case. It
-   * scans the whole topic, in no order, until you leave the loop.
+   * scans the whole topic, in no order, until you leave the loop. `search({ key })` needs no text.
    */
-  async *search(text: string, options: SearchOptions = {}): AsyncGenerator<Schemas["SearchMatch"], void> {
-    checkOptions(options, ["state", "onProgress", "signal"]);
-    const { state, onProgress, signal } = options;
+  async *search(
+    which: string | (SearchOptions & { key: string }),
+    options: SearchOptions = {},
+  ): AsyncGenerator<Schemas["SearchMatch"], void> {
+    const known = ["key", "state", "onProgress", "signal"] as const;
+    const text = typeof which === "object" ? undefined : which;
+    const leading: SearchOptions = typeof which === "object" ? which : {};
+    checkOptions(leading, known);
+    checkOptions(options, known);
+    const { key, state, onProgress, signal } = { ...leading, ...options };
     const seen = new Set<string>();
     let scanned = 0;
     let cursor: string | null = "";
     while (cursor !== null) {
-      const request: Schemas["SearchRequest"] = { ...this.source, text, state, cursor };
-      const page = await this.context.transport.post("/queue/search", request, { signal });
+      const request: Schemas["SearchRequest"] = { ...this.source, text, key, state, cursor };
+      const sent = this.context.transport.post("/queue/search", request, { signal });
+      const page = await (key === undefined ? sent : sent.catch(explainOldNodes("A search by key", "0.13.0")));
       scanned += page.scanned;
       onProgress?.(scanned, Math.max(scanned, page.total));
       for (const match of page.messages) {
@@ -160,7 +167,8 @@ export class Topic<Data = unknown> {
       );
     }
     const sides = { publish: publish || undefined, consume: consume || undefined };
-    await this.context.transport.post("/queue/pause", { ...this.source, ...sides, request_id: newRequestId() });
+    const request = { ...this.source, ...sides, request_id: newRequestId() };
+    logHints(this.context.log, "pause", await this.context.transport.post("/queue/pause", request));
   }
 
   /** Ends the pause of both publishing and deliveries. */
@@ -192,21 +200,14 @@ export class Topic<Data = unknown> {
       typeof which === "string" ? { state: which } : selection(which, ["ids", "group"])
     ) as Schemas["PurgeRequest"];
     if (target.ids?.length === 0) return 0;
-    let removed = 0;
-    for (;;) {
-      const request = { ...this.source, ...target, request_id: newRequestId() };
-      const { purged, more } = await this.context.transport.post("/queue/purge", request);
-      removed += purged;
-      if (!more) return removed;
-    }
+    return await purge(this.context.transport, { ...this.source, ...target });
   }
 
   /** Makes dead letters ready again. Takes options, or only the ids. An empty list of ids redrives nothing. */
   async redrive(which: Ids | (Omit<RedriveOptions, "ids"> & { ids?: Ids }) = {}): Promise<Redriven> {
     const options: RedriveOptions = selection(which, ["ids", "max", "group", "to", "restart"]);
-    const request = { ...this.source, ...options, restart: options.restart || undefined, request_id: newRequestId() };
-    const { redriven, left, skipped, skipped_jobs } = await this.context.transport.post("/queue/redrive", request);
-    return { redriven, left, skipped: skipped ?? 0, skippedJobs: skipped_jobs ?? [] };
+    const request = { ...this.source, ...options, restart: options.restart || undefined };
+    return await redrive(this.context.transport, request);
   }
 
   /**

@@ -7,6 +7,7 @@ import { explainOldNodes } from "../common/errors";
 import { newRequestId } from "../common/names";
 import { checkOptions, isCollection } from "../common/options";
 import type { Transport } from "../transport/transport";
+import { logHints } from "./hints";
 import type { Source } from "./source";
 
 const IDS_MAX = 100;
@@ -48,17 +49,26 @@ export async function rerun(
     dry_run: options.dryRun,
   };
   const jobs: RerunJob[] = [];
+  let dead = 0;
   for (let start = 0; start < distinctIds.length; start += IDS_MAX) {
     const page = { ...request, ids: distinctIds.slice(start, start + IDS_MAX), request_id: newRequestId() };
     const response = await transport.post("/queue/rerun", page).catch(explainOldNodes("topic.rerun()", "0.12.0"));
     jobs.push(...response.jobs);
+    dead += response.dead ?? 0;
+    logHints(transport.log, "rerun", response);
   }
-  const skipped = options.dryRun ? [] : needingAttention(jobs);
+  if (!options.dryRun) warnOfSkipped(transport, source, needingAttention(jobs), dead);
+  return jobs;
+}
+
+function warnOfSkipped({ log }: Transport, { topic }: Source, skipped: RerunJob[], dead: number): void {
   if (skipped[0]) {
     const { id, detail } = skipped[0];
-    transport.log.warn(`Rerun in "${source.topic}" skipped ${skipped.length} job(s). The first is "${id}": ${detail}`);
+    const ending = dead ? ` ${dead} job(s) stay dead.` : "";
+    log.warn(`Rerun in "${topic}" skipped ${skipped.length} job(s). The first is "${id}": ${detail}${ending}`);
+  } else if (dead) {
+    log.warn(`Rerun in "${topic}" skipped ${dead} job(s) that stay dead. A redrive continues them.`);
   }
-  return jobs;
 }
 
 /** The skipped jobs that may still have the old result. If no job has the step, its name may be wrong. */

@@ -1,0 +1,26 @@
+/** Removes messages, with as many requests as that takes. */
+
+import type { Schemas } from "../common/api";
+import { newRequestId } from "../common/names";
+import type { Transport } from "../transport/transport";
+import { logHints } from "./hints";
+import { partsOf, withProgress } from "./id-parts";
+
+export async function purge(transport: Transport, request: Schemas["PurgeRequest"]): Promise<number> {
+  let purged = 0;
+  const send = async (part: Schemas["PurgeRequest"]) => {
+    const response = await transport.post("/queue/purge", { ...part, request_id: newRequestId() });
+    purged += response.purged;
+    return response;
+  };
+  try {
+    for (const part of partsOf(request)) {
+      let response = await send(part);
+      logHints(transport.log, "purge", response); // later requests also miss the ids that this one has removed
+      while (response.more) response = await send(part);
+    }
+  } catch (error) {
+    throw withProgress(error, "purged", purged);
+  }
+  return purged;
+}

@@ -1,0 +1,45 @@
+/** Redrives dead letters, and reports the durable jobs that the cluster skips. */
+
+import type { Schemas } from "../common/api";
+import { newRequestId } from "../common/names";
+import type { Transport } from "../transport/transport";
+import { logHints } from "./hints";
+import { IDS_MAX, partsOf, withProgress } from "./id-parts";
+
+const SKIPPED_SHOWN = 100;
+
+export interface Redriven {
+  redriven: number;
+  left: number;
+  /** How many durable jobs stay dead letters, because their work may have been undone. */
+  skipped: number;
+  /** The first 100 of them, with the reasons. */
+  skippedJobs: Schemas["SkippedJob"][];
+}
+
+export async function redrive(transport: Transport, request: Schemas["RedriveRequest"]): Promise<Redriven> {
+  const total: Redriven = { redriven: 0, left: 0, skipped: 0, skippedJobs: [] };
+  const send = async (part: Schemas["RedriveRequest"]) => {
+    const response = await transport.post("/queue/redrive", { ...part, request_id: newRequestId() });
+    total.redriven += response.redriven;
+    total.left = response.left;
+    logHints(transport.log, "redrive", response);
+    return response;
+  };
+  try {
+    for (const part of partsOf(request)) {
+      let response = await send(part);
+      // Continues while a node runs out of time, up to the number of letters that there were at first.
+      let wanted = Math.min((part.ids?.length ?? part.max ?? IDS_MAX) - response.redriven, response.left);
+      while (response.more && wanted > 0) {
+        response = await send({ ...part, max: wanted });
+        wanted -= response.redriven;
+      }
+      total.skipped += response.skipped ?? 0;
+      total.skippedJobs = [...total.skippedJobs, ...(response.skipped_jobs ?? [])].slice(0, SKIPPED_SHOWN);
+    }
+  } catch (error) {
+    throw withProgress(error, "redriven", total.redriven);
+  }
+  return total;
+}

@@ -1,0 +1,136 @@
+"""Prints where the messages are that a command has not reached, with the command that reaches them."""
+
+from __future__ import annotations
+
+import shlex
+import subprocess
+import sys
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from typing import Any
+
+import click
+from click.core import ParameterSource
+
+from simpul.api_types import Elsewhere
+from simpul.cli.output import echo
+from simpul.errors import MessageUnknown
+from simpul.queue.hints import Hints, elsewhere_of
+
+_COMMANDS_MAX = 10
+_NO_SELECTORS = {"text": None, "key": None, "state": None}
+
+
+class PrintedHints(Hints):
+    """Writes to standard error, and each line once. It sends no request, so it needs no scope."""
+
+    def __init__(self, ids: Sequence[str] = ()) -> None:
+        """`ids`: the messages that the command names."""
+        self._context = click.get_current_context()
+        super().__init__(self._context.command.name or "")
+        self._ids = ids
+        self._printed = set[str]()
+        self.has_named_other_queue = False
+
+    def warning(self, text: str | None) -> None:
+        if text and text not in self._printed:
+            self._printed.add(text)
+            echo(f"simpul: {text}", err=True)
+
+    def elsewhere(self, found: Elsewhere | None) -> None:
+        if found and found.detail not in self._printed:
+            self.has_named_other_queue = True
+            self.warning(found.detail)
+            self._print_commands(found)
+
+    def unknown(self, error: MessageUnknown) -> None:
+        echo(f"simpul: {error}", err=True)
+        if found := elsewhere_of(error):
+            self._print_commands(found)
+
+    @contextmanager
+    def exit_if_unknown(self) -> Iterator[None]:
+        try:
+            yield
+        except MessageUnknown as error:
+            self.unknown(error)
+            sys.exit(1)
+
+    def command(self, name: str, /, **values: Any) -> str:
+        """A command of `simpul queue` for the same nodes. `values` are by the names of its parameters."""
+        group: Any = self._context.parent and self._context.parent.command
+        url = self._given().get("url")
+        has_password = url is not None and "@" in url
+        return _command_line(group.commands[name], {**values, "url": "URL" if has_password else url})
+
+    def _repeated(self, **changes: Any) -> str:
+        """The present command with other values. A purge asks for confirmation again."""
+        return self.command(self.operation, **{**self._given(), "yes": False, **changes})
+
+    def _given(self) -> dict[str, Any]:
+        source_of = self._context.get_parameter_source
+        return {
+            name: value
+            for name, value in self._context.params.items()
+            if source_of(name) == ParameterSource.COMMANDLINE
+        }
+
+    def _print_commands(self, found: Elsewhere) -> None:
+        commands = [
+            self._repeated(subscription=name, ids=tuple(self._ids))
+            for name in (found.subscriptions or [])[:_COMMANDS_MAX]
+        ]
+        if found.dead_letter_topic and found.moved_ids:
+            commands += self._for_moved_jobs(found.dead_letter_topic, found.moved_ids)
+        elif found.dead_letter_topic:
+            commands += self._for_dead_letter_topic(found.dead_letter_topic)
+        if found.source_topics:
+            commands.append(self.command("peek", **self._own_queue()))
+        for command in commands:
+            echo(f"  {command}", err=True)
+
+    def _own_queue(self) -> dict[str, Any]:
+        return {name: self._context.params[name] for name in ("topic", "subscription")}
+
+    def _for_moved_jobs(self, topic: str, moved_ids: dict[str, str]) -> list[str]:
+        ids = tuple(moved_ids.values())
+        if self.operation != "rerun":
+            named = {"ids": ids, "message_id": ids[0], "job_id": ids[0]}  # each command has one of these
+            return [self._repeated(topic=topic, subscription=None, wait=None, **named, **_NO_SELECTORS)]
+        return [
+            self.command("pause", **self._own_queue(), only="consume"),
+            self.command("redrive", topic=topic, ids=ids),
+            self._repeated(ids=tuple(moved_ids), **_NO_SELECTORS),
+            self.command("resume", **self._own_queue()),
+        ]
+
+    def _for_dead_letter_topic(self, topic: str) -> list[str]:
+        """Other topics may send their letters there too, so no suggested command removes any."""
+        given = self._given()
+        if self._ids:
+            return [self.command("search", topic=topic, text=f"{name}~") for name in self._ids[:_COMMANDS_MAX]]
+        if self.operation == "cancel":
+            return [self._repeated(topic=topic, subscription=None, dry_run=True)]
+        if "text" in given or "key" in given:
+            return [self.command("search", topic=topic, text=given.get("text"), key=given.get("key"))]
+        if self.operation == "redrive" and "group" not in given:
+            return [self._repeated(topic=topic, subscription=None)]
+        return [self.command("peek", topic=topic)]
+
+
+def _command_line(command: click.Command, values: dict[str, Any]) -> str:
+    """Leaves out the values for which the command has no parameter."""
+    arguments, options = list[str](), list[str]()
+    for parameter in command.params:
+        value = values.get(parameter.name or "")
+        for item in value if isinstance(value, tuple) else (value,):
+            if item is None or item is False:
+                continue
+            if isinstance(parameter, click.Argument):
+                arguments.append(str(item))
+            else:
+                options += [parameter.opts[0]] if item is True else [parameter.opts[0], str(item)]
+    has_dash = any(argument.startswith("-") for argument in arguments)
+    words = [*options, "--", *arguments] if has_dash else [*arguments, *options]
+    join = subprocess.list2cmdline if sys.platform == "win32" else shlex.join
+    return f"simpul queue {command.name} {join(words)}"

@@ -1,0 +1,26 @@
+"""Splits the ids of a purge or a redrive into requests."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from simpul.common.require_list import require_list
+from simpul.error import SimpulError
+
+_IDS_MAX = 1000
+
+
+def parts_of(ids: Iterable[str]) -> list[list[str]]:
+    """At least one part. No id is in two parts, or a message that dies again could be redriven twice."""
+    given = require_list("ids", ids)
+    if len(given) <= _IDS_MAX:
+        return [given]
+    distinct = list(dict.fromkeys(given))
+    return [distinct[start : start + _IDS_MAX] for start in range(0, len(distinct), _IDS_MAX)]
+
+
+def add_progress(error: SimpulError, field: str, done: int) -> None:
+    """Let an error say what the earlier requests of its call have done. `field`: purged or redriven."""
+    if done:
+        detail = f"{done} message(s) were {field}, and then a request failed: {error.detail}"
+        SimpulError.__init__(error, detail, error.action, {**error.fields, field: done})

@@ -1,0 +1,61 @@
+"""Removes messages, with as many requests as that takes."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+import msgspec
+
+from simpul.api_types import Purged, PurgeRequest
+from simpul.error import SimpulError
+from simpul.queue.hints import Hints
+from simpul.queue.id_parts import add_progress, parts_of
+from simpul.queue.message import Source
+from simpul.queue.topic_admin import RestingState, check_state
+from simpul.transport.call import Flow, call
+from simpul.transport.request_id import new_request_id
+
+
+class Purge:
+    """The requests of one call of `Topic.purge`."""
+
+    def __init__(self, source: Source, hints: Hints | None = None) -> None:
+        self._source = source
+        self._hints = hints or Hints("purge")
+        self._purged = 0
+        self.inflight: list[str] = []
+        """Those of the ids that stay because they are in flight."""
+
+    def run(
+        self, state: RestingState, ids: Sequence[str] | None, group: str | None, *, only_dead_ids: bool = False
+    ) -> Flow[int]:
+        """Returns how many messages were removed. `state` does not apply to `ids` or a `group`."""
+        check_state(state, RestingState)
+        if ids is not None and group is not None:
+            raise TypeError("purge: give ids or a group")
+        try:
+            if ids is None:
+                yield from self._remove(state if group is None else None, None, group)
+            else:
+                for part in parts_of(ids):
+                    yield from self._remove("dead" if only_dead_ids else None, part, None)
+        except SimpulError as error:
+            add_progress(error, "purged", self._purged)
+            raise
+        return self._purged
+
+    def _remove(self, state: RestingState | None, ids: list[str] | None, group: str | None) -> Flow[None]:
+        request = PurgeRequest(
+            topic=self._source.name, subscription=self._source.subscription, state=state, ids=ids, group=group
+        )
+        response = yield from self._send(request)
+        self._hints.elsewhere(response.elsewhere)  # later requests also miss the ids that this one has removed
+        while response.more:
+            response = yield from self._send(request)
+        self.inflight += response.inflight or ()
+
+    def _send(self, request: PurgeRequest) -> Flow[Purged]:
+        reply = yield call(msgspec.structs.replace(request, request_id=new_request_id()))
+        response = msgspec.json.decode(reply.body, type=Purged)
+        self._purged += response.purged
+        return response
