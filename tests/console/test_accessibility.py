@@ -5,7 +5,7 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.console.helpers import HOUR_MS, WINDOW, open_page, start
+from tests.console.helpers import HOUR_MS, WINDOW, changed_response, open_page, start
 from tests.harness.support import ROOT, NodeProcess
 
 pytestmark = pytest.mark.slow
@@ -77,6 +77,14 @@ def violations(page: Page, axe: str) -> list[str]:
 def _job_and_schedule(node: NodeProcess) -> None:
     start(node, "orders", "order-1")
     node.ok("/queue/schedule", topic="orders", name="hourly", every_ms=HOUR_MS, data=1)
+
+
+def test_now_page_with_a_warning_has_no_axe_violations(device: Page, axe: str) -> None:
+    warning = {"detail": "Redis is filling up.", "action": "Add memory.", "page": "/docs/operate/runbook.md"}
+    with changed_response(device, "**/cluster", early_warnings=[warning]):
+        open_page(device, "now")
+        expect(device.get_by_role("alert")).to_contain_text("Redis is filling up.")
+        assert violations(device, axe) == []
 
 
 def test_console_pages_have_no_axe_violations(device: Page, node: NodeProcess, axe: str) -> None:

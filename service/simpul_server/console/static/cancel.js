@@ -2,6 +2,7 @@
 
 import { html } from "./vendor/htm-preact.js";
 import { post } from "./api.js";
+import { withHints } from "./hints.js";
 import { Action, Problem, plural, useLive } from "./parts.js";
 import { childCount, isOpen } from "./waits.js";
 
@@ -37,8 +38,8 @@ function Effects({ about, id }) {
 
 export function Cancel({ about, id, onDone }) {
   const cancel = async () => {
-    const { cancelled, state } = await post("/queue/cancel", { ...about, id });
-    if (!cancelled) return `Too late: it is ${state}.`;
+    const { cancelled, state, elsewhere } = await post("/queue/cancel", { ...about, id });
+    if (!cancelled) return withHints(`Too late: it is ${state}.`, about, { elsewhere });
     return state === "cancelling" ? "Its worker is asked to stop. It is not delivered again." : "It is cancelled.";
   };
   return html`<${Action} label="Cancel job" danger question=${`Cancel ${id}? It will not be delivered again.`} run=${cancel} onDone=${onDone}>

@@ -2,6 +2,7 @@
 
 import { html } from "./vendor/htm-preact.js";
 import { post } from "./api.js";
+import { Hints } from "./hints.js";
 import { Failure, Redrive, purge } from "./messages.js";
 import { ACTIONS, Action, Link, Problem, Table, count, moment, pathOfJob, plural, useLive } from "./parts.js";
 
@@ -23,7 +24,9 @@ function ForGroup({ about, group, onDone }) {
 export function DeadGroups({ about, total, changes, onChange }) {
   const slowdown = Math.min(total / LETTERS_PER_INTERVAL, SLOWDOWN_MAX);
   const { value, error } = useLive(() => post("/queue/dead-groups", about), [], EVERY_MS, changes, slowdown);
-  return html`<div><h2>By error</h2>
+  const hints = html`<${Hints} about=${about} response=${value ?? undefined} />`;
+  if (!total) return html`<div>${hints}</div>`;
+  return html`<div>${hints}<h2>By error</h2>
     <${Problem} error=${error} />
     ${!error && html`<${Table} label="By error" rows=${value?.groups} none="None." idOf=${(group) => group.group} columns=${[
       ["Letters", (group) => html`<strong>${count(group.count)}</strong>`, true],

@@ -11,6 +11,7 @@ import { anyOf, childCount, errorOfStep, isOpen } from "./waits.js";
 
 export const UNFINISHED = ["ready", "delayed", "waiting", "inflight"];
 const RELATIVES_EVERY_MS = 5000;
+const EVENTS_PER_PAGE = 100;
 const RERUN_NOTE = "rerun from step ";
 // Other states are grey.
 const TONES = {
@@ -153,13 +154,27 @@ function Event({ event: { kind, name, state, atMs, lengthMs, details = [] }, act
   </li>`;
 }
 
+function Pager({ page, lastPage, total, onPage }) {
+  const button = (label, target) => html`<button disabled=${target === page || target < 0 || target > lastPage} onClick=${() => onPage(target)}>${label}</button>`;
+  const first = page * EVENTS_PER_PAGE;
+  return html`<nav class="pager" aria-label="Pages of the history">
+    ${button("First", 0)}${button("Previous", page - 1)}${button("Next", page + 1)}${button("Last", lastPage)}
+    <span aria-live="polite">${count(first + 1)} to ${count(Math.min(first + EVENTS_PER_PAGE, total))} of ${plural(total, "event")}</span>
+  </nav>`;
+}
+
 export function History({ about, job, onDone }) {
   const queue = originOf(about, job);
   const children = useLive(() => loadChildren(job.journal.steps), [], RELATIVES_EVERY_MS, job.state);
   const cleanups = useLive(() => loadCleanups(queue, job.journal.cleanups ?? []), [], RELATIVES_EVERY_MS, job.state);
   const events = eventsOf(job, queue, children.value, cleanups.value);
+  const [chosenPage, setPage] = useState(0);
+  const lastPage = Math.ceil(events.length / EVENTS_PER_PAGE) - 1;
+  const page = Math.min(chosenPage, lastPage); // a rerun shortens the history
+  const shown = events.slice(page * EVENTS_PER_PAGE, (page + 1) * EVENTS_PER_PAGE);
   const keyOf = ({ kind, name }, position) => (name ? `${kind} ${name}` : position);
   const actionOf = ({ step }) => step && html`<${Rerun} about=${about} id=${job.id} step=${step} onDone=${onDone} />`;
   return html`<div><${Problem} error=${children.error ?? cleanups.error} />
-    <ol class="history">${events.map((event, position) => html`<${Event} key=${keyOf(event, position)} event=${event} action=${actionOf(event)} />`)}</ol></div>`;
+    ${lastPage > 0 && html`<${Pager} page=${page} lastPage=${lastPage} total=${events.length} onPage=${setPage} />`}
+    <ol class="history">${shown.map((event, position) => html`<${Event} key=${keyOf(event, position)} event=${event} action=${actionOf(event)} />`)}</ol></div>`;
 }

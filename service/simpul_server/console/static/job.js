@@ -2,6 +2,7 @@
 
 import { html } from "./vendor/htm-preact.js";
 import { parse, post, stringify } from "./api.js";
+import { Hints } from "./hints.js";
 import { Cancel } from "./cancel.js";
 import { History, UNFINISHED } from "./history.js";
 import { ForSome, RESTART_EFFECT, describe, failureOf, listOf, redrive } from "./messages.js";
@@ -130,6 +131,7 @@ export function Job({ about, id }) {
     <h2>Job <${Whole}>${id}<//></h2>
     <${Problem} error=${error} />
     ${job && html`<${Status} job=${job} />
+      <${Hints} about=${about} response=${job} />
       <${Actions} about=${about} job=${job} onDone=${reload} />
       <${Facts} about=${about} job=${job} />
       <${Details} about=${about} job=${job} onDone=${reload} />`}</div>`;

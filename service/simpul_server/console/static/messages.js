@@ -2,6 +2,7 @@
 
 import { html, useMemo, useState } from "./vendor/htm-preact.js";
 import { post, stringify } from "./api.js";
+import { Hints, withHints } from "./hints.js";
 import { Cancel } from "./cancel.js";
 import { ACTIONS, Action, Excerpt, JobLink, Json, Name, Problem, Table, duration, moment, plural, preciseDuration, titleOf, useCursor, useLive } from "./parts.js";
 import { errorOfStep, retryErrorOf, waitsOf } from "./waits.js";
@@ -52,11 +53,14 @@ function Payload({ row: { call, message }, isWrapped }) {
 /** Redrives up to `most` dead letters. It stops there, because they may die again meanwhile. */
 export async function redrive(which, most) {
   let done = 0;
+  const warnings = new Set();
   for (;;) {
-    const { redriven, left, skipped = 0, skipped_jobs } = await post("/queue/redrive", which.ids ? which : { ...which, max: Math.min(most - done, PER_REQUEST) });
+    const { redriven, left, more, skipped = 0, skipped_jobs, warning, elsewhere } = await post("/queue/redrive", which.ids ? which : { ...which, max: Math.min(most - done, PER_REQUEST) });
     done += redriven;
-    if (which.ids || !redriven || done + skipped >= most) {
+    if (warning) warnings.add(warning);
+    if ((which.ids && !more) || !redriven || done + skipped >= most) {
       return html`${plural(done, "message")} will be delivered again. ${plural(left, "dead letter")} left.
+        <${Hints} about=${which} response=${{ elsewhere, warning: [...warnings].join(" ") }} />
         ${skipped > 0 && html`<div class="problem"><strong>${plural(skipped, "job")} skipped.</strong>
           ${skipped_jobs.slice(0, SKIPPED_SHOWN).map(({ id, detail }) => html`<p><${JobLink} topic=${which} id=${id} />: ${detail}</p>`)}
           ${skipped > SKIPPED_SHOWN && html`<p>And ${plural(skipped - SKIPPED_SHOWN, "other")}.</p>`}</div>`}`;
@@ -72,11 +76,24 @@ export const Redrive = ({ which, most, ...action }) => html`<${Action} run=${({ 
 /** Removes messages until about `most` are gone. It stops there, because others may come meanwhile. */
 export async function purge(which, most = Infinity) {
   let done = 0;
+  let first;
   for (;;) {
-    const { purged, more, inflight = [] } = await post("/queue/purge", which);
+    const response = await post("/queue/purge", which);
+    const { purged, more, inflight = [] } = response;
+    first ??= response;
     done += purged;
     const running = inflight.length ? ` ${plural(inflight.length, "message", "stay")}: what is in flight can only be cancelled.` : "";
-    if (!more || done >= most) return `${plural(done, "message")} removed.${running}`;
+    if (!more || done >= most) return withHints(`${plural(done, "message")} removed.${running}`, which, first);
+  }
+}
+
+/** Leaves the letters that somebody has redriven since the page showed them. Nodes and scripts before 0.13.0 cannot do that. */
+async function purgeDead(which) {
+  try {
+    return await purge({ ...which, state: "dead" });
+  } catch (error) {
+    if (error.code !== "field_invalid") throw error;
+    return purge(which);
   }
 }
 
@@ -127,7 +144,7 @@ export function ForSome({ about, state, ids, suffix = "", onDone }) {
   return html`
     ${state === "dead" && html`<${Redrive} label=${`Redrive${suffix}`} question=${`Deliver ${them} again?`} which=${which} ...${shared} />`}
     ${state === "delayed" && html`<${Action} label=${`Deliver${suffix} now`} question=${`Make ${them} ready now? ${KICK_LIMIT}`} run=${() => kick(about, ids)} ...${shared} />`}
-    ${state !== "inflight" && html`<${Action} label=${`Remove${suffix}`} danger question=${`Remove ${them} permanently?${removalNote(state)}`} run=${() => purge(which)} ...${shared} />`}`;
+    ${state !== "inflight" && html`<${Action} label=${`Remove${suffix}`} danger question=${`Remove ${them} permanently?${removalNote(state)}`} run=${() => (state === "dead" ? purgeDead(which) : purge(which))} ...${shared} />`}`;
 }
 
 function ForAll({ about, state, total, onDone }) {

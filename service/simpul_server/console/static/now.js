@@ -25,7 +25,7 @@ function Faults({ cluster, backlogs }) {
     ...(cluster.data_losses ?? []).map((item) => html`<li><strong>${item.is_certain === false ? "Redis restarted" : "Data lost"}, ${moment(item.at_ms)}:</strong> ${describe(item)}</li>`),
     ...(cluster.early_warnings ?? []).filter((item) => !backlogs.some((topic) => isSameTopic(topic, item))).map((item) => html`<li><strong>Warning:</strong> ${describe(item)}</li>`),
   ];
-  return html`${faults.length > 0 && html`<ul class="faults" role="alert">${faults}</ul>`}
+  return html`${faults.length > 0 && html`<div role="alert"><ul class="faults">${faults}</ul></div>`}
     ${!cluster.wrong.length && html`<p class="good" role="status">Locks, queues and caches work.</p>`}`;
 }
 

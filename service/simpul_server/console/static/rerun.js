@@ -2,12 +2,13 @@
 
 import { html, useEffect, useState } from "./vendor/htm-preact.js";
 import { post } from "./api.js";
+import { withHints } from "./hints.js";
 import { Action, Problem, Whole, count, plural } from "./parts.js";
 
 /** Precedes the name of a signal in that of its input, which could otherwise hide a property of the form. */
 const SIGNAL_INPUT = "signal:";
 
-const send = async (request) => (await post("/queue/rerun", request)).jobs[0];
+const send = (request) => post("/queue/rerun", request);
 const isPossible = (outcome) => outcome && (!outcome.reason || outcome.reason === "has_signals");
 
 function SignalChoice({ name }) {
@@ -24,7 +25,7 @@ function Preview({ request, preview: { outcome, error }, onPreview }) {
   useEffect(() => {
     let isShown = true;
     const show = (preview) => isShown && onPreview(preview);
-    send({ ...request, dry_run: true }).then((found) => show({ outcome: found }), (refusal) => show({ error: refusal }));
+    send({ ...request, dry_run: true }).then(({ jobs }) => show({ outcome: jobs[0] }), (refusal) => show({ error: refusal }));
     return () => {
       isShown = false;
       onPreview({});
@@ -34,7 +35,7 @@ function Preview({ request, preview: { outcome, error }, onPreview }) {
   if (!outcome) return html`<p class="quiet">Checking what would run again…</p>`;
   if (!isPossible(outcome)) return html`<p class="notice">This job cannot be rerun. ${explain(outcome)}</p>`;
   const { steps, step_count, signals } = outcome;
-  return html`<p><strong>${plural(step_count, "step")} will run again.</strong> Earlier effects are not undone, and unfinished children of these steps are cancelled.</p>
+  return html`<p><strong>${plural(step_count, "step")} will run again.</strong> Earlier effects are not undone, and unfinished children of these steps are cancelled. Dead ones can no longer be redriven.</p>
     <ul class="rerun-steps" tabindex="0" aria-label="Steps that will run again">
       ${steps.map((name) => html`<li><${Whole}>${name}<//></li>`)}
       ${step_count > steps.length && html`<li>and ${count(step_count - steps.length)} more</li>`}
@@ -52,8 +53,10 @@ export function Rerun({ about, id, step, onDone }) {
   const request = { ...about, ids: [id], step: step.name, stored_before_ms: step.at_ms + 1 };
   const rerun = async (inputs) => {
     const chosen = (choice) => preview.outcome.signals.filter((name) => inputs[SIGNAL_INPUT + name] === choice);
-    const outcome = await send({ ...request, keep_signals: chosen("keep"), drop_signals: chosen("drop") });
-    return outcome.reason ? `The job was not rerun. ${explain(outcome)}` : `The job runs ${plural(outcome.step_count, "step")} again.`;
+    const response = await send({ ...request, keep_signals: chosen("keep"), drop_signals: chosen("drop") });
+    const [outcome] = response.jobs;
+    const text = outcome.reason ? `The job was not rerun. ${explain(outcome)}` : `The job runs ${plural(outcome.step_count, "step")} again.`;
+    return withHints(text, about, response);
   };
   return html`<${Action} danger label="Rerun" question=${`Run ${id} again from “${step.name}”?`} canConfirm=${isPossible(preview.outcome) ?? false} run=${rerun} onDone=${onDone}>
     <div><${Preview} request=${request} preview=${preview} onPreview=${setPreview} /></div><//>`;

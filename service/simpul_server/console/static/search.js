@@ -1,7 +1,8 @@
-// The search for a text in all messages of a topic.
+// The search for a text or an ordering key in all messages of a topic.
 
 import { html, useEffect, useState } from "./vendor/htm-preact.js";
 import { post } from "./api.js";
+import { Hints } from "./hints.js";
 import { MessageTable, STATE_TITLES } from "./messages.js";
 import { JobLink, Link, Name, Problem, count, hashOf, pathOf, plural, titleOf } from "./parts.js";
 import { afterPause } from "./scan.js";
@@ -12,27 +13,30 @@ const START = { rows: [], cursor: "", scanned: 0, wanted: MATCHES_AT_ONCE };
 const searchStates = () => ({ ...STATE_TITLES, done: "Done", cancelled: "Cancelled", expired: "Expired" });
 
 /** `onRepeat` is called if the search is that of the present page. */
-export function SearchField({ about, text = "", state = "", onRepeat }) {
+export function SearchField({ about, text = "", state = "", isKey = false, onRepeat }) {
   const submit = (event) => {
     event.preventDefault();
     const form = Object.fromEntries(new FormData(event.target));
-    if (form.text.trim() === text && form.state === state) onRepeat();
-    else location.hash = hashOf(pathOf(about, "search", form.text.trim(), ...(form.state ? [form.state] : [])));
+    const wantsKey = "exact" in form;
+    const wanted = wantsKey ? form.text : form.text.trim();
+    if (wanted === text && form.state === state && wantsKey === isKey) onRepeat();
+    else location.hash = hashOf(pathOf(about, wantsKey ? "key" : "search", wanted, ...(form.state ? [form.state] : [])));
   };
   const [chosen, setChosen] = useState(state);
   return html`<form class="key" role="search" onSubmit=${submit}>
     <input type="search" name="text" aria-label="Search jobs" placeholder="Id, key, task, argument, header, error" required pattern=".*\\S.*" defaultValue=${text} />
     <select name="state" aria-label="Search in" value=${chosen} onChange=${(event) => setChosen(event.target.value)}>
       <option value="">All states</option>${Object.entries(searchStates()).map(([name, title]) => html`<option value=${name}>${title}</option>`)}</select>
+    <label><input type="checkbox" name="exact" defaultChecked=${isKey} /> Exact key</label>
     <button>Search</button></form>`;
 }
 
-function withPage(scan, { messages, cursor, scanned, total, now_ms }) {
+function withPage(scan, { messages, cursor, scanned, total, now_ms, elsewhere }) {
   const byId = new Map([...scan.rows, ...messages].map((row) => [row.id, row]));
-  return { ...scan, rows: [...byId.values()], cursor, scanned: scan.scanned + scanned, total, nowMs: now_ms };
+  return { ...scan, rows: [...byId.values()], cursor, scanned: scan.scanned + scanned, total, nowMs: now_ms, elsewhere };
 }
 
-export function Search({ about, text, state }) {
+export function Search({ about, text, state, isKey }) {
   const [scan, setScan] = useState(START);
   const { rows, cursor, scanned, total, error } = scan;
   const isDone = cursor === null;
@@ -41,7 +45,7 @@ export function Search({ about, text, state }) {
     if (!isRunning) return;
     // The user may have stopped or restarted the scan meanwhile.
     const advance = (next) => setScan((present) => (present === scan ? next : present));
-    return afterPause(() => post("/queue/search", { ...about, text, state, cursor }).then(
+    return afterPause(() => post("/queue/search", { ...about, [isKey ? "key" : "text"]: text, state, cursor }).then(
       (page) => advance(withPage(scan, page)),
       (refusal) => advance({ ...scan, error: refusal }),
     ));
@@ -52,14 +56,15 @@ export function Search({ about, text, state }) {
   const sorted = rows.toSorted((row, other) => rank(row) - rank(other) || other.message.ts - row.message.ts);
   const extent = isDone || total == null ? plural(scanned, "message") : `${count(scanned)} of ${plural(Math.max(scanned, total), "message")}`;
   return html`<div><p><${Link} to=${pathOf(about)}>Back to <${Name}>${titleOf(about)}<//><//></p>
-    <${SearchField} about=${about} text=${text} state=${state} onRepeat=${restart} />
+    <${SearchField} about=${about} text=${text} state=${state} isKey=${isKey} onRepeat=${restart} />
     <div class="actions">
       ${!isDone && html`<button onClick=${() => setScan({ ...scan, error: undefined, wanted: isRunning ? 0 : rows.length + MATCHES_AT_ONCE })}>${isRunning ? "Stop" : "Continue"}</button>
         <progress aria-label="Messages searched" max=${total || 1} value=${scanned} />`}
       <span role="status">${isDone ? "Searched" : isRunning ? "Searching:" : "Stopped after"} ${extent}, found ${count(rows.length)}.</span>
     </div>
     <${Problem} error=${error} />
+    <${Hints} about=${about} response=${scan} />
     ${error && html`<p>If the text is an id, open <${JobLink} topic=${about} id=${text} />.</p>`}
     <${MessageTable} about=${about} label="Matches" rows=${sorted} nowMs=${scan.nowMs} onChange=${restart}
-      none=${isDone ? "No message contains this text. Finished jobs are found only while they are kept, and each subscription has its own search." : "No match so far."} /></div>`;
+      none=${isDone ? `No message ${isKey ? "has this ordering key" : "contains this text"}. Finished jobs are found only while they are kept, and each subscription has its own search.` : "No match so far."} /></div>`;
 }

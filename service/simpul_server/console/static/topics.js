@@ -2,6 +2,7 @@
 
 import { html, useRef, useState } from "./vendor/htm-preact.js";
 import { get, nameIn, post } from "./api.js";
+import { withHints } from "./hints.js";
 import { DeadGroups } from "./dead.js";
 import { Job } from "./job.js";
 import { Messages, STATE_TITLES } from "./messages.js";
@@ -49,12 +50,12 @@ export function Topics() {
     ${pager(value?.cursor)}`;
 }
 
-/** `names`: the topic, perhaps "@subscription", and perhaps a state, "tasks", "job" and an id, or "search", a text and perhaps a state. */
+/** `names`: the topic, perhaps "@subscription", and perhaps a state, "tasks", "job" and an id, or "search" or "key", a text and perhaps a state. */
 export function Topic({ names: [topic, ...rest] }) {
   const subscription = rest[0]?.startsWith("@") ? rest.shift().slice(1) : undefined;
   const about = { topic, subscription };
   const [part, id, state] = rest;
-  if (part === "search" && id) return html`<${Search} key=${`${subscription} ${state} ${id}`} about=${about} text=${id} state=${state} />`;
+  if ((part === "search" || part === "key") && id) return html`<${Search} key=${`${subscription} ${part} ${state} ${id}`} about=${about} isKey=${part === "key"} text=${id} state=${state} />`;
   if (part === "job" && id) return html`<${Job} key=${`${subscription} ${id}`} about=${about} id=${id} />`;
   return html`<${Queue} key=${subscription} about=${about} state=${part === "tasks" || Object.hasOwn(STATE_TITLES, part) ? part : "ready"} />`;
 }
@@ -77,7 +78,7 @@ function Queue({ about, state }) {
     </div>
     <nav class="tabs" aria-label="States">${Object.entries({ ...STATE_TITLES, tasks: "By task" }).map(([item, title]) => html`
       <${Link} to=${pathOf(about, item)} aria-current=${item === state ? "page" : undefined}>${title} ${found?.[item] != null && html`<b>${count(found[item])}</b>`}<//>`)}</nav>
-    ${state === "dead" && found?.dead > 0 && html`<${DeadGroups} about=${about} total=${found.dead} changes=${changes} onChange=${onChange} />`}
+    ${state === "dead" && found && html`<${DeadGroups} key=${found.dead > 0} about=${about} total=${found.dead} changes=${changes} onChange=${onChange} />`}
     ${state === "tasks" ? html`<${Tasks} about=${about} />`
       : html`<${Messages} key=${state} about=${about} state=${state} total=${found?.[state]} changes=${changes} onChange=${onChange} />`}
     ${found?.errors.length > 0 && state !== "dead" && html`<section><h2>Last errors</h2><${Table} label="Last errors" rows=${found.errors} idOf=${(item) => `${item.at_ms} ${item.id}`} columns=${[
@@ -122,8 +123,8 @@ function Pause({ about, settings, onDone }) {
     return "It accepts and delivers messages again.";
   };
   const pause = async ({ what }) => {
-    await post("/queue/pause", { ...about, publish: what !== "consume", consume: what !== "publish" });
-    return `It is paused. ${PAUSES.find(([name]) => name === what)[2]}`;
+    const response = await post("/queue/pause", { ...about, publish: what !== "consume", consume: what !== "publish" });
+    return withHints(`It is paused. ${PAUSES.find(([name]) => name === what)[2]}`, about, response);
   };
   if (settings.paused_in || settings.paused_out) return html`<${Action} label="Resume" question="Accept and deliver messages again?" run=${resume} onDone=${onDone} />`;
   return html`<${Action} label="Pause" question=${`Pause ${titleOf(about)}? Messages in flight are not affected.`} run=${pause} onDone=${onDone}>

@@ -1,0 +1,77 @@
+"""The search by key, the pages of a long history, and what the console says about messages in other queues."""
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.console.helpers import open_page, ready_count, start
+from tests.harness.support import NodeProcess
+
+pytestmark = pytest.mark.slow
+
+
+def confirm(page: Page, label: str, outcome: str) -> None:
+    dialog = page.get_by_role("dialog")
+    dialog.get_by_role("button", name=label).click()
+    expect(dialog.get_by_role("status")).to_contain_text(outcome)
+    dialog.get_by_role("button", name="Close").click()
+
+
+def test_search_for_an_exact_key_finds_no_longer_key(page: Page, node: NodeProcess) -> None:
+    node.ok("/queue/publish", topic="merchants", messages=[{"data": 1, "key": key} for key in ("m-1", "m-12")])
+    open_page(page, "topics", "merchants", "search", "m-1")
+    expect(page.get_by_role("status")).to_contain_text("found 2")
+    page.get_by_label("Exact key").check()
+    page.get_by_role("button", name="Search").click()
+    expect(page.get_by_role("status")).to_contain_text("found 1")
+    expect(page.get_by_label("Exact key")).to_be_checked()
+    node.ok("/queue/delete", topic="merchants")
+
+
+def test_history_of_1000_steps_is_paged(page: Page, node: NodeProcess) -> None:
+    steps = [{"name": f"step-{number}", "state": "done", "result": 1, "at_ms": 2 + number} for number in range(1000)]
+    journal = {"steps": steps, "signals": [], "errors": []}
+    node.ok(
+        "/queue/import",
+        topic="long",
+        messages=[{"id": "j", "data": 1, "state": "ready", "published_ms": 1, "journal": journal}],
+    )
+    open_page(page, "topics", "long", "job", "j")
+    subjects = page.locator(".history .subject")
+    expect(subjects).to_have_count(100)
+    page.get_by_role("button", name="Next").click()
+    expect(subjects.first).to_have_text("Step step-99")
+    page.get_by_role("button", name="Last").click()
+    expect(subjects).to_have_text(["Step step-999"])
+    node.ok("/queue/delete", topic="long")
+
+
+def test_removal_of_a_dead_letter_leaves_it_if_it_was_redriven_meanwhile(page: Page, node: NodeProcess) -> None:
+    node.ok("/queue/bury", **start(node, "contested", "j"))
+    open_page(page, "topics", "contested", "job", "j")
+    page.get_by_role("button", name="Remove").click()
+    expect(page.get_by_role("dialog")).to_be_visible()
+    node.ok("/queue/redrive", topic="contested")
+    confirm(page, "Remove", "0 messages removed")
+    assert ready_count(node, "contested") == 1
+    node.ok("/queue/delete", topic="contested")
+
+
+def test_pages_link_to_a_job_that_has_moved(page: Page, node: NodeProcess) -> None:
+    node.ok("/queue/settings", topic="moving", dead_letter_topic="moved")
+    node.ok("/queue/bury", **start(node, "moving", "j"))
+    open_page(page, "topics", "moving", "dead")
+    expect(page.get_by_role("link", name="moved", exact=True)).to_be_visible()
+    open_page(page, "topics", "moving", "job", "j")
+    page.get_by_role("link", name="j~").click()
+    expect(page.get_by_role("status")).to_contain_text("It is ready")
+    for topic in ("moving", "moved"):
+        node.ok("/queue/delete", topic=topic)
+
+
+def test_pause_names_the_subscriptions_that_keep_delivering(page: Page, node: NodeProcess) -> None:
+    node.ok("/queue/subscribe", topic="fanned", subscription="mails")
+    open_page(page, "topics", "fanned")
+    page.get_by_role("button", name="Pause", exact=True).click()
+    confirm(page, "Pause", "'mails'")
+    node.ok("/queue/unsubscribe", topic="fanned", subscription="mails")
+    node.ok("/queue/delete", topic="fanned")
