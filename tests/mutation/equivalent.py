@@ -65,7 +65,6 @@ _REASONS = {
     "lock/waiting/parked_requests.py:Waiting._renew_session:boundary:1": "either is 2 s before the session ends",
     "queue/delivery/ack.py:ack:never:2": "an empty list costs a call of Redis, which acknowledges nothing",
     "queue/delivery/consume.py:deliveries_of:boundary:1": "the first delivery is attempt 1",
-    "queue/dead_letters/dead_letter_moves.py:_should_stop_searching:boundary:1": "clock readings always differ",
     "queue/admin/peek.py:peek:boundary:1": "a page has at least one message, so the next one never begins at 0",
     "queue/delivery/receipt_format.py:parse_all:never:1": "the receipts are parsed one by one, which only costs more",
     "queue/schedules/schedule_times.py:Times.after:boundary:1": "CronSim never returns the time that it starts from",

@@ -28,7 +28,7 @@ test("search by key finds no longer key", async (t) => {
 test("purge and redrive split 1,500 ids, and an error says how many were done", async (t) => {
   const { sp } = client(t);
   const topic = sp.topic("split");
-  const messages = [..."abcd"].map((id) => ({ id, data: 1, state: "dead", published_ms: Date.now() }));
+  const messages = [..."abcd"].map((id) => ({ id, data: 1, state: "dead", published_ms: 1, until_ms: Date.now() }));
   await sp.call("/queue/import", { topic: topic.name, messages });
   const around = (first, last) => [first, ...range(1498).map(String), last];
   assert.deepEqual(await topic.redrive(around("a", "b")), { redriven: 2, left: 2, skipped: 0, skippedJobs: [] });

@@ -11,7 +11,7 @@ export type {
 export { Simpul, type SimpulOptions } from "./client/client";
 export type { Job, JobStatus } from "./client/job";
 export type { CallOptions, EnqueueOptions, Tasks } from "./client/tasks";
-export type { Peeked, Redriven, RedriveOptions, SearchOptions, Topic, TopicCounts } from "./client/topic";
+export type { Peeked, RedriveOptions, SearchOptions, Topic, TopicCounts } from "./client/topic";
 export type { StopOptions, Worker, WorkerOptions } from "./client/worker";
 export type { Answer, Path, Request, Schemas } from "./common/api";
 export { JobFailed, Reject, Retry, SimpulError, StepFailed } from "./common/errors";
@@ -21,6 +21,7 @@ export type { LockOptions } from "./lock/acquire";
 export type { AcquiredLock, Held, HeldLocks } from "./lock/hold";
 export type { TopicsOptions } from "./queue/listings";
 export type { Published, PublishOptions } from "./queue/outgoing";
+export type { Redriven } from "./queue/redrive";
 export type { RerunJob, RerunOptions } from "./queue/rerun";
 export type { ScheduleOptions } from "./queue/schedules";
 export type { AroundJob, BeforePublish } from "./tasks/hooks";

@@ -53,8 +53,6 @@ export interface RedriveOptions {
   restart?: boolean;
 }
 
-export type { Redriven };
-
 export class Topic<Data = unknown> {
   readonly name: string;
 

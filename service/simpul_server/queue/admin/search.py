@@ -42,7 +42,7 @@ SearchState = Literal[MessageState, "done", "cancelled", "expired"]
 class SearchRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Which text to search for, and where to continue."""
 
-    text: Annotated[str, Meta(min_length=1, max_length=NACK_ERROR_LENGTH_MAX)] | UnsetType = UNSET
+    text: Annotated[str, Meta(min_length=1, max_length=NACK_ERROR_LENGTH_MAX)] | None = None
     """Text in the id, the ordering key, the task, the arguments, a header's value, the last error or the reason; for a
     message that is no job, anywhere in its data. Case and the escapes of JSON do not matter, and there are no
     wildcards."""
@@ -110,10 +110,10 @@ async def search(queues: QueueContext, request: SearchRequest) -> SearchPage:
     topic, cursor = queues.topics.get(request.topic, request.subscription), _decode_cursor(request.cursor)
     if request.key is not UNSET:
         encode_name("key", request.key)
-    elif request.text is UNSET:
+    elif request.text is None:
         raise ChoiceMissing("text", "key")
     text = SearchText(request.text) if request.text else None
-    first_id = UNSET if request.key else request.text
+    first_id = None if request.key else request.text
     # Other fields of the hash begin with a control character, and <nul> separates ids.
     ids = [first_id] if first_id and not request.cursor and min(first_id) >= " " else []
     matches, scanned, bytes_read = list[SearchMatch](), 0, 0
