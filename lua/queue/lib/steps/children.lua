@@ -59,6 +59,16 @@ function Children.read(queue, stem, published)
   return batch
 end
 
+-- Whether a copy of the parent, in another queue than `parent_queue`, has waited for these children since their last check.
+function Children.are_shared(queue, stem, parent_queue)
+  for parent in pairs(Children.read(queue, stem, 0).parents) do
+    if Children.parse_parent(parent) ~= parent_queue then
+      return true
+    end
+  end
+  return false
+end
+
 -- Writes the batch, for a parent that waits for it.
 function Children.save(queue, batch, stem, topic, parent)
   local is_checked = batch.check

@@ -5,10 +5,11 @@
 -- ARGV:
 --   stem: of the children's ids
 --   count: how many children, from the first, are not marked yet
+--   parent_queue?: as in `parents` of queue/lib/steps/children, empty = shared children are marked, too
 -- Replies:
---   OK left moved dead_letter_topic:text groups:bytes: the count for the next call; how many of the page have moved to another
---     topic, where they have no mark; the setting of this topic; the children of the page's children, packed as in
---     queue/lib/jobs/wind_down
+--   OK left moved dead_letter_topic:text groups:bytes are_shared?: the count for the next call; how many of the page have moved to
+--     another topic, where they have no mark; the setting of this topic; the children of the page's children, packed as in
+--     queue/lib/jobs/wind_down; 1 if none is marked, because a copy of the parent shares them
 -- Complexity: O(n log m) with n children, at most 200, within the read budget, and m messages of the topic
 -- Retry: always safe
 local Memory = require("lib.memory")
@@ -24,6 +25,9 @@ local ReadBudget = require("queue.lib.storage.read_budget")
 local queue, refusal = Queue.open(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
+end
+if ARGV.parent_queue ~= "" and Children.are_shared(queue, ARGV.stem, ARGV.parent_queue) then
+  return { OK, 0, 0, "", cmsgpack.pack({}), 1 }
 end
 local left, moved, groups = tonumber(ARGV.count), 0, {}
 local page_end = math.max(left - Limits.jobs_at_once_max, 0)

@@ -1,7 +1,7 @@
 --- queue.stop_children: cancel a page of the children of a job that winds down, and find whether they have settled.
 -- Promises: a missing child has ended, and is not published afterwards. The last child goes first, because cancelling an earlier
 --   one of an ordering key would start the next. A child that is marked as undone passes that on to its own children before it
---   settles.
+--   settles. The wind-down of a rerun awaits no child, and leaves those that a copy of the parent shares.
 -- KEYS: fence queue
 -- ARGV:
 --   stem: of the children's ids
@@ -36,6 +36,13 @@ if refusal then
 end
 local stem, count = ARGV.stem, tonumber(ARGV.count)
 local undoes, supersedes = ARGV.undoes == "1", ARGV.supersedes == "1"
+local parent_queue, parent_id = Children.parse_parent(ARGV.parent)
+local is_rerun = parent_id and WindDown.is_unawaited(parent_id)
+if is_rerun and Children.are_shared(queue, stem, parent_queue) then
+  local skipped = count - ARGV.offset
+  return { OK, skipped, skipped, 0, "", "" }
+end
+local never_waits = is_rerun or ARGV.never_waits == "1"
 
 -- A batch reports only the first end of a child, and not that of a wind-down which began later.
 local function await_wind_down(id)
@@ -59,7 +66,7 @@ while stopped < math.min(count - ARGV.offset, Limits.jobs_at_once_max) and ReadB
   if not unsettled_id then
     local state, job = Children.state_of_child(queue, id)
     local is_pending = state == "unfinished" or Chain.is_unsettled(queue.messages, id)
-    if is_pending and ARGV.never_waits ~= "1" or state == "vanished" and ARGV.awaits_missing == "1" then
+    if is_pending and not never_waits or state == "vanished" and ARGV.awaits_missing == "1" then
       unsettled_id = id
     else
       local may_have_dead = is_pending and WindDown.keep_unawaited_child(queue, id, job)

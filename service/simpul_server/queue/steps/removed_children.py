@@ -28,18 +28,22 @@ _groups_of = msgspec.msgpack.Decoder(list[Group]).decode
 class RemovedChildren:
     """Serves one request."""
 
-    def __init__(self, queues: QueueContext) -> None:
+    def __init__(self, queues: QueueContext, topic: Topic) -> None:
         self._queues = queues
+        self._topic = topic
+        self._direct_stems = set[str]()
+        """Of the children of the jobs themselves, unlike those of deeper descendants."""
         self._pending = deque[Group]()
         self._moved = Counter[str]()
         """Dead children by their dead-letter topic, or by their own if it has none."""
+        self._shared = set[str]()
         self._unsupported = set[str]()
 
-    async def topics_without_marks(self, topic: Topic, job_id: str, step: str) -> set[str]:
+    async def topics_without_marks(self, job_id: str, step: str) -> set[str]:
         """The topics of the children that a rerun would remove, if the active scripts cannot mark them."""
         if self._queues.scripts.supports(capabilities.RERUN_UNDOES_CHILDREN):
             return set()
-        reply = await self._queues.scripts.call(FIND, topic, id=job_id)
+        reply = await self._queues.scripts.call(FIND, self._topic, id=job_id)
         steps = decode_journal(reply.journal).steps if reply.is_ok else []
         removed = dropwhile(lambda stored: stored.name != step, steps)
         return {stored.children.topic for stored in removed if stored.children}
@@ -48,7 +52,9 @@ class RemovedChildren:
         """Add the children of a job that was rerun."""
         self._unsupported |= topics_without_marks
         if packed_groups:
-            self._pending.extend(reversed(_groups_of(packed_groups)))
+            groups = _groups_of(packed_groups)
+            self._direct_stems.update(group.stem for group in groups)
+            self._pending.extend(reversed(groups))
 
     async def mark(self) -> None:
         """Stops at a store error, because the jobs run again anyway. What is left is reported."""
@@ -57,19 +63,24 @@ class RemovedChildren:
                 return
             group = self._pending[0]
             topic = self._queues.topics.get(group.topic)
+            parent_queue = self._topic.name_in_keys if group.stem in self._direct_stems else b""
             try:
-                page = await self._queues.topics.call(UNDO_CHILDREN, topic, stem=group.stem, count=group.count)
+                page = await self._queues.topics.call(
+                    UNDO_CHILDREN, topic, stem=group.stem, count=group.count, parent_queue=parent_queue
+                )
             except SimpulError:
                 return
             group.count = page.left
             if not page.left:
                 self._pending.popleft()
             self._pending.extend(reversed(_groups_of(page.groups)))
+            if page.are_shared:
+                self._shared.add(group.topic)
             if page.moved:
                 self._moved[page.dead_letter_topic or group.topic] += page.moved
 
     def unmarked_topics(self) -> list[str]:
-        return sorted({group.topic for group in self._pending}.union(self._moved, self._unsupported))
+        return sorted({group.topic for group in self._pending}.union(self._moved, self._shared, self._unsupported))
 
     def warnings(self) -> Iterator[str]:
         if self._moved:
@@ -83,6 +94,11 @@ class RemovedChildren:
                 f"Old children in {listed(topics)} are still being marked as undone, so a redrive may run them or "
                 "their descendants. Wait until `child_check` is `none` in the topics of the family, and purge any "
                 "that are in a dead-letter topic."
+            )
+        if self._shared:
+            yield (
+                f"A copy of the job in another topic shares its old children in {listed(sorted(self._shared))}, so "
+                "they can still run. Cancel them if that copy does not need them."
             )
         if self._unsupported:
             yield (

@@ -137,10 +137,10 @@ async def rerun(queues: QueueContext, request: RerunRequest) -> Rerun:
         "dry_run": b"1" if request.dry_run else b"",
     }
     identities, jobs = CallIdentities("queue.rerun", request, request.request_id), list[RerunJob]()
-    topic, children = queues.topics.get(request.topic, request.subscription), RemovedChildren(queues)
+    children = RemovedChildren(queues, queues.topics.get(request.topic, request.subscription))
     with Changes() as changes:
         for job_id in dict.fromkeys(request.ids):
-            unmarked = await children.topics_without_marks(topic, job_id, request.step)
+            unmarked = await children.topics_without_marks(job_id, request.step)
             reply = await queues.call(RERUN, request, identities.next(), id=job_id, **arguments)
             if not reply.reason and not request.dry_run:
                 changes.note()

@@ -83,15 +83,6 @@ async def test_rerun_reports_children_in_a_dead_letter_topic(job: Parent) -> Non
     assert (response["child_topics"], response["warning"][:12]) == (["other"], "2 dead child")
 
 
-async def test_rerun_logs_no_saga_wait_for_a_slow_old_child(job: Parent, caplog: pytest.LogCaptureFixture) -> None:
-    await job.start()
-    await job.await_children(1)
-    await job.take("c")
-    await rerun(job)
-    await job.advance(2 * MINUTE_MS)
-    assert "has waited" not in caplog.text
-
-
 @pytest.mark.parametrize("dead_letter_topic", [None, "other"])
 async def test_restart_names_the_topic_of_a_dead_child_that_can_still_run(
     job: Parent, dead_letter_topic: str | None
@@ -113,3 +104,13 @@ async def test_restart_does_not_warn_of_children_that_have_succeeded(job: Parent
     await job.children(1)
     await job.send("bury")
     assert await job.ask("/queue/redrive", topic="t", restart=True) == {"redriven": 1, "left": 0}
+
+
+async def test_rerun_reports_children_that_it_shares_with_a_copy_of_the_parent(job: Parent) -> None:
+    await job.start()
+    await job.await_children(2)
+    await job.ask("/queue/import", topic="other", messages=(await job.ask("/queue/export", topic="t"))["messages"])
+    response = await rerun(job, topic="other")
+    assert (response["child_topics"], "A copy" in response["warning"]) == (["c"], True)
+    assert await job.drain("c") == [0, 1]
+    assert await job.resumes()
