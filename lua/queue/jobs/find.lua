@@ -11,7 +11,7 @@
 --     it or hold a slot, or the pending members of its batch, -1 = not known; is_kept = 1 if it is kept after its end; the other
 --     fields as in queue.peek and queue/lib/storage/record
 --     The last two are those of awaited_job in queue/lib/jobs/wind_down
---   MESSAGE_UNKNOWN: there is no such message
+--   MESSAGE_UNKNOWN settings?:bytes: there is no such message; the topic's settings, if they name other queues that may have it
 -- Complexity: O(log m) with m messages; searches the first 1000 of the list of ready ones
 -- Retry: read-only
 local Clock = require("lib.clock")
@@ -28,7 +28,10 @@ local unknown = -1 -- in place of the number of messages ahead
 local record, delivered, reason, place =
   unpack(redis.call("HMGET", KEYS.messages, id, Record.delivery_field .. id, Record.reason_field .. id, Record.place_field .. id))
 if not record then
-  return { MESSAGE_UNKNOWN }
+  local settings = redis.call("GET", KEYS.settings)
+  local config = Queue.with_settings({}, settings).config
+  local names_other_queues = config.subscriptions or config.dead_letter_topic
+  return { MESSAGE_UNKNOWN, names_other_queues and settings or nil }
 end
 
 local traceback, job, result, progress = unpack(redis.call(

@@ -21,7 +21,7 @@ from simpul_server.queue.dead_letters.dead_letter_moves import id_after_move, so
 from simpul_server.queue.elsewhere import Elsewhere, describe
 from simpul_server.queue.records import job_of, last_delivery, message_of
 from simpul_server.queue.topics import Topic
-from simpul_server.store.scripts.script_reply import Record
+from simpul_server.store.scripts.script_reply import Record, Reply
 
 _PAGES_MAX = QUEUE_MOVE_MAX // PEEK_MAX
 _READY_EXAMINED = 20
@@ -88,18 +88,32 @@ class Whereabouts:
 
     async def unknown(self, message_id: str) -> MessageUnknown:
         """The error for a message that is not here."""
-        found = await self.of_topic(with_dead_letters=True)
-        if found is UNSET:
-            return MessageUnknown(topic=self._topic.name, id=message_id)
-        return _MessageElsewhere(topic=self._topic.name, id=message_id, elsewhere=msgspec.to_builtins(found))
+        state = await self._inspect(self._topic)
+        return unknown_message(self._topic, message_id, state.settings if state else b"")
 
     async def _from_settings(self) -> Elsewhere:
-        found = Elsewhere("")
-        with suppress(SimpulError):
-            reply = await self._queues.scripts.call(INSPECT, self._topic)
-            found.subscriptions = subscriptions_in(reply.settings)
-            found.dead_letter_topic = unpack(reply.settings).dead_letter_topic or ""
+        """Names the dead-letter topic only if letters may be there, or are about to move there."""
+        state = await self._inspect(self._topic)
+        if state is None:
+            return Elsewhere("")
+        found = _queues_in(state.settings)
+        if found.dead_letter_topic and not state.dead and await self._is_empty(found.dead_letter_topic):
+            found.dead_letter_topic = ""
         return found
+
+    async def _is_empty(self, topic: str) -> bool:
+        """False also if the topic passes its messages on to other queues."""
+        state = await self._inspect(self._queues.topics.get(topic))
+        if state is None or _queues_in(state.settings) != Elsewhere(""):
+            return False
+        return not any((state.ready, state.delayed, state.inflight, state.waiting, state.dead))
+
+    async def _inspect(self, topic: Topic) -> Reply | None:
+        try:
+            state: Reply = await self._queues.scripts.call(INSPECT, topic)
+        except SimpulError:
+            return None
+        return state
 
     async def _first(self, state: str, limit: int) -> Iterable[Record]:
         page = await self._queues.scripts.call(PEEK, self._topic, state=state, offset=0, limit=limit)
@@ -115,6 +129,19 @@ class Whereabouts:
     def _described(self, found: Elsewhere) -> Elsewhere | UnsetType:
         found.detail = describe(found, self._topic.name)
         return found if found.detail else UNSET
+
+
+def unknown_message(topic: Topic, message_id: str, settings: bytes) -> MessageUnknown:
+    """The error for a message that is not in a topic with these stored settings."""
+    found = _queues_in(settings)
+    found.detail = describe(found, topic.name)
+    if not found.detail:
+        return MessageUnknown(topic=topic.name, id=message_id)
+    return _MessageElsewhere(topic=topic.name, id=message_id, elsewhere=msgspec.to_builtins(found))
+
+
+def _queues_in(settings: bytes) -> Elsewhere:
+    return Elsewhere("", subscriptions_in(settings), unpack(settings).dead_letter_topic or "")
 
 
 async def locate(queues: QueueContext, topic: Topic, ids: list[str]) -> dict[str, Located]:

@@ -21,7 +21,7 @@ from simpul_server.error_registry import (
 from simpul_server.limits import CONSUME_WAIT_MS_MAX
 from simpul_server.queue.admin.inspect import check_known
 from simpul_server.queue.admin.peek import StoredMessage, stored_fields
-from simpul_server.queue.admin.whereabouts import Whereabouts
+from simpul_server.queue.admin.whereabouts import Whereabouts, unknown_message
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.elsewhere import Elsewhere
 from simpul_server.queue.fields import TOPIC_DEFAULT
@@ -142,7 +142,7 @@ async def _read(queues: QueueContext, topic: Topic, request: FindRequest) -> Rep
     reply: Reply = await queues.scripts.call(FIND, topic, id=encode_name("id", request.id))
     if not reply.is_ok:
         await check_known(queues, topic)
-        raise await Whereabouts(queues, request.topic, request.subscription).unknown(request.id)
+        raise unknown_message(topic, request.id, reply.settings)
     if request.wait_ms and not reply.is_kept and reply.state not in _ENDED:
         raise MessageNotKept(topic=request.topic, id=request.id)
     return reply

@@ -83,3 +83,12 @@ async def test_purge_succeeds_if_its_hint_cannot_be_read(direct_node: DirectNode
     await bury(direct_node, await start(direct_node))
     direct_node.scripts.before |= {"queue.inspect": fail, "queue.peek": fail}
     assert await direct_node.ask("/queue/purge", topic="t", state="dead") == {"purged": 1, "more": False}
+
+
+async def test_find_of_an_unknown_job_names_the_dead_letter_topic_without_a_second_call(
+    direct_node: DirectNode,
+) -> None:
+    await direct_node.ask("/queue/settings", topic="t", dead_letter_topic="grave")
+    direct_node.scripts.before["queue.inspect"] = lambda: pytest.fail("pollers would pay for this call")
+    error = await direct_node.refusal("/queue/find", topic="t", id="j")
+    assert error.fields["elsewhere"]["dead_letter_topic"] == "grave"
