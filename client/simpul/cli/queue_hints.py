@@ -100,12 +100,12 @@ class PrintedHints(Hints):
         return [
             self.command("pause", **self._own_queue(), only="consume"),
             self.command("redrive", topic=topic, ids=ids),
-            self._repeated(ids=tuple(moved_ids), **_NO_SELECTORS),
+            self._repeated(ids=tuple(moved_ids), dry_run=False, **_NO_SELECTORS),
             self.command("resume", **self._own_queue()),
         ]
 
     def _for_dead_letter_topic(self, topic: str) -> list[str]:
-        """Other topics may send their letters there too, so no suggested command removes any."""
+        """Other topics may send their letters there too, so no suggested command removes, diverts or restarts any."""
         given = self._given()
         if self._ids:
             return [self.command("search", topic=topic, text=f"{name}~") for name in self._ids[:_COMMANDS_MAX]]
@@ -113,7 +113,7 @@ class PrintedHints(Hints):
             return [self._repeated(topic=topic, subscription=None, dry_run=True)]
         if "text" in given or "key" in given:
             return [self.command("search", topic=topic, text=given.get("text"), key=given.get("key"))]
-        if self.operation == "redrive" and "group" not in given:
+        if self.operation == "redrive" and given.keys().isdisjoint(("group", "to", "restart")):
             return [self._repeated(topic=topic, subscription=None)]
         return [self.command("peek", topic=topic)]
 

@@ -98,6 +98,23 @@ def test_command_for_a_moved_job_prints_the_command_that_works(
     assert not topic.status().consume_paused
 
 
+def test_commands_after_a_dry_rerun_do_not_resume_a_moved_job_with_its_old_step(
+    sp: Simpul, node: NodeProcess, name
+) -> None:
+    topic, _ = move(sp, node, name, keep_finished_ms=600_000)
+    follow(queue("rerun", topic.name, "--id", "j", "--step", "price", "--dry-run", code=1))
+    assert node.ok("/queue/steps", **take(node, topic.name))["steps"] == []
+
+
+@pytest.mark.parametrize("option", ["--restart", "--to=other"])
+def test_hint_does_not_restart_or_divert_a_whole_dead_letter_topic(
+    sp: Simpul, node: NodeProcess, name, option: str
+) -> None:
+    topic, grave = move(sp, node, name)
+    follow(queue("redrive", topic.name, option))
+    assert grave.status().ready == 1
+
+
 def test_hints_lead_to_a_moved_job_that_is_not_kept(sp: Simpul, node: NodeProcess, name) -> None:
     topic, grave = move(sp, node, name)
     for done in (queue("cancel", topic.name, "j", code=1), queue("dead", "--", grave.name)):
