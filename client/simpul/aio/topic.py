@@ -356,7 +356,7 @@ class AsyncTopic(Generic[Data]):
 
     async def dead_groups(self) -> DeadGroups:
         """The dead letters, grouped by their error. This reads all of them."""
-        return await self._client._run(topic_admin.dead_groups(self, Hints("dead_groups")))
+        return await self._client._run(topic_admin.dead_groups(self))
 
     async def redrive(
         self,

@@ -357,7 +357,7 @@ class Topic(Generic[Data]):
 
     def dead_groups(self) -> DeadGroups:
         """The dead letters, grouped by their error. This reads all of them."""
-        return self._client._run(topic_admin.dead_groups(self, Hints("dead_groups")))
+        return self._client._run(topic_admin.dead_groups(self))
 
     def redrive(
         self,

@@ -22,7 +22,8 @@ class Hints:
     def elsewhere(self, found: Elsewhere | None) -> None:
         """A program may know of the other queues and call in a loop, so each hint is logged once."""
         if found:
-            warn_once((self.operation, found.detail), "%s(): %s", self.operation, found.detail)
+            subject = found.dead_letter_topic if found.moved_ids else found.detail  # that detail names each job
+            warn_once((self.operation, subject), "%s(): %s", self.operation, found.detail)
 
     def warning(self, text: str | None) -> None:
         if text:

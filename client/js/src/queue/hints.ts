@@ -10,6 +10,9 @@ interface Hints {
 
 /** A program may know of the other queues and call in a loop, so each hint about them is logged once. */
 export function logHints(log: Logger, operation: string, { elsewhere, warning }: Hints): void {
-  if (elsewhere) log.warnOnce(`${operation}(): ${elsewhere.detail}`);
+  if (elsewhere) {
+    const subject = elsewhere.moved_ids ? elsewhere.dead_letter_topic : elsewhere.detail; // that detail names each job
+    log.warnOnce(`${operation}(): ${elsewhere.detail}`, `${operation}(): ${subject}`);
+  }
   if (warning) log.warn(`${operation}(): ${warning}`);
 }

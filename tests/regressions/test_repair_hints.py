@@ -1,0 +1,51 @@
+"""Hints about other queues stay out of the logs of programs that have missed nothing, and do not repeat per job."""
+
+from collections.abc import Callable
+
+import pytest
+
+from tests.client.worker.program.shop import Shop, log_at_exit
+from tests.harness.support import wait_until
+
+pytestmark = pytest.mark.slow
+
+
+def log_of(shop: Shop, program: str) -> list[str]:
+    head = "sp = Simpul(timeout=60)\ntopic = sp.topic(TOPIC)\n"
+    return log_at_exit(shop.python(head + program, "shop.py")).splitlines()
+
+
+def move_jobs(shop: Shop, ids: str) -> None:
+    shop.topic.configure(dead_letter_topic=f"{shop.topic.name}-dead")
+    for job_id in ids:
+        shop.topic.publish(1, id=job_id, keep=600)
+        shop.topic.consume(visibility=600)[0].bury("broken")
+    wait_until(lambda: shop.topic.status().finished == len(ids), "the letters have moved")
+
+
+def test_housekeeping_logs_nothing_while_the_dead_letter_topic_is_empty(shop: Shop) -> None:
+    shop.topic.configure(dead_letter_topic=f"{shop.topic.name}-dead")
+    assert log_of(shop, "topic.purge(ids=['report'])\ntopic.redrive()\ntopic.purge('dead')") == []
+
+
+def test_monitor_that_reads_the_dead_groups_of_each_queue_logs_nothing(shop: Shop) -> None:
+    move_jobs(shop, "a")
+    assert log_of(shop, "topic.dead_groups()\nsp.topic(f'{TOPIC}-dead').dead_groups()") == []
+
+
+def test_cancelling_many_moved_jobs_logs_at_most_once(shop: Shop) -> None:
+    move_jobs(shop, "abcde")
+    assert len(log_of(shop, "for job_id in 'abcde': assert not topic.cancel(job_id)")) <= 1
+
+
+def test_purging_many_moved_jobs_in_javascript_logs_at_most_once(
+    shop: Shop, run_javascript: Callable[[str], str]
+) -> None:
+    move_jobs(shop, "abcde")
+    log = run_javascript(f"""
+        import {{ Simpul }} from "simpul";
+        const sp = new Simpul({{ timeoutMs: 60_000, log: {{ warn: console.log }} }});
+        for (const id of "abcde") await sp.topic("{shop.topic.name}").purge([id]);
+        await sp.close();
+    """)
+    assert len(log.splitlines()) <= 1
