@@ -46,11 +46,12 @@ class NodeAway(Failure):
 
 
 class Refusal(Failure):
-    """The node refused the request. `code` is the code in the error registry."""
+    """The node refused the request. `code` is the code in the error registry, and `problem` the whole response."""
 
-    def __init__(self, code: str, text: str) -> None:
+    def __init__(self, code: str, text: str, problem: dict[str, Any] | None = None) -> None:
         super().__init__(text)
         self.code = code
+        self.problem = problem or {}
 
 
 class Node:
@@ -205,7 +206,7 @@ def in_container(*words: str, voter: int = 0) -> str:
 def _refusal(url: str, status: int, body: bytes) -> Failure:
     try:
         problem = json.loads(body)
-        return Refusal(problem["code"], f"{problem['detail']} {problem['action']}")
+        return Refusal(problem["code"], f"{problem['detail']} {problem['action']}", problem)
     except (ValueError, TypeError, KeyError):
         return Failure(f"{url} responded with status {status} and is not a Simpul node: choose one with --url")
 

@@ -64,10 +64,7 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Host]:
 
 
 @pytest.mark.parametrize("free_mib", [20, 60], ids=["no room for the snapshot", "no room for the copy"])
-def test_backup_without_room_leaves_redis_and_the_disk_as_they_were(
-    host: Host, monkeypatch: pytest.MonkeyPatch, free_mib: int
-) -> None:
-    monkeypatch.setattr(backups, "fetch_export", lambda _: {})
+def test_backup_without_room_leaves_redis_and_the_disk_as_they_were(host: Host, free_mib: int) -> None:
     host.store_32_mb()
     fill(host.disk, free_mib << 20)
     with pytest.raises(Failure, match=r"MiB free, and needs \d+ MiB"):

@@ -1,21 +1,20 @@
 """Backs up this host's Redis and the cluster's keys, tenants and settings, and installs the timer for that."""
 
+import errno
 import fcntl
-import json
 import os
-import re
 import shutil
 import sys
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
-from datetime import UTC, datetime
 from pathlib import Path
 
 import click
 
-from simpul_server.cli.cluster import ExportUnsupported, fetch_export
 from simpul_server.cli.common import Failure, note
+from simpul_server.cli.host import backup_folder
+from simpul_server.cli.host.backup_export import write_export
 from simpul_server.cli.host.machine import (
     BACKUP_FOLDER,
     REDIS_FOLDER,
@@ -26,14 +25,13 @@ from simpul_server.cli.host.machine import (
     tolerate_failed_snapshots,
     wait_for,
 )
-from simpul_server.cli.node_requests import Node, NodeAway
+from simpul_server.cli.host.start_redis import flush
 from simpul_server.runtime import backup_status
 from simpul_server.runtime.backup_status import BackupStatus
 
 SYNC_WAIT_S = 60.0
 SAVE_WAIT_S = 3_600.0
 _SPARE_BYTES = 8 << 20
-_NAME = re.compile(r"\d{4}-\d\d-\d\dT\d{6}\.\d{3}Z")
 _UNITS = Path("/etc/systemd/system")
 _CRON_JOB = Path("/etc/cron.daily/simpul")
 """The manual of 0.5.0 had operators write this."""
@@ -108,11 +106,15 @@ def add_backup(
     folder: Path, keep: int | None, urls: Sequence[str], copy_snapshot: Callable[[Path], None] | None
 ) -> tuple[Path, str]:
     """Returns the new backup, and what monitoring should report about it. Raises Failure or OSError."""
-    with _exclusive(folder):
-        made, shortfall = _write_backup(folder, urls, copy_snapshot)
-        older = sorted(path for path in folder.iterdir() if _NAME.fullmatch(path.name) and path != made)
-        for path in older[: max(0, len(older) + 1 - keep)] if keep else ():
-            shutil.rmtree(path)
+    try:
+        with _exclusive(folder):
+            earlier = backup_folder.read_backups(folder)
+            made, shortfall = _write_backup(folder, earlier, urls, copy_snapshot)
+            backup_folder.rotate(folder, earlier, keep)
+    except OSError as error:
+        if error.errno in (errno.ENOSPC, errno.EDQUOT):
+            raise Failure(f"the disk of {folder} is full ({error.strerror}). Enlarge it, or delete a backup") from None
+        raise
     return made, shortfall
 
 
@@ -131,49 +133,29 @@ def _exclusive(folder: Path) -> Iterator[None]:
         os.close(descriptor)
 
 
-def _write_backup(folder: Path, urls: Sequence[str], copy_snapshot: Callable[[Path], None] | None) -> tuple[Path, str]:
+def _write_backup(
+    folder: Path,
+    earlier: Sequence[backup_folder.Backup],
+    urls: Sequence[str],
+    copy_snapshot: Callable[[Path], None] | None,
+) -> tuple[Path, str]:
     scratch = folder / ".incomplete"
     shutil.rmtree(scratch, ignore_errors=True)
     scratch.mkdir(mode=0o700)
     try:
-        previous = folder / "latest/cluster.json"
-        shortfall = _write_export(urls, scratch / "cluster.json", previous, has_redis=copy_snapshot is not None)
+        export = write_export(urls, scratch / backup_folder.EXPORT_FILE, earlier, has_redis=copy_snapshot is not None)
         if copy_snapshot:
             copy_snapshot(scratch / "redis.rdb")
         for path in (*scratch.iterdir(), scratch):
-            _flush(path)
-        now = datetime.now(UTC)
-        made = scratch.rename(folder / f"{now:%Y-%m-%dT%H%M%S}.{now.microsecond // 1000:03}Z")
+            flush(path)
+        # Before the rename, because the next run compares only with the newest backup.
+        backup_folder.protect_after_loss(earlier, export.cluster_id, export.emptied_at_s)
+        made = scratch.rename(folder / backup_folder.new_name())
     finally:
         shutil.rmtree(scratch, ignore_errors=True)
-    link = folder / ".latest"
-    link.unlink(missing_ok=True)
-    link.symlink_to(made.name)
-    link.replace(folder / "latest")
-    _flush(folder)
-    return made, shortfall
-
-
-def _write_export(urls: Sequence[str], target: Path, previous: Path, *, has_redis: bool) -> str:
-    """Without a node, the previous export is carried over, so that `--keep` never deletes the last one."""
-    failures = []
-    for url in dict.fromkeys(urls):
-        try:
-            target.write_text(json.dumps(fetch_export(Node(url)), indent=2) + "\n", encoding="utf-8")
-        except Failure as failure:
-            failures.append(failure)
-        else:
-            return ""
-    first = failures[0]
-    if not has_redis:
-        raise first
-    if previous.exists():
-        shutil.copy2(previous, target)
-    export = "the cluster.json of an earlier backup" if target.exists() else "no cluster.json"
-    if isinstance(first, ExportUnsupported):
-        note(f"this backup has {export}, because {first.message}")
-        return ""
-    return f"it has Redis, but {export}, because {first.what if isinstance(first, NodeAway) else first.message}"
+    backup_folder.set_link(folder / "latest", made)
+    flush(folder)
+    return made, export.shortfall
 
 
 def _copy_snapshot(target: Path) -> None:
@@ -225,11 +207,3 @@ def _start_saving() -> str:
 
 def _saving_obstacle() -> str:
     return "Redis has not finished its snapshot" if redis_info()["rdb_bgsave_in_progress"] == "1" else ""
-
-
-def _flush(path: Path) -> None:
-    descriptor = os.open(path, os.O_RDONLY)
-    try:
-        os.fsync(descriptor)
-    finally:
-        os.close(descriptor)

@@ -85,7 +85,7 @@ def rollback(*, wait_s: float, force: bool) -> None:
     help="Folder for the backups.",
 )
 @click.option(
-    "--keep", type=click.IntRange(1), help="Delete all but this many of the newest backups. Default: keep all."
+    "--keep", type=click.IntRange(1), help="Keep this many backups: the newest, and a protected one. Default: keep all."
 )
 def backup(folder: Path, keep: int | None) -> None:
     """Save a checked snapshot of Redis, and the keys, tenants and cluster settings, in a new folder. Print its path.

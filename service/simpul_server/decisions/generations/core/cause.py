@@ -16,6 +16,8 @@ _UNREACHED_SUFFIX = "; some partitions could not be reached"
 _IS_EMPTY = "is empty"
 _WAS_EMPTIED = "was emptied"
 _LOST_KEYS_IN = "lost keys in"
+_TOOK_OVER = "took over data of generation"
+_HAS_ADOPTED_DATA = "has the data of the adopted cluster"
 _DESCRIPTION_CHARS_MAX = 500 - len(_CLOCK_JUMP_PREFIX) - len(_UNREACHED_SUFFIX)
 """A Redis Cluster may have many primaries, and a decision has limited space for its text."""
 
@@ -38,6 +40,10 @@ class Cause(NamedTuple):
     def has_empty_partition(self) -> bool:
         return any(words in self.description for words in (_IS_EMPTY, _WAS_EMPTIED, _LOST_KEYS_IN))
 
+    @property
+    def is_adoption(self) -> bool:
+        return any(words in self.description for words in (_TOOK_OVER, _HAS_ADOPTED_DATA))
+
 
 FIRST_START = Cause("first start")
 
@@ -52,7 +58,7 @@ def cause_of(generation: Generation) -> Cause:
 
 
 def describe_takeover(found_generation: int) -> str:
-    return f"took over data of generation {found_generation}"
+    return f"{_TOOK_OVER} {found_generation}"
 
 
 def describe(verdicts: Collection[Verdict]) -> str:
@@ -86,7 +92,7 @@ def _describe_loss(verdict: Verdict) -> str:
         return f"{_LOST_KEYS_IN} {missing} of {len(verdict.partitions)} partitions"
     first = verdict.losses[0]
     if first.kind is Found.OTHER_CLUSTER:
-        return f"has the data of the adopted cluster {first.other_cluster}"
+        return f"{_HAS_ADOPTED_DATA} {first.other_cluster}"
     if first.kind is Found.NEWER:
         return f"has data of generation {first.generation}, which this cluster has not decided yet"
     return "has older data than before: a backup, or that of a replica that lagged behind"
