@@ -11,6 +11,7 @@ import pytest
 from simpul_server.cli.common import Failure
 from simpul_server.cli.host import backups, pod_backups
 from tests.harness.redis.redis_servers import ask
+from tests.harness.small_disk import fill, small_disk
 from tests.harness.support import RedisServer, free_port, redis_server, wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.needs_server("redis-8")]
@@ -48,6 +49,18 @@ def test_snapshot_comes_only_from_a_replica_in_sync_and_a_missing_export_fails_t
     failed = back_up_without_a_node(folder, primary, replica)
     assert "is not a replica in sync" in failed
     assert sorted(folder.iterdir()) == before
+
+
+def test_full_claim_ends_the_backup_after_one_sync_and_is_named(
+    primary: RedisServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(backups, "SYNC_WAIT_S", 5)
+    ask(primary, "SET", "large", os.urandom(500_000))
+    with small_disk(tmp_path / "claim", 2) as claim:
+        fill(claim, 100_000)
+        assert f"the disk of {claim}/shop is full" in back_up_without_a_node(claim / "shop", primary)
+        assert os.listdir(claim / "shop") == []
+    assert primary.kept_client().info()["sync_full"] == 1
 
 
 @pytest.mark.parametrize("appendonly", ["yes", "no"])

@@ -14,11 +14,13 @@ from typing import BinaryIO
 import click
 
 from simpul_server.cli.common import Failure
-from simpul_server.cli.host import backups
+from simpul_server.cli.host import backups, volume_lock
 from simpul_server.cli.host.machine import run, wait_for
 from simpul_server.cli.host.start_redis import PID_FILE, POSITION_FILE, LocalRedis, flush, parse_info
 
 _INFO_TIMEOUT_S = 10.0
+_PROBE_BYTES = 1 << 20
+_SCRATCH_PREFIX = "restoring-"
 
 
 def redis_tool(name: str) -> str:
@@ -62,7 +64,19 @@ class RedisServers:
         has_sentinels = len(self.addresses) > 1
         if has_sentinels and replication.get("master_link_status") != "up":
             raise Failure(f"{address} is not a replica in sync")
-        run(*cli, "--rdb", target, timeout_s=backups.SAVE_WAIT_S)
+        try:
+            run(*cli, "--rdb", target, timeout_s=backups.SAVE_WAIT_S)
+        except Failure:
+            _probe_disk(target)
+            raise
+
+
+def _probe_disk(partial_download: Path) -> None:
+    """Raises OSError if the disk is at fault. That ends the retries, each of which costs Redis a fork and a sync."""
+    with partial_download.open("ab") as file:
+        file.write(os.urandom(_PROBE_BYTES))
+    flush(partial_download)
+    partial_download.unlink()
 
 
 def replace_data(folder: Path, snapshot: BinaryIO) -> Path:
@@ -74,21 +88,25 @@ def replace_data(folder: Path, snapshot: BinaryIO) -> Path:
     aof_name = local.setting("appendfilename", "appendonly.aof")
     previous = folder / f"before-restore-{datetime.now(UTC):%Y-%m-%dT%H%M%S.%fZ}"
 
-    with tempfile.TemporaryDirectory(prefix="restoring-", dir=folder) as scratch:
+    for abandoned in folder.glob(f"{_SCRATCH_PREFIX}*"):
+        shutil.rmtree(abandoned)
+    with tempfile.TemporaryDirectory(prefix=_SCRATCH_PREFIX, dir=folder) as scratch:
         received = Path(scratch, "redis.rdb")
         with received.open("wb") as file:
             shutil.copyfileobj(snapshot, file)
         _check_and_trim(received)
         flush(received)
+        prepared, destination = received, dump
+        if local.setting("appendonly", "yes") == "yes":
+            prepared, destination = Path(scratch, "parts"), parts
+            _start_append_only_file(prepared, aof_name, received)
 
         previous.mkdir()
         for path in (dump, parts, folder / PID_FILE, folder / POSITION_FILE):
             if path.exists():
                 path.rename(previous / path.name)
-        if local.setting("appendonly", "yes") == "yes":
-            _start_append_only_file(parts, aof_name, received)
-        else:
-            received.rename(dump)
+        flush(previous)
+        prepared.rename(destination)
     flush(folder)
     return previous
 
@@ -138,7 +156,8 @@ def back_up(folder: Path, keep: int, urls: Sequence[str], addresses: Sequence[st
 def restore(folder: Path) -> None:
     """Replace the data of the stopped Redis in FOLDER by the snapshot on standard input."""
     try:
-        previous = replace_data(folder, sys.stdin.buffer)
+        with volume_lock.locked_for_restore(folder):
+            previous = replace_data(folder, sys.stdin.buffer)
     except (Failure, OSError) as error:
         raise Failure(f"the snapshot was not restored: {error}") from None
     click.echo(f"restored; the previous data is in {previous}")

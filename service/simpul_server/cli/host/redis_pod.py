@@ -20,7 +20,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
 
-from simpul_server.cli.host import start_redis
+from simpul_server.cli.host import start_redis, volume_lock
 from simpul_server.cli.host.redis_setup import SERVICE, START_SCRIPT, Instance, RedisSetup, conf_text
 from simpul_server.cli.host.start_redis import Info, LocalRedis, Peers, Position, WaitRule, is_primary
 
@@ -151,6 +151,7 @@ def wait_for_role(own: str, peers: Peers, *, has_data: bool) -> str | None:
 
 
 def run_server(pod: Pod) -> None:
+    volume_lock.lock_for_server(pod.folder)
     conf = pod.folder / "redis.conf"
     if pod.setup.sentinels:
         local = pod.credentials("server")
