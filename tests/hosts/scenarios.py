@@ -216,9 +216,12 @@ class TestInstalled:
 
     def test_restore_returns_to_the_backup(self, site: Site) -> None:
         site.as_client("simpul queue publish restored 1")
-        site.type(BACK_UP)
+        assert re.search(r"API keys: [1-9]", site.type(BACK_UP))
         site.wait_until_healthy()  # which also shows that no sentinel has a third replica
         site.as_client("simpul queue publish restored 2")
+        site.type(f"! {COPY_SNAPSHOT.replace('backup/redis.rdb', 'backup/cluster.json')}")
+        assert site.hosts[0].attempt(REPLACE_DATA).returncode != 0
+        site.hosts[0].run("systemctl is-active simpul-redis")
         site.type(COPY_SNAPSHOT)
         for block in (REPLACE_DATA, START_REDIS):
             for host in site.hosts:
@@ -230,10 +233,12 @@ class TestInstalled:
     def test_keys_of_the_backup_work_after_a_lost_majority(self, site: Site) -> None:
         site.as_client("simpul queue publish adopted 1")
         old_id = json.loads((site.folder / "backup/cluster.json").read_text())["cluster_id"]
-        for script in ("systemctl stop simpul; rm -r /var/lib/simpul/*", "systemctl start simpul"):
+        for script in ("systemctl stop simpul; mkdir old; mv /var/lib/simpul/* old", "systemctl start simpul"):
             for host in site.hosts:
                 host.run(script)
         wait_until(lambda: all("cluster_foreign" in site.get("/readyz", host) for host in site.hosts), "a new cluster")
+        assert f"cluster: {old_id}" in site.type(BACK_UP)
+        wait_until(lambda: site.warnings("backup"), "the warning of an incomplete backup")
         site.operate(f"simpul adopt {old_id} --quarantine-ms 0\nsimpul cluster import backup/cluster.json")
         site.wait_until_healthy()
         assert site.as_client("simpul queue consume adopted") == "1\n"
@@ -254,7 +259,7 @@ class TestUpgradedFrom050:
         first, second, _ = site.hosts
         before = node_process(first)
         second.run("systemctl stop simpul")
-        assert "n1 must not stop now: the voter n2" in site.type(UPGRADE)
+        assert "n1 must not stop now: the voter n2" in site.type(f"! {UPGRADE}")
         assert node_process(first) == before
         assert first.run("ls /opt/simpul-releases") == ""
         second.run("systemctl start simpul")

@@ -12,7 +12,7 @@
 {{- if $claim }}{{ $claims = append $claims $number }}{{ end }}
 {{- end }}
 {{- if deepEqual $claims (list 0) }}
-{{- fail (printf "Only the first voter has a volume, data-%s-0, as after a release with small=true. Three voters cannot start from it. Install with small=true, or delete the release's volumes if you do not need their data. To grow, restore a backup into a release with another name: docs/operate/kubernetes-backup.md#restore-into-a-new-release" $name) }}
+{{- fail (printf "Only the first voter has a volume, data-%s-0, as after a release with small=true. Three voters cannot start from it. Install with small=true, and download a backup. To grow, restore it into a new release: docs/operate/kubernetes-backup.md#restore-into-a-new-release" $name) }}
 {{- end }}
 {{- end }}
 {{- $redis := ternary "chart" "own" (empty .Values.redis.urlSecret) }}

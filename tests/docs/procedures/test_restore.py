@@ -1,0 +1,119 @@
+"""The manual's restores on real files of Redis. `make pods-test` and `make hosts-test` run them on pods and hosts."""
+
+import re
+import shutil
+from pathlib import Path
+
+import pytest
+import yaml
+
+from tests.docs.procedures.terminal import FLAVOUR, NAME, Terminal, block, contents, stored_keys
+from tests.harness.manual_pages import page
+from tests.harness.nodes.releases import COMMITS, Release
+from tests.harness.support import redis_server
+
+pytestmark = [pytest.mark.slow, pytest.mark.needs_server(FLAVOUR)]
+
+RESTORE = block("kubernetes-backup.md", "restore-redis $NAME backup/")
+
+
+def replicas(terminal: Terminal) -> int:
+    return int((terminal.site / "replicas").read_text())
+
+
+def undo(terminal: Terminal, volume: Path) -> None:
+    terminal.succeed(block("kubernetes-backup.md", "$BEFORE"), BEFORE=min(volume.glob("before-restore-*")).name)
+
+
+@pytest.mark.parametrize("count", [1, pytest.param(3, marks=pytest.mark.release)])
+def test_chart_restore_is_repeated_after_each_failed_step_and_then_undone(
+    terminal: Terminal, volume: Path, count: int
+) -> None:
+    servers = [f"{NAME}-redis-{number}" for number in range(count)]
+    terminal.env["REDIS_HOSTS"] = ",".join(servers)
+    volumes = [volume, *(shutil.copytree(volume, volume.with_name(f"data-{server}")) for server in servers[1:])]
+    before = contents(volume)
+    for failed in terminal.fail_each_step(RESTORE):
+        assert "The restore failed" in failed.output
+        if "Nothing was changed" in failed.output:
+            assert (replicas(terminal), contents(volume)) == (1, before)
+    assert replicas(terminal) == count
+    assert list(map(stored_keys, volumes)) == count * [[b"saved"]]
+    undo(terminal, volume)
+    assert list(map(stored_keys, volumes)) == count * [[b"later"]]
+
+
+@pytest.mark.parametrize("file", ["redis.rdb", "cluster.json"])
+def test_chart_restore_refuses_a_wrong_file_before_redis_stops(
+    terminal: Terminal, volume: Path, backup: Path, file: str
+) -> None:
+    (terminal.folder / "backup/redis.rdb").write_bytes((backup / file).read_bytes()[:-12])
+    before = contents(volume)
+    assert "redis-check-rdb" in terminal.fail(RESTORE).output
+    assert (replicas(terminal), contents(volume)) == (1, before)
+    pod = yaml.safe_load((terminal.site / "created.yaml").read_text())
+    assert pod["spec"]["volumes"] == [{"name": "data", "emptyDir": {}}]
+
+
+@pytest.mark.parametrize("moment", ["before the swap", "during the swap"])
+def test_chart_restore_fails_if_redis_is_scaled_up_meanwhile(terminal: Terminal, volume: Path, moment: str) -> None:
+    before = contents(volume)
+    output = terminal.fail(RESTORE, START_REDIS=moment).output
+    assert "Redis was started meanwhile" in output
+    assert "restored" not in output
+    assert (contents(volume) == before) == (moment == "before the swap")
+
+
+@pytest.mark.release
+def test_chart_restore_works_with_the_image_of_0_12_0_and_stops_nothing_with_that_of_0_11_0(
+    terminal: Terminal, volume: Path, tmp_path: Path
+) -> None:
+    terminal.env["PYTHONPATH"] = Release(COMMITS["0.11.0"], tmp_path).python_path
+    assert "0.12.0 or later. Nothing was changed" in terminal.fail(RESTORE).output
+    assert replicas(terminal) == 1
+    terminal.env["PYTHONPATH"] = Release(COMMITS["0.12.0"], tmp_path).python_path
+    terminal.succeed(RESTORE)
+    assert stored_keys(volume) == [b"saved"]
+    undo(terminal, volume)
+    assert stored_keys(volume) == [b"later"]
+
+
+@pytest.mark.parametrize("before", ["", "before-restore-mistyped", "empty", "damaged"])
+def test_undo_without_previous_data_stops_nothing(terminal: Terminal, volume: Path, before: str) -> None:
+    (volume / "empty").mkdir()
+    parts = shutil.copytree(volume / "appendonlydir", volume / "damaged/appendonlydir")
+    next(parts.glob("*.rdb")).unlink()
+    assert len(terminal.fail(block("kubernetes-backup.md", "$BEFORE"), BEFORE=before).calls) == 1
+
+
+def test_snapshot_for_an_own_redis_replaces_the_previous_one_only_if_it_is_whole(
+    terminal: Terminal, volume: Path
+) -> None:
+    take_snapshot = block("kubernetes.md", "--rdb")
+    (dump := terminal.folder / "dump.rdb").write_bytes(b"previous")
+    with redis_server(volume, FLAVOUR, "--appendonly", "yes", "--repl-diskless-sync-delay", "0") as server:
+        terminal.env["REDIS_PORT"] = str(server.port)
+        for _ in terminal.fail_each_step(take_snapshot):
+            assert dump.read_bytes() == b"previous"
+    assert b"later" in dump.read_bytes()
+
+
+def test_hosts_stop_redis_only_for_a_checked_snapshot_and_can_go_back(terminal: Terminal, redis_files: Path) -> None:
+    prepare, swap = block("backup.md", "for host in"), block("backup.md", "systemctl stop")
+    hosts = [terminal.site / f"hosts/10.0.0.{number}" for number in (1, 2, 3)]
+    folders = [shutil.copytree(redis_files, host / "var/lib/simpul-redis") for host in hosts]
+    swaps = [swap.replace("/var/", f"{host}/var/") for host in hosts]
+
+    terminal.fail(prepare.replace("redis.rdb", "cluster.json"))
+    assert terminal.fail(swaps[0]).calls == []
+    assert contents(folders[0]) == contents(redis_files)
+    assert len(list(terminal.fail_each_step(prepare))) == 3
+    for folder, commands in zip(folders, swaps, strict=True):
+        for _ in terminal.fail_each_step(commands):
+            assert contents(folder / "appendonlydir") == contents(redis_files / "appendonlydir")
+        assert terminal.fail(commands).calls == [], "a second run changes nothing"
+        assert stored_keys(folder) == [b"saved"]
+
+    (go_back,) = re.findall(r"`(mv .*?)`", page("docs/operate/backup.md").prose)
+    terminal.succeed(f"cd {folders[0]} && {go_back.replace('~N~', '~1~')} && {swaps[0]}")
+    assert stored_keys(folders[0]) == [b"later"]
