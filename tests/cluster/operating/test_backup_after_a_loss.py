@@ -204,6 +204,7 @@ def test_emptied_redis_protects_the_last_complete_backup_but_a_restart_does_not(
 ) -> None:
     claim, single = Claim(tmp_path / "backups", [voter], store), Claim(tmp_path / "single", [voter], store)
     claim.back_up()
+    wait_until(lambda: not store.kept_client().info()["rdb_bgsave_in_progress"], "the fork of the backup to end")
     ask(store, "SAVE")
     store.kill()
     store.start()
