@@ -4,7 +4,11 @@ Each test leaves a working cluster for the next one of its class.
 """
 
 import json
+import os
 import re
+import signal
+from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -12,7 +16,7 @@ from tests.containers.chart_pods import SERVERS, image_values, install, redis_cl
 from tests.containers.checkout import HANG_S
 from tests.containers.namespace import Namespace
 from tests.containers.pods import image, namespace, required
-from tests.harness.nodes.releases import LATEST
+from tests.harness.nodes.releases import COMMITS, LATEST
 from tests.harness.support import ROOT
 
 __all__ = ["image", "namespace"]
@@ -20,6 +24,7 @@ __all__ = ["image", "namespace"]
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(2 * HANG_S)]
 
 BACKUP = "docs/operate/kubernetes-backup.md"
+RESTORE = "restore-redis $NAME backup/"
 ARBITRARY_USER = "--set fixedUser=false,podSecurityContext.runAsUser=1000680000,podSecurityContext.fsGroup=1000680000"
 
 
@@ -39,9 +44,27 @@ def jobs_and_schedules(shop: Namespace) -> list[list[str]]:
     return json.loads(shop.run(shop.in_worker(f"print(json.dumps([{jobs}, {schedules}]))")))
 
 
+def download(shop: Namespace) -> str:
+    return shop.run(f"exec 2>&1\n{shop.manual('download-backup', BACKUP)}")
+
+
+def downloaded_export(shop: Namespace) -> dict[str, Any]:
+    download(shop)
+    return json.loads((shop.folder / "backup/cluster.json").read_text())
+
+
+def publish_jobs(shop: Namespace, topic: str, count: int) -> None:
+    shop.run(shop.in_worker(f"[sp.topic('shop/{topic}').publish(number) for number in range({count})]"))
+
+
+def count_jobs(shop: Namespace, topic: str) -> int:
+    code = f"print('jobs:', sp.topic('shop/{topic}').status().ready)"
+    return int(shop.wait_for(shop.in_worker(code), r"(?<=jobs: )\d+"))
+
+
 def back_up(shop: Namespace) -> None:
     assert re.search(r"(?m)^/data/shop-simpul/\S+Z$", shop.follow("create job", BACKUP))
-    shop.follow("with-volume", BACKUP)
+    assert re.search(r"API keys: [1-9]", download(shop))
 
 
 @pytest.fixture(scope="class")
@@ -71,7 +94,7 @@ class TestRestore:
 
     def test_small_release_is_restored_in_place(self, small: Namespace) -> None:
         token = new_token(small)
-        small.follow("restore-redis", BACKUP)
+        small.follow(RESTORE, BACKUP)
         assert new_token(small) > token
         assert jobs_and_schedules(small) == [["saved"], ["saved"]]
 
@@ -80,14 +103,10 @@ class TestRestore:
         small.run("helm uninstall shop --wait")
         refusal = small.run(f"helm install shop docker/helm/simpul {image_values(image)} 2>&1 || true")
         assert "Only the first voter has a volume" in refusal
-        small.run("kubectl delete pvc data-$NAME-0 data-$NAME-redis-0")
-        install(small, image, f"--set backup.claim=backups {ARBITRARY_USER}")
-        # `restore-redis` can end before the voters reconnect. This order always makes the first attempt too early.
-        with small.start(small.manual("simpul adopt", BACKUP)) as adopting:
-            assert "is not the id of a cluster" in adopting.stderr.readline()
-            small.follow("restore-redis", BACKUP)
-            output = adopting.communicate(timeout=HANG_S)
-            assert adopting.returncode == 0, output
+        small.follow("delete pvc", BACKUP)
+        install(small, image, f"--set backup.claim=backups {ARBITRARY_USER}", waits=False)
+        small.follow(RESTORE, BACKUP)
+        small.follow("simpul adopt", BACKUP)
         assert new_token(small) > token
         assert jobs_and_schedules(small) == [["saved"], ["saved"]]
 
@@ -99,33 +118,190 @@ class TestRestore:
         wait_until_healthy(small)
         publish_job_and_schedule(small, "lost")
         token = new_token(small)
-        small.follow("restore-redis", BACKUP)
+        small.follow(RESTORE, BACKUP)
         wait_until_healthy(small)
         assert new_token(small) > token
         assert jobs_and_schedules(small) == [["second"], ["saved", "second"]]
 
 
 @pytest.fixture(scope="class")
+def backed_up(namespace: Namespace, image: str, pytestconfig: pytest.Config) -> Namespace:
+    """A release of three voters with a claim for backups."""
+    namespace.env["NAME"] = "shop-simpul"
+    install(namespace, image)
+    namespace.start_worker(image)
+    commands = namespace.manual("backup.claim", BACKUP)
+    if storage_class := pytestconfig.getoption("--limited-storage-class"):
+        commands = commands.replace("5Gi}}", f"16Mi}}}}, storageClassName: {storage_class}")
+    namespace.run(commands)
+    wait_until_healthy(namespace)
+    return namespace
+
+
+def restore_while_redis_is_scaled_up(shop: Namespace) -> None:
+    """Scales Redis up after the first volume, as Argo CD may. The repeated restore must leave servers that restart."""
+    publish_jobs(shop, "scaled", 5)
+    back_up(shop)
+    publish_jobs(shop, "scaled", 1)
+    with shop.start(shop.manual(RESTORE, BACKUP)) as restoring:
+        assert any("redis-0: restored" in line for line in restoring.stdout)
+        os.killpg(restoring.pid, signal.SIGSTOP)
+        shop.run("kubectl scale statefulset/$NAME-redis --replicas=3")
+        os.killpg(restoring.pid, signal.SIGCONT)
+        _, errors = restoring.communicate(timeout=HANG_S)
+    assert restoring.returncode != 0
+    assert "Redis was started meanwhile" in errors
+    shop.follow(RESTORE, BACKUP)
+    wait_until_healthy(shop)
+    shop.run("kubectl delete pod -l app=$NAME-redis")
+    wait_until_healthy(shop)
+    assert count_jobs(shop, "scaled") == 5
+
+
+class TestFailedSteps:
+    def test_full_claim_fails_the_backup_and_an_operator_who_goes_on_can_undo_the_restore(
+        self, backed_up: Namespace, image: str, pytestconfig: pytest.Config
+    ) -> None:
+        if not pytestconfig.getoption("--limited-storage-class"):
+            pytest.skip("this fills a volume: give --limited-storage-class")
+        shop, in_claim = backed_up, "docker/helm/with-volume $NAME backups"
+        publish_jobs(shop, "full", 35)
+        back_up(shop)
+        older = shop.run(f"{in_claim} readlink $NAME/latest")
+        publish_jobs(shop, "full", 15)
+        assert "No space left" in shop.fail(f"{in_claim} dd if=/dev/zero of=filler bs=1M count=2048")
+        shop.run(f"{in_claim} truncate -s -4096 filler")  # room for the export, but not for the snapshot
+        assert "is full" in shop.fail(shop.manual("create job", BACKUP))
+        assert f"time: {older}" in download(shop)
+        shop.run(f"{in_claim} rm filler")
+
+        shop.run("helm uninstall shop --wait")
+        shop.follow("delete pvc", BACKUP)
+        install(shop, image, "--set backup.claim=backups", waits=False)
+        shop.follow(RESTORE, BACKUP)
+        shop.follow("simpul adopt", BACKUP)
+        wait_until_healthy(shop)
+        assert count_jobs(shop, "full") == 35
+        before = min(re.findall(r"before-restore-\S+", shop.run("kubectl exec $NAME-redis-0 -- ls /data")))
+        shop.follow("$BEFORE", BACKUP, BEFORE=before)
+        wait_until_healthy(shop)
+        assert count_jobs(shop, "full") == 50
+
+    def test_lost_majority_fails_the_backup_keeps_its_export_and_needs_no_restore(self, backed_up: Namespace) -> None:
+        shop = backed_up
+        publish_jobs(shop, "majority", 50)
+        back_up(shop)
+        export = downloaded_export(shop)
+        publish_jobs(shop, "majority", 35)
+        shop.follow("--replicas=0")
+        shop.run("kubectl delete pvc data-$NAME-0 data-$NAME-1; kubectl scale statefulset/$NAME --replicas=2")
+        shop.wait_for_status("belongs-to-another-cluster")
+        shop.run("kubectl scale statefulset/$NAME --replicas=3")
+        shop.wait_for_status(export["cluster_id"], "$NAME-2")
+        assert "is incomplete" in shop.fail(shop.manual("create job", BACKUP))
+        assert downloaded_export(shop) == export
+
+        shop.fail(f"VOTER=$NAME-0\n{shop.manual('$VOTER', BACKUP)}")
+        shop.follow("$VOTER", BACKUP, VOTER="shop-simpul-2")
+        shop.follow("--replicas=0")
+        shop.follow("delete pvc", BACKUP)
+        shop.run("kubectl scale statefulset/$NAME --replicas=3")
+        shop.fail(shop.manual("simpul adopt", BACKUP).replace("< backup/cluster.json", "< /dev/null"))
+        shop.wait_for_voters()
+        assert "simpul cluster import" in shop.fail(shop.manual("create job", BACKUP))
+        shop.follow("simpul adopt", BACKUP)
+        wait_until_healthy(shop)
+        assert count_jobs(shop, "majority") == 85
+        assert "is protected" in shop.follow("create job", BACKUP)
+
+    def test_wrong_file_and_the_volume_of_a_running_server_are_refused(self, backed_up: Namespace) -> None:
+        back_up(backed_up)
+        before = redis_pods(backed_up)
+        assert "Nothing was changed" in backed_up.fail("docker/helm/restore-redis $NAME backup/cluster.json")
+        swap = "python3 -m simpul_server.cli.host.pod_backups restore /data < backup/redis.rdb"
+        for server in SERVERS:
+            assert "is using the volume" in backed_up.fail(f"kubectl exec -i {server} -c sentinel -- {swap}")
+        assert redis_pods(backed_up) == before
+
+    def test_restore_fails_if_redis_is_scaled_up_and_can_be_repeated(self, backed_up: Namespace) -> None:
+        restore_while_redis_is_scaled_up(backed_up)
+
+    def test_restore_that_another_one_overtakes_leaves_the_running_servers_alone(self, backed_up: Namespace) -> None:
+        shop = backed_up
+        publish_jobs(shop, "overlap", 5)
+        back_up(shop)
+        with shop.start(shop.manual(RESTORE, BACKUP)) as slower:
+            assert any("redis-0: restored" in line for line in slower.stdout)
+            os.killpg(slower.pid, signal.SIGSTOP)
+            shop.follow(RESTORE, BACKUP)
+            wait_until_healthy(shop)
+            publish_jobs(shop, "overlap", 1)
+            os.killpg(slower.pid, signal.SIGCONT)
+            output = slower.communicate(timeout=HANG_S)
+        assert slower.returncode != 0, output
+        shop.run("kubectl delete pod -l app=$NAME-redis")
+        wait_until_healthy(shop)
+        assert count_jobs(shop, "overlap") == 6
+
+
+def redis_pods(shop: Namespace) -> str:
+    return shop.run("kubectl get pods -l app=$NAME-redis -o jsonpath={..metadata.uid}")
+
+
+def install_release(namespace: Namespace, commit: str, its_image: str, folder: Path) -> None:
+    namespace.env["NAME"] = "shop-simpul"
+    namespace.run(f"""
+        git -C {ROOT} archive {commit} docker/helm | tar -x -C {folder}
+        helm install shop {folder}/docker/helm/simpul {image_values(its_image)} --wait --timeout 10m
+    """)
+    namespace.start_worker(its_image)
+
+
+def upgrade_only_the_chart(shop: Namespace) -> None:
+    before = redis_pods(shop)
+    with shop.ledger("helm upgrade changes the chart"):
+        shop.run("helm upgrade shop docker/helm/simpul --reuse-values; kubectl rollout status statefulset")
+    assert redis_pods(shop) == before
+
+
+def upgrade_the_image(shop: Namespace, image: str) -> None:
+    with shop.ledger("helm upgrade changes the image"):
+        shop.run(f"helm upgrade shop docker/helm/simpul --reuse-values {image_values(image)} --wait --timeout 10m")
+        shop.run("kubectl rollout status statefulset")
+        wait_until_healthy(shop)
+
+
+class TestUpgradeFrom0110:
+    def test_old_image_runs_with_reused_values_and_the_new_one_makes_backups(
+        self, namespace: Namespace, image: str, pytestconfig: pytest.Config, tmp_path: Path
+    ) -> None:
+        if not pytestconfig.getoption("--oldest-image"):
+            pytest.skip("give the image of 0.11.0 with --oldest-image")
+        install_release(namespace, COMMITS["0.11.0"], pytestconfig.getoption("--oldest-image"), tmp_path)
+        upgrade_only_the_chart(namespace)
+        namespace.follow("--rdb")
+        assert "0.12.0 or later. Nothing was changed" in namespace.fail("docker/helm/restore-redis $NAME dump.rdb")
+        upgrade_the_image(namespace, image)
+        namespace.follow("backup.claim", BACKUP)
+        back_up(namespace)
+
+
+@pytest.fixture(scope="class")
 def previous(namespace: Namespace, pytestconfig: pytest.Config, tmp_path_factory: pytest.TempPathFactory) -> Namespace:
     """The chart and the image of the last release."""
-    namespace.env["NAME"] = "shop-simpul"
-    previous_image = required(pytestconfig, "--previous-image")
-    folder = tmp_path_factory.mktemp("previous")
-    namespace.run(f"""
-        git -C {ROOT} archive {LATEST} docker/helm | tar -x -C {folder}
-        helm install shop {folder}/docker/helm/simpul {image_values(previous_image)} --wait --timeout 10m
-    """)
-    namespace.start_worker(previous_image)
+    install_release(namespace, LATEST, required(pytestconfig, "--previous-image"), tmp_path_factory.mktemp("previous"))
     return namespace
 
 
 class TestPreviousRelease:
-    def test_upgrade_with_reused_values_loses_nothing_and_keeps_redis_running(self, previous: Namespace) -> None:
-        redis_pods = "kubectl get pods -l app=$NAME-redis -o jsonpath={..metadata.uid}"
-        before = previous.run(redis_pods)
-        with previous.ledger("helm upgrade changes the chart"):
-            previous.run("helm upgrade shop docker/helm/simpul --reuse-values; kubectl rollout status statefulset")
-        assert previous.run(redis_pods) == before
+    def test_old_image_restores_with_reused_values_and_the_new_one_continues_its_backups(
+        self, previous: Namespace, image: str
+    ) -> None:
+        upgrade_only_the_chart(previous)
+        previous.follow("backup.claim", BACKUP)
+        restore_while_redis_is_scaled_up(previous)
+        upgrade_the_image(previous, image)
+        assert "protected" not in previous.follow("create job", BACKUP)
 
     def test_service_serves_queues_during_the_quarantine_after_a_crash(self, previous: Namespace) -> None:
         # A command in the pod cannot kill a node that is process 1.

@@ -7,4 +7,6 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--kube-context", help="the context in KUBECONFIG whose cluster the test may use")
     parser.addoption("--image", help="NAME:TAG of this checkout's image")
     parser.addoption("--previous-image", help="NAME:TAG of the last release's image")
+    parser.addoption("--oldest-image", help="NAME:TAG of the image of 0.11.0, the first release with the chart")
+    parser.addoption("--limited-storage-class", help="a storage class whose smallest volume is full within 2 GiB")
     parser.addoption("--drain", action="store_true", help="also drain a machine, which evicts pods of all namespaces")

@@ -49,6 +49,10 @@ class Namespace(Checkout):
         assignments = "".join(f"{name}={shlex.quote(value)}\n" for name, value in variables.items())
         return self.run(assignments + self.manual(containing, page))
 
+    def fail(self, script: str) -> str:
+        """The output and the errors of a script that must fail without `set -e`, as in an operator's shell."""
+        return self.run(f"! bash -c {shlex.quote(script)} 2>&1")
+
     def wait_for(self, script: str, pattern: str) -> str:
         """Repeats a script until its output or its errors match, and returns the match."""
         deadline = time.monotonic() + HANG_S / 3
