@@ -43,6 +43,16 @@ def built() -> Path:
     return SOURCES
 
 
+def bundle_client(tree: Path, bundle: Path) -> None:
+    """Writes the client of any release's source tree as one CommonJS file, with the tools of this checkout."""
+    package = tree / "client" / "js"
+    if not (package / "node_modules").exists():
+        (package / "node_modules").symlink_to(SOURCES / "node_modules")
+        run("node", "generate.mjs", cwd=package)
+    esbuild = SOURCES / "node_modules" / ".bin" / "esbuild"
+    run(esbuild, "src/index.ts", "--bundle", "--platform=node", f"--outfile={bundle}", cwd=package)
+
+
 def install(folder: Path) -> None:
     """Makes `folder` a program that depends on the package. No registry is asked."""
     packed = run("npm", "pack", "--silent", "--ignore-scripts", "--pack-destination", folder, cwd=built()).strip()

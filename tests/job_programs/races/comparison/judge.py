@@ -14,7 +14,7 @@ from tests.job_programs.races.comparison.examples import Example
 from tests.job_programs.races.comparison.ledger import Ledger, Worker, ledgers_of
 from tests.job_programs.races.oracle import expected_of
 from tests.job_programs.races.program import Program
-from tests.typescript.package import SOURCES, run
+from tests.typescript.package import bundle_client
 
 RELEASE = LATEST
 """The corrections are relative to it."""
@@ -96,13 +96,8 @@ def worker_of(kind: str, tree: Path, folder: Path) -> Worker:
     if kind == "python":
         command = [sys.executable, "-m", f"{__package__}.single_run"]
         return Worker(command, {"PYTHONPATH": str(tree / "client")}, log)
-    package = tree / "client" / "js"
-    if not (package / "node_modules").exists():
-        (package / "node_modules").symlink_to(SOURCES / "node_modules")
-        run("node", "generate.mjs", cwd=package)
     bundle = folder / f"{tree.name}.cjs"
-    esbuild = SOURCES / "node_modules" / ".bin" / "esbuild"
-    run(esbuild, "src/index.ts", "--bundle", "--platform=node", f"--outfile={bundle}", cwd=package)
+    bundle_client(tree, bundle)
     source, replaced = re.subn(r"\bBRIEF_WAIT_MS = \w+", "BRIEF_WAIT_MS = 3_600_000", bundle.read_text())
     assert replaced or tree != ROOT, "the client no longer has BRIEF_WAIT_MS"
     bundle.write_text(source)

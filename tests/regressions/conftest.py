@@ -1,0 +1,74 @@
+"""Programs that a release once made worse. They run on this checkout, or on the release that AGAINST_RELEASE names:
+
+    AGAINST_RELEASE=0.11.0 make test-slow ARGS=tests/regressions
+
+The tests themselves always import this checkout. So run a program in a process: with `shop` for Python, or with
+`run_javascript`. Both use `node`. For nodes of your own, call `release.install` unless `release` is None.
+"""
+
+import os
+import uuid
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+import pytest
+from simpul import Simpul
+
+from tests.client.worker.program.shop import Shop
+from tests.harness.nodes.releases import COMMITS, Release
+from tests.harness.support import DEADLINE_S, PATIENT, NodeProcess, keep_delegation, redis_server, running
+from tests.typescript.package import built, bundle_client, run
+
+
+@pytest.fixture(scope="session")
+def release(tmp_path_factory: pytest.TempPathFactory) -> Release | None:
+    """None for this checkout."""
+    version = os.environ.get("AGAINST_RELEASE")
+    if not version:
+        return None
+    if version not in COMMITS:
+        pytest.exit(f"AGAINST_RELEASE is {version!r}. Name one of {', '.join(COMMITS)}.", pytest.ExitCode.USAGE_ERROR)
+    return Release(COMMITS[version], tmp_path_factory.mktemp("release"))
+
+
+@pytest.fixture(scope="session")
+def node(release: Release | None, tmp_path_factory: pytest.TempPathFactory) -> Iterator[NodeProcess]:
+    folder = tmp_path_factory.mktemp("regressions")
+    with redis_server(folder / "redis") as redis:
+        node = NodeProcess(folder, redis.url, METRICS_PORT="0", **PATIENT)
+        with running([release.install(node) if release else node]):
+            keep_delegation(node, {})
+            yield node
+
+
+@pytest.fixture
+def shop(release: Release | None, node: NodeProcess, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Shop]:
+    if release:
+        monkeypatch.setenv("PYTHONPATH", release.python_path)
+    with Simpul(node.url, timeout=DEADLINE_S) as sp:
+        shop = Shop(sp, uuid.uuid4().hex, tmp_path)
+        yield shop
+    for process in shop.processes:
+        with process:
+            process.kill()
+
+
+@pytest.fixture(scope="session")
+def run_javascript(
+    release: Release | None, node: NodeProcess, tmp_path_factory: pytest.TempPathFactory
+) -> Callable[[str], str]:
+    """Runs an ES module that imports "simpul", and returns its output."""
+    folder, checkout = tmp_path_factory.mktemp("javascript"), built()
+    package = folder / "node_modules" / "simpul"
+    package.parent.mkdir()
+    if release:
+        bundle_client(release.tree, package / "index.js")
+    else:
+        package.symlink_to(checkout)
+
+    def run_module(source: str) -> str:
+        (folder / "program.mjs").write_text(source)
+        env = os.environ | {"SIMPUL_URL": node.url, "TOPIC": uuid.uuid4().hex}
+        return run("node", "program.mjs", cwd=folder, env=env)
+
+    return run_module
