@@ -37,6 +37,7 @@ class NodeView:
     generations: Sequence[tuple[float, Cause]]
     """When and why each began. A cluster that has never used Redis has none."""
     is_ready: bool
+    has_leader: bool
     foreign_owner: str
     """The other cluster whose data the node finds in Redis, if any."""
 
@@ -50,9 +51,13 @@ def write_export(urls: Sequence[str], target: Path, earlier: Sequence[Backup], *
     views, failures = [], []
     for url in dict.fromkeys(urls):
         try:
-            views.append(_fetch_view(Node(url)))
+            view = _fetch_view(Node(url))
         except Failure as failure:
             failures.append(failure)
+            continue
+        views.append(view)
+        if view.is_ready and view.has_leader:
+            break  # its cluster has both the data and a majority
     exported = [backup for backup in earlier if backup.export]
     if views:
         return _write_export_of_owner(views, target, exported)
@@ -71,8 +76,9 @@ def _fetch_view(node: Node) -> NodeView:
         is_ready = False
         if refusal.code == "cluster_foreign":
             foreign_owner = refusal.problem["cluster_id"]
-    generations = [(begun["at_ms"] / 1000, Cause(begun["why"])) for begun in node.get("/cluster")["generations"]]
-    return NodeView(export, began_at_s, generations, is_ready, foreign_owner)
+    cluster = node.get("/cluster")
+    generations = [(begun["at_ms"] / 1000, Cause(begun["why"])) for begun in cluster["generations"]]
+    return NodeView(export, began_at_s, generations, is_ready, bool(cluster["leader"]), foreign_owner)
 
 
 def _find_owner(views: Sequence[NodeView], earlier: Sequence[Backup]) -> tuple[str, bool]:
