@@ -15,6 +15,11 @@ start_redis_if() {
     if [ "${START_REDIS:-}" = "$1" ] && [ "$(< "$SITE/replicas")" = 0 ]; then echo 3 > "$SITE/replicas"; fi
 }
 
+# The quota or the machine that $FULL names has room for a further pod only while Redis is stopped.
+is_full() {
+    [ "${FULL:-}" = "$1" ] && [ "$(< replicas)" != 0 ]
+}
+
 run_in() {
     cd "$1"
     shift
@@ -31,13 +36,23 @@ case $call in
     "kubectl get job"*) echo "${JOB_CONDITIONS:-SuccessCriteriaMet Complete}" ;;
     "kubectl scale statefulset/$NAME-redis"*) echo "${3#*=}" > replicas ;;
     "kubectl create job"*) echo job.batch/now ;;
+    "kubectl wait"*Ready*) ! is_full machine ;;
+    "kubectl events"*) if is_full machine; then echo "Warning FailedScheduling: Insufficient memory"; fi ;;
     "kubectl create -f"*)
+        if is_full quota; then
+            echo "pods is forbidden: exceeded quota" >&2
+            exit 1
+        fi
         claim=$(tee created.yaml | sed -n 's/.*claimName: "\(.*\)"/\1/p')
         start_redis_if "before the swap"
         echo "pod/${claim:-$(cd volumes && mktemp -d empty-XXXXXX)}" ;;
     "kubectl exec"*)
         [ "$2" != -i ] || shift
-        if [[ $2 = pod/* ]]; then volume=${2#pod/}; else volume=data-$2; fi
+        case $2 in
+            pod/*) volume=${2#pod/} ;;
+            statefulset/*) volume=. ;;
+            *) volume=data-$2 ;;
+        esac
         while [ "$1" != -- ]; do shift; done
         shift
         start_redis_if "during the swap"

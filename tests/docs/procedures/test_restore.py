@@ -55,6 +55,14 @@ def test_chart_restore_refuses_a_wrong_file_before_redis_stops(
     assert pod["spec"]["volumes"] == [{"name": "data", "emptyDir": {}}]
 
 
+def test_chart_restore_refuses_a_truncated_file_without_room_for_a_temporary_pod(
+    terminal: Terminal, volume: Path, backup: Path
+) -> None:
+    (terminal.folder / "backup/redis.rdb").write_bytes((backup / "redis.rdb").read_bytes()[:-12])
+    assert "RDB ERROR" in terminal.fail(RESTORE, FULL="quota").output
+    assert replicas(terminal) == 1
+
+
 @pytest.mark.parametrize("moment", ["before the swap", "during the swap"])
 def test_chart_restore_fails_if_redis_is_scaled_up_meanwhile(terminal: Terminal, volume: Path, moment: str) -> None:
     before = contents(volume)
