@@ -122,8 +122,20 @@ def _awaiting_import(member: NodeView, earlier: Sequence[Backup]) -> Backup | No
         return None
     for backup in reversed(earlier):
         if section := _main_section(backup.export):
-            return None if member.export[section] else backup
+            if not member.export[section]:
+                return backup
+            # New keys may be meant to replace the old ones, so this only warns.
+            if section == "keys" and _digests(member.export).isdisjoint(_digests(backup.export)):
+                note(
+                    "the cluster has none of the API keys from before `simpul adopt`. If clients still use them, "
+                    f"run `simpul cluster import` with {backup.path / EXPORT_FILE}"
+                )
+            break
     return None
+
+
+def _digests(export: dict[str, Any]) -> set[str]:
+    return {key["digest"] for key in export["keys"]}
 
 
 def _main_section(export: dict[str, Any]) -> str | None:
