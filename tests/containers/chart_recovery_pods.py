@@ -218,7 +218,8 @@ class TestFailedSteps:
         back_up(backed_up)
         before = redis_pods(backed_up)
         assert "Nothing was changed" in backed_up.fail("docker/helm/restore-redis $NAME backup/cluster.json")
-        swap = "python3 -m simpul_server.cli.host.pod_backups restore /data < backup/redis.rdb"
+        restore = "python3 -m simpul_server.cli.host.pod_backups restore /data"
+        swap = f"sh -c '{restore} || {{ cat > /dev/null; false; }}' < backup/redis.rdb"
         for server in SERVERS:
             assert "is using the volume" in backed_up.fail(f"kubectl exec -i {server} -c sentinel -- {swap}")
         assert redis_pods(backed_up) == before
