@@ -195,7 +195,7 @@ class TestFailedSteps:
         publish_jobs(shop, "majority", 35)
         shop.follow("--replicas=0")
         shop.run("kubectl delete pvc data-$NAME-0 data-$NAME-1; kubectl scale statefulset/$NAME --replicas=2")
-        shop.wait_for_status("belongs-to-another-cluster")
+        shop.wait_for_status("belongs to the cluster")
         shop.run("kubectl scale statefulset/$NAME --replicas=3")
         shop.wait_for_status(export["cluster_id"], "$NAME-2")
         assert "is incomplete" in shop.fail(shop.manual("create job", BACKUP))
