@@ -10,6 +10,7 @@ from simpul_server.store.connection.incarnation import describes
 from tests.chaos.second_faults.deployment import NODES, Deployment
 from tests.harness.nodes.raft_cluster import complete_replicas
 from tests.harness.redis.redis_servers import SERVICE, ask
+from tests.harness.support import is_serving
 
 Step = Callable[[Deployment], None]
 STAGE_S_MAX = 120
@@ -220,6 +221,7 @@ def _is_serving(site: Deployment) -> bool:
     """Whether each node has all its connections to the primary. It opens that of the barrier for its first write."""
     return all(
         any(view["in_sync"] for view in site.accepted(node).values())
+        and is_serving(site.nodes[node])
         and site.nodes[node].post("/cache/put", {"key": "serving", "value": node}).status == 200
         for node in NODES
     )
