@@ -129,7 +129,8 @@ other-environments:
 	@for version in $(MIDDLE); do $(call on_python,build/venv-$$version/.core,$$version) || exit; done
 	@$(call on_python,build/venv-$(NEWEST)/.test build/venv-$(NEWEST)/.test-slow,$(NEWEST))
 
-test-all: test-full test-slow test-middle-pythons test-newest-python install-test check-release  ## The tests of check and check-release
+# With ARGS, test-slow includes the tests of test-release.
+test-all: test-full test-slow $(if $(ARGS),,test-release) test-middle-pythons test-full-newest-python install-test  ## make test-full (also on Python 3.14), test-slow, test-release, test-middle-pythons and install-test
 
 check-rest: linters test-slow install-test  ## All of make check except test-full and the tests on other versions of Python
 
