@@ -106,28 +106,29 @@ test-release: $(SLOW_TOOLS)  ## The slow tests that CI leaves out
 	@$(PYTEST) -n 4 -m release $(ARGS)
 
 # Makes the target $(1) with the Python of version $(2), in an environment of its own.
+# A recipe that calls this begins with +, because make does not see the recursion inside a variable.
 on_python = if command -v micromamba > /dev/null; then echo "$(1) on Python $(2)"; $(MAKE) -s build/python-$(2) \
 	&& $(MAKE) -s $(1) PYTHON="$(CURDIR)/build/python-$(2)/bin/python3" VENV=build/venv-$(2); \
 	else echo "$(1) on Python $(2): SKIPPED, there is no micromamba"; fi
 
 MIDDLE := 3.12 3.13
 test-middle-pythons:  ## The core tests on Python 3.12 and 3.13; needs micromamba
-	@code=0; for version in $(MIDDLE); do $(call on_python,test-core,$$version) || code=1; done; exit $$code
+	+@code=0; for version in $(MIDDLE); do $(call on_python,test-core,$$version) || code=1; done; exit $$code
 
 NEWEST := 3.14
 test-newest-python:  ## The core and the client on Python 3.14, with Django 6; ARGS chooses among the tests of test-full; needs micromamba
-	@$(call on_python,$(if $(ARGS),test-full,test-core-and-client),$(NEWEST))
+	+@$(call on_python,$(if $(ARGS),test-full,test-core-and-client),$(NEWEST))
 
 test-core-and-client: $(VENV)/.test $(VENV)/.test-slow redis js
 	@$(PYTEST) -n 4 -m "not slow or (asyncio_internals and not release)" tests/client tests/regressions $(CORE_FILES)
 
 test-full-newest-python:
-	@$(call on_python,test-full,$(NEWEST))
+	+@$(call on_python,test-full,$(NEWEST))
 
 # .ci/run installs these while the linters run.
 other-environments:
-	@for version in $(MIDDLE); do $(call on_python,build/venv-$$version/.core,$$version) || exit; done
-	@$(call on_python,build/venv-$(NEWEST)/.test build/venv-$(NEWEST)/.test-slow,$(NEWEST))
+	+@for version in $(MIDDLE); do $(call on_python,build/venv-$$version/.core,$$version) || exit; done
+	+@$(call on_python,build/venv-$(NEWEST)/.test build/venv-$(NEWEST)/.test-slow,$(NEWEST))
 
 # With ARGS, test-slow includes the tests of test-release.
 test-all: test-full test-slow $(if $(ARGS),,test-release) test-middle-pythons test-full-newest-python install-test  ## make test-full (also on Python 3.14), test-slow, test-release, test-middle-pythons and install-test
