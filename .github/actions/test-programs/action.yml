@@ -16,3 +16,9 @@ runs:
       run: |
         sudo apt-get update
         sudo apt-get install -y --no-install-recommends redis-server lua-check wrk faketime haproxy prometheus pgbouncer mariadb-server-core uwsgi-plugin-python3
+    # Ubuntu 24.04 restricts them. CI would skip the second faults, and `make check-release` would fail.
+    - name: Allow unprivileged user namespaces
+      shell: bash
+      run: |
+        sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+        unshare --map-root-user --net --pid --fork --mount-proc ip link set lo up
