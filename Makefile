@@ -42,9 +42,9 @@ test-core: $(VENV)/.core redis
 generate: $(VENV)/.test  ## Regenerate the derived files: errors, reference pages, OpenAPI, the blocking client
 	@$(BIN)/python -m tools.generate
 
-check: linters test-full test-middle-pythons test-newest-python test-slow install-test  ## The linters and tests of CI. It leaves out check-release, long generated runs, other projects' suites, hosts, Compose and Kubernetes
+check: linters test-full test-middle-pythons test-newest-python test-slow install-test  ## The linters and tests of CI. It leaves out check-release, long generated runs, other projects' suites, generated clients, hosts, Compose and Kubernetes
 
-check-release:  ## What CI has no time for: full matrices, further seeds and faults, older releases, benchmark smoke runs
+check-release:  ## What CI has no time for: full matrices, further seeds and faults, older releases, a rolling upgrade, benchmark smoke runs, test-full on Python 3.14
 	@$(MAKE) --no-print-directory --keep-going test-release test-full-newest-python upgrade-test second-faults
 
 ##@ While you change the code
