@@ -50,7 +50,6 @@ def check_purge_and_redrive(node: NodeProcess, name: str, monkeypatch: pytest.Mo
 
 
 @pytest.mark.slow
-@pytest.mark.release
 def test_repairs_work_at_each_stage_of_an_upgrade(
     tmp_path: Path, server: RedisServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:

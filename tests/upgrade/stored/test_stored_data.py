@@ -18,12 +18,18 @@ from tests.harness.support import DEFAULT_FLAVOUR, ROOT, NodeProcess, RedisServe
 from tests.upgrade import contents
 from tests.upgrade.stored_data import RAFT_FILE, RELEASES, StoredData, unpack
 
+_LOGS_IN_CI = (LAYOUT_2_BUILD, LATEST)
+"""CI replays the oldest and the newest Raft log, and opens the snapshot of every release."""
+
 
 @pytest.mark.parametrize(
     ("release", "kind", "is_redis_restarted"),
     [
         pytest.param(
-            release, kind, is_restarted, marks=() if release == LATEST or kind == "snapshot" else pytest.mark.release
+            release,
+            kind,
+            is_restarted,
+            marks=() if release in _LOGS_IN_CI or kind == "snapshot" else pytest.mark.release,
         )
         for release in RELEASES
         for kind, is_restarted in [("log", False), ("snapshot", False), ("log", True)]
