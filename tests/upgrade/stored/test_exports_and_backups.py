@@ -39,6 +39,8 @@ url, data, redis_cli, redis_folder, folder = sys.argv[1:]
 machine.REDIS_CLI, backups.REDIS_FOLDER = Path(redis_cli), Path(redis_folder)
 backups.back_up(machine.Machine(config.load({"SELF_URL": url, "SIMPUL_DATA": data}), has_redis=True), Path(folder), 1)
 """
+_WAITS_BY_FORMAT = {3: {"signals": ["a", "b"]}, 6: {"others": [{"name": "other", "kind": "wait"}]}}
+"""The features of these export formats, which the fixtures lack."""
 
 
 def _node_with_fixture(release: Release, folder: Path, server: RedisServer) -> NodeProcess:
@@ -82,17 +84,25 @@ def _assert_has_all(export: str, earlier_export: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("commit", "version"), [(COMMITS["0.3.0"], 1), (COMMITS["0.5.0"], 2), (COMMITS["0.6.0"], 3), (COMMITS["0.7.0"], 4)]
+    ("commit", "version"),
+    [
+        (COMMITS["0.3.0"], 1),
+        (COMMITS["0.5.0"], 2),
+        (COMMITS["0.6.0"], 3),
+        (COMMITS["0.7.0"], 4),
+        (COMMITS["0.8.0"], 5),
+        (COMMITS["0.9.0"], 6),
+    ],
 )
 def test_topic_export_of_each_format_is_imported_whole(
     tmp_path: Path, server: RedisServer, commit: str, version: int
 ) -> None:
     release = Release(commit, tmp_path)
     with running([_node_with_fixture(release, tmp_path, server)]) as (old,):
-        if version == 3:
+        if wait := _WAITS_BY_FORMAT.get(version):
             old.ok("/queue/publish", topic="any", data=1)
             receipt = old.ok("/queue/consume", topic="any")["receipt"]
-            old.ok("/queue/suspend", topic="any", receipt=receipt, name="any", kind="wait", signals=["a", "b"])
+            old.ok("/queue/suspend", topic="any", receipt=receipt, name="any", kind="wait", **wait)
         exports = _export_topics(release, old)
     assert any(f'"simpul_export":{version}' in export and _messages(export) for export in exports.values())
     with running([NodeProcess(tmp_path / "new", server.url, CLUSTER_NAME="new")]) as (node,), Simpul(node.url) as sp:
