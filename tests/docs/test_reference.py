@@ -59,6 +59,10 @@ OTHER_WORDS = {
     *("REVERSE_KEY_FUNCTION", "serialization_alias", "synchronous_commit"),
     # names in Temporal, in the lock of redis-py, and in the logging of Python
     *("wait_condition", "register_scripts", "disable_existing_loggers"),
+    # names in asyncio, and a library that patches it
+    *("run_until_complete", "nest_asyncio"),
+    # names in the tests
+    *("asyncio_internals", "in_ci", "wait_until_serving"),
     # names in kombu
     "auto_delete",
     "get_nowait",
