@@ -57,6 +57,7 @@ case $call in
         shift
         start_redis_if "during the swap"
         set -- "${@/ \/data/ $SITE/volumes/$volume}"
+        set -- "${@/#\/data/$SITE/volumes/$volume}"
         if [ "$1" = /scripts/redis-cli ]; then set -- redis-cli -p "$REDIS_PORT" "${@:2}"; fi
         run_in "volumes/$volume" "$@" ;;
     ssh*)
