@@ -1,4 +1,4 @@
-"""A node serves the console's scripts without their comments."""
+"""A node serves the console's scripts and styles without their comments."""
 
 import subprocess
 from pathlib import Path

@@ -43,6 +43,7 @@ _HEADERS = {
     "cache-control": "no-cache",
     "vary": "accept, accept-encoding",
 }
+_COMMENT_LINES = re.compile(rb"^ *(//[^\n]*|/\*((?!\*/).)*\*/)$", re.MULTILINE | re.DOTALL)
 
 
 @cache
@@ -52,14 +53,16 @@ def load_files() -> dict[str, tuple[bytes, bytes]]:
     found = {file.name: file.read_bytes() for file in root.iterdir() if file.is_file()}
     for folder in ("manual", "vendor"):
         found |= {f"{folder}/{file.name}": file.read_bytes() for file in (root / folder).iterdir()}
-    own_scripts = [name for name in found if name.endswith(".js") and not name.startswith("vendor/")]
-    found |= {name: _without_comments(found[name]) for name in own_scripts}
+    own_code = [name for name in found if name.endswith((".js", ".css")) and not name.startswith("vendor/")]
+    found |= {name: _stripped(found[name]) for name in own_code}
     return {name: (data, gzip.compress(data, mtime=0)) for name, data in found.items()}
 
 
-def _without_comments(script: bytes) -> bytes:
-    """Empties the lines that have only a comment, which no browser needs. Line numbers stay the same."""
-    return re.sub(rb"(?m)^ *(//.*|/\*\*((?!\*/).)*\*/)$", b"", script)
+def _stripped(code: bytes) -> bytes:
+    """Removes whole-line comments and indentation, which no browser needs. Line numbers stay the same."""
+    code = _COMMENT_LINES.sub(lambda comment: b"\n" * comment[0].count(b"\n"), code)
+    has_templates = b"html`" in code  # their indentation is part of a string
+    return code if has_templates else re.sub(rb"(?m)^ +", b"", code)
 
 
 @cache
