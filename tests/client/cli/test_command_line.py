@@ -222,9 +222,11 @@ def test_topic_whose_messages_are_in_subscriptions_gets_a_hint(sp: Simpul, name:
     topic = sp.topic(name())
     topic.subscribe("mail")
     topic.publish(1)
-    for words in (["status"], ["peek"], ["redrive"], ["pause"]):
-        assert "you select with --subscription: mail\n" in run("queue", *words, topic.name).stderr
-        assert run("queue", *words, topic.name, "--subscription", "mail").stderr == ""
+    hints = dict.fromkeys(("status", "peek"), "you select with --subscription: mail\n")
+    hints |= {repair: f"simpul queue {repair} {topic.name} --subscription mail\n" for repair in ("redrive", "pause")}
+    for command, hint in hints.items():
+        assert hint in run("queue", command, topic.name).stderr
+        assert run("queue", command, topic.name, "--subscription", "mail").stderr == ""
 
 
 def test_a_message_that_nobody_could_read_is_not_acknowledged(sp: Simpul, name: Name) -> None:
