@@ -23,7 +23,7 @@ export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help run redis servers test test-core test-full test-slow test-release test-middle-pythons test-newest-python test-core-and-client test-full-newest-python test-all check check-rest check-release linters lint types imports lua node bun helm axe pyright js js-lint generate simulate-raft simulate mutants model job-programs fuzz chaos second-faults other-environments install-test upgrade-test hosts-test compose-test kubernetes-test pods-test version dist image celery-test django-test clients bench load clean
+.PHONY: help run redis servers test test-core test-full test-slow test-release test-middle-pythons test-newest-python test-core-and-client test-full-newest-python test-all check check-rest check-release linters lint types imports lua node bun helm axe pyright js js-lint generate simulate-raft simulate mutants model job-programs fuzz chaos second-faults newest-environment install-test upgrade-test hosts-test compose-test kubernetes-test pods-test version dist image celery-test django-test clients bench load clean
 
 ##@ Start here
 
@@ -42,10 +42,10 @@ test-core: $(VENV)/.core redis
 generate: $(VENV)/.test  ## Regenerate the derived files: errors, reference pages, OpenAPI, the blocking client
 	@$(BIN)/python -m tools.generate
 
-check: linters test-full test-middle-pythons test-newest-python test-slow install-test  ## The linters and tests of CI. It leaves out check-release, long generated runs, other projects' suites, generated clients, hosts, Compose and Kubernetes
+check: linters test-full test-newest-python test-slow install-test  ## The linters and tests of CI. It leaves out check-release, long generated runs, other projects' suites, generated clients, hosts, Compose and Kubernetes
 
-check-release:  ## What CI has no time for: full matrices, further seeds and faults, older releases, a rolling upgrade, benchmark smoke runs, test-full on Python 3.14
-	@$(MAKE) --no-print-directory --keep-going test-release test-full-newest-python upgrade-test second-faults
+check-release:  ## What CI has no time for: full matrices, further seeds and faults, older releases, a rolling upgrade, benchmark smoke runs, more tests on Python 3.12 to 3.14
+	@$(MAKE) --no-print-directory --keep-going test-release test-middle-pythons test-full-newest-python upgrade-test second-faults
 
 ##@ While you change the code
 
@@ -125,9 +125,8 @@ test-core-and-client: $(VENV)/.test $(VENV)/.test-slow redis js
 test-full-newest-python:
 	+@$(call on_python,test-full,$(NEWEST))
 
-# .ci/run installs these while the linters run.
-other-environments:
-	+@for version in $(MIDDLE); do $(call on_python,build/venv-$$version/.core,$$version) || exit; done
+# .ci/run installs this while the linters run.
+newest-environment:
 	+@$(call on_python,build/venv-$(NEWEST)/.test build/venv-$(NEWEST)/.test-slow,$(NEWEST))
 
 # With ARGS, test-slow includes the tests of test-release.

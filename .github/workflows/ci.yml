@@ -31,7 +31,7 @@ jobs:
           - linters
           - test
           - test-full
-          - test-middle-pythons test-newest-python
+          - test-newest-python
           - servers bun helm test-slow install-test
     steps:
       - uses: actions/checkout@v5
