@@ -6,6 +6,7 @@ has the same plan but another history.
 
 import asyncio
 from collections.abc import Callable, Coroutine, Sequence
+from contextlib import suppress
 from typing import Any
 
 from tests.chaos.checkers.loss_reports import LOSS_REPORT
@@ -33,8 +34,11 @@ async def run_workload(
     async with asyncio.TaskGroup() as group:
         for number, client_function in enumerate(clients):
             group.create_task(client_function(context, f"c{number}"))
-        await until
+        # Cancelled clients would leave their sockets open, and the warnings would fail later tests.
+        with suppress(Exception):
+            await until
         context.over.set()
+    until.result()  # raises the suppressed error
     await asyncio.gather(
         queue_clients.drain(context),
         dead_letter_clients.drain(context),

@@ -73,5 +73,5 @@ def cache_is_full(world: World, _: random.Random) -> None:
     outcome = asyncio.run(overfill(world.nodes, [world.primary], total_bytes=2 * CACHE_ROOM_BYTES, value_bytes=20_000))
     assert outcome.evicted, outcome
     for node in world.nodes:
-        assert node.get("/readyz").json["queues"]["ok"]
+        assert node.get("/readyz").json["queues"] == {"ok": True}
         assert not re.search(rb'simpul_limits_met_total{limit="\w+_memory"} [1-9]', node.get("/metrics").body), outcome
