@@ -17,7 +17,6 @@ from schemathesis.specs.openapi.checks import (
 
 from simpul_server.catalog import OPERATIONS, READS, SECTIONS
 from simpul_server.http.api_document.openapi import document
-from tests.harness.suite.release_tier import cases
 from tests.harness.support import ROOT, NodeProcess, call
 
 CHECKS = [not_a_server_error, status_code_conformance, content_type_conformance, response_schema_conformance]
@@ -80,15 +79,12 @@ def _paths() -> list[str]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("path", _paths())
-@pytest.mark.parametrize("examples", cases([6, 15], in_ci=[6]))
 def test_generated_requests_get_no_5xx_and_no_undocumented_response(
-    node: NodeProcess, operations: dict[str, Any], path: str, examples: int
+    node: NodeProcess, operations: dict[str, Any], path: str
 ) -> None:
     operation, used_ids = operations[path], set()
 
-    @settings(
-        max_examples=examples, deadline=None, derandomize=True, database=None, suppress_health_check=list(HealthCheck)
-    )
+    @settings(max_examples=15, deadline=None, derandomize=True, database=None, suppress_health_check=list(HealthCheck))
     @given(case=operation.as_strategy() | operation.as_strategy(generation_mode=GenerationMode.NEGATIVE))
     def every_request_is_answered(case: Any) -> None:
         if path == "/lock/acquire" and isinstance(case.body, dict):
