@@ -200,6 +200,9 @@ def test_no_extension_of_a_delivery_waits_for_another_one(front, kind, monkeypat
     def answer(asked: Request) -> bytes:
         if asked.path == "/queue/consume":
             return json_response({"messages": [waiting.pop() for _ in range(len(waiting))]})
+        if asked.method == "GET":  # after an empty fetch, the worker tries to read the topic's subscriptions
+            refusal = {"ok": False, "code": "scope_missing", "detail": "No scope.", "action": "", "retry": "never"}
+            return json_response(refusal, status=403)
         if asked.path == "/queue/extend":
             extended[asked.fields["receipt"]] += 1
             if all(extended[one] >= 2 for one in receipts[:-1]):
