@@ -53,8 +53,8 @@ def test_all_that_a_release_stored_can_be_used(
 
 @pytest.mark.slow
 def test_layout_2_is_migrated_on_a_redis_cluster(tmp_path: Path) -> None:
-    stored = StoredData(LAYOUT_2_BUILD, tmp_path / "stored")
     with redis_cluster(tmp_path, DEFAULT_FLAVOUR) as servers:
+        stored = StoredData(LAYOUT_2_BUILD, tmp_path / "stored")  # its fill lease lasts a minute from now
         owners = {p.fence.partition(b"}")[0]: servers.owner_of(p) for p in Keys("simpul").partitions}
         stored.into_redis(lambda key: owners[key.partition(b"}")[0]].kept_client())
         with running([stored.node("snapshot", servers.url)]) as (node,):
