@@ -1,5 +1,5 @@
 # Scrapes the nodes of docker/kubernetes. It needs the Prometheus Operator, and the Secret `simpul-prometheus`:
-# docs/operate/install.md#kubernetes
+# docs/operate/kubernetes.md#operate-it
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:

@@ -66,8 +66,8 @@ def test_a_linked_file_opens_as_plain_text(page: Page, link: str, text: str) -> 
 @pytest.mark.release
 def test_sidebar_opens_every_page_with_its_anchors_and_colours_on_a_phone(page: Page) -> None:
     page.set_viewport_size(PHONE)
-    page.goto("/docs/operate/change.md")  # the only page that the index does not list
-    for name in sorted(name for name in documents() if name.endswith(".md") and name != "operate/change.md"):
+    page.goto("/docs/index.md")
+    for name in sorted(name for name in documents() if name.endswith(".md")):
         link = page.locator(f'nav a[href="/docs/{name}"]')
         link.dispatch_event("click")
         expect(link).to_have_attribute("aria-current", "page")

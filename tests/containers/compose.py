@@ -110,7 +110,7 @@ def test_readme_program_runs_its_job(checkout: Checkout) -> None:
 
 
 def test_evalsha_takes_a_lock_while_redis_is_unpublished(checkout: Checkout) -> None:
-    token = checkout.run(example("docs/operate/runbook.md", "exec -T redis")).split()[-1]
+    token = checkout.run(example("docs/operate/debug.md", "exec -T redis")).split()[-1]
     assert [(hold["owner"], hold["token"]) for hold in call("n2", "/lock/r1")["holders"]] == [("alice", int(token))]
     assert not inspect(checkout, "redis")["HostConfig"]["PortBindings"]
 

@@ -49,8 +49,10 @@ def test_every_page_that_the_sources_name_exists() -> None:
             assert not heading or heading in read_page(name).anchors, f"{path}: {name}#{heading}"
 
 
-def test_the_index_lists_every_page() -> None:
-    index = read_page("docs/index.md")
-    listed = {(index.path.parent / link.partition("#")[0]).resolve() for link in index.links}
-    missing = {page.name for page in PAGES if page.path not in listed}
-    assert missing == {"README.md", index.name, "docs/operate/change.md"}  # the last one only forwards old links
+def test_the_indexes_list_every_page_once() -> None:
+    listed = [
+        index.path.parent / link
+        for index in map(read_page, ("docs/index.md", "docs/reference/index.md"))
+        for link in re.findall(r"^\| \[.+?\]\((.+?)\)", index.text, re.MULTILINE)
+    ]
+    assert {page.name for page in PAGES if listed.count(page.path) != 1} == {"README.md", "docs/index.md"}

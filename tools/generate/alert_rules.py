@@ -6,7 +6,7 @@ import textwrap
 from tools.generate import ROOT
 
 _HEAD = """\
-# Made from alerts.yml by `make generate`. It needs the Prometheus Operator: docs/operate/install.md#kubernetes
+# Made from alerts.yml by `make generate`. It needs the Prometheus Operator: docs/operate/kubernetes.md#operate-it
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:

@@ -1,24 +1,22 @@
-// The list of all pages, read from index.md: each `##` heading is a group, with the pages that its table links to.
+// The list of all pages, read from the two indexes: each heading is a group, with the pages in its table's first column.
 
-import { CHANGELOG, INDEX, isPage, loadPage, pageName } from "./pages.js";
+import { CHANGELOG, INDEX, loadPage, pageName } from "./pages.js";
 
-/** Returns `{ name, title, group }` for each page, in the order of the index. */
-export async function loadContents() {
-  const pages = new Map();
-  let group = "";
-  const add = (name, title) => {
-    if (!pages.has(name)) pages.set(name, { name, title: title[0].toUpperCase() + title.slice(1), group });
-  };
-  add(INDEX, "All pages");
-  const index = await loadPage(INDEX);
+async function listedIn(name) {
+  const index = await loadPage(name);
   if (!index) throw new Error("status 404");
-  const inTables = new Set([...index.querySelectorAll("td a")].map(pageName));
-  for (const found of index.querySelectorAll("h2, a")) {
-    if (found.matches("h2")) group = found.textContent;
-    if (!isPage(found) || found.hash) continue;
-    if (found.closest("td") || !inTables.has(pageName(found))) add(pageName(found), found.textContent);
+  const pages = [];
+  let group = "";
+  for (const found of index.querySelectorAll("h1, h2, td:first-child a")) {
+    if (found.matches("a")) pages.push({ name: pageName(found), title: found.textContent, group });
+    else group = found.textContent;
   }
-  group = [...pages.values()].at(-1).group;
-  add(CHANGELOG, "Changelog");
-  return [...pages.values()];
+  return pages;
+}
+
+/** Returns `{ name, title, group }` for each page, in the order of the indexes. */
+export async function loadContents() {
+  const [pages, reference] = await Promise.all([INDEX, `reference/${INDEX}`].map(listedIn));
+  const changelog = { name: CHANGELOG, title: "Changelog", group: pages.at(-1).group };
+  return [{ name: INDEX, title: "All pages", group: "" }, ...pages, changelog, ...reference];
 }

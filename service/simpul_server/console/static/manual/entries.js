@@ -19,7 +19,7 @@ export function entriesOf(page, content) {
   };
 
   // The index's description of a page counts as a label of that page.
-  if (page.name === INDEX) for (const row of content.querySelectorAll("tr:has(td:first-child a)")) row.remove();
+  if (page.name.endsWith(INDEX)) for (const row of content.querySelectorAll("tr")) row.remove();
   for (const cell of content.querySelectorAll("td:not(:empty, :first-child, :last-child)")) cell.append(" ·");
   for (const block of content.children) {
     const text = block.textContent;
