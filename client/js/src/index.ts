@@ -12,7 +12,7 @@ export { Simpul, type SimpulOptions } from "./client/client";
 export type { Job, JobStatus } from "./client/job";
 export type { CallOptions, EnqueueOptions, Tasks } from "./client/tasks";
 export type { Peeked, RedriveOptions, SearchOptions, Topic, TopicCounts } from "./client/topic";
-export type { StopOptions, Worker, WorkerOptions } from "./client/worker";
+export type { BulkWorkerOptions, StopOptions, Worker, WorkerOptions } from "./client/worker";
 export type { Answer, Path, Request, Schemas } from "./common/api";
 export { JobFailed, Reject, Retry, SimpulError, StepFailed } from "./common/errors";
 export type { Jsonified } from "./common/jsonified";
@@ -26,6 +26,7 @@ export type { RerunJob, RerunOptions } from "./queue/rerun";
 export type { ScheduleOptions } from "./queue/schedules";
 export type { AroundJob, BeforePublish } from "./tasks/hooks";
 export {
+  type BulkMessage,
   currentJob,
   type Message,
   type ReceivedSignal,

@@ -98,7 +98,7 @@ export class Tasks<All extends Functions<All> = AnyFunctions> {
       { topic: this.topic.name },
       (message) => runTask(functions, message),
       options,
-      functions,
+      { functions },
     );
   }
 }

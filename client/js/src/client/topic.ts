@@ -4,7 +4,7 @@ import type { Schemas } from "../common/api";
 import { explainOldNodes } from "../common/errors";
 import { hide } from "../common/hide";
 import { newRequestId } from "../common/names";
-import { checkOptions, isCollection } from "../common/options";
+import { checkOptions, checkPositiveInteger, isCollection } from "../common/options";
 import { logHints } from "../queue/hints";
 import { listSchedules } from "../queue/listings";
 import { encodeMessage, type Published, type PublishOptions } from "../queue/outgoing";
@@ -14,11 +14,12 @@ import { rerun, type RerunJob, type RerunOptions } from "../queue/rerun";
 import type { ScheduleOptions } from "../queue/schedules";
 import { configure, readTopic, type Settings } from "../queue/settings";
 import type { Source } from "../queue/source";
-import type { Message } from "../tasks/message";
+import type { BulkMessage, Handler, Message } from "../tasks/message";
+import { BATCH_MAX } from "../worker/fetcher";
 import type { Context } from "./context";
 import { currentFamilyJob } from "./family-job";
 import { warnOfOwnId } from "./own-id";
-import { Worker, type WorkerOptions } from "./worker";
+import { type BulkWorkerOptions, Worker, type WorkerOptions } from "./worker";
 
 /** How many messages a topic has in each state. `waiting` ones wait for an earlier message with the same key. */
 export type TopicCounts = Pick<Schemas["TopicState"], "ready" | "delayed" | "inflight" | "waiting" | "dead">;
@@ -229,6 +230,22 @@ export class Topic<Data = unknown> {
     if (typeof handle !== "function") throw new TypeError("worker takes its function first, and then the options");
     const handler = async (message: Message) => void (await handle(message as Message<Data>));
     return new Worker(this.context, this.source, handler, options);
+  }
+
+  /**
+   * Starts a worker whose function gets up to `max` messages at once. When it returns, those without a `nack` or `bury`
+   * are done. If it throws, it is called again with each of them alone, and only that outcome counts. A `Retry` with a
+   * delay, or with `countAttempt: false`, applies to all at once. Hooks run once for each call.
+   */
+  bulkWorker(handle: (messages: BulkMessage<Data>[]) => unknown, options: BulkWorkerOptions = {}): Worker {
+    if (typeof handle !== "function") throw new TypeError("bulkWorker takes its function first, and then the options");
+    checkOptions(options, ["max", "lingerMs", "concurrency", "visibilityMs", "timeLimitMs"]);
+    const { max = 100, lingerMs = 100, ...ofCalls } = options;
+    checkPositiveInteger("max", max);
+    if (max > BATCH_MAX) throw new TypeError(`max: ${max} exceeds the limit of ${BATCH_MAX}`);
+    if (lingerMs === Infinity) throw new TypeError("lingerMs: Infinity is not a finite time");
+    const handler: Handler = async (_, members) => void (await handle(members as BulkMessage<Data>[]));
+    return new Worker(this.context, this.source, handler, ofCalls, { bulk: { max, lingerMs } });
   }
 }
 

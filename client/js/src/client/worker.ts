@@ -11,6 +11,7 @@ import { checkOptions, checkPositiveInteger } from "../common/options";
 import type { Source } from "../queue/source";
 import { WorkerRequests } from "../queue/worker-requests";
 import type { Handler } from "../tasks/message";
+import type { BulkSettings } from "../worker/buffer";
 import { Dispatcher } from "../worker/dispatcher";
 import type { WorkerHealth } from "../worker/health";
 import type { Emit, WorkerEvents } from "../worker/settler";
@@ -26,6 +27,20 @@ export interface WorkerOptions {
   timeLimitMs?: number;
   /** Starts a wait's timeout when a sleep would start, and not only after the job's earlier sleeps and waits. */
   eagerTimeouts?: boolean;
+}
+
+/** `concurrency` and `timeLimitMs` apply to calls of the function. */
+export interface BulkWorkerOptions extends Omit<WorkerOptions, "eagerTimeouts"> {
+  /** The most messages in one call, up to 1000. Default: 100. */
+  max?: number;
+  /** How long fewer messages wait for more, once a call could start. Not with an ordering key. Default: 100 ms. */
+  lingerMs?: number;
+}
+
+/** A worker of tasks has their `functions`. One of single messages has neither field. */
+interface WorkerKind {
+  functions?: object;
+  bulk?: BulkSettings;
 }
 
 export interface StopOptions {
@@ -45,7 +60,13 @@ export class Worker extends EventEmitter<WorkerEvents> {
   private readonly unregisterTasks: (() => void) | undefined;
 
   /** @internal */
-  constructor(context: Context, source: Source, handler: Handler, options: WorkerOptions, functions?: object) {
+  constructor(
+    context: Context,
+    source: Source,
+    handler: Handler,
+    options: WorkerOptions,
+    { functions, bulk }: WorkerKind = {},
+  ) {
     super();
     const { transport, hooks, workers, log, cluster, startChecks } = context;
     checkOptions(options, ["concurrency", "visibilityMs", "timeLimitMs", "eagerTimeouts"]);
@@ -64,6 +85,7 @@ export class Worker extends EventEmitter<WorkerEvents> {
       visibilityMs,
       timeLimitMs: options.timeLimitMs ?? Infinity,
       eagerTimeouts,
+      bulk,
       hooks,
       handler,
       emit: this.emitSafely,
@@ -78,6 +100,7 @@ export class Worker extends EventEmitter<WorkerEvents> {
       finished.abort();
     });
     if (options.visibilityMs === undefined) void startChecks.compareVisibility(source, finished.signal);
+    if (bulk) void startChecks.compareBulkSize(source, bulk.max, finished.signal);
     hide(this, "log", "dispatcher", "stopped", "unregisterTasks", "emitSafely");
   }
 

@@ -75,6 +75,19 @@ export interface Message<Data = unknown> {
   onFailure(name: string, call: TaskCall): Promise<void>;
 }
 
+/** One of the messages that the function of a bulk worker receives. */
+export interface BulkMessage<Data = unknown> extends Pick<
+  Message<Data>,
+  "topic" | "id" | "data" | "attempt" | "key" | "headers" | "receipt"
+> {
+  /** That of the whole call: aborted at the time limit and the stop timeout, but not by the cancel of a message. */
+  readonly signal: AbortSignal;
+  /** When the call ends, only this message is retried, as for a `Retry`. The first `nack` or `bury` counts. */
+  nack(options?: { delayMs?: number; countAttempt?: boolean; error?: string }): void;
+  /** When the call ends, only this message becomes a dead letter. */
+  bury(reason?: string): void;
+}
+
 export interface RetryingOptions {
   /** How often the step may run, the first time included. Default: 5. */
   attempts?: number;
@@ -102,8 +115,8 @@ export type ReceivedSignal<Signals = Record<string, unknown>, Name extends keyof
   [Each in Name]: { name: Each; data: Signals[Each] };
 }[Name];
 
-/** Its result is that of the job. */
-export type Handler = (message: Message) => unknown;
+/** Its result is that of the job. Only that of a bulk worker gets `members`. */
+export type Handler = (message: Message, members?: BulkMessage[]) => unknown;
 
 /** @internal */
 export const jobStorage = shared("currentJob", () => new AsyncLocalStorage<Message>());

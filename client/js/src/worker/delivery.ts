@@ -13,6 +13,8 @@ import { CLEANUP_TIMEOUT_MS } from "../transport/transport";
 const PROGRESS_BYTES_MAX = 16 * 1024;
 const PROGRESS_ADVICE = "In an event handler or a timer, write `if (!job.signal.aborted) job.progress(value)`.";
 
+type Delivered = Omit<Schemas["Delivery"], "message"> & { message: Omit<Schemas["Delivery"]["message"], "ts"> };
+
 /** @internal */
 export class Delivery {
   readonly message: Message;
@@ -20,6 +22,8 @@ export class Delivery {
   readonly mustRunAlone: boolean;
   /** Why its function should stop, or not start. */
   interruption: SimpulError | undefined;
+  /** Whether it was in a call of a bulk worker that failed. */
+  isRerun = false;
   hasNoticedCancel = false;
   isInSaga = false;
   /** As JSON. */
@@ -31,7 +35,7 @@ export class Delivery {
 
   constructor(
     private readonly requests: WorkerRequests,
-    { id, receipt, attempt, message, handle_alone }: Schemas["Delivery"],
+    { id, receipt, attempt, message, handle_alone }: Delivered,
     readonly fetchedAt: number,
     private readonly leases: { flushProgress(delivery: Delivery): Promise<void> | undefined },
   ) {
@@ -61,6 +65,11 @@ export class Delivery {
       children: (name, calls, options) => this.steps.children(name, calls, options) as Promise<never>,
       onFailure: (name, call) => this.steps.onFailure(name, call),
     };
+  }
+
+  /** The deliveries that are settled when its function ends. */
+  get members(): Delivery[] {
+    return [this];
   }
 
   get label(): string {
@@ -147,7 +156,7 @@ export class Delivery {
     controller.abort(interruption);
   }
 
-  private get steps(): Steps {
+  protected get steps(): Steps {
     return (this.startedSteps ??= new Steps(this.requests, this.run!));
   }
 
@@ -157,7 +166,7 @@ export class Delivery {
     return this.controller.signal;
   }
 
-  private setProgress(value: unknown): void {
+  protected setProgress(value: unknown): void {
     this.hasNoticedCancel ||= this.isCancelled;
     if (this.interruption) throw withProgressAdvice(this.interruption);
     const json = toJson(value ?? null, this.requests.log, `The progress of a job of ${this.message.topic}`);

@@ -7,12 +7,15 @@ import { AsyncResource } from "node:async_hooks";
 
 import { after, clearInterval, nextIteration, now, setInterval, waitAtMost } from "../common/clock";
 import { Condition } from "../common/condition";
+import { traceLines } from "../common/error-text";
 import { Retry, SimpulError } from "../common/errors";
 import type { WorkerRequests } from "../queue/worker-requests";
 import type { RunSettings } from "../steps/run";
 import { jobStorage } from "../tasks/message";
 import { workerSlots } from "../tasks/result-waits";
 import { CLEANUP_TIMEOUT_MS } from "../transport/transport";
+import { BulkBuffer, type BulkSettings, DeliveryBuffer } from "./buffer";
+import { BulkCall, type Failure } from "./bulk-call";
 import type { WorkerActivity } from "./burst";
 import { Delivery } from "./delivery";
 import { type Fetched, Fetcher } from "./fetcher";
@@ -38,12 +41,13 @@ const UNSETTLED_MAX = 2_000;
 export interface DispatcherSettings extends RunSettings {
   name: string;
   concurrency: number;
+  bulk: BulkSettings | undefined;
   emit: Emit;
 }
 
 export class Dispatcher {
-  private readonly buffer: Delivery[] = [];
-  /** With the time at which each was started. */
+  private readonly buffer: DeliveryBuffer;
+  /** The calls of the function, with the time at which each was started. */
   private readonly running = new Map<Delivery, number>();
   private readonly changed = new Condition();
   private readonly stopping = new AbortController();
@@ -64,7 +68,8 @@ export class Dispatcher {
     private readonly requests: WorkerRequests,
     private readonly settings: DispatcherSettings,
   ) {
-    const { name, visibilityMs, emit } = settings;
+    const { name, visibilityMs, bulk, emit } = settings;
+    this.buffer = bulk ? new BulkBuffer(requests, bulk) : new DeliveryBuffer();
     this.leases = new Leases(requests, visibilityMs, () => this.changed.notify());
     this.reports = new TaskReports(requests.source.topic);
     this.settler = new Settler(requests, this.leases, (event, ...args) => {
@@ -116,7 +121,7 @@ export class Dispatcher {
       delivery.interrupt(new SimpulError("worker_stopped", "The worker's time to stop is over.", "Stop this job."));
       this.requests.log.warn(`${delivery.label} was still running when the worker stopped, and is requeued.`);
     }
-    void this.settler.requeue(deliveries);
+    void this.settler.requeue(deliveries.flatMap(({ members }) => members));
     after(CLEANUP_TIMEOUT_MS, () => this.requests.abort()).unref();
   }
 
@@ -140,26 +145,38 @@ export class Dispatcher {
     return this.stopping.signal.aborted;
   }
 
+  private get freeSlots(): number {
+    return this.settings.concurrency - this.running.size;
+  }
+
   /** How many buffered messages have no free slot. Negative if slots are left. */
   private get surplus(): number {
-    return this.buffer.length + this.running.size - this.settings.concurrency;
+    return this.buffer.size - this.freeSlots * this.buffer.callSize;
   }
 
   /** How many messages to fetch now. The buffer is refilled when it is half empty. */
   private get room(): number {
-    if (this.alone && (this.running.has(this.alone) || this.buffer.includes(this.alone))) return 0;
-    if (this.leases.size - this.buffer.length - this.running.size >= UNSETTLED_MAX) return 0;
-    const { count } = this.prefetch;
+    if (this.alone && this.isUnfinished(this.alone)) return 0;
+    if (this.buffer.deliveries[0]?.isRerun) return 0;
+    const unsettled = this.leases.size - this.buffer.size - this.running.size * this.buffer.callSize;
+    if (unsettled >= UNSETTLED_MAX) return 0;
+    const count = this.settings.bulk ? 0 : this.prefetch.count;
     return this.surplus > count / 2 ? 0 : count - this.surplus;
   }
 
+  /** For a delivery that runs alone, and so is the oldest running call. */
+  private isUnfinished(alone: Delivery): boolean {
+    const [oldest] = this.running.keys();
+    return oldest?.members[0] === alone || this.buffer.deliveries.includes(alone);
+  }
+
   private get canStart(): boolean {
-    const next = this.buffer[0];
+    const next = this.buffer.deliveries[0];
     if (!next || !this.mayStart) return false;
     if (next.interruption) return true;
     // If it crashes the process, no other message may be lost with it, not even one whose ack is in flight.
-    if (next.mustRunAlone) return this.leases.size === this.buffer.length;
-    return this.running.size < this.settings.concurrency;
+    if (next.mustRunAlone) return this.leases.size === this.buffer.size;
+    return this.freeSlots > 0;
   }
 
   private async fetchLoop(): Promise<void> {
@@ -179,10 +196,10 @@ export class Dispatcher {
     for (const delivered of fetched.deliveries) {
       const delivery = new Delivery(this.requests, delivered, time, this.leases);
       this.leases.add(delivery, fetched.requestedAt);
-      this.buffer.push(delivery);
+      this.buffer.deliveries.push(delivery);
       if (delivery.mustRunAlone) this.alone = delivery;
     }
-    if (this.isStopping) void this.settler.requeue(this.buffer.splice(0));
+    if (this.isStopping) void this.settler.requeue(this.buffer.takeAll());
     this.changed.notify();
   }
 
@@ -197,13 +214,18 @@ export class Dispatcher {
         await this.changed.wait();
         continue;
       }
+      const lingerMs = this.buffer.lingerLeftMs();
+      if (lingerMs > 0) {
+        await waitAtMost(lingerMs, this.changed.wait());
+        continue;
+      }
       await nextIteration();
       if (now() - lastStartAt >= BLOCKED_MS) await waitAtMost(this.leases.timeoutMs, this.settler.flush());
       if (this.leases.isDue) await waitAtMost(this.leases.timeoutMs, this.maintain());
       lastStartAt = now();
-      if (!this.isStopping && this.canStart) this.start(this.buffer.shift()!);
+      if (!this.isStopping && this.canStart) this.start(this.buffer.takeCall());
     }
-    await this.settler.requeue(this.buffer.splice(0));
+    await this.settler.requeue(this.buffer.takeAll());
   }
 
   private tick(): void {
@@ -214,10 +236,10 @@ export class Dispatcher {
 
   /** Requeues what has waited too long, and extends the rest. */
   private maintain(): Promise<void> {
-    const firstSurplus = Math.max(this.settings.concurrency - this.running.size, 0);
-    if (now() - (this.buffer[firstSurplus]?.fetchedAt ?? Infinity) >= PREFETCH_WAIT_MS_MAX) {
+    const surplus = this.buffer.takeSurplus(this.freeSlots, now() - PREFETCH_WAIT_MS_MAX);
+    if (surplus.length > 0) {
       this.prefetch.reset();
-      void this.settler.requeue(this.buffer.splice(firstSurplus));
+      void this.settler.requeue(surplus);
     }
     return this.leases.extendDue();
   }
@@ -231,8 +253,8 @@ export class Dispatcher {
     new AsyncResource("SimpulJob")
       .runInAsyncScope(() => jobStorage.run(delivery.message, () => delivery.start(this.settings)))
       .then(
-        (result) => this.settle(delivery, () => this.settler.complete(delivery, result, this.buffer.length > 0)),
-        (error) => this.settle(delivery, () => void this.settler.fail(delivery, error)),
+        (result) => this.settle(delivery, () => this.report(delivery, result)),
+        (error) => this.settle(delivery, () => this.report(delivery, undefined, { error })),
       );
   }
 
@@ -249,13 +271,34 @@ export class Dispatcher {
     else end();
   }
 
+  private report(delivery: Delivery, result: unknown, failure?: Failure): void {
+    if (delivery instanceof BulkCall) this.reportMembers(delivery, failure);
+    else if (failure) void this.settler.fail(delivery, failure.error);
+    else this.settler.complete(delivery, result, this.buffer.size > 0);
+  }
+
+  private reportMembers(call: BulkCall, failure: Failure | undefined): void {
+    const reruns = [];
+    for (const member of call.members) {
+      const outcome = call.outcomeOf(member, failure);
+      if (outcome === "rerun") reruns.push(member);
+      else if (outcome === "done") this.settler.complete(member, undefined, false);
+      else void this.settler.fail(member, outcome.error);
+    }
+    if (failure && call.members.length > 1 && !(failure.error instanceof Retry)) {
+      this.requests.log.warn(`${call.label} failed, so each unsettled one runs again:`, traceLines(failure.error));
+    }
+    if (this.isStopping) void this.settler.requeue(reruns);
+    else this.buffer.addReruns(reruns);
+  }
+
   /** Frees the slot of a delivery. False if `abandon` has already done so. */
   private finish(delivery: Delivery): boolean {
     const startedAt = this.running.get(delivery);
     if (startedAt === undefined) return false;
     this.running.delete(delivery);
     const time = now();
-    this.reports.addRun(delivery.message, time - startedAt);
+    for (const { message } of delivery.members) this.reports.addRun(message, time - startedAt);
     // Functions that wait overlap, but those that block the event loop run one after the other.
     const exclusiveMs = time - Math.max(startedAt, this.lastFinishedAt);
     this.prefetch.onFinished(Math.max((time - startedAt) / this.settings.concurrency, exclusiveMs));

@@ -11,7 +11,7 @@ import type { Health } from "./health";
 const WAIT_MS = 20_000;
 /** The wait of a worker that is new or has failed, so that it soon knows that it is healthy. */
 const FIRST_WAIT_MS = 100;
-const BATCH_MAX = 1_000;
+export const BATCH_MAX = 1_000;
 /** The delay before a refused request is retried, because the retry may be refused, too. */
 const RETRY_DELAY_MS = 1_000;
 /** For how long a stopping worker waits for the response to its last request, which may still bring messages. */

@@ -9,11 +9,19 @@ export class StartChecks {
 
   constructor(private readonly transport: Transport) {}
 
+  /** Warns if the topic never has as many messages in flight as a bulk worker waits for. */
+  async compareBulkSize(source: Source, max: number, signal: AbortSignal): Promise<void> {
+    const limit = (await this.storedSettings(source, signal))?.concurrency;
+    if (!limit || limit >= max) return;
+    this.transport.log.warnOnce(
+      `${source.topic} has a concurrency of ${limit}, which counts messages, so its bulk worker never gets ${max} at ` +
+        "once. Raise the topic's concurrency, or lower max. To limit the calls, give bulkWorker { concurrency }.",
+    );
+  }
+
   /** Warns if the default of a worker overrides a value that is stored for the topic. */
   async compareVisibility(source: Source, signal: AbortSignal): Promise<void> {
-    // The key may lack the scope. The worker itself reports an outage.
-    const state = await readTopic(this.transport, source, signal).catch(() => undefined);
-    const storedMs = state?.settings?.visibility_ms;
+    const storedMs = (await this.storedSettings(source, signal))?.visibility_ms;
     const queue = JSON.stringify([source.topic, source.subscription]);
     if (!storedMs || storedMs === DEFAULTS.visibility_ms || this.warnedQueues.has(queue)) return;
     this.warnedQueues.add(queue);
@@ -21,5 +29,11 @@ export class StartChecks {
       `${source.topic} has a stored visibility_ms of ${storedMs}, but this worker uses its default of 60 s. ` +
         `Give it the option { visibilityMs: ${storedMs} }. This is logged once.`,
     );
+  }
+
+  /** Undefined if they cannot be read: the key may lack the scope, and the worker itself reports an outage. */
+  private async storedSettings(source: Source, signal: AbortSignal) {
+    const state = await readTopic(this.transport, source, signal).catch(() => undefined);
+    return state?.settings;
   }
 }

@@ -1,0 +1,105 @@
+/** One call of a bulk worker's function. It runs as one delivery, but its members are extended and settled singly. */
+
+import { Reject, Retry } from "../common/errors";
+import { checkOptions } from "../common/options";
+import type { WorkerRequests } from "../queue/worker-requests";
+import type { RunSettings } from "../steps/run";
+import type { BulkMessage, Message } from "../tasks/message";
+import { Delivery } from "./delivery";
+
+const NO_LEASE = { flushProgress: () => undefined };
+
+/** What a function has thrown, which may be any value. */
+export interface Failure {
+  error: unknown;
+}
+
+/** @internal */
+export class BulkCall extends Delivery {
+  /** What the function has chosen for single members, with `nack` or `bury`. */
+  private readonly decisions = new Map<Delivery, Failure>();
+
+  constructor(
+    requests: WorkerRequests,
+    private readonly deliveries: Delivery[],
+  ) {
+    super(requests, sharedBy(deliveries.map(({ message }) => message)), deliveries[0]!.fetchedAt, NO_LEASE);
+  }
+
+  override get members(): Delivery[] {
+    return this.deliveries;
+  }
+
+  override get label(): string {
+    const { length } = this.members;
+    return length === 1 ? this.members[0]!.label : `A call with ${length} messages of ${this.message.topic}`;
+  }
+
+  override start(settings: RunSettings): Promise<unknown> {
+    const messages = () => this.members.map((member) => this.messageOf(member));
+    return super.start({ ...settings, handler: (job) => settings.handler(job, messages()) });
+  }
+
+  /** The failure of a call blames no member if any other may have caused it. */
+  outcomeOf(member: Delivery, failure: Failure | undefined): Failure | "done" | "rerun" {
+    const decision = this.decisions.get(member);
+    if (decision) return decision;
+    if (!failure) return "done";
+    return this.members.length === 1 || appliesToAll(failure) ? failure : "rerun";
+  }
+
+  protected override get steps(): never {
+    throw notInBulk();
+  }
+
+  protected override setProgress(): never {
+    throw notInBulk();
+  }
+
+  private messageOf(member: Delivery): BulkMessage {
+    const { topic, id, data, attempt, key, headers, receipt } = member.message;
+    const decide = (error: Error) => {
+      if (!this.decisions.has(member)) this.decisions.set(member, { error });
+    };
+    return {
+      topic,
+      id,
+      // Copies, because a rerun must not see what this call has changed.
+      data: JSON.parse(JSON.stringify(data ?? null)),
+      headers: { ...headers },
+      attempt,
+      key,
+      receipt,
+      signal: this.message.signal,
+      nack(options = {}) {
+        checkOptions(options, ["delayMs", "countAttempt", "error"]);
+        const { error, ...retry } = options;
+        decide(new Retry(error, retry));
+      },
+      bury: (reason) => decide(new Reject(reason)),
+    };
+  }
+}
+
+/** What hooks and `currentJob()` see: the first message, with only the key and the headers that all have. */
+function sharedBy(messages: Message[]) {
+  const { id, receipt, attempt, data, key, headers } = messages[0]!;
+  const isShared = ([name, value]: [string, string]) => messages.every((message) => message.headers[name] === value);
+  const message = {
+    data,
+    key: messages.every((other) => other.key === key) ? key : undefined,
+    headers: Object.fromEntries(Object.entries(headers).filter(isShared)),
+  };
+  return { id, receipt, attempt, message };
+}
+
+function appliesToAll({ error }: Failure): boolean {
+  return error instanceof Retry && (error.delayMs !== undefined || !error.countAttempt);
+}
+
+function notInBulk(): TypeError {
+  return new TypeError(
+    "A bulk worker has no steps, waits, children, cleanups or progress, because each belongs to one message. " +
+      "Use a task or topic.worker.",
+  );
+}
