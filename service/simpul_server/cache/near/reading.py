@@ -19,10 +19,13 @@ from simpul_server.store.scripts.scripts import Scripts
 GET = Script("cache.get", rank=Rank.BEGINNING)
 STRONG_GET = GET._replace(is_relied_on=True)
 GET_WITHIN_BUDGET = Script("cache.get_within_budget", rank=Rank.BEGINNING)
+STRONG_GET_WITHIN_BUDGET = GET_WITHIN_BUDGET._replace(is_relied_on=True)
 GET_OR_LEASE = Script("cache.get_or_lease", rank=Rank.BEGINNING)
 
 UNSPLIT_KEYS_MAX = 8
 """Up to this many values are read with one command, whatever their size. More could stall Redis if they are large."""
+LARGE_COPY_BYTES = 8 * 1024
+"""From this size on, cache.get_within_budget confirms a copy faster than cache.get: it reads only the header."""
 SPLIT_CALLS_MAX = 50
 """Twice what the largest read needs. Beyond that, values change faster than they are read, and the rest is read at
 once."""
@@ -54,7 +57,11 @@ class Reader:
         copy, pending, stamp = near.held(key), near.begin_read(key), near.stamp_request(number)
         try:
             known = (b"" if copy is None else copy.version,)
-            reply = await self._scripts.call(STRONG_GET if is_strong else GET, partition, keys=(key,), items=known)
+            if _is_large(copy) and self._scripts.supports(capabilities.READS_IN_PARTS):
+                script = STRONG_GET_WITHIN_BUDGET if is_strong else GET_WITHIN_BUDGET  # one value always fits
+            else:
+                script = STRONG_GET if is_strong else GET
+            reply = await self._scripts.call(script, partition, keys=(key,), items=known)
             may_keep = near.on_reply(number, reply.counter, stamp)
         finally:
             lowest_to_keep = near.end_read(key, pending)
@@ -77,12 +84,13 @@ class Reader:
         stamp = near.stamp_request(number)
         try:
             known = [b"" if entry is None else entry.version for entry in held]
+            may_be_large = len(keys) > UNSPLIT_KEYS_MAX or any(map(_is_large, held))
             if bytes_max and self._scripts.supports(capabilities.READ_SIZE_LIMIT):
-                script = GET_WITHIN_BUDGET._replace(is_relied_on=is_strong)
+                script = STRONG_GET_WITHIN_BUDGET if is_strong else GET_WITHIN_BUDGET
                 reply = await self._scripts.call(script, partition, keys=keys, items=known, bytes_max=bytes_max)
                 if any(sent.entry == _LEFT_OUT for sent in reply.entries):
                     raise ValuesTooLarge(sum(map(_value_bytes, reply.entries, held)))
-            elif len(keys) > UNSPLIT_KEYS_MAX and self._scripts.supports(capabilities.READS_IN_PARTS):
+            elif may_be_large and self._scripts.supports(capabilities.READS_IN_PARTS):
                 reply = await self._read_in_parts(partition, keys, known, is_strong=is_strong)
             else:
                 reply = await self._scripts.call(STRONG_GET if is_strong else GET, partition, keys=keys, items=known)
@@ -174,6 +182,10 @@ class Reader:
         if entry.is_evictable:
             near.evictable_reads[number][key] = None
         return reply, entry
+
+
+def _is_large(copy: Entry | None) -> bool:
+    return copy is not None and len(copy.value) >= LARGE_COPY_BYTES
 
 
 def _value_bytes(sent: Record, copy: Entry | None) -> int:
