@@ -4,7 +4,7 @@ It uses none of Starlette's request wrappers, middleware and response classes, w
 """
 
 import asyncio
-from functools import cached_property
+from functools import cached_property, lru_cache
 from typing import Any
 
 import msgspec
@@ -106,6 +106,8 @@ class OperationEndpoint(Endpoint):
         self._checks = TypeChecks(declared)
         takes_ttl = self.operation.takes_request_id and declared.package not in _PACKAGES_WITH_FIXED_TTL
         self._request_id_ttl_ms_max: int = services[Config].outcome_keep_ms if takes_ttl else 0
+        # A client sends the same header with every request.
+        self._request_id_ttl_ms = lru_cache(maxsize=8)(self._parse_request_id_ttl_ms)
         self.with_query = _QueryHandler(self, self._checks, self._body_bytes_max)
         # Middleware may check or count each call by its fields, so the combined form would bypass it.
         if declared.combined_form and not services[Config].middleware:
@@ -142,7 +144,7 @@ class OperationEndpoint(Endpoint):
             REQUEST_ID_TTL_MS.set(self._request_id_ttl_ms(head.request_id_ttl_ms))
         return request
 
-    def _request_id_ttl_ms(self, header: bytes) -> int:
+    def _parse_request_id_ttl_ms(self, header: bytes) -> int:
         """How long the outcome is kept; 0 for the usual time. Raises FieldInvalid."""
         if not self._request_id_ttl_ms_max:
             return 0

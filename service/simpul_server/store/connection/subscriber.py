@@ -60,10 +60,11 @@ class _PubSubProtocol(asyncio.Protocol):
         self._missing = set(handlers)
         self.is_settled = asyncio.Event()
         """Set once all channels are subscribed, or the connection has ended."""
-        self.last_received_at = asyncio.get_running_loop().time()
+        self._loop = asyncio.get_running_loop()
+        self.last_received_at = self._loop.time()
 
     def data_received(self, data: bytes) -> None:
-        self.last_received_at = asyncio.get_running_loop().time()
+        self.last_received_at = self._loop.time()
         try:
             self._reader.feed(data)
             while (reply := self._reader.gets()) is not False:
