@@ -18,7 +18,7 @@ from tests.harness.support import DEFAULT_FLAVOUR, ROOT
 NAMES = (
     "programs",
     "coroutines",
-    "locks",
+    "calls",
     "endpoints",
     "peers",
     "node",
@@ -41,7 +41,7 @@ NAMES = (
     "cost",
     "middleware",
 )
-COMPARING = ("cost", "locks", "replicas", "sleeps", "start")
+COMPARING = ("calls", "cost", "replicas", "sleeps", "start")
 """The measurements that take --against."""
 PAGE = ROOT / "docs" / "performance.md"
 
@@ -51,7 +51,7 @@ def machine() -> str:
     server = DEFAULT_FLAVOUR.replace("-", " ").capitalize()
     return (
         f"Simpul {__version__}, Python {platform.python_version()} and {server} on {os.cpu_count()} cores "
-        f"({model[1] if model else platform.machine()}), which clients, nodes and Redis share."
+        f"({model[1] if model else platform.machine()})."
     )
 
 
@@ -84,10 +84,23 @@ def rewritten(page: str, name: str, text: str) -> str:
 
 
 def with_tables(page: str, name: str, text: str) -> str:
-    """The page with the new tables of a measurement, and this machine. Unchanged if it does not show them."""
+    """The page with the new tables of a measurement. Unchanged if it does not show them.
+
+    The tables name their release and machine if the top of the page names others.
+    """
     if name not in names_on(page):
         return page
-    return rewritten(rewritten(page, name, text), "machine", machine())
+    if f"<!-- bench: machine -->\n{machine()}" not in page:
+        text += f"\n{machine()}"
+    return rewritten(page, name, text)
+
+
+def with_common_machine(page: str) -> str:
+    """Moves this release and machine to the top of the page, once all measurements name them."""
+    ending = f"\n{machine()}\n<!-- end -->"
+    if page.count(ending) < len(names_on(page)):
+        return page
+    return rewritten(page.replace(ending, "\n<!-- end -->"), "machine", machine())
 
 
 def parsed() -> argparse.Namespace:
@@ -125,7 +138,8 @@ def main() -> int:
             text = measured(name, options)
             print(text, flush=True)
             if options.write:
-                PAGE.write_text(with_tables(PAGE.read_text(), name, text))
+                page = with_tables(PAGE.read_text(), name, text)
+                PAGE.write_text(with_common_machine(page))
         except Missing as missing:
             print(f"Skipped: {missing}.", flush=True)
         except BenchError as error:

@@ -25,6 +25,7 @@ from redis.asyncio import Redis
 from simpul import AsyncSimpul
 
 from loadtest.programs.async_tasks import CONCURRENCY, STEPS, tasks_of
+from loadtest.programs.lock_blocks import handler
 from loadtest.rounds import figure, ratio, table
 from loadtest.stage import BenchError, Missing, Stage, require_library
 from tests.harness.databases.postgres import postgres_server
@@ -68,6 +69,10 @@ async def hold(lock_of: Callable[[str], Any], caller: int) -> None:
         pass
 
 
+async def handle(lock_of: Callable[[str], Any], caller: int) -> None:
+    await handler(lock_of(f"lock:{caller}"))
+
+
 async def checked(side: str, round_trip: Call, caller: int) -> None:
     if (result := await round_trip(caller)) != caller:
         raise BenchError(f"a job on {side} returned {result!r} instead of {caller}")
@@ -90,7 +95,9 @@ def rows(stage: Stage, run: Callable[[Any], Any]) -> Iterator[Row]:
         yield "`get` · redis.asyncio", partial(read, sp.get), partial(read, peer.get)
         yield "strong `get`", partial(read, partial(sp.get, strong=True)), partial(read, peer.get)
         yield "`put`", lambda caller: sp.put(KEYS[caller], VALUE), lambda caller: peer.set(KEYS[caller], VALUE)
-        yield "`async with` a lock", partial(hold, sp.lock), partial(hold, partial(peer.lock, timeout=30))
+        peer_lock = partial(peer.lock, timeout=30)
+        yield "a lock around an empty block", partial(hold, sp.lock), partial(hold, peer_lock)
+        yield "a handler with I/O under a lock", partial(handle, sp.lock), partial(handle, peer_lock)
         plain, durable = (partial(checked, "Simpul", partial(result_of, task)) for task in tasks_of(sp)[:2])
         stage.start(sys.executable, "-m", "loadtest.programs.async_tasks", env={"SIMPUL_URL": node_url})
         with stage.if_installed():

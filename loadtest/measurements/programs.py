@@ -5,7 +5,7 @@ The slower rows do this work:
 * `with lock`, `get` and `set`. A lock takes two requests and the others one, each with one script call. A script does
   more than the peer's command: it checks the fence, and a write stores its outcome for retries. `set` also updates the
   eviction index.
-* 50 kB. The cached page is compressed, and travels as base64 in JSON.
+* 50 kB. The cached page is compressed, and travels as base64 in JSON. Only the first read decompresses it.
 * `strong` off. This is one hop, as for the peer, but Python responds instead of Redis.
 * A Celery task takes four requests: publish, consume, store the result and wait for it. Acknowledgements share one
   request every 20 ms.
@@ -22,13 +22,13 @@ from typing import Any
 from simpul import Simpul
 
 from loadtest.measurements import jobs
+from loadtest.programs.concurrent_calls import PAGE
 from loadtest.rounds import figure, ratio, table
 from loadtest.stage import BenchError, Stage, require_library
 
 Call = Callable[[], object]
 ROUND_S = 0.25
 SMALL = {"name": "Ada Lovelace", "text": "x" * 100}
-PAGE = "".join(f'<li><a href="/products/{number}">Product {number**3}</a></li>\n' for number in range(1000))[:50_000]
 MANY = [f"many:{number}" for number in range(20)]
 
 

@@ -7,7 +7,7 @@ import sys
 
 import pytest
 
-from loadtest.__main__ import NAMES, PAGE, machine, names_on, rewritten, with_tables
+from loadtest.__main__ import NAMES, PAGE, machine, names_on, rewritten, with_common_machine, with_tables
 from loadtest.rounds import in_turns, ratio
 from tests.harness.support import ROOT
 
@@ -21,7 +21,7 @@ def bench(*arguments: str) -> subprocess.CompletedProcess[str]:
     "name",
     [
         "coroutines",
-        "locks",
+        "calls",
         "client",
         "replicas",
         "growth",
@@ -79,7 +79,18 @@ def test_the_page_shows_or_lists_each_measurement() -> None:
 def test_a_measurement_without_a_table_leaves_the_page_unchanged() -> None:
     page = "<!-- bench: machine -->\nanother machine\n<!-- end -->\n<!-- bench: sizes -->\nold\n<!-- end -->\n"
     assert with_tables(page, "cost", "new") == page
-    assert with_tables(page, "sizes", "new") == page.replace("another machine", machine()).replace("old", "new")
+
+
+def test_each_table_stays_attributed_to_the_machine_that_measured_it() -> None:
+    def page_of(**texts: str) -> str:
+        return "".join(f"<!-- bench: {name} -->\n{text}\n<!-- end -->\n" for name, text in texts.items())
+
+    page = page_of(machine="another machine", sizes="old", jobs="old")
+    page = with_common_machine(with_tables(page, "sizes", "new"))
+    assert page == page_of(machine="another machine", sizes=f"new\n{machine()}", jobs="old")
+    for _ in range(2):
+        page = with_common_machine(with_tables(page, "jobs", "new"))
+        assert page == page_of(machine=machine(), sizes="new", jobs="new")
 
 
 def test_a_machine_that_slows_down_favours_no_side() -> None:

@@ -1,6 +1,6 @@
-"""Locks and puts a second of one asyncio program, compared with another release of both the client and the node.
+"""The rate and CPU time of locks and cache calls in one program.
 
-Without `--against`, the other side is this checkout with a client that combines no calls.
+With `--against`, the same program runs in turns on that commit's client and node.
 """
 
 import subprocess
@@ -12,18 +12,20 @@ from pathlib import Path
 from loadtest.cpu import cpu_s
 from loadtest.measurements.cost import tree_of
 from loadtest.rounds import figure, ratio, table
-from loadtest.stage import BenchError, Stage, pid
+from loadtest.stage import BenchError, Stage, pid, require_library
 from tests.harness.support import ROOT
 
 ROUND_S = 0.3
 ROWS = {
     "a lone lock": ("lock", 1, 1),
-    "4 callers, each on its own lock": ("lock", 4, 4),
-    "32 callers, each on its own lock": ("lock", 32, 32),
-    "the same, with a put in each block": ("lock+put", 32, 32),
-    "the same, with a sleep of 1 ms in each block": ("lock+sleep", 32, 32),
-    "32 callers on four locks": ("lock", 32, 4),
+    "32 handlers with I/O, each under its own lock": ("handler", 32, 32),
+    "32 callers with a put, each under its own lock": ("lock+put", 32, 32),
+    "32 empty blocks, each under its own lock": ("lock", 32, 32),
+    "32 empty blocks under four locks": ("lock", 32, 4),
+    "a lone `put`": ("put", 1, 1),
     "32 callers that put": ("put", 32, 32),
+    "a lone strong `get`": ("get", 1, 1),
+    "Django's `get` of 50 kB": ("django", 1, 1),
 }
 """The operation, the number of callers, and the number of names."""
 
@@ -31,10 +33,10 @@ ROWS = {
 class Side:
     """A program with its own node and Redis."""
 
-    def __init__(self, stage: Stage, tree: Path, *options: str) -> None:
+    def __init__(self, stage: Stage, tree: Path) -> None:
         redis = stage.redis()
         node = stage.node(redis, tree)
-        command = sys.executable, "-m", "loadtest.programs.concurrent_calls", node.url, *options
+        command = sys.executable, "-m", "loadtest.programs.concurrent_calls", node.url
         env = {"PYTHONPATH": str(tree / "client")}
         self._program = stage.start(*command, env=env, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         self._pids = self._program.pid, pid(node), pid(redis)
@@ -52,14 +54,20 @@ class Side:
 
 
 def measure(stage: Stage) -> Iterator[str]:
+    require_library("django", "django")
     against = stage.options.against
-    here = Side(stage, ROOT)
-    there = Side(stage, tree_of(stage, against)) if against else Side(stage, ROOT, "--uncombined")
+    sides = {"here": Side(stage, ROOT)}
+    head = ["", "calls a second", "µs of CPU"]
+    if against:
+        sides["there"] = Side(stage, tree_of(stage, against))
+        head += [f"calls, ratio to {against}", f"CPU, ratio to {against}"]
     lines = []
     for title, row in ROWS.items():
-        found = stage.turns({"here": partial(here.run, *row), "there": partial(there.run, *row)}, 15)
+        found = stage.turns({name: partial(side.run, *row) for name, side in sides.items()}, 15)
         rates, costs = zip(*found["here"], strict=True)
-        other_rates, other_costs = zip(*found["there"], strict=True)
-        lines.append([title, figure(rates), ratio(rates, other_rates), figure(costs), ratio(costs, other_costs)])
-    compared = f"ratio to {against or 'uncombined'}"
-    yield table(["", "calls a second", compared, "µs of CPU", compared], lines)
+        cells = [title, figure(rates), figure(costs)]
+        if against:
+            other_rates, other_costs = zip(*found["there"], strict=True)
+            cells += [ratio(rates, other_rates), ratio(costs, other_costs)]
+        lines.append(cells)
+    yield table(head, lines)
