@@ -1,162 +1,41 @@
-"""Queues for async code."""
+"""Queues for async code: publishing, consuming, and what a program declares for a topic."""
 
 from __future__ import annotations
 
-import functools
-import sys
-from collections.abc import Callable, Coroutine, Iterable, Mapping, Sequence
+from collections.abc import Callable, Coroutine, Iterable, Mapping
 from datetime import datetime, tzinfo
-from typing import IO, Any, Generic, Unpack, cast, overload
+from typing import Any, Unpack, overload
 
-from simpul.aio.atomic import AsyncAtomic
-from simpul.aio.base_client import AsyncBaseClient
-from simpul.aio.lock import Function
+from simpul.aio.message import AsyncMessage
+from simpul.aio.topic_admin import AsyncTopicAdmin
 from simpul.api_types import CONSUME_WAIT_S_MAX, Delivery, OutgoingMessage
 from simpul.common.argument_names import explains_arguments
 from simpul.common.decorator_order import registered_by
 from simpul.common.function_checks import require_async, require_handler
 from simpul.common.owner import task_owner
-from simpul.common.payload import Data, encode
+from simpul.common.payload import Data
 from simpul.common.require_list import require_list, require_values
 from simpul.common.seconds import Seconds, seconds_to_wait, to_seconds
-from simpul.common.warn_once import warn_once
-from simpul.errors import AlreadyAcked, TopicFull
-from simpul.queue import schedules, settling, topic_admin, topic_status, transfer
-from simpul.queue.failure import Failure
-from simpul.queue.hints import Hints, elsewhere_in
-from simpul.queue.message import Delivered, cancelled, fetching
+from simpul.errors import TopicFull
+from simpul.queue import schedules, settling, topic_admin
+from simpul.queue.message import fetching
 from simpul.queue.publish_options import PublishOptions, checked, outgoing, takes_publish_options
 from simpul.queue.publishing import Published, publish_all
-from simpul.queue.purge import Purge
-from simpul.queue.redrive import Redrive, Skipped
-from simpul.queue.rerun import RerunJob, rerunning
 from simpul.queue.schedules import Missed, Schedule
-from simpul.queue.search import searching
-from simpul.queue.settling import send, settle
-from simpul.queue.topic_admin import DeadGroups, Found, FoundState, Peeked, RestingState, State
-from simpul.queue.topic_settings import TopicSettings, read_topic
-from simpul.queue.topic_status import TopicStatus
-from simpul.queue.transfer import Exported, Imported
-from simpul.tasks import jobs
+from simpul.queue.topic_settings import TopicSettings
 from simpul.worker.duplicate_ids import warn_of_duplicates
 from simpul.worker.family_job import current_family_job
 from simpul.worker.registration import RegisteredWorker, options_of, register
 
-
-@explains_arguments
-class AsyncMessage(Delivered[Data]):
-    """A message that was delivered to this program. Acknowledge it when its work is done; otherwise it is delivered
-    again.
-    """
-
-    def __init__(
-        self, client: AsyncBaseClient, topic: str, subscription: str | None, delivery: Delivery, kind: type[Data] | None
-    ) -> None:
-        super().__init__(topic, subscription, delivery, kind)
-        self._client = client
-
-    async def ack(self, result: Any = None) -> None:
-        """Acknowledge the message: its work is done, and it is not delivered again. If it is kept, so is `result`.
-
-        Raises ReceiptExpired or ReceiptSuperseded if the work took too long. Then the message is or was delivered
-        again.
-        """
-        try:
-            await self._client._run(
-                settle([self], send(settling.ack(self, None if result is None else encode(result))))
-            )
-        except AlreadyAcked as error:
-            if not error.is_repeat:
-                raise
-            self.is_settled = True
-
-    async def nack(
-        self,
-        delay: Seconds | None = None,
-        *,
-        error: str | None = None,
-        count_attempt: bool = True,
-        traceback: str | None = None,
-    ) -> None:
-        """Requeue the message. It is delivered again after `delay` seconds, or after the back-off of its topic.
-
-        `error` describes what went wrong. Up to 2 000 characters are kept with the message, also when it becomes a dead
-        letter. A dead letter keeps the end of the `traceback`, too. With `count_attempt=False`, this delivery does not
-        count towards the topic's `max_deliveries`.
-        """
-        await self._fail(
-            Failure(
-                error or "", traceback, delay=to_seconds(delay), count_attempt=count_attempt, exception=sys.exception()
-            )
-        )
-
-    async def extend(self, visibility: Seconds, *, progress: Any = None) -> None:
-        """Keep the message hidden from other consumers for at least `visibility` seconds from now. Use `nack` to
-        requeue it.
-
-        `progress` is a value that `find` and the console show. Raises JobCancelled if the message is cancelled: stop
-        its work, and call `nack`.
-        """
-        request = settling.extend(self, to_seconds(visibility), None if progress is None else encode(progress))
-        if settling.is_cancelling((await self._client._call(request)).body):
-            raise cancelled(self)
-
-    async def bury(self, reason: str = "buried", *, traceback: str | None = None) -> None:
-        """Make the message a dead letter, with this reason and the end of the `traceback`."""
-        await self._fail(Failure(reason, traceback, is_rejected=True, exception=sys.exception()))
-
-    def finish(self) -> AsyncAtomic:
-        """Acknowledge the message and store the results of its work in one step, or do neither.
-
-            async with message.finish() as done:
-                done.publish("{shop}:mail", {"to": "a@b.c"})
-                done.put("{shop}:state", "paid")
-                done.increment("{shop}:sold", 3)
-
-        The step runs at the end of the block. The names of the topic, of other topics and of keys must have the same
-        part in braces. This does not work for messages of a subscription. Raises OperationRefused if this delivery is
-        no longer valid; then nothing is done.
-        """
-        group = AsyncAtomic(self._client)
-        group.ack(self)
-        return group
-
-    async def _fail(self, failure: Failure) -> None:
-        reply = await self._client._run(settle([self], send(settling.nack(self, failure))))
-        settling.log_if_dead(self, failure, reply.body)
-
+__all__ = ["AsyncMessage", "AsyncTopic"]
 
 Handler = Callable[[AsyncMessage[Data]], Coroutine[Any, Any, Any]]
 """A function that handles messages."""
 
 
-def _warns_of_unnamed_side(pause: Function) -> Function:
-    """Decorates `pause`, which cannot distinguish an argument from its default."""
-
-    @functools.wraps(pause)
-    async def checked_pause(*args: Any, **sides: bool) -> None:
-        await pause(*args, **sides)
-        for named, other in (("consume", "publish"), ("publish", "consume")):
-            if sides.get(named) and other not in sides:
-                warn_once(
-                    named,
-                    "pause(%s=True) pauses both publishing and deliveries. For one side, use pause(%s=False). For "
-                    "both, use pause().",
-                    *(named, other),
-                )
-
-    return cast("Function", checked_pause)
-
-
 @explains_arguments
-class AsyncTopic(Generic[Data]):
+class AsyncTopic(AsyncTopicAdmin[Data]):
     """A queue. Made by `AsyncSimpul.topic`."""
-
-    def __init__(self, client: AsyncBaseClient, name: str, subscription: str | None, kind: type[Data] | None) -> None:
-        self.name = name
-        self.subscription = subscription
-        self._client = client
-        self._kind = kind
 
     @takes_publish_options
     async def publish(self, data: Data, *, id: str | None = None, **options: Unpack[PublishOptions]) -> Published:
@@ -294,150 +173,6 @@ class AsyncTopic(Generic[Data]):
         count. Messages that were consumed together keep their order only if one call requeues them, in that order.
         """
         await self._client._run(settling.give_back(self, messages))
-
-    async def status(self) -> TopicStatus:
-        """How many messages the topic has in each state, and its settings."""
-        return topic_status.status_of((await self._client._call(read_topic(self.name, self.subscription))).body)
-
-    @_warns_of_unnamed_side
-    async def pause(self, *, publish: bool = True, consume: bool = True) -> None:
-        """Pause publishing and deliveries until `resume`. Waiting consumers keep waiting.
-
-        False leaves a side as it is, so `pause(publish=False)` pauses only deliveries. The topic's subscriptions keep
-        delivering: pause each with `topic(name, subscription=...).pause()`.
-        """
-        response = await self._client._call(topic_status.pause(self, publish or None, consume or None))
-        Hints("pause").elsewhere(elsewhere_in(response.body))
-
-    async def resume(self) -> None:
-        """End a pause."""
-        await self._client._call(topic_status.pause(self, False, False))
-
-    async def peek(self, state: State = "ready", max: int = 20, *, offset: int = 0) -> list[Peeked]:
-        """Read up to 100 messages in one state without taking them. `offset` skips the first ones.
-
-        Dead letters have a `reason`, the last `error`, and the time at which they became dead letters.
-        """
-        response = await self._client._call(topic_admin.peek(self, state, max, offset))
-        return topic_admin.peeked(response.body, self._kind)
-
-    async def find(self, id: str, *, wait: Seconds | None = 0) -> Found:
-        """Find one message, and how many messages come before it. A message that is kept is found after its end, too.
-
-        Waits up to `wait` seconds for the end of the message, or without a limit if `wait` is None. Raises
-        MessageUnknown if there is no such message, for example because it was acknowledged and not kept.
-        """
-        response = await self._client._run(jobs.finding(self, id, to_seconds(wait)))
-        return topic_admin.found(response, self._kind)
-
-    async def search(
-        self,
-        text: str | None = None,
-        *,
-        key: str | None = None,
-        state: State | FoundState | None = None,
-        max: int = 100,
-        progress: Callable[[int, int], object] | None = None,
-    ) -> list[Found]:
-        """Find up to `max` messages with `text` in their id, ordering key, task, arguments, headers or error.
-
-        This ignores case, and scans the whole topic in no order. `progress` gets the number of messages scanned so far,
-        and of all. With `key`, it finds only messages with exactly that ordering key, and needs no `text`.
-        """
-        requests = searching(self, text, self._kind, key=key, state=state, limit=max, progress=progress)
-        return await self._client._run(requests)
-
-    async def cancel(self, id: str) -> bool:
-        """Cancel a message in any state, so that it is never delivered again. Returns False if it had ended before.
-
-        A worker that is handling it is notified within a second. Raises MessageUnknown if there is no such message.
-        """
-        return await self._client._run(jobs.cancelling(self, id))
-
-    async def dead_groups(self) -> DeadGroups:
-        """The dead letters, grouped by their error. This reads all of them."""
-        return await self._client._run(topic_admin.dead_groups(self))
-
-    async def redrive(
-        self,
-        max: int = 1000,
-        *,
-        to: str | None = None,
-        ids: Sequence[str] | None = None,
-        reason: str | None = None,
-        group: str | None = None,
-        restart: bool = False,
-        on_skipped: Callable[[Skipped], object] | None = None,
-    ) -> int:
-        """Make up to `max` dead letters ready again, in their own topic or in the topic `to`. Returns how many.
-
-        From a `dead_letter_topic`, they go back to the topics in which they died.
-
-        This includes messages that you rejected. To leave them out, name the `ids` of the other messages, or a
-        `reason`: "max_deliveries" selects the messages that failed too often. With a `group` of `dead_groups`, `max`
-        may be more than 1000.
-
-        A durable job resumes after its stored steps; with `restart` it forgets them and runs from its beginning. Jobs
-        that cannot resume are skipped. `on_skipped` gets them with the reasons; by default a warning is logged.
-        """
-        return await self._client._run(Redrive(self, to, restart).run(max, ids, reason, group, on_skipped))
-
-    async def rerun(
-        self,
-        ids: Iterable[str],
-        *,
-        step: str,
-        keep_signals: Iterable[str] = (),
-        drop_signals: Iterable[str] = (),
-        stored_before: datetime | float | None = None,
-        dry_run: bool = False,
-    ) -> list[RerunJob]:
-        """Run durable jobs again from `step`, which is removed with all later steps. Returns the outcome for each job.
-
-        A job that cannot be rerun safely is skipped with a `reason`, and a warning is logged. Each signal that no kept
-        wait has received must be in `keep_signals` or `drop_signals`.
-
-        With `stored_before`, such as the time of the fix, only jobs that stored the step earlier are rerun, so a repeat
-        is harmless. `dry_run` changes nothing.
-        """
-        requests = rerunning(
-            self,
-            ids,
-            step=step,
-            keep_signals=keep_signals,
-            drop_signals=drop_signals,
-            stored_before=stored_before,
-            dry_run=dry_run,
-        )
-        return (await self._client._run(requests)).jobs
-
-    async def purge(
-        self, state: RestingState = "ready", *, ids: Sequence[str] | None = None, group: str | None = None
-    ) -> int:
-        """Remove all messages in one state, those with these `ids`, or a `group` of `dead_groups`. Returns how many.
-
-        Messages in flight stay: `cancel` ends them. `ids` are removed in any other state, whatever `state` says.
-
-        Purging "ready" also removes the messages that wait behind a ready one with the same key, but not those behind
-        one that is in flight or awaits a retry. To remove them all, purge "waiting" first. The topic's subscriptions
-        keep their messages: purge each with `topic(name, subscription=...).purge()`.
-        """
-        return await self._client._run(Purge(self).run(state, ids, group))
-
-    async def export_to(self, file: IO[bytes], *, progress: Callable[[int], object] | None = None) -> Exported:
-        """Write the topic to a file as JSON lines: its messages, settings, subscriptions and schedules.
-
-        Pause it first, or messages that move meanwhile may be missing. `progress` gets the number of messages so far.
-        """
-        return await self._client._run(transfer.exporting(self, file, progress))
-
-    async def import_from(self, file: IO[bytes], *, progress: Callable[[int], object] | None = None) -> Imported:
-        """Read a file of `export_to` into this topic, which gets the settings of the file.
-
-        Deliveries are paused until the whole file is stored. After an error, call it again: messages that are there
-        already are skipped. Raises ValueError for a line that cannot be read.
-        """
-        return await self._client._run(transfer.importing(self, file, progress))
 
     async def configure(self, **settings: Unpack[TopicSettings]) -> None:
         """Change settings of the topic now. None resets a setting to its default.

@@ -1,0 +1,200 @@
+# Made from aio/topic_admin.py by `make generate`; do not edit.
+"""Inspects and repairs queues, for blocking code."""
+
+from __future__ import annotations
+
+import functools
+from collections.abc import Callable, Iterable, Sequence
+from datetime import datetime
+from typing import IO, Any, Generic, cast
+
+from simpul.blocking.base_client import BaseClient
+from simpul.blocking.lock import Function
+from simpul.common.argument_names import explains_arguments
+from simpul.common.payload import Data
+from simpul.common.seconds import Seconds, to_seconds
+from simpul.common.warn_once import warn_once
+from simpul.queue import topic_admin, topic_status, transfer
+from simpul.queue.hints import Hints, elsewhere_in
+from simpul.queue.purge import Purge
+from simpul.queue.redrive import Redrive, Skipped
+from simpul.queue.rerun import RerunJob, rerunning
+from simpul.queue.search import searching
+from simpul.queue.topic_admin import DeadGroups, Found, FoundState, Peeked, RestingState, State
+from simpul.queue.topic_settings import read_topic
+from simpul.queue.topic_status import TopicStatus
+from simpul.queue.transfer import Exported, Imported
+from simpul.tasks import jobs
+
+
+def _warns_of_unnamed_side(pause: Function) -> Function:
+    """Decorates `pause`, which cannot distinguish an argument from its default."""
+
+    @functools.wraps(pause)
+    def checked_pause(*args: Any, **sides: bool) -> None:
+        pause(*args, **sides)
+        for named, other in (("consume", "publish"), ("publish", "consume")):
+            if sides.get(named) and other not in sides:
+                warn_once(
+                    named,
+                    "pause(%s=True) pauses both publishing and deliveries. For one side, use pause(%s=False). For "
+                    "both, use pause().",
+                    *(named, other),
+                )
+
+    return cast("Function", checked_pause)
+
+
+@explains_arguments
+class TopicAdmin(Generic[Data]):
+    """The methods of `Topic` that inspect, pause, repair, export and import it."""
+
+    def __init__(self, client: BaseClient, name: str, subscription: str | None, kind: type[Data] | None) -> None:
+        self.name = name
+        self.subscription = subscription
+        self._client = client
+        self._kind = kind
+
+    def status(self) -> TopicStatus:
+        """How many messages the topic has in each state, and its settings."""
+        return topic_status.status_of(self._client._call(read_topic(self.name, self.subscription)).body)
+
+    @_warns_of_unnamed_side
+    def pause(self, *, publish: bool = True, consume: bool = True) -> None:
+        """Pause publishing and deliveries until `resume`. Waiting consumers keep waiting.
+
+        False leaves a side as it is, so `pause(publish=False)` pauses only deliveries. The topic's subscriptions keep
+        delivering: pause each with `topic(name, subscription=...).pause()`.
+        """
+        response = self._client._call(topic_status.pause(self, publish or None, consume or None))
+        Hints("pause").elsewhere(elsewhere_in(response.body))
+
+    def resume(self) -> None:
+        """End a pause."""
+        self._client._call(topic_status.pause(self, False, False))
+
+    def peek(self, state: State = "ready", max: int = 20, *, offset: int = 0) -> list[Peeked]:
+        """Read up to 100 messages in one state without taking them. `offset` skips the first ones.
+
+        Dead letters have a `reason`, the last `error`, and the time at which they became dead letters.
+        """
+        response = self._client._call(topic_admin.peek(self, state, max, offset))
+        return topic_admin.peeked(response.body, self._kind)
+
+    def find(self, id: str, *, wait: Seconds | None = 0) -> Found:
+        """Find one message, and how many messages come before it. A message that is kept is found after its end, too.
+
+        Waits up to `wait` seconds for the end of the message, or without a limit if `wait` is None. Raises
+        MessageUnknown if there is no such message, for example because it was acknowledged and not kept.
+        """
+        response = self._client._run(jobs.finding(self, id, to_seconds(wait)))
+        return topic_admin.found(response, self._kind)
+
+    def search(
+        self,
+        text: str | None = None,
+        *,
+        key: str | None = None,
+        state: State | FoundState | None = None,
+        max: int = 100,
+        progress: Callable[[int, int], object] | None = None,
+    ) -> list[Found]:
+        """Find up to `max` messages with `text` in their id, ordering key, task, arguments, headers or error.
+
+        This ignores case, and scans the whole topic in no order. `progress` gets the number of messages scanned so far,
+        and of all. With `key`, it finds only messages with exactly that ordering key, and needs no `text`.
+        """
+        requests = searching(self, text, self._kind, key=key, state=state, limit=max, progress=progress)
+        return self._client._run(requests)
+
+    def cancel(self, id: str) -> bool:
+        """Cancel a message in any state, so that it is never delivered again. Returns False if it had ended before.
+
+        A worker that is handling it is notified within a second. Raises MessageUnknown if there is no such message.
+        """
+        return self._client._run(jobs.cancelling(self, id))
+
+    def dead_groups(self) -> DeadGroups:
+        """The dead letters, grouped by their error. This reads all of them."""
+        return self._client._run(topic_admin.dead_groups(self))
+
+    def redrive(
+        self,
+        max: int = 1000,
+        *,
+        to: str | None = None,
+        ids: Sequence[str] | None = None,
+        reason: str | None = None,
+        group: str | None = None,
+        restart: bool = False,
+        on_skipped: Callable[[Skipped], object] | None = None,
+    ) -> int:
+        """Make up to `max` dead letters ready again, in their own topic or in the topic `to`. Returns how many.
+
+        From a `dead_letter_topic`, they go back to the topics in which they died.
+
+        This includes messages that you rejected. To leave them out, name the `ids` of the other messages, or a
+        `reason`: "max_deliveries" selects the messages that failed too often. With a `group` of `dead_groups`, `max`
+        may be more than 1000.
+
+        A durable job resumes after its stored steps; with `restart` it forgets them and runs from its beginning. Jobs
+        that cannot resume are skipped. `on_skipped` gets them with the reasons; by default a warning is logged.
+        """
+        return self._client._run(Redrive(self, to, restart).run(max, ids, reason, group, on_skipped))
+
+    def rerun(
+        self,
+        ids: Iterable[str],
+        *,
+        step: str,
+        keep_signals: Iterable[str] = (),
+        drop_signals: Iterable[str] = (),
+        stored_before: datetime | float | None = None,
+        dry_run: bool = False,
+    ) -> list[RerunJob]:
+        """Run durable jobs again from `step`, which is removed with all later steps. Returns the outcome for each job.
+
+        A job that cannot be rerun safely is skipped with a `reason`, and a warning is logged. Each signal that no kept
+        wait has received must be in `keep_signals` or `drop_signals`.
+
+        With `stored_before`, such as the time of the fix, only jobs that stored the step earlier are rerun, so a repeat
+        is harmless. `dry_run` changes nothing.
+        """
+        requests = rerunning(
+            self,
+            ids,
+            step=step,
+            keep_signals=keep_signals,
+            drop_signals=drop_signals,
+            stored_before=stored_before,
+            dry_run=dry_run,
+        )
+        return self._client._run(requests).jobs
+
+    def purge(
+        self, state: RestingState = "ready", *, ids: Sequence[str] | None = None, group: str | None = None
+    ) -> int:
+        """Remove all messages in one state, those with these `ids`, or a `group` of `dead_groups`. Returns how many.
+
+        Messages in flight stay: `cancel` ends them. `ids` are removed in any other state, whatever `state` says.
+
+        Purging "ready" also removes the messages that wait behind a ready one with the same key, but not those behind
+        one that is in flight or awaits a retry. To remove them all, purge "waiting" first. The topic's subscriptions
+        keep their messages: purge each with `topic(name, subscription=...).purge()`.
+        """
+        return self._client._run(Purge(self).run(state, ids, group))
+
+    def export_to(self, file: IO[bytes], *, progress: Callable[[int], object] | None = None) -> Exported:
+        """Write the topic to a file as JSON lines: its messages, settings, subscriptions and schedules.
+
+        Pause it first, or messages that move meanwhile may be missing. `progress` gets the number of messages so far.
+        """
+        return self._client._run(transfer.exporting(self, file, progress))
+
+    def import_from(self, file: IO[bytes], *, progress: Callable[[int], object] | None = None) -> Imported:
+        """Read a file of `export_to` into this topic, which gets the settings of the file.
+
+        Deliveries are paused until the whole file is stored. After an error, call it again: messages that are there
+        already are skipped. Raises ValueError for a line that cannot be read.
+        """
+        return self._client._run(transfer.importing(self, file, progress))
