@@ -16,7 +16,7 @@ from simpul.common.function_checks import require_blocking, require_handler
 from simpul.common.owner import thread_owner
 from simpul.common.payload import Data
 from simpul.common.require_list import require_list, require_values
-from simpul.common.seconds import Seconds, seconds_to_wait, to_seconds
+from simpul.common.seconds import Seconds, require_seconds, seconds_to_wait, to_seconds
 from simpul.errors import TopicFull
 from simpul.queue import schedules, settling, topic_admin
 from simpul.queue.message import fetching
@@ -26,12 +26,14 @@ from simpul.queue.schedules import Missed, Schedule
 from simpul.queue.topic_settings import TopicSettings
 from simpul.worker.duplicate_ids import warn_of_duplicates
 from simpul.worker.family_job import current_family_job
-from simpul.worker.registration import RegisteredWorker, options_of, register
+from simpul.worker.registration import BulkOptions, RegisteredWorker, WorkerOptions, options_of, register
 
 __all__ = ["Message", "Topic"]
 
 Handler = Callable[[Message[Data]], Any]
 """A function that handles messages."""
+BulkHandler = Callable[[list[Message[Data]]], Any]
+"""A function that handles lists of messages."""
 
 
 @explains_arguments
@@ -132,14 +134,59 @@ class Topic(TopicAdmin[Data]):
         options = options_of(
             self, concurrency, to_seconds(visibility), to_seconds(time_limit), eager_timeouts=eager_timeouts
         )
+        decorate = self._registering("worker", options)
+        return decorate if function is None else decorate(function)
 
-        def decorate(function: Handler[Data]) -> Handler[Data]:
+    @overload
+    def bulk_worker(self, function: BulkHandler[Data], /) -> BulkHandler[Data]: ...
+    @overload
+    def bulk_worker(
+        self,
+        /,
+        *,
+        max: int = 100,
+        linger: Seconds = 0.1,
+        concurrency: int | None = None,
+        visibility: Seconds | None = None,
+        time_limit: Seconds | None = None,
+    ) -> Callable[[BulkHandler[Data]], BulkHandler[Data]]: ...
+    def bulk_worker(
+        self,
+        function: BulkHandler[Data] | None = None,
+        /,
+        *,
+        max: int = 100,
+        linger: Seconds = 0.1,
+        concurrency: int | None = None,
+        visibility: Seconds | None = None,
+        time_limit: Seconds | None = None,
+    ) -> Any:
+        """Like `worker`, for a function that gets a list of up to `max` messages (at most 1000).
+
+        A shorter list waits up to `linger` seconds for more, counted from when a call could start. A list with an
+        ordering key does not wait. `concurrency` and `time_limit` apply to calls. The worker holds up to `concurrency`
+        times `max` messages.
+
+        When the function returns, all messages that it has not settled are acknowledged. If it raises, it is called
+        again with each of them alone, and only that outcome counts. A Retry with a delay, or with
+        `count_attempt=False`, applies to all at once. Cancelling a message does not interrupt its call.
+
+        Hooks run once for each call. `current_job` has the id of the first message, and only the headers and the key
+        that all share. Its steps and `progress` raise TypeError.
+        """
+        bulk = BulkOptions(max, require_seconds(linger))
+        options = options_of(self, concurrency, to_seconds(visibility), to_seconds(time_limit), bulk=bulk)
+        decorate = self._registering("bulk_worker", options)
+        return decorate if function is None else decorate(function)
+
+    def _registering(self, decorator: str, options: WorkerOptions) -> Callable[[Any], Any]:
+        def decorate(function: Any) -> Any:
             require_handler(function)
             require_blocking(function)
             register(RegisteredWorker(self, function, options))
-            return registered_by("worker", function)
+            return registered_by(decorator, function)
 
-        return decorate if function is None else decorate(function)
+        return decorate
 
     def _message(self, delivery: Delivery) -> Message[Data]:
         return Message(self._client, self.name, self.subscription, delivery, self._kind)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 import random
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from contextvars import Context
 from datetime import UTC, datetime
@@ -148,9 +148,19 @@ class Delivered(Generic[Data]):
         self._kind = kind
         self._data: Any = None
         self._is_decoded = False
-        self.is_settled = False
-        """Whether this program has already acknowledged the message or requeued it."""
+        self._is_settled = False
         self._delivery = delivery
+
+    @property
+    def is_settled(self) -> bool:
+        """Whether this program has already acknowledged the message or requeued it."""
+        return self._is_settled
+
+    @is_settled.setter
+    def is_settled(self, is_settled: bool) -> None:
+        self._is_settled = is_settled
+        if is_settled and (attempt := self._attempt()):
+            attempt.report_settled()
 
     @property
     def scheduled_at(self) -> datetime | None:
@@ -166,6 +176,12 @@ class Delivered(Generic[Data]):
             self._data = decode(self._delivery.message.data, self._kind)
             self._is_decoded = True
         return self._data  # type: ignore[no-any-return] # decoded as one of `kind`
+
+    def _reset_content(self) -> None:
+        """Discards the changes that a function has made to `data` and `headers`."""
+        headers = self._delivery.message.headers
+        self.headers = decode(headers) if headers else {}
+        self._is_decoded = False
 
     def __repr__(self) -> str:
         return f"<message {self.id} of {self.topic}, attempt {self.attempt}>"
@@ -242,12 +258,28 @@ class Attempt:
     ending: Ending = "done"
     task: str | None = None
     """The name of its task, once this process has decoded the call."""
+    members: Sequence[Attempt] = ()
+    """The attempts of the messages, if this is the call of a bulk worker. `message` is then a copy of the first."""
 
     def __init__(self, message: Delivered, worker_name: str) -> None:
         self.message = message
         self.delivery = message._delivery
         self.worker_name = worker_name
         message._attempt = ref(self)
+
+    def set_members(self, members: Sequence[Attempt]) -> None:
+        """Keeps only the headers and the key that all share, so that no hook applies one tenant's header to all."""
+        self.members = members
+        shared = self.message
+        for member in members:
+            headers = member.message.headers
+            shared.headers = {name: value for name, value in shared.headers.items() if headers.get(name) == value}
+            if member.message.key != shared.key:
+                shared.key = None
+
+    @property
+    def has_several_messages(self) -> bool:
+        return len(self.members) > 1
 
     @property
     def unsent_progress(self) -> bytes | None:
@@ -273,6 +305,12 @@ class Attempt:
         """Called by the function. A child process sends it to its parent here."""
         self.progress = progress
 
+    def report_settled(self) -> None:
+        """Called when `message` is settled. In a bulk call, it has the receipt of the first member."""
+        if self.members:
+            self.members[0].ending = self.ending
+            self.members[0].message.is_settled = True
+
     def report_wait(self, topic: str | None) -> None:
         """The function waits for a job that is ready in this topic, or no longer does."""
         self.awaits_slot = topic == self.message.topic
@@ -287,4 +325,6 @@ class Attempt:
         return seconds
 
     def __str__(self) -> str:
+        if self.has_several_messages:
+            return f"Bulk call ({len(self.members)} messages, topic {self.message.topic})"
         return label_of(self.message)

@@ -104,6 +104,7 @@ class RunningJob:
 
         The worker sends the latest value in the background, so you may call this often. Raises what `check` raises.
         """
+        self._refuse_in_bulk_call()
         self.check()
         raw = encode(value)
         if len(raw) > PROGRESS_BYTES_MAX:
@@ -281,8 +282,16 @@ class RunningJob:
     def _on_call_error(self, error: Exception) -> None:
         run_flow(self._run.client, self._steps.on_call_error(error))
 
+    def _refuse_in_bulk_call(self) -> None:
+        if self._attempt.members:
+            raise TypeError(
+                "A bulk worker has no steps, waits, children, cleanups or progress, because each belongs to one "
+                "message. Use a task or topic.worker."
+            )
+
     def _check_before(self, name: str, kind: str) -> None:
         """A cleanup is stored also after a cancel, because that is when it is needed."""
+        self._refuse_in_bulk_call()
         if kind != "cleanup" and self._attempt.poll_interruption() is not None:
             if kind in ("step", CHILDREN):
                 self._run.pitfalls.on_step_skipped(name, has_cleanup=self._run.delivery.has_cleanup)

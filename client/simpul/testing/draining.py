@@ -6,7 +6,8 @@ import asyncio
 import logging
 import sys
 import time
-from collections.abc import Callable
+from collections import deque
+from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from typing import Any
 
@@ -14,6 +15,7 @@ from simpul.aio.base_client import clients as async_clients
 from simpul.blocking.base_client import clients
 from simpul.common import clock
 from simpul.common.owner import new_process_name
+from simpul.error import AlreadyDone
 from simpul.errors import NotFound
 from simpul.outbox import in_tests
 from simpul.outbox.relay import Sweeper, check_blocking
@@ -26,6 +28,7 @@ from simpul.testing.leases import Lease
 from simpul.testing.threads import JobThread, in_new_thread, start_call
 from simpul.transport.call import Call, Flow
 from simpul.worker import task_schedules
+from simpul.worker.bulk import must_rerun_alone
 from simpul.worker.execution import result_or_raise, run, start_async
 from simpul.worker.registration import RegisteredWorker
 from simpul.worker.result_wait import NO_SLOT
@@ -43,6 +46,8 @@ before_drain: set[Callable[[], None]] = set()
 
 
 class _DrainedAttempt(Attempt):
+    members: Sequence[_DrainedAttempt]
+
     def __init__(self, message: Delivered, policy: _RetryPolicy) -> None:
         super().__init__(message, new_process_name())
         self._policy = policy
@@ -58,6 +63,42 @@ class _DrainedAttempt(Attempt):
         """A drain has one slot for all topics."""
         if topic is not None and not running:
             self.warn_once(NO_SLOT)
+
+
+class _Calls:
+    """The calls of a function for the messages of one fetch. Only a failed bulk call is followed by further calls."""
+
+    def __init__(self, worker: RegisteredWorker, messages: list[Delivered], policy: _RetryPolicy) -> None:
+        self._worker = worker
+        self._policy = policy
+        self._pending = deque([messages])
+        self._errors: list[Exception] = []
+
+    def __iter__(self) -> Iterator[_DrainedAttempt]:
+        while self._pending:
+            attempts = [_DrainedAttempt(message, self._policy) for message in self._pending.popleft()]
+            if self._worker.options.bulk is None:
+                yield attempts[0]
+            else:
+                call = _DrainedAttempt(self._worker.message_of(attempts[0].delivery), self._policy)
+                call.set_members(attempts)
+                yield call
+
+    def settling(self, call: _DrainedAttempt, outcome: bytes | Exception | None) -> Flow[None]:
+        failure = failure_of(outcome) if isinstance(outcome, Exception) else None
+        for member in call.members or [call]:
+            if must_rerun_alone(member, call, failure):
+                member.message._reset_content()
+                self._pending.append([member.message])
+            else:
+                yield from self._policy.settling(member, outcome)
+        if isinstance(outcome, Exception) and self._policy.is_raised(call, outcome):
+            self._errors.append(outcome)
+
+    def raise_first_error(self) -> None:
+        """Also raises the error of a bulk call whose messages have then succeeded alone, so that the test sees it."""
+        if self._errors:
+            raise self._errors.pop(0)
 
 
 class Drain:
@@ -102,33 +143,33 @@ class Drain:
             if not is_async:
                 check_blocking(store, publisher, self._fixture, topic, ids)
         for worker in _blocking_workers():
-            while messages := worker.topic.consume():
-                attempt = _DrainedAttempt(messages[0], self._policy)
-                try:
-                    with Lease(self._fixture, worker, attempt):
-                        result = run(worker, attempt)
-                except Exception as error:
-                    worker.client._run(self._policy.settling(attempt, error))
-                    if self._policy.is_raised(attempt, error):
-                        raise
-                else:
-                    worker.client._run(self._policy.settling(attempt, result))
-                self._handled += 1
+            while messages := worker.topic.consume(_messages_per_call(worker)):
+                calls = _Calls(worker, messages, self._policy)
+                with Lease(self._fixture, worker, messages):
+                    for call in calls:
+                        try:
+                            result = run(worker, call)
+                        except Exception as error:
+                            worker.client._run(calls.settling(call, error))
+                        else:
+                            worker.client._run(calls.settling(call, result))
+                calls.raise_first_error()
+                self._handled += len(messages)
 
     async def _run_async(self) -> None:
         for worker in _async_workers():
-            while messages := await worker.topic.consume():
-                attempt = _DrainedAttempt(messages[0], self._policy)
-                try:
-                    with Lease(self._fixture, worker, attempt):
-                        result = result_or_raise(await start_async(worker, attempt))
-                except Exception as error:
-                    await worker.client._run(self._policy.settling(attempt, error))
-                    if self._policy.is_raised(attempt, error):
-                        raise
-                else:
-                    await worker.client._run(self._policy.settling(attempt, result))
-                self._handled += 1
+            while messages := await worker.topic.consume(_messages_per_call(worker)):
+                calls = _Calls(worker, messages, self._policy)
+                with Lease(self._fixture, worker, messages):
+                    for call in calls:
+                        try:
+                            result = result_or_raise(await start_async(worker, call))
+                        except Exception as error:
+                            await worker.client._run(calls.settling(call, error))
+                        else:
+                            await worker.client._run(calls.settling(call, result))
+                calls.raise_first_error()
+                self._handled += len(messages)
 
     async def _run_in_own_loop(self) -> None:
         try:
@@ -201,6 +242,10 @@ class Drain:
             time.sleep(_POLL_INTERVAL_S)
 
 
+def _messages_per_call(worker: RegisteredWorker) -> int:
+    return worker.options.bulk.max if worker.options.bulk else 1
+
+
 def _ended_by_workers() -> int:
     return sum(worker.deliveries.counts["ended"] for worker in running.copy())
 
@@ -247,4 +292,6 @@ class _RetryPolicy:
             self.due_at.append(clock.steady_s() + pause_s)
 
     def is_raised(self, attempt: Attempt, error: Exception) -> bool:
-        return not self.retry and error is not attempt.interruption and not isinstance(error, (Retry, Reject))
+        return (
+            not self.retry and error is not attempt.interruption and not isinstance(error, (Retry, Reject, AlreadyDone))
+        )

@@ -1,15 +1,16 @@
-"""Extends the delivery of a job that `drain` runs, as a worker would."""
+"""Extends the deliveries of a job or a bulk call that `drain` runs, as a worker would."""
 
 from __future__ import annotations
 
 import logging
 import threading
+from collections.abc import Sequence
 from contextvars import copy_context
 
 from simpul.blocking import Simpul
 from simpul.error import SimpulError
 from simpul.queue import settling
-from simpul.queue.message import Attempt
+from simpul.queue.message import Delivered, label_of
 from simpul.testing.threads import UnpatchedThread
 from simpul.worker.registration import RegisteredWorker
 
@@ -23,10 +24,10 @@ _log = logging.getLogger("simpul")
 class Lease:
     """A context manager around the job. It uses a thread, because the job may block the test's thread or loop."""
 
-    def __init__(self, client: Simpul, worker: RegisteredWorker, attempt: Attempt) -> None:
+    def __init__(self, client: Simpul, worker: RegisteredWorker, messages: Sequence[Delivered]) -> None:
         self._client = client
         self._worker = worker
-        self._attempt = attempt
+        self._messages = messages
         self._ended = threading.Event()
         self._stopped = threading.Event()
 
@@ -44,15 +45,28 @@ class Lease:
             self._stopped.set()
 
     def _renew(self) -> None:
-        source, message = self._worker.topic, self._attempt.message
+        source = self._worker.topic
         visibility = self._worker.options.visibility
         if self._ended.wait(min(visibility * _EXTEND_AFTER, _QUICK_JOB_S)):
             return
         try:
             topic = self._client.topic(source.name, subscription=source.subscription)
             visibility = topic.status().settings.get("visibility") or visibility
-            while not self._ended.wait(visibility * _EXTEND_AFTER) and not message.is_settled:
-                self._client._call(settling.extend(message, visibility))
+        except SimpulError as error:
+            _log.debug("The deliveries of %s are not extended: %s", source.name, error)
+            return
+        held = self._messages
+        while held and not self._ended.wait(visibility * _EXTEND_AFTER):
+            held = [message for message in held if self._extend(message, visibility)]
+
+    def _extend(self, message: Delivered, visibility: float) -> bool:
+        """Returns whether the delivery continues."""
+        if message.is_settled:
+            return False
+        try:
+            self._client._call(settling.extend(message, visibility))
         except SimpulError as error:
             # The job may just have ended its delivery. Otherwise its ack reports the loss.
-            _log.debug("%s is no longer extended: %s", self._attempt, error)
+            _log.debug("%s is no longer extended: %s", label_of(message), error)
+            return False
+        return True

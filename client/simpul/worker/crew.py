@@ -45,8 +45,8 @@ async def running_services(sender: Sender, workers: Sequence[RegisteredWorker]) 
     async with AsyncExitStack() as stack:
         for relay in workers[0].relays if workers else ():
             await stack.enter_async_context(relay.running(sender, topics))
-        flows = [*map(task_schedules.maintain, workers), *map(start_checks.compare_visibility, workers)]
-        background = [asyncio.create_task(sender._run(flow)) for flow in flows]
+        flows = (task_schedules.maintain, start_checks.compare_visibility, start_checks.compare_bulk_size)
+        background = [asyncio.create_task(sender._run(flow(worker))) for flow in flows for worker in workers]
         try:
             yield
         finally:

@@ -34,6 +34,7 @@ class Delivery(Attempt):
     run_s: float | None = None
     """How long its function took; None until that has ended."""
     result: bytes | None = None
+    members: Sequence[Delivery]
 
     @property
     def is_extendable(self) -> bool:

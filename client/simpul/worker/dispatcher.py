@@ -13,10 +13,11 @@ from simpul.queue.failure import Failure
 from simpul.queue.message import cancelled, in_job_context
 from simpul.steps import run
 from simpul.steps.cleanup import may_precede_cleanup
+from simpul.worker.bulk import BulkPool
 from simpul.worker.delivery import Deliveries, Delivery
 from simpul.worker.execution import Outcome
 from simpul.worker.fetcher import Fetcher
-from simpul.worker.handler_pool import MakePool
+from simpul.worker.handler_pool import HandlerPool, MakePool
 from simpul.worker.leases import Leases
 from simpul.worker.pace import Pace
 from simpul.worker.result_wait import NO_SLOT
@@ -45,7 +46,12 @@ class Dispatcher:
         self._pace = Pace()
         self._last_activity_at = steady_s()
         """When messages were last fetched or handled."""
-        self.handlers = pool(deliveries.worker, self)
+        self._bulk = deliveries.worker.options.bulk
+        self.handlers: HandlerPool
+        if self._bulk is None:
+            self.handlers = pool(deliveries.worker, self)
+        else:
+            self.handlers = BulkPool(deliveries.worker, self, pool, self._bulk, settler.requeue)
 
     @property
     def dispatched(self) -> int:
@@ -59,6 +65,8 @@ class Dispatcher:
     def _fetch_count(self) -> int:
         """How many messages to fetch now: a few more than can be handled at once if the function is fast."""
         concurrency = self.handlers.concurrency
+        if self._bulk is not None:  # a list that lingers must be able to fill up
+            return concurrency - self.dispatched
         prefetch_count = int(concurrency * FETCHED_AHEAD_S * self._pace.per_s)
         wanted = concurrency + min(prefetch_count, CONSUME_BATCH_MAX)
         if prefetch_count and self.dispatched > wanted // 2:
@@ -105,7 +113,7 @@ class Dispatcher:
 
     def stop(self) -> None:
         self._is_stopping = True
-        self._settler.requeue(list(self.handlers.withdraw_waiting()))
+        self._settler.requeue(self.handlers.close())
         self.wake()
 
     def stop_running(self) -> None:
@@ -148,12 +156,8 @@ class Dispatcher:
         self.wake()
         if delivery in self.handlers.running():
             self.handlers.interrupt(delivery)
-            return
-        for waiting in list(self.handlers.withdraw_waiting()):
-            if waiting is delivery:
-                self._settler.requeue([delivery])
-            else:
-                self.handlers.begin(waiting)
+        elif self.handlers.withdraw(delivery):
+            self._settler.requeue([delivery])
 
     async def watch_running(self, leases: Leases) -> None:
         """Interrupts the functions that exceed their time limit, and sends the progress of the others."""

@@ -17,7 +17,7 @@ import msgspec
 from simpul.common.frozen_errors import PassingFrozenErrors
 from simpul.common.function_checks import finished
 from simpul.common.tracebacks import free_locals
-from simpul.error import JobCancelled
+from simpul.error import AlreadyDone, JobCancelled
 from simpul.lock.signal_exits import is_caused_by_any_signal
 from simpul.queue.failure import Failure, MisfitRetry, Reject, Retry, UnknownTask, decision_of, failure_of, why_to_retry
 from simpul.queue.message import Attempt, WorkerStopped, in_job_context
@@ -80,7 +80,7 @@ def _run(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
             if not hooks:
                 _keep_context(attempt)
             _raise_decision_of_group(error)
-            if not isinstance(error, EARLY_ENDS):  # a hook may sleep, too
+            if not _is_early_end(attempt, error):  # a hook may sleep, too
                 raise
             job._run.delivery.on_early_end(error)
             result = None
@@ -162,7 +162,7 @@ async def _run_async(worker: RegisteredWorker, attempt: Attempt) -> bytes | None
             if not hooks:
                 _keep_context(attempt)
             _raise_decision_of_group(error)
-            if not isinstance(error, EARLY_ENDS):  # a hook may sleep, too
+            if not _is_early_end(attempt, error):  # a hook may sleep, too
                 raise
             job._run.delivery.on_early_end(error)
             result = None
@@ -190,6 +190,11 @@ async def _call_async(worker: RegisteredWorker, job: RunningJob) -> bytes | None
     except* Suspended as suspension:  # a task group wraps it
         run.delivery.on_early_end(suspension)
     return None
+
+
+def _is_early_end(attempt: Attempt, error: BaseException) -> bool:
+    """AlreadyDone says nothing about the other messages of a bulk call, so it must not acknowledge them."""
+    return isinstance(error, EARLY_ENDS) and not attempt.has_several_messages
 
 
 def _raise_caught_stop(attempt: Attempt, *, is_async: bool) -> None:
@@ -277,6 +282,8 @@ def _logged_failure(attempt: Attempt, error: BaseException) -> Failure:
         _log.info("%s is cancelled, and its function has stopped", attempt)
     elif attempt.message.is_settled:
         _log.warning("%s was already settled when its function raised an error", attempt, exc_info=error)
+    elif isinstance(error, AlreadyDone) and attempt.has_several_messages:
+        _log.info("%s has work that is already done, so each message runs again alone", attempt)
     elif isinstance(error, MisfitRetry):
         _log.debug("%s is postponed: %s", attempt, failure.error)
     elif isinstance(error, Retry):
@@ -295,4 +302,7 @@ def _logged_failure(attempt: Attempt, error: BaseException) -> Failure:
 
 
 def log_failed(attempt: Attempt, reason: str, level: int = logging.WARNING, error: BaseException | None = None) -> None:
-    _log.log(level, "%s failed on attempt %d: %s", attempt, attempt.message.attempt, reason, exc_info=error)
+    if attempt.has_several_messages:
+        _log.log(level, "%s failed: %s", attempt, reason, exc_info=error)
+    else:
+        _log.log(level, "%s failed on attempt %d: %s", attempt, attempt.message.attempt, reason, exc_info=error)

@@ -91,9 +91,25 @@ class HandlerPool(ABC):
         """End all functions by force. Returns False if this pool cannot do that."""
         return False
 
+    def give_up(self, delivery: Delivery, failure: Failure) -> None:
+        """Report a failure for a function that is still running."""
+        self.owner.handled(delivery, failure, steady_s())
+
     @abstractmethod
     def withdraw_waiting(self) -> Iterator[Delivery]:
         """Remove and return the deliveries whose handling has not started."""
+
+    def withdraw(self, delivery: Delivery) -> bool:
+        """Remove one delivery. Returns False if it is not waiting."""
+        waiting = list(self.withdraw_waiting())
+        for other in waiting:
+            if other is not delivery:
+                self.begin(other)
+        return delivery in waiting
+
+    def close(self) -> list[Delivery]:
+        """Start no further function, and return the deliveries that are left waiting."""
+        return list(self.withdraw_waiting())
 
     @abstractmethod
     def end(self) -> None: ...

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+import math
 import time
 from collections.abc import Callable, Collection, Sequence
 from contextlib import AbstractAsyncContextManager
@@ -10,7 +11,7 @@ from dataclasses import dataclass, replace
 from typing import Any, NamedTuple, Protocol
 from weakref import WeakSet
 
-from simpul.api_types import Delivery
+from simpul.api_types import CONSUME_BATCH_MAX, Delivery
 from simpul.common.argument_names import ARGUMENTS_OF
 from simpul.common.seconds import require_time_limit, to_ms, warn_of_hours
 from simpul.queue.message import Attempt, Delivered
@@ -25,17 +26,35 @@ _log = logging.getLogger("simpul")
 
 
 @dataclass(frozen=True)
+class BulkOptions:
+    """How a bulk worker gathers the messages of one call."""
+
+    max: int
+    linger_s: float
+
+    def __post_init__(self) -> None:
+        if not isinstance(self.max, int):
+            raise TypeError(f"max: {self.max!r} is not an integer")
+        if not 1 <= self.max <= CONSUME_BATCH_MAX:
+            raise ValueError(f"max: {self.max} is not between 1 and {CONSUME_BATCH_MAX}")
+        if not 0 <= self.linger_s < math.inf:
+            raise ValueError(f"linger: {self.linger_s:g} is not a finite time of 0 seconds or more")
+        warn_of_hours("linger", self.linger_s, "A message may wait that long for others.")
+
+
+@dataclass(frozen=True)
 class WorkerOptions:
     """The options of a worker. Raises ValueError for options with which no message would be handled."""
 
     concurrency: int
-    """How many messages are handled at the same time."""
+    """How many calls of the function run at the same time."""
     visibility: float
     """How many seconds a message is hidden from others. This is extended while the function runs."""
     time_limit: float | None = None
     """How many seconds the function may take for one message."""
     is_visibility_named: bool = True
     eager_timeouts: bool = False
+    bulk: BulkOptions | None = None
 
     def __post_init__(self) -> None:
         if not isinstance(self.concurrency, int):
@@ -59,6 +78,7 @@ def options_of(
     time_limit: float | None = None,
     *,
     eager_timeouts: bool = False,
+    bulk: BulkOptions | None = None,
 ) -> WorkerOptions:
     """The options of a topic's worker. Without a `concurrency` it handles one message at a time. Without a
     `visibility`, that which the program names with the topic applies.
@@ -68,14 +88,14 @@ def options_of(
     if visibility is None:
         visibility = (declared.value(topic, "visibility_ms") or 60_000) / 1000
     of_topic = declared.value(topic, "concurrency") or 1
-    if concurrency is None and of_topic > 1:
+    if concurrency is None and bulk is None and of_topic > 1:
         _log.warning(
             "%s: concurrency=%d of the topic limits all programs together. This program handles one message at a time. "
             "To change that, use worker(concurrency=...).",
             *(topic.name, of_topic),
         )
     return WorkerOptions(
-        1 if concurrency is None else concurrency, visibility, time_limit, is_visibility_named, eager_timeouts
+        1 if concurrency is None else concurrency, visibility, time_limit, is_visibility_named, eager_timeouts, bulk
     )
 
 
@@ -148,6 +168,9 @@ class RegisteredWorker(NamedTuple):
         """Raises Reject for a job that cannot be run."""
         if isinstance(self.handler, TaskTable):
             return self.handler.resolve(attempt)
+        if attempt.members:
+            messages = [member.message for member in attempt.members]
+            return Invocation(self.handler, (messages,), {}, _no_result)
         return Invocation(self.handler, (attempt.message,), {}, _no_result)
 
     def has_eager_timeouts(self, attempt: Attempt) -> bool:

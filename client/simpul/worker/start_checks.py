@@ -10,7 +10,7 @@ import sys
 from simpul.common.function_checks import innermost
 from simpul.common.warn_once import warn_once
 from simpul.error import SimpulError
-from simpul.queue.topic_settings import read_topic
+from simpul.queue.topic_settings import TopicSettings, read_topic
 from simpul.queue.topic_status import status_of
 from simpul.tasks.functions import TaskTable
 from simpul.transport.call import Flow
@@ -71,15 +71,8 @@ def compare_visibility(worker: RegisteredWorker) -> Flow[None]:
     topic, own = worker.topic, worker.options.visibility
     if worker.options.is_visibility_named or worker.client._declared.is_named(topic, "visibility_ms"):
         return
-    while True:
-        try:
-            reply = yield read_topic(topic.name, topic.subscription).as_optional()
-            break
-        except SimpulError as error:
-            if error.retry == "no":  # the key may lack the scope
-                return
-            yield Sleep(_RETRY_S)
-    stored = status_of(reply.body).settings.get("visibility", own)
+    settings = yield from _stored_settings(worker)
+    stored = settings.get("visibility", own)
     if stored != own:
         warn_once(
             (topic.name, topic.subscription),
@@ -87,3 +80,38 @@ def compare_visibility(worker: RegisteredWorker) -> Flow[None]:
             "program, as in topic(%r, visibility=%g).",
             *(topic.name, stored, own, topic.name, stored),
         )
+
+
+def compare_bulk_size(worker: RegisteredWorker) -> Flow[None]:
+    """Warns if the topic never has as many messages in flight as a bulk worker waits for."""
+    topic, bulk = worker.topic, worker.options.bulk
+    if bulk is None:
+        return
+    declared = worker.client._declared
+    if declared.is_named(topic, "concurrency"):
+        limit = declared.value(topic, "concurrency")
+    else:
+        settings = yield from _stored_settings(worker)
+        limit = settings.get("concurrency")
+    if limit and limit < bulk.max:
+        warn_once(
+            (topic.name, topic.subscription),
+            "%s has concurrency=%d, which counts messages, so its bulk worker never gets max=%d at once. Raise the "
+            "topic's concurrency, or lower max. To limit the calls, use bulk_worker(concurrency=...).",
+            topic.name,
+            limit,
+            bulk.max,
+        )
+
+
+def _stored_settings(worker: RegisteredWorker) -> Flow[TopicSettings]:
+    """The settings of the worker's topic. Empty if they cannot be read, as with a key that lacks the scope."""
+    while True:
+        try:
+            reply = yield read_topic(worker.topic.name, worker.topic.subscription).as_optional()
+        except SimpulError as error:
+            if error.retry == "no":
+                return {}
+            yield Sleep(_RETRY_S)
+        else:
+            return status_of(reply.body).settings

@@ -6,7 +6,6 @@ import asyncio
 import logging
 from contextlib import suppress
 
-from simpul.common.clock import steady_s
 from simpul.error import JobCancelled
 from simpul.worker.delivery import Deliveries
 from simpul.worker.dispatcher import FETCHED_AHEAD_S, STUCK_S, Dispatcher  # noqa: F401 - were here in 0.6.0
@@ -104,7 +103,7 @@ class Worker:
         deliveries = self.deliveries
         for delivery in self.dispatcher.handlers.running():
             if delivery.is_past_stop_timeout and not isinstance(delivery.interruption, JobCancelled):
-                self.dispatcher.handled(delivery, logged_stop(delivery, delay_s), steady_s())
+                self.dispatcher.handlers.give_up(delivery, logged_stop(delivery, delay_s))
         with suppress(TimeoutError):
             async with asyncio.timeout(timeout_s):
                 await deliveries.until(lambda: not deliveries.counts["settling"])

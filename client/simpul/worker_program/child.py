@@ -13,6 +13,7 @@ import sys
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
+from weakref import ref
 
 import msgspec
 
@@ -120,6 +121,19 @@ class _AttemptInChild(Attempt):
                     self._parent.send(frame)
 
 
+class _MemberInChild(Attempt):
+    """A message of a bulk call."""
+
+    def __init__(self, message: Delivered, call: _AttemptInChild, index: int) -> None:
+        super().__init__(message, call.worker_name)
+        self._call = ref(call)
+        self._index = index
+
+    def report_settled(self) -> None:
+        if call := self._call():
+            call._send(frames.MemberSettled(self._index, self.ending))
+
+
 def _serve(parent: _Parent) -> None:
     load = parent.receive()
     if not isinstance(load, frames.Load):
@@ -149,8 +163,10 @@ async def _receive(parent: _Parent) -> Frame | None:
 def _handle(
     worker: RegisteredWorker, work: Work, parent: _Parent, loop: asyncio.Runner | None, *, reports: bool
 ) -> Ended:
-    """With `reports`, this process reports a failure to the cluster. Otherwise the parent does."""
+    """With `reports`, this process sends the nack for a failure. Otherwise, and for a bulk call, the parent does."""
     attempt = _AttemptInChild(worker.message_of(work.delivery), work.consumer, parent, is_async=loop is not None)
+    messages = map(worker.message_of, work.members)
+    attempt.set_members([_MemberInChild(message, attempt, index) for index, message in enumerate(messages)])
     attempt.time_limit_s = worker.time_limit_of(attempt)
     outcome: Outcome
     try:
@@ -167,7 +183,7 @@ def _handle(
         outcome = logged_failure(attempt, error)
     attempt.end()
     _flush_output()
-    if reports and isinstance(outcome, Failure) and not attempt.message.is_settled:
+    if reports and not attempt.members and isinstance(outcome, Failure) and not attempt.message.is_settled:
         parent.send(frames.Reporting())
         # The job may have left this process unable to send anything. Then the parent reports the failure.
         with suppress(Exception):

@@ -1,6 +1,6 @@
 """The protocol between a parent and its child: frames of JSON, each after its length.
 
-The child has one message at a time. So those that were fetched in advance stay with the parent, and lose nothing when a
+The child has one call at a time. So messages that were fetched in advance stay with the parent, and lose nothing when a
 child hangs or dies.
 """
 
@@ -50,6 +50,8 @@ class Work(Frame):
     subscription: str | None
     consumer: str
     delivery: Delivery
+    members: tuple[Delivery, ...] = ()
+    """The messages of a bulk call."""
 
 
 class Cancel(Frame):
@@ -70,6 +72,13 @@ class AwaitsSlot(Frame):
 
 class ExtendTimeLimit(Frame):
     seconds: float
+
+
+class MemberSettled(Frame):
+    """The function has settled a message of its bulk call. That message must not run again if the child dies."""
+
+    index: int
+    ending: Ending
 
 
 class Reporting(Frame):
@@ -103,7 +112,7 @@ class Ended(Frame):
 
 
 _decode = msgspec.json.Decoder(
-    Load | Ready | Work | Cancel | Stop | Progress | AwaitsSlot | ExtendTimeLimit | Reporting | Ended
+    Load | Ready | Work | Cancel | Stop | Progress | AwaitsSlot | ExtendTimeLimit | MemberSettled | Reporting | Ended
 ).decode
 
 

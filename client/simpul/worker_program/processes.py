@@ -34,6 +34,7 @@ from simpul.worker_program.frames import (
     Ended,
     ExtendTimeLimit,
     Load,
+    MemberSettled,
     Progress,
     Reader,
     Ready,
@@ -117,6 +118,9 @@ class _Child(asyncio.BufferedProtocol):
                 self.job.attempt.awaits_slot = frame.value
             elif isinstance(frame, ExtendTimeLimit) and self.job is not None:
                 self.job.attempt.extend_time_limit(frame.seconds)
+            elif isinstance(frame, MemberSettled) and self.job is not None:
+                member = self.job.attempt.members[frame.index]
+                member.message.is_settled, member.ending = True, frame.ending
             elif isinstance(frame, Reporting) and self.job is not None:
                 # From now on an extension may be refused, and a kill would lose the report.
                 self.job.attempt.message.is_settled, self.job.attempt.time_limit_s = True, None
@@ -139,6 +143,7 @@ class _Child(asyncio.BufferedProtocol):
         self.job, attempt = job, job.attempt
         job.share.began(attempt, self)
         work = Work(attempt.message.topic, attempt.message.subscription, attempt.worker_name, attempt.delivery)
+        work.members = tuple(member.delivery for member in attempt.members)
         self._transport.write(work.encoded())
 
     def interrupt(self, attempt: Delivery) -> None:
