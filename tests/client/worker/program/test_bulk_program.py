@@ -1,0 +1,81 @@
+"""Bulk workers under `simpul worker`: child processes, bursts, time limits and the stop timeout."""
+
+import pytest
+
+from tests.client.worker.program.shop import log_at_exit
+
+pytestmark = pytest.mark.slow
+
+PROGRAM = """
+from simpul import Retry
+
+def begin(messages):
+    values = [message.data for message in messages]
+    note(" ".join(values))
+    if "bad" in values:
+        raise ValueError("bad row")
+    if "crash" in values:
+        os._exit(3)
+    if "later" in values:
+        raise Retry(3000)
+    return 3000 if "hang" in values else 0
+
+def store(messages):
+    for message in messages:
+        if message.data == "bury":
+            message.bury()
+    time.sleep(begin(messages))
+
+async def store_async(messages):
+    await asyncio.sleep(begin(messages))
+
+sp, function = (AsyncSimpul(), store_async) if os.environ["POOL"] == "tasks" else (Simpul(), store)
+sp.topic(TOPIC).bulk_worker(max=3, linger=float(os.environ["LINGER"]), time_limit=float(os.environ["LIMIT"]))(function)
+"""
+POOLS = [
+    "threads",
+    pytest.param("tasks", marks=pytest.mark.release),
+    pytest.param("processes", marks=pytest.mark.release),
+]
+
+
+def start(shop, values, options, pool="processes", *, attempts=1, linger=3000, time_limit=3000):
+    shop.topic.configure(max_deliveries=attempts)
+    shop.topic.publish_many(values.split())
+    if pool == "processes":
+        options += " --processes 1"
+    return shop.start(PROGRAM, options, POOL=pool, LINGER=str(linger), LIMIT=str(time_limit))
+
+
+def dead(shop):
+    return sorted(letter.data for letter in shop.topic.peek("dead"))
+
+
+def test_child_process_reruns_only_unsettled_messages_after_an_error_or_a_crash(shop):
+    log = log_at_exit(start(shop, "a b c  d bury e  f bad g  bury crash h", "--burst"))
+    assert shop.ledger() == ["a b c", "d bury e", "f bad g", "f", "bad", "g", "bury crash h", "crash", "h"]
+    assert dead(shop) == ["bad", "bury", "bury", "crash"]
+    assert "may be handled again" not in log
+
+
+def test_burst_awaits_the_linger_and_retry_with_a_delay_applies_to_all(shop):
+    log_at_exit(start(shop, "a later", "--burst", attempts=2, linger=1))
+    assert shop.ledger() == ["a later"]
+    assert [message.attempts for message in shop.topic.peek("delayed")] == [1, 1]
+
+
+@pytest.mark.parametrize("pool", POOLS)
+def test_time_limit_of_a_bulk_call_fails_only_the_message_that_hangs(shop, pool):
+    log_at_exit(start(shop, "a hang b", "--burst", pool, time_limit=2))
+    assert shop.ledger() == ["a hang b", "a", "hang", "b"]
+    assert dead(shop) == ["hang"]
+
+
+@pytest.mark.parametrize("pool", POOLS)
+def test_stop_timeout_requeues_a_bulk_call_without_using_attempts(shop, pool):
+    worker = start(shop, "a hang b", "--stop-timeout 0", pool)
+    shop.wait_for("a hang b")
+    worker.terminate()
+    log_at_exit(worker)
+    left = shop.topic.peek("delayed") + shop.topic.peek("ready")
+    assert {message.data: message.attempts for message in left} == {"a": 0, "hang": 0, "b": 0}
