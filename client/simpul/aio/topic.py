@@ -235,12 +235,14 @@ class AsyncTopic(AsyncTopicAdmin[Data]):
 
         With `idle` it is temporary: it ends with its messages when nobody has used it for so many seconds, and it never
         makes a publish fail. Consume from the object that this returns. After the end, that raises an error with the
-        code subscription_unknown: subscribe again.
+        code subscription_unknown: subscribe again. A worker of this client does so by itself, and logs the gap, if an
+        outage has made its fetches fail for `idle` seconds.
         """
+        declared = self._client._declared
         if idle is None:
-            await self._client._run(self._client._declared.subscribe(self.name, subscription))
+            await self._client._run(declared.subscribe(self.name, subscription))
         else:
-            await self._client._run(topic_admin.subscribe(self.name, subscription, to_seconds(idle)))
+            await self._client._run(declared.subscribe_temporarily(self.name, subscription, to_seconds(idle)))
         return AsyncTopic(self._client, self.name, subscription, self._kind)
 
     async def unsubscribe(self, subscription: str, *, force: bool = False) -> int:

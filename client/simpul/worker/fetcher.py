@@ -15,6 +15,7 @@ from simpul.queue.topic_status import status_of
 from simpul.transport.request_id import new_request_id
 from simpul.worker.delivery import RETRY_PAUSE_S, Deliveries, Delivery
 from simpul.worker.health import Health
+from simpul.worker.temporary_subscription import TemporarySubscription
 
 WAIT_S = 20.0
 """How many seconds one request waits for messages."""
@@ -41,6 +42,7 @@ class Fetcher:
         self._consumer = consumer
         self._health = health
         self._pending: _PendingFetch | None = None
+        self._subscription = TemporarySubscription(self._client, self._topic)
         self._had_messages = True
         self.error: SimpulError | None = None
         """That of the last request."""
@@ -49,16 +51,20 @@ class Fetcher:
     async def fetch(self, max_messages: int) -> list[Delivery]:
         """The next messages. After an error it pauses, and returns none."""
         try:
+            await self._subscription.before_fetch()
             await self._client._send_settings(self._topic)
             self._pending = self._pending or _PendingFetch(max_messages, new_request_id(), steady_s())
-            fetched = await self._request(self._pending, WAIT_S if self._health.is_ok(self) else _FIRST_WAIT_S)
+            wait_s = WAIT_S if self._health.is_ok(self) else _FIRST_WAIT_S
+            fetched = await self._request(self._pending, min(wait_s, self._subscription.longest_wait_s))
         except SimpulError as error:
             self.error = error
+            self._subscription.on_error(error)
             self._health.on_error(self, error)
             self._deliveries.report(_NO_MESSAGES, error)
             await asyncio.sleep(RETRY_PAUSE_S)
             return []
         self.error = None
+        self._subscription.on_success()
         self._health.on_success(self)
         self._deliveries.report(_NO_MESSAGES, None)
         if not fetched and self._had_messages and self._topic.subscription is None:
