@@ -34,6 +34,8 @@ class Crew(NamedTuple):
     workers: Sequence[RegisteredWorker]
     pool: MakePool
     processes: int | None = None
+    concurrency: int | None = None
+    """The value of `--concurrency`, which the options of the workers already have."""
 
 
 @asynccontextmanager
@@ -103,6 +105,7 @@ async def run_crews(
     for crew in crews:
         for worker in crew.workers:
             start_checks.warn_of_other_clients(worker)
+            start_checks.compare_concurrency(worker, crew.processes, crew.concurrency)
     with _stopped_by_signal() if stop is None else nullcontext(stop) as stopping:
         _log.info("waiting for messages of %s", ", ".join(topics))
         # In a task of its own, the clean-up is outside of the caller's cancel scopes.

@@ -55,6 +55,8 @@ class WorkerOptions:
     is_visibility_named: bool = True
     eager_timeouts: bool = False
     bulk: BulkOptions | None = None
+    named_concurrency: int | None = None
+    """What the decorator has asked for. The command line may override it. Tasks have theirs in the `TaskTable`."""
 
     def __post_init__(self) -> None:
         if not isinstance(self.concurrency, int):
@@ -95,7 +97,13 @@ def options_of(
             *(topic.name, of_topic),
         )
     return WorkerOptions(
-        1 if concurrency is None else concurrency, visibility, time_limit, is_visibility_named, eager_timeouts, bulk
+        1 if concurrency is None else concurrency,
+        visibility,
+        time_limit,
+        is_visibility_named,
+        eager_timeouts,
+        bulk,
+        named_concurrency=concurrency,
     )
 
 
@@ -223,8 +231,12 @@ def register_task(
         tasks.add_fallback(task)
     else:
         tasks.add(task)
-    tasks.concurrencies[None if is_fallback else task.name] = options.concurrency
-    options = replace(options, concurrency=max(tasks.concurrencies.values()))
+    name = None if is_fallback else task.name
+    if concurrency is None:
+        tasks.concurrencies.pop(name, None)  # an earlier definition of the task may have named one
+    else:
+        tasks.concurrencies[name] = concurrency
+    options = replace(options, concurrency=max(tasks.concurrencies.values(), default=1), named_concurrency=None)
     _replace(worker, worker._replace(options=options))
 
 

@@ -66,6 +66,42 @@ def _location(function: object) -> str:
     return f"{os.path.normpath(code.co_filename)}:{code.co_firstlineno}" if code else type(function).__name__
 
 
+def compare_concurrency(worker: RegisteredWorker, processes: int | None, concurrency: int | None) -> None:
+    """Logs each explicit `concurrency` that does not apply. The arguments are the options of `simpul worker`."""
+    topic = worker.topic
+    flag, override = ("--processes", processes) if processes else ("--concurrency", concurrency)
+    slots = worker.options.concurrency
+    at_once = min(slots, worker.client._declared.value(topic, "concurrency") or slots)
+    for function, named in _named_concurrencies(worker).items():
+        if override is None and named < at_once:
+            warn_once(
+                (topic.name, function),
+                "%s: %s has concurrency=%d, but up to %d of its jobs run at once, because the tasks of a topic share "
+                "the largest value among them. To limit it, give it a topic of its own.",
+                topic.name,
+                function,
+                named,
+                at_once,
+            )
+        elif override is not None and named != override:
+            _log.info(
+                "%s: %s has concurrency=%d, but %s %d overrides that. For a limit that always holds, use "
+                "topic(name, concurrency=...).",
+                topic.name,
+                function,
+                named,
+                flag,
+                override,
+            )
+
+
+def _named_concurrencies(worker: RegisteredWorker) -> dict[str, int]:
+    if isinstance(worker.handler, TaskTable):
+        return {name or "the fallback task": named for name, named in worker.handler.concurrencies.items()}
+    named = worker.options.named_concurrency
+    return {} if named is None else {"the worker": named}
+
+
 def compare_visibility(worker: RegisteredWorker) -> Flow[None]:
     """Warns if the worker's default overrides a value that is stored for the topic."""
     topic, own = worker.topic, worker.options.visibility

@@ -92,7 +92,7 @@ def run_program(
         _require_distinct(workers)
     children = None if processes is None else Processes(program, processes, max_jobs, rerun=rerun)
     with program_runner() as runner:
-        run_despite_job_exits(runner, _run(workers, children, address, stop_options))
+        run_despite_job_exits(runner, _run(workers, children, concurrency, address, stop_options))
 
 
 def _require_distinct(workers: list[RegisteredWorker]) -> None:
@@ -105,6 +105,7 @@ def _require_distinct(workers: list[RegisteredWorker]) -> None:
 async def _run(
     workers: list[RegisteredWorker],
     processes: Processes | None,
+    concurrency: int | None,
     health_address: tuple[str, int] | None,
     stop_options: StopOptions,
 ) -> None:
@@ -120,7 +121,7 @@ async def _run(
             pool: MakePool = Tasks if is_async(group[0]) else Threads
             sender = await stack.enter_async_context(client if is_async(group[0]) else async_twin(client))
             crews.append(
-                Crew(sender, group, pool)
+                Crew(sender, group, pool, concurrency=concurrency)
                 if processes is None
                 else Crew(sender, group, processes.share, processes.count)
             )
