@@ -29,16 +29,23 @@ async def run_workers(
 
 @asynccontextmanager
 async def running_workers(
-    client: AsyncBaseClient, workers: Sequence[RegisteredWorker], pool: MakePool = Tasks
+    client: AsyncBaseClient,
+    workers: Sequence[RegisteredWorker],
+    pool: MakePool = Tasks,
+    *,
+    stop_timeout: Seconds | None = None,
 ) -> AsyncIterator[None]:
-    stop, is_leaving = asyncio.Event(), False  # workers that fail also set `stop`
+    stop, block_ended = asyncio.Event(), asyncio.Event()  # workers that fail also set `stop`
+    options = StopOptions.checked(stop_timeout, burst=False)._replace(block_ended=block_ended)
 
     def log_failure(task: asyncio.Task[None]) -> None:
         # The end of the block, which raises the error, may be days away.
-        if not is_leaving and not task.cancelled() and task.exception():
+        if not block_ended.is_set() and not task.cancelled() and task.exception():
             _log.error("The workers have stopped, and run no more jobs", exc_info=task.exception())
 
-    running = asyncio.create_task(run_crews([Crew(client, workers, pool)], stop=stop), name="simpul workers")
+    running = asyncio.create_task(
+        run_crews([Crew(client, workers, pool)], stop=stop, options=options), name="simpul workers"
+    )
     try:
         await asyncio.sleep(0)
         if running.done():
@@ -46,7 +53,7 @@ async def running_workers(
         running.add_done_callback(log_failure)
         yield
     finally:
-        is_leaving = True
+        block_ended.set()
         stop.set()
         with shielded():
             await running

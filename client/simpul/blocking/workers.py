@@ -53,12 +53,17 @@ def async_twin(client: BaseClient) -> AsyncSimpul:
 
 
 @contextmanager
-def running_workers(client: BaseClient, workers: Sequence[RegisteredWorker]) -> Iterator[None]:
+def running_workers(
+    client: BaseClient, workers: Sequence[RegisteredWorker], *, stop_timeout: Seconds | None = None
+) -> Iterator[None]:
     """The event loop has a thread of its own."""
     started, stop, ended = Future[None](), Future[None](), Future[None]()
 
     async def work() -> None:
-        async with async_twin(client) as twin, async_workers.running_workers(twin, workers, Threads):
+        async with (
+            async_twin(client) as twin,
+            async_workers.running_workers(twin, workers, Threads, stop_timeout=stop_timeout),
+        ):
             started.set_result(None)
             await asyncio.wrap_future(stop)
 

@@ -37,6 +37,7 @@ Arguments = ParamSpec("Arguments")
 Result = TypeVar("Result")
 
 _MAX_BACKOFF_S = 3600.0
+_STOP_POLL_S = 0.1
 
 
 @pickled_by_former_name
@@ -314,8 +315,9 @@ class RunningJob:
 
     async def _start_async(self, name: str, kind: str) -> Activity:
         self._check_before(name, kind)
-        if self._attempt.is_past_stop_timeout and kind != "cleanup":
-            await asyncio.Future()  # until the worker cancels the job, or ends its process
+        # The worker will cancel the job, end its process, or let it continue.
+        while self._attempt.is_past_stop_timeout and kind != "cleanup":  # noqa: ASYNC110 - the job may have other loops
+            await asyncio.sleep(_STOP_POLL_S)
         try:
             return self._start_activity(name, kind, asyncio.current_task())
         except RunEnded:

@@ -21,7 +21,7 @@ from simpul.worker.heartbeat import Heartbeat, heartbeats_for
 from simpul.worker.registration import RegisteredWorker
 from simpul.worker.sender import Sender
 from simpul.worker.stop_options import UNTIL_STOPPED, StopOptions
-from simpul.worker.stop_timeout import end_running_jobs
+from simpul.worker.stop_timeout import end_running_jobs, interrupt_running_jobs
 from simpul.worker.worker import Worker
 
 _log = logging.getLogger("simpul")
@@ -172,9 +172,14 @@ async def _run_workers(
         task.add_done_callback(on_done)
     try:
         await stop.wait()
-        _, late = await asyncio.wait(by_task, timeout=options.timeout_s)
-        if late:
-            await end_running_jobs([by_task[task] for task in late], services.aclose, next(iter(errors), None))
+        if options.block_ended is not None:
+            await _until_set_or_done(options.block_ended, list(by_task))
+        _, pending = await asyncio.wait(by_task, timeout=options.timeout_s)
+        late = [by_task[task] for task in pending]
+        if late and options.block_ended is not None:
+            await interrupt_running_jobs(late)
+        elif late:
+            await end_running_jobs(late, services.aclose, next(iter(errors), None))
     except asyncio.CancelledError:
         # A second cancellation does not wait for the jobs.
         for task in tasks:
@@ -185,3 +190,12 @@ async def _run_workers(
         await asyncio.gather(*tasks, return_exceptions=True)
     if errors:
         raise errors[0]
+
+
+async def _until_set_or_done(event: asyncio.Event, tasks: Sequence[asyncio.Task[None]]) -> None:
+    waiting = asyncio.create_task(event.wait())
+    try:
+        for task in tasks:
+            await asyncio.wait([waiting, task], return_when=asyncio.FIRST_COMPLETED)
+    finally:
+        waiting.cancel()

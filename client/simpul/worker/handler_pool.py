@@ -84,6 +84,7 @@ class HandlerPool(ABC):
         """Interrupt these functions for the stop timeout."""
         for delivery in deliveries:
             if delivery.interruption is None and delivery in self._running:
+                delivery.is_past_stop_timeout = True
                 delivery.interruption = WorkerStopped("The worker's stop timeout has expired.")
                 self.interrupt(delivery)
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from typing import NamedTuple
 
 from simpul.common.seconds import Seconds, require_seconds
@@ -13,6 +14,8 @@ class StopOptions(NamedTuple):
     """How long running jobs may continue once the workers stop."""
     burst: bool = False
     """Whether the workers stop when they have no work left."""
+    block_ended: asyncio.Event | None = None
+    """Only for `running_workers`, whose timeout counts from this event, and never ends the process."""
 
     @classmethod
     def checked(cls, stop_timeout: Seconds | None, burst: bool) -> StopOptions:

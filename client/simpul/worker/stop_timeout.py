@@ -5,6 +5,8 @@
 2. Child processes that still run a job are killed, with their process groups.
 3. Any other function can only be stopped by the end of this process. Its job is requeued with a delay that outlasts the
    process, and its locks expire. The descendants of the process are killed last.
+
+`running_workers` is part of another program, so it takes only the first step, and then awaits the remaining jobs.
 """
 
 from __future__ import annotations
@@ -17,6 +19,7 @@ from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from typing import NoReturn
 
+from simpul.worker.delivery import Delivery
 from simpul.worker.job_processes import exit_with_descendants
 from simpul.worker.worker import Worker
 
@@ -33,11 +36,7 @@ async def end_running_jobs(
     workers: Sequence[Worker], stop_services: Callable[[], Awaitable[None]], error: BaseException | None
 ) -> None:
     """Returns only if all functions have ended. `error` is why the workers stop, unless they were asked to."""
-    for worker in workers:
-        worker.dispatcher.stop_running()
-    with suppress(TimeoutError):
-        async with asyncio.timeout(UNWIND_S):
-            await _until_functions_end(workers)
+    await _unwind(workers)
     await _until_functions_end([worker for worker in workers if worker.dispatcher.handlers.kill_running()])
     if not any(worker.dispatcher.dispatched for worker in workers):
         return
@@ -47,6 +46,34 @@ async def end_running_jobs(
     if error is not None:
         _log.error("The worker has failed: %s", error)
     await _requeue_and_exit(workers, 0 if error is None else 1)
+
+
+async def interrupt_running_jobs(workers: Sequence[Worker]) -> None:
+    """Kills nothing. The functions that do not end in time continue under their own time limits."""
+    time_limits = {delivery: delivery.time_limit_s for delivery in _running(workers)}
+    await _unwind(workers)
+    for delivery in _running(workers):
+        delivery.time_limit_s = time_limits.get(delivery)
+        if delivery.interruption is None:
+            # A busy pool defers its cancel, perhaps for ever, so it must not wait for that at its next step.
+            delivery.is_past_stop_timeout = False
+        _log.warning(
+            "%s cannot be stopped, so the end of running_workers() waits for it beyond the stop timeout. Call "
+            "current_job().check() in long blocking work, or run the job with `simpul worker --stop-timeout`.",
+            delivery,
+        )
+
+
+def _running(workers: Sequence[Worker]) -> list[Delivery]:
+    return [delivery for worker in workers for delivery in worker.dispatcher.handlers.running()]
+
+
+async def _unwind(workers: Sequence[Worker]) -> None:
+    for worker in workers:
+        worker.dispatcher.stop_running()
+    with suppress(TimeoutError):
+        async with asyncio.timeout(UNWIND_S):
+            await _until_functions_end(workers)
 
 
 async def _until_functions_end(workers: Sequence[Worker]) -> None:

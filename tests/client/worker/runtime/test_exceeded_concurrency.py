@@ -8,7 +8,7 @@ from tests.client.worker.running import workers_of
 @pytest.mark.parametrize(
     ("own", "of_topic", "warnings"), [(1, None, 1), (2, 3, 1), (None, None, 0), (4, None, 0), (1, 1, 0)]
 )
-async def test_task_concurrency_warns_only_if_explicit_and_exceeded(sp, name, caplog, own, of_topic, warnings):
+async def test_task_concurrency_warns_only_if_explicit_and_exceeded(sp, name, caplog, *, own, of_topic, warnings):
     topic = sp.topic(name(), concurrency=of_topic)
     sp.task(topic, name="export", concurrency=own)(lambda: None)
     sp.task(topic, name="mail", concurrency=4)(lambda: None)
