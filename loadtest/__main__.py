@@ -23,6 +23,7 @@ NAMES = (
     "peers",
     "node",
     "jobs",
+    "bulk",
     "steps",
     "sleeps",
     "children",

@@ -31,7 +31,8 @@ def test_every_public_name_has_a_docstring(kind: type) -> None:
 
 
 def test_errors_that_are_spoken_of_can_be_imported_from_the_package() -> None:
-    members = [member for kind in CLASSES for member in (kind, *vars(kind).values())]
+    kinds = [*CLASSES, *simpul.Topic.__bases__]
+    members = [member for kind in kinds for member in (kind, *vars(kind).values())]
     words = {word for member in members for word in re.findall(r"\w+", inspect.getdoc(member) or "")}
     named = {word for word in words if isinstance(getattr(errors, word, None), type)}
     assert {"LockHeld", "OperationRefused"} <= named

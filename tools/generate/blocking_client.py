@@ -20,6 +20,7 @@ _WORDS = {
     r"# blocking only: ": "",
     r"\bawait ((?:self\._)?function)(\(.*\))": r"function_checks.finished(\1, \1\2)",
     r"\bawait ": "",
+    r"-> AbstractAsyncContextManager": "-> AbstractContextManager",
     r"\bAsync(?=[A-Z])": "",
     r"\b(Awaitable|Coroutine), ": "",
     r"\bAwaitable\[(\w+)\]": r"\1",
@@ -65,5 +66,5 @@ def _without_parentheses(text: str) -> str:
 
 FILES = {
     f"client/simpul/blocking/{name}.py": partial(_blocking_module, name)
-    for name in ("atomic", "cache_client", "cached", "client", "lock", "task", "topic")
+    for name in ("atomic", "cache_client", "cached", "client", "lock", "message", "task", "topic", "topic_admin")
 }

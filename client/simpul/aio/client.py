@@ -335,15 +335,16 @@ class AsyncSimpul(AsyncCacheClient):
 
         await run_workers(self, self._workers, stop_timeout, burst)
 
-    # blocking only: def running_workers(self) -> AbstractContextManager[None]:
-    def running_workers(self) -> AbstractAsyncContextManager[None]:  # async only
+    def running_workers(self, *, stop_timeout: Seconds | None = None) -> AbstractAsyncContextManager[None]:
         """Run the workers in the background until the end of the `async with` block, for example in a web server.
 
         This installs no signal handlers. The end of the block stops the workers as SIGTERM stops `run_workers`.
+        `stop_timeout` seconds later, running jobs are interrupted, and requeued without using an attempt. Nothing is
+        killed: a job that cannot be stopped is awaited, with a warning.
         """
         from simpul.aio.workers import running_workers  # noqa: PLC0415 - most programs have no workers
 
-        return running_workers(self, self._workers)
+        return running_workers(self, self._workers, stop_timeout=stop_timeout)
 
     async def topics(self, prefix: str = "", *, sort: TopicOrder = "name", max: int = 100) -> list[ListedTopic]:
         """Up to `max` topics whose names begin with `prefix`, with the number of their messages in each state.

@@ -19,7 +19,7 @@ import msgspec
 from simpul.api_types import ScheduleRequest
 from simpul.common.clock import steady_s
 from simpul.error import NoAnswer, SimpulError
-from simpul.errors import ScopeMissing
+from simpul.errors import ScopeMissing, TopicInUse
 from simpul.queue import schedules, topic_admin, topic_settings
 from simpul.queue.message import Source
 from simpul.transport.call import Call, Flow
@@ -91,6 +91,8 @@ class Declarations:
         self._kept: dict[_Declared, Callable[[], Flow[bool]]] = {}
         """How to restore each declaration. The flow returns whether it was absent."""
         self._due: set[_Declared] = set()
+        self._idle_s: dict[_Queue, float] = {}
+        """The `idle` of each temporary subscription. Only its worker restores it."""
 
     # -- settings
 
@@ -155,6 +157,28 @@ class Declarations:
         yield from topic_admin.subscribe(topic, subscription)
         yield from self._keep_subscription(topic, subscription)
 
+    def subscribe_temporarily(self, topic: str, subscription: str, idle_s: float) -> Flow[None]:
+        yield from topic_admin.subscribe(topic, subscription, idle_s)
+        self._idle_s[topic, subscription] = idle_s
+
+    def idle_of(self, source: Source) -> float | None:
+        return self._idle_s.get((source.name, source.subscription))
+
+    def resubscribe(self, source: Source) -> Flow[bool]:
+        """Restores a temporary subscription and its settings. Returns False if this program has unsubscribed."""
+        idle_s = self.idle_of(source)
+        if source.subscription is None or idle_s is None:
+            return False
+        yield from topic_admin.subscribe(source.name, source.subscription, idle_s)
+        if settings := self._settings.get((source.name, source.subscription)):
+            try:
+                yield from topic_settings.apply(source.name, source.subscription, settings)
+            except (ScopeMissing, TopicInUse) as error:
+                _log.error(
+                    "The subscription %s of %s has lost its settings: %s", source.subscription, source.name, error
+                )
+        return True
+
     def _keep_subscription(self, topic: str, subscription: str) -> Flow[None]:
         restore = partial(topic_admin.subscribe, topic, subscription)
         return self._keep(_Declared(_Kind.SUBSCRIPTION, topic, subscription), restore)
@@ -164,6 +188,7 @@ class Declarations:
         for kind in (_Kind.SUBSCRIPTION, _Kind.SUBSCRIPTION_SETTINGS):
             self._kept.pop(_Declared(kind, topic, subscription), None)
         self._settings.pop((topic, subscription), None)
+        self._idle_s.pop((topic, subscription), None)
         return purged
 
     def schedule(self, topic: str, request: ScheduleRequest) -> Flow[list[datetime]]:
