@@ -7372,6 +7372,131 @@ paths:
           maxItems: 32
       tags:
       - Events
+  /cache/correct-rate-limit:
+    post:
+      operationId: correctRateLimit
+      summary: Replace the estimated cost of an allowed request by the real one.
+      description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
+
+
+        Needs the scope `cache:write` for `key`.'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/CorrectRateLimitRequest'
+            examples:
+              '1':
+                value:
+                  key: model
+                  per_ms: 60000
+                  admitted_ms: 1763890000123
+                  change: 50
+                  request_id: fix-7
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/RateLimitCorrected'
+              examples:
+                '1':
+                  value:
+                    applied: 50
+        '400':
+          description: 'Refused: `request_malformed`, `body_not_json`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '401':
+          description: 'Refused: `key_missing`, `key_unknown`, `key_expired`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '403':
+          description: 'Refused: `origin_foreign`, `scope_missing`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '408':
+          description: 'Refused: `request_timeout`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '413':
+          description: 'Refused: `body_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '415':
+          description: 'Refused: `encoding_unsupported`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '421':
+          description: 'Refused: `host_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '422':
+          description: 'Refused: `field_invalid`, `field_missing`, `field_unknown`, `request_id_reused`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '429':
+          description: 'Refused: `quota_exceeded`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '431':
+          description: 'Refused: `head_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '500':
+          description: 'Refused: `internal_error`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '503':
+          description: 'Refused: `connections_full`, `buffers_full`, `keys_unconfirmed`, `store_unavailable`, `store_busy`,
+            `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`, `store_disk_failed`, `store_unsettled`,
+            `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`, `script_absent`,
+            `clock_ahead`, `fence_missing`, `fence_stale`, `generation_delayed`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '504':
+          description: 'Refused: `outcome_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      parameters:
+      - name: Idempotency-Key
+        in: header
+        description: 'Replaces `request_id`: a repeat of the request gets the result of the first one.'
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 512
+          pattern: ^[!-~]+$
+      tags:
+      - Caches
   /cache/expire:
     post:
       operationId: expireValue
@@ -8363,6 +8488,7 @@ paths:
                     allowed: true
                     remaining: 99
                     retry_after_ms: 0
+                    admitted_ms: 1763890000123
         '400':
           description: 'Refused: `request_malformed`, `body_not_json`.'
           content:
@@ -8495,6 +8621,7 @@ paths:
                     - 9
                     - 999
                     retry_after_ms: 0
+                    admitted_ms: 1763890000123
         '400':
           description: 'Refused: `request_malformed`, `body_not_json`.'
           content:
@@ -15982,6 +16109,53 @@ components:
       - topic
       - subscription
       additionalProperties: false
+    CorrectRateLimitRequest:
+      type: object
+      description: Which cost to correct, and by how much.
+      properties:
+        key:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: What is limited, as in /cache/rate-limit.
+        per_ms:
+          type: integer
+          minimum: 1
+          maximum: 2678400000
+          format: int64
+          description: Length of the window in milliseconds.
+        admitted_ms:
+          type: integer
+          minimum: 0
+          maximum: 4503599627370496
+          format: int64
+          description: From the response that allowed the cost; 0 if that had none.
+        change:
+          type: integer
+          minimum: -1000000000
+          maximum: 1000000000
+          format: int64
+          description: The real cost minus the estimated one.
+        request_id:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Use one id for each cost, so that it is corrected once.
+        name:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: The name of a limit in /cache/rate-limits.
+      required:
+      - key
+      - per_ms
+      - admitted_ms
+      - change
+      - request_id
+      additionalProperties: false
     ExpireRequest:
       type: object
       description: Which value, and when it expires.
@@ -19528,6 +19702,16 @@ components:
       required:
       - unsubscribed
       - purged
+    RateLimitCorrected:
+      type: object
+      description: How the count has changed.
+      properties:
+        applied:
+          type: integer
+          format: int64
+          description: The part of `change` that was made; 0 for a refund that comes too late.
+      required:
+      - applied
     ExpirySet:
       type: object
       description: The value has the new lifetime.
@@ -19728,7 +19912,7 @@ components:
         remaining:
           type: integer
           format: int64
-          description: How much the window allows after this request.
+          description: How much the window allows after this request, at the reserved time if there is one.
         retry_after_ms:
           type: integer
           format: int64
@@ -19738,6 +19922,10 @@ components:
           format: int64
           description: 'Only with `reserve_within_ms`: milliseconds until the reserved time; 0 if there is nothing to wait
             for.'
+        admitted_ms:
+          type: integer
+          format: int64
+          description: 'Only if a cost was counted: the time at which it counts, for /cache/correct-rate-limit.'
       required:
       - allowed
       - remaining
@@ -19754,7 +19942,8 @@ components:
           items:
             type: integer
             format: int64
-          description: How much each limit allows after this request, in the order of `limits`.
+          description: How much each limit allows after this request, at the reserved time if there is one, in the order of
+            `limits`.
         retry_after_ms:
           type: integer
           format: int64
@@ -19764,6 +19953,10 @@ components:
           format: int64
           description: 'Only with `reserve_within_ms`: milliseconds until the reserved time; 0 if there is nothing to wait
             for.'
+        admitted_ms:
+          type: integer
+          format: int64
+          description: 'Only if a cost was counted: the time at which it counts, for /cache/correct-rate-limit.'
       required:
       - allowed
       - remaining

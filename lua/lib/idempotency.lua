@@ -11,6 +11,8 @@ Idempotency.fingerprint_at, Idempotency.reply_at = 1, 2
 Idempotency.callers_at = 3
 -- That of deliveries may have how often they were sent again, and the callers that did not receive them (see queue.undeliver).
 Idempotency.repeats_at, Idempotency.callers_gone_at = 3, 4
+-- That of a rate limit has the time of the admission instead (see cache/lib/admission).
+Idempotency.admitted_at = 3
 
 -- The first reply to this request id, if there was one. The second value is true for a refusal: the id belongs to another
 -- request. The fingerprint covers the whole request, so it distinguishes them.

@@ -60,6 +60,7 @@ function SlidingWindow.admit(window, count, reserved_ms)
 end
 
 -- Adds an admission to a log that has a key of its own, and drops the entries that no longer count at a reserved time.
+-- Returns the sum of the window that ends with the admission.
 function SlidingWindow.store_admission(key, window, count, reserved_ms)
   if reserved_ms then
     window.log, window.sum = entries_since(window.log, reserved_ms - window.per_ms)
@@ -67,6 +68,30 @@ function SlidingWindow.store_admission(key, window, count, reserved_ms)
   local packed, ends_at = SlidingWindow.admit(window, count, reserved_ms)
   -- Redis may count the TTL from the start of the script, which is before `now_ms`. So the log is kept a second longer.
   redis.call("SET", key, packed, "PX", string.format("%.0f", ends_at - window.now_ms + 1000))
+  return window.sum + count
+end
+
+-- Adds a count whether or not it fits, at the later of now and the last reservation.
+function SlidingWindow.store_charge(key, window, count)
+  local is_reserved = window.reserved_until and window.reserved_until > window.now_ms
+  SlidingWindow.store_admission(key, window, count, is_reserved and window.reserved_until or nil)
+end
+
+-- Takes up to `count` out of the entry of an admission, if the log still has it, and returns how much it took. Any other entry
+-- leaves the window at another time, so a refund out of it would let a window exceed the limit.
+function SlidingWindow.store_refund(key, window, admitted_ms, count)
+  local log, slot_ms = window.log, window.per_ms / slots
+  for at = 1, #log, 2 do
+    local entry_ms, entry_count = log[at], log[at + 1]
+    if entry_ms >= admitted_ms and math.floor(entry_ms / slot_ms) == math.floor(admitted_ms / slot_ms) then
+      local refunded = math.min(count, entry_count)
+      log[at + 1] = entry_count - refunded
+      local packed = window.reserved_until and cmsgpack.pack(log, window.reserved_until) or cmsgpack.pack(log)
+      redis.call("SET", key, packed, "KEEPTTL")
+      return refunded
+    end
+  end
+  return 0
 end
 
 return SlidingWindow

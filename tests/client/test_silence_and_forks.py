@@ -78,6 +78,11 @@ async def subscription(client, name):
     await done(client.topic(name).unsubscribe("audit"))
 
 
+async def corrected_cost(client, name):
+    verdict = await done(client.rate_limits(name, [RateLimit(1000, per=60), RateLimit(1000, per=120)]))
+    await done(client.correct_rate_limit(verdict.receipt, cost=0))
+
+
 def single_calls(kind, target):
     """An operation for each public coroutine of the class that no scenario covers."""
 
@@ -122,6 +127,7 @@ OPERATIONS = {
     **LEASING,
     "invalidate": lambda client, name: client.invalidate(name),
     "rate_limits": lambda client, name: client.rate_limits(name, [RateLimit(1, per=60)]),
+    "correct_rate_limit": corrected_cost,
     "rerun": lambda client, name: client.topic(name).rerun([name], step="step"),
     "search": lambda client, name: client.topic(name).search(name),
     "configure": lambda client, name: client.topic(name).configure(max_deliveries=3),

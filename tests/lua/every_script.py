@@ -86,6 +86,15 @@ MUTATIONS: dict[str, Once] = {
         items=[{"limit": 9, "per_ms": 60_000, "cost": 1, "is_short_of_memory": ""}],
         request_id=rid,
     ),
+    "cache.rate_limits_with_time": lambda run, rid: run.call(
+        "cache.rate_limits_with_time",
+        "limited",
+        items=[{"limit": 9, "per_ms": 60_000, "cost": 1, "is_short_of_memory": ""}],
+        request_id=rid,
+    ),
+    "cache.correct_rate_limit": lambda run, rid: run.call(
+        "cache.correct_rate_limit", "limited", per_ms=60_000, admitted_ms=0, change=1, request_id=rid
+    ),
     "cache.reset_rate_limit": lambda run, rid: run.call("cache.reset_rate_limit", "limited", request_id=rid),
     "cache.invalidate": lambda run, rid: run.invalidate("k", "none", request_id=rid),
     "atomic.apply": lambda run, rid: groups.apply(

@@ -13,7 +13,15 @@ from simpul.cache import cache_calls, filling, listing
 from simpul.cache.cache_calls import Entry
 from simpul.cache.caching import Caching
 from simpul.cache.changes import changes
-from simpul.cache.rate_limit import RateLimit, RateLimitsVerdict, RateVerdict, rate_limit, rate_limits, reset_rate_limit
+from simpul.cache.rate_limit import (
+    RateLimit,
+    RateLimitsVerdict,
+    RateVerdict,
+    correct_rate_limit,
+    rate_limit,
+    rate_limits,
+    reset_rate_limit,
+)
 from simpul.cache.writer import require_ttl
 from simpul.common.argument_names import explains_arguments
 from simpul.common.cancellation import shielded
@@ -228,6 +236,14 @@ class AsyncCacheClient(AsyncBaseClient):
         `key`, `request_id` and `wait` work as in `rate_limit`.
         """
         return await self._run(rate_limits(key, limits, request_id, wait=wait))
+
+    async def correct_rate_limit(self, receipt: str | None, *, cost: int, name: str | None = None) -> int:
+        """Replace the estimated cost of an allowed call by the real `cost`, once. `receipt` is `verdict.receipt`.
+
+        After `rate_limits`, it corrects each limit with this `name`, which is needed unless all have the same name and
+        cost. Returns the largest change of a count: negative for a refund, and 0 if that came too late.
+        """
+        return await self._run(correct_rate_limit(receipt, cost, name))
 
     async def reset_rate_limit(self, key: str, *, per: Seconds, name: str | None = None) -> bool | None:
         """Forget the count for this `key`, `per` and `name`, as after a successful login. Callers that already sleep

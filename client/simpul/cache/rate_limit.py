@@ -3,25 +3,28 @@
 from __future__ import annotations
 
 import math
+import operator
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import KW_ONLY, dataclass
+from typing import SupportsIndex
 
 import msgspec
 
 from simpul import api_types
+from simpul.cache.rate_receipt import WithReceipt, attach_receipt, corrections
 from simpul.common.name_template import fitted
 from simpul.common.payload import plain
 from simpul.common.seconds import Seconds, seconds_to_wait, to_ms
 from simpul.common.warn_once import warn_once
-from simpul.errors import FieldUnknown, NotFound, ScriptAbsent
+from simpul.errors import FieldUnknown, NotFound, RequestIdReused, ScriptAbsent
 from simpul.transport.call import Flow, call
 from simpul.transport.flow_driver import Sleep
 from simpul.transport.request_id import new_request_id
 
 
 @dataclass(frozen=True)
-class RateVerdict:
+class RateVerdict(WithReceipt):
     """The result of `rate_limit`. It is true if the call is allowed."""
 
     allowed: bool
@@ -50,7 +53,7 @@ class RateLimit:
 
 
 @dataclass(frozen=True)
-class RateLimitsVerdict:
+class RateLimitsVerdict(WithReceipt):
     """The result of `rate_limits`. It is true if the call is allowed."""
 
     allowed: bool
@@ -75,11 +78,15 @@ def rate_limit(
         request_id=new_request_id() if request_id is None else request_id,
         reserve_within_ms=wait_ms,
     )
+    sent = call(request) if request_id is None else call(request).with_reused_id()
     with _needing("rate_limit with `wait`", "0.11.0") if wait_ms else _needing("rate_limit", "0.6.0"):
-        reply = yield call(request) if request_id is None else call(request).with_reused_id()
+        reply = yield sent
     verdict = msgspec.json.decode(reply.body, type=api_types.RateVerdict)
     yield from _wait_for_reservation(request.key, verdict, wait)
-    return RateVerdict(verdict.allowed, verdict.remaining, verdict.retry_after_ms / 1000)
+    result = RateVerdict(verdict.allowed, verdict.remaining, verdict.retry_after_ms / 1000)
+    if verdict.allowed:
+        attach_receipt(result, sent.body, verdict.admitted_ms)
+    return result
 
 
 def rate_limits(
@@ -93,11 +100,33 @@ def rate_limits(
         request_id=new_request_id() if request_id is None else request_id,
         reserve_within_ms=_reserve_within_ms(wait),
     )
+    sent = call(request) if request_id is None else call(request).with_reused_id()
     with _needing("rate_limits", "0.12.0"):
-        reply = yield call(request) if request_id is None else call(request).with_reused_id()
+        reply = yield sent
     verdict = msgspec.json.decode(reply.body, type=api_types.RateLimitsVerdict)
     yield from _wait_for_reservation(request.key, verdict, wait)
-    return RateLimitsVerdict(verdict.allowed, list(verdict.remaining), verdict.retry_after_ms / 1000)
+    result = RateLimitsVerdict(verdict.allowed, list(verdict.remaining), verdict.retry_after_ms / 1000)
+    if verdict.allowed:
+        attach_receipt(result, sent.body, verdict.admitted_ms)
+    return result
+
+
+def correct_rate_limit(receipt: str | None, cost: int, name: str | None) -> Flow[int]:
+    if not isinstance(cost, SupportsIndex):
+        raise TypeError(f"cost: {cost!r} is not an integer")
+    if cost < 0:
+        raise ValueError(f"cost: {cost} is negative. Give the real cost, not its difference from the estimate.")
+    sent_name = None if name is None else msgspec.to_builtins(_fitted_key(name))
+    changes = []
+    for request in corrections(receipt, operator.index(cost), sent_name):
+        try:
+            with _needing("correct_rate_limit", "0.13.0"):
+                reply = yield call(request).with_reused_id()
+        except RequestIdReused as error:
+            error.add_note("This receipt was already corrected to another cost. Correct each call once.")
+            raise
+        changes.append(msgspec.json.decode(reply.body, type=api_types.RateLimitCorrected).applied)
+    return max(changes, key=abs)
 
 
 def reset_rate_limit(key: str, per: Seconds, name: str | None) -> Flow[bool | None]:

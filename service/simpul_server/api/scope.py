@@ -17,7 +17,7 @@ VERBS = {
     "queue:consume": "consume, acknowledge and requeue messages",
     "queue:manage": "change, pause, purge and delete topics, and move their messages",
     "cache:read": "read values",
-    "cache:write": "store and remove values, and read them",
+    "cache:write": "store, remove and read values; use, correct and reset rate limits",
     "cluster:read": "see nodes, script sets, settings and metrics",
     "cluster:operate": "change settings, script sets, keys and tenants",
 }

@@ -15,11 +15,13 @@ from simpul_server.error_registry import FieldInvalid, RequestIdReused, StoreNea
 from simpul_server.keys import Place
 from simpul_server.limits import LEASE_MS_SHORT, PER_MS_MAX, RATE_MAX
 from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 
 RATE_LIMIT = Script("cache.rate_limit", rank=Rank.BEGINNING)
 ADMISSION_BYTES = 400
 """About how much memory an admission needs at most, with a new log and the outcome of a request id."""
+EXAMPLE_ADMITTED_MS = 1_763_890_000_123
 _NAME_MARK = b"\1"
 """Separates the key from the name of a limit. Neither can contain it."""
 
@@ -47,11 +49,13 @@ class RateVerdict(msgspec.Struct):
     allowed: bool
     """Whether the cost was counted. If not, nothing was."""
     remaining: int
-    """How much the window allows after this request."""
+    """How much the window allows after this request, at the reserved time if there is one."""
     retry_after_ms: int
     """Milliseconds until this cost is allowed, unless others use the room first; 0 if it was allowed."""
     delay_ms: int | UnsetType = UNSET
     """Only with `reserve_within_ms`: milliseconds until the reserved time; 0 if there is nothing to wait for."""
+    admitted_ms: int | UnsetType = UNSET
+    """Only if a cost was counted: the time at which it counts, for /cache/correct-rate-limit."""
 
 
 def place_of_count(caches: CacheContext, key: str, per_ms: int, name: bytes = b"") -> Place:
@@ -77,7 +81,12 @@ def check_cost(field: str, cost: int, limit: int) -> None:
     ),
     needs=(Need("cache:write", "key"),),
     errors=(StoreNearlyFull,),
-    examples=(Example({"key": "api:ada", "limit": 100, "per_ms": 60_000}, RateVerdict(True, 99, 0)),),
+    examples=(
+        Example(
+            {"key": "api:ada", "limit": 100, "per_ms": 60_000},
+            RateVerdict(True, 99, 0, admitted_ms=EXAMPLE_ADMITTED_MS),
+        ),
+    ),
 )
 async def rate_limit(caches: CacheContext, request: RateLimitRequest) -> RateVerdict:
     """Count a request against a limit for a sliding window, or say when there is room for it."""
@@ -96,6 +105,7 @@ async def rate_limit(caches: CacheContext, request: RateLimitRequest) -> RateVer
         cost=request.cost,
         is_short_of_memory=1 if memory_refusal else b"",
         reserve_within_ms=request.reserve_within_ms or b"",
+        with_time=1 if caches.scripts.supports(capabilities.ADMISSION_TIMES) else b"",
     )
     if reply.code == "request_id_reused":
         raise RequestIdReused(request_id=request.request_id)
@@ -104,4 +114,5 @@ async def rate_limit(caches: CacheContext, request: RateLimitRequest) -> RateVer
     if reply.is_allowed and memory.points_above is not None:
         memory.meter.count(ADMISSION_BYTES)
     delay_ms = UNSET if request.reserve_within_ms is UNSET else reply.delay_ms
-    return RateVerdict(bool(reply.is_allowed), reply.remaining, reply.retry_after_ms, delay_ms)
+    admitted_ms = reply.admitted_ms or UNSET
+    return RateVerdict(bool(reply.is_allowed), reply.remaining, reply.retry_after_ms, delay_ms, admitted_ms)

@@ -11,14 +11,16 @@ from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import ADMITTED
 from simpul_server.api.scope import Need
 from simpul_server.cache.context import CacheContext
-from simpul_server.cache.rate_limit import ADMISSION_BYTES, check_cost, place_of_count
+from simpul_server.cache.rate_limit import ADMISSION_BYTES, EXAMPLE_ADMITTED_MS, check_cost, place_of_count
 from simpul_server.error_registry import FieldInvalid, RequestIdReused, StoreNearlyFull
 from simpul_server.keys import Place
 from simpul_server.limits import LEASE_MS_SHORT, PER_MS_MAX, RATE_LIMITS_MAX, RATE_MAX
 from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 
 RATE_LIMITS = Script("cache.rate_limits", rank=Rank.BEGINNING)
+RATE_LIMITS_WITH_TIME = Script("cache.rate_limits_with_time", rank=Rank.BEGINNING)
 
 
 class RateLimit(msgspec.Struct, forbid_unknown_fields=True):
@@ -53,11 +55,13 @@ class RateLimitsVerdict(msgspec.Struct):
     allowed: bool
     """Whether all costs were counted. If not, none was."""
     remaining: list[int]
-    """How much each limit allows after this request, in the order of `limits`."""
+    """How much each limit allows after this request, at the reserved time if there is one, in the order of `limits`."""
     retry_after_ms: int
     """Milliseconds until all costs are allowed, unless others use the room first; 0 if they were allowed."""
     delay_ms: int | UnsetType = UNSET
     """Only with `reserve_within_ms`: milliseconds until the reserved time; 0 if there is nothing to wait for."""
+    admitted_ms: int | UnsetType = UNSET
+    """Only if a cost was counted: the time at which it counts, for /cache/correct-rate-limit."""
 
 
 def _is_short(limit: RateLimit) -> bool:
@@ -77,7 +81,7 @@ def _is_short(limit: RateLimit) -> bool:
     examples=(
         Example(
             {"key": "api:bob", "limits": [{"limit": 10, "per_ms": 1_000}, {"limit": 1_000, "per_ms": 3_600_000}]},
-            RateLimitsVerdict(True, [9, 999], 0),
+            RateLimitsVerdict(True, [9, 999], 0, admitted_ms=EXAMPLE_ADMITTED_MS),
         ),
     ),
 )
@@ -93,8 +97,9 @@ async def rate_limits(caches: CacheContext, request: RateLimitsRequest) -> RateL
     for limit in request.limits:
         is_short_of_memory = memory_refusal and not _is_short(limit)
         items += (limit.limit, limit.per_ms, limit.cost, 1 if is_short_of_memory else b"")
+    has_time = caches.scripts.supports(capabilities.ADMISSION_TIMES)
     reply = await caches.scripts.call(
-        RATE_LIMITS,
+        RATE_LIMITS_WITH_TIME if has_time else RATE_LIMITS,
         partition,
         identity_of(RATE_LIMITS.name, request, request.request_id),
         keys=[partition.rate_window + place.name_in_keys for place in places],
@@ -110,6 +115,8 @@ async def rate_limits(caches: CacheContext, request: RateLimitsRequest) -> RateL
     verdict = RateLimitsVerdict(bool(reply.is_allowed), reply.remaining, 0 if reply.is_allowed else reply.wait_ms)
     if request.reserve_within_ms is not UNSET:
         verdict.delay_ms = reply.wait_ms if reply.is_allowed else 0
+    if has_time and reply.admitted_ms:
+        verdict.admitted_ms = reply.admitted_ms
     return verdict
 
 

@@ -102,6 +102,14 @@ class Rounds:
         self.post("/cache/increment", key=self.name(), **short)
         self.post("/cache/rate-limit", key=self.name(), limit=1, per_ms=SHORT_MS)
         self.post("/cache/rate-limits", key=self.name(), limits=[{"limit": 1, "per_ms": SHORT_MS, "name": "n"}])
+        self.post(
+            "/cache/correct-rate-limit",
+            key=self.name(),
+            per_ms=SHORT_MS,
+            admitted_ms=0,
+            change=1,
+            request_id=self.name(),
+        )
         self.post("/cache/reset-rate-limit", key=self.name(), per_ms=SHORT_MS)
         self.post("/cache/wait", keys=[self.name()], wait_ms=10)
         self.post("/cache/get", key=self.name(), fill_ms=1000)

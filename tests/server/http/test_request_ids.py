@@ -40,6 +40,10 @@ ON_DELIVERIES: dict[str, Bodies] = {
     "suspend": ({"name": "s", "kind": "wait"}, {"name": "t", "kind": "wait"}),
 }
 ON_KEYS: dict[str, Bodies] = {
+    "correct-rate-limit": (
+        {"per_ms": 60_000, "admitted_ms": 0, "change": 1},
+        {"per_ms": 60_000, "admitted_ms": 0, "change": 2},
+    ),
     "expire": ({"ttl_ms": 60_000}, {}),
     "increment": ({"by": 1}, {"by": 2}),
     "invalidate": ({}, {"if_version": 1}),

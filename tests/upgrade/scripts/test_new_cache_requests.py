@@ -66,3 +66,14 @@ def test_reset_of_0_11_0_works_without_a_result_and_rate_limits_names_the_releas
         for _ in range(2):
             assert [bool(sp.rate_limit("k", limit=1, per=600, wait=1)) for _ in range(2)] == [True, False]
             assert sp.reset_rate_limit("k", per=600) is None
+
+
+@pytest.mark.parametrize("older", ["node", "scripts"])
+def test_rate_limits_of_0_12_0_work_and_a_correction_names_the_release(tmp_path, server, older):
+    node = node_with(older, COMMITS["0.12.0"], tmp_path, server)
+    with running([node]), Simpul(node.url) as sp:
+        verdicts = [sp.rate_limit("k", limit=5, per=600), sp.rate_limits("k", [RateLimit(5, per=600)])]
+        assert [verdict.remaining for verdict in verdicts] == [4, [3]]
+        for verdict in verdicts:
+            with pytest.raises(SimpulError, match=r"needs release 0\.13\.0"):
+                sp.correct_rate_limit(verdict.receipt, cost=0)

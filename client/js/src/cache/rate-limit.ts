@@ -1,10 +1,11 @@
 /** A rate limit that all programs share. */
 
 import { now, sleep } from "../common/clock";
-import { clientClosed, explainOldNodes } from "../common/errors";
+import { clientClosed, explainOldNodes, SimpulError } from "../common/errors";
 import { fitted, newRequestId } from "../common/names";
 import { checkOptions, checkPositiveInteger, isCollection } from "../common/options";
 import type { Transport } from "../transport/transport";
+import { type AdmissionRequest, attachReceipt, corrections } from "./rate-receipt";
 
 const RESERVE_MS_MAX = 31 * 24 * 3_600_000;
 /** How often a caller that sleeps checks whether the client was closed. */
@@ -41,6 +42,8 @@ export interface RateLimitVerdict {
   remaining: number;
   /** 0 if it was allowed. Otherwise the time until its cost fits, unless others take that first. */
   retryAfterMs: number;
+  /** For `correctRateLimit`, if the call was allowed. It contains the key, and is not enumerable. */
+  receipt?: string;
 }
 
 /** One of the limits of `rateLimits`. */
@@ -64,6 +67,8 @@ export interface RateLimitsVerdict {
   remaining: number[];
   /** 0 if it was allowed. Otherwise the time until all its costs fit, unless others take that first. */
   retryAfterMs: number;
+  /** For `correctRateLimit`, if the call was allowed. It contains the key, and is not enumerable. */
+  receipt?: string;
 }
 
 interface VerdictResponse<Remaining> {
@@ -71,6 +76,7 @@ interface VerdictResponse<Remaining> {
   remaining: Remaining;
   retry_after_ms: number;
   delay_ms?: number;
+  admitted_ms?: number;
 }
 
 /** @internal */
@@ -86,7 +92,7 @@ export async function rateLimit(
     .catch(
       request.reserve_within_ms ? explainOldNodes("rateLimit with waitMs", "0.11.0") : explainOldNodes("rateLimit"),
     );
-  return await waitForReservation(transport, request.key, response, options);
+  return await waitForReservation(transport, request, response, options);
 }
 
 /** @internal */
@@ -106,7 +112,34 @@ export async function rateLimits(
   const response = transport
     .post("/cache/rate-limits", request, sendOptions(transport, options))
     .catch(explainOldNodes("rateLimits", "0.12.0"));
-  return await waitForReservation(transport, request.key, response, options);
+  return await waitForReservation(transport, request, response, options);
+}
+
+/** @internal */
+export async function correctRateLimit(
+  transport: Transport,
+  receipt: string | undefined,
+  options: { cost: number; name?: string },
+): Promise<number> {
+  checkOptions(options, ["cost", "name"]);
+  const { cost, name } = options;
+  if (!Number.isInteger(cost) || cost < 0) throw new TypeError(`cost: ${cost} is not an integer of 0 or more`);
+  let largest = 0;
+  for (const request of corrections(receipt, cost, fittedName(name))) {
+    const { applied } = await transport
+      .post("/cache/correct-rate-limit", request, { idReusedForMs: Infinity })
+      .catch(explainOldNodes("correctRateLimit", "0.13.0"))
+      .catch(explainSecondCorrection);
+    if (Math.abs(applied) > Math.abs(largest)) largest = applied;
+  }
+  return largest;
+}
+
+function explainSecondCorrection(error: unknown): never {
+  if (error instanceof SimpulError && error.code === "request_id_reused") {
+    error.message += " This receipt was already corrected to another cost. Correct each call once.";
+  }
+  throw error;
 }
 
 /** @internal */
@@ -127,12 +160,13 @@ export async function resetRateLimit(
 /** Sleeps until the reserved time. Logs the refusal of an unlimited wait, whose caller may not check the result. */
 async function waitForReservation<Remaining>(
   transport: Transport,
-  key: string,
+  request: AdmissionRequest,
   response: Promise<VerdictResponse<Remaining>>,
   { waitMs, signal }: RateLimitsOptions,
 ): Promise<{ allowed: boolean; remaining: Remaining; retryAfterMs: number }> {
   const { closeCount, log } = transport;
-  const { allowed, remaining, retry_after_ms, delay_ms } = await response;
+  const { key } = request;
+  const { allowed, remaining, retry_after_ms, delay_ms, admitted_ms } = await response;
   if (!allowed && waitMs === Infinity && log.isFirst("refused unlimited wait", String(key))) {
     log.warn(
       `The rate limit ${key} refused a call with waitMs: Infinity, and has room for it in ${retry_after_ms} ms. ` +
@@ -145,7 +179,9 @@ async function waitForReservation<Remaining>(
     await sleep(Math.min(reservedAt - now(), CHECK_EVERY_MS), signal);
     signal?.throwIfAborted();
   }
-  return { allowed, remaining, retryAfterMs: retry_after_ms };
+  const verdict = { allowed, remaining, retryAfterMs: retry_after_ms };
+  if (allowed) attachReceipt(verdict, request, admitted_ms);
+  return verdict;
 }
 
 function callFields(key: string, { waitMs, requestId }: RateLimitsOptions) {

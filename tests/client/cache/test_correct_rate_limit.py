@@ -1,0 +1,120 @@
+"""`correct_rate_limit` and receipts, in all clients. The tests of the script have the rules of the window."""
+
+import copy
+import dataclasses
+import json
+import pickle
+from uuid import uuid4
+
+import msgspec
+import pytest
+from simpul import RateLimit, RateVerdict
+from simpul.errors import RequestIdReused
+
+from tests.client.either_client import done
+from tests.typescript import package
+
+DAY_S = 86400
+QUOTA = {"limit": 1000, "per": DAY_S}
+TOKENS = "tö\tkens"
+LIMITS = [
+    RateLimit(10, per=DAY_S),
+    RateLimit(1000, per=DAY_S, cost=400, name=TOKENS),
+    RateLimit(2000, per=2 * DAY_S, cost=400, name=TOKENS),
+]
+
+
+def remaining(sp, key):
+    return sp.rate_limits(key, [dataclasses.replace(limit, cost=0) for limit in LIMITS]).remaining
+
+
+@pytest.mark.parametrize(("estimate", "real"), [(400, 100), (400, 400), (1, 0), (0, 300), (400, 5000)])
+async def test_correction_replaces_the_estimate_once_also_after_a_retried_admission(client, name, estimate, real):
+    key = name()
+    await done(client.rate_limit(key, **QUOTA, cost=500))
+    for _ in range(2):
+        verdict = await done(client.rate_limit(key, **QUOTA, cost=estimate, request_id=key))
+        assert await done(client.correct_rate_limit(verdict.receipt, cost=real)) == real - estimate
+    with pytest.raises(RequestIdReused, match="already corrected"):
+        await done(client.correct_rate_limit(verdict.receipt, cost=real + 1))
+    assert (await done(client.rate_limit(key, **QUOTA, cost=0))).remaining == max(500 - real, 0)
+
+
+def test_correction_changes_each_limit_of_its_name_and_no_other(sp, name):
+    key = name()
+    assert sp.correct_rate_limit(sp.rate_limits(key, LIMITS).receipt, cost=100, name=TOKENS) == -300
+    assert remaining(sp, key) == [9, 900, 1900]
+    assert sp.correct_rate_limit(sp.rate_limits(key, LIMITS[1:]).receipt, cost=500) == 100
+    assert remaining(sp, key) == [9, 400, 1400]
+
+
+def test_correction_takes_any_key_and_name_that_the_admission_took(sp, name):
+    for key in (uuid4(), name() + '"\n\ud800', name() + "é" * 600):
+        verdict = sp.rate_limits(key, [RateLimit(5, per=DAY_S, name=key)])
+        assert sp.correct_rate_limit(verdict.receipt, cost=0, name=key) == -1
+
+
+def test_mistaken_correction_is_explained_and_changes_nothing(sp, name):
+    key = name()
+    _, verdict, refused = (sp.rate_limits(key, LIMITS) for _ in range(3))
+    for receipt, options, message in (
+        (refused.receipt, {"cost": 1}, "was refused"),
+        (verdict, {"cost": 1}, "give `verdict.receipt`"),
+        ("{}", {"cost": 1}, "no receipt"),
+        (verdict.receipt, {"cost": 5}, "pass it as `name`"),
+        (verdict.receipt, {"cost": 5, "name": "other"}, "no limit 'other'"),
+        (verdict.receipt, {"cost": -5, "name": TOKENS}, "negative"),
+        (verdict.receipt, {"cost": 1.5, "name": TOKENS}, "not an integer"),
+    ):
+        with pytest.raises((TypeError, ValueError), match=message):
+            sp.correct_rate_limit(receipt, **options)
+    assert remaining(sp, key) == [8, 200, 1200]
+
+
+def test_receipt_is_hidden_from_readers_of_the_whole_verdict_and_survives_copies(sp, name):
+    for verdict in (sp.rate_limit(name(), **QUOTA), sp.rate_limits(name(), LIMITS)):
+        fields = {"allowed": True, "remaining": verdict.remaining, "retry_after": 0}
+        assert dataclasses.asdict(verdict) == vars(verdict) == msgspec.to_builtins(verdict) == fields
+        assert verdict == type(verdict)(*dataclasses.astuple(verdict))
+        assert verdict.receipt
+        for copied in (copy.deepcopy(verdict), pickle.loads(pickle.dumps(verdict))):  # noqa: S301 - its own data
+            assert (copied, copied.receipt) == (verdict, verdict.receipt)
+    assert RateVerdict(True, 1, 0).receipt is None
+
+
+@pytest.mark.slow
+def test_typescript_corrects_costs_and_shares_receipts_with_python(sp, name, urls):
+    program = """
+        import assert from "node:assert/strict";
+        const { Simpul } = await import("./dist/index.js");
+        const [urls, key, name, perMs, fromPython] = JSON.parse(process.argv[1]);
+        const sp = new Simpul({ urls });
+        assert.equal(await sp.correctRateLimit(fromPython, { cost: 100, name }), -300);
+        const single = await sp.rateLimit(key, { limit: 10, perMs });
+        assert.deepEqual(single, { allowed: true, remaining: 8, retryAfterMs: 0 });
+        assert.equal(await sp.correctRateLimit(single.receipt, { cost: 3 }), 2);
+        const several = await sp.rateLimits(key, [{ limit: 1000, perMs, cost: 500, name }]);
+        assert.equal(await sp.correctRateLimit(several.receipt, { cost: 450 }), -50);
+        const refused = await sp.rateLimit(key, { limit: 1, perMs });
+        for (const [receipt, options, message] of [
+          [refused.receipt, { cost: 1 }, /was refused/],
+          [single, { cost: 1 }, /no receipt/],
+          ["{}", { cost: 1 }, /no receipt/],
+          [single.receipt, { cost: 4 }, /already corrected/],
+          [single.receipt, { cost: -1 }, /0 or more/],
+          [fromPython, { cost: 5 }, /pass it as `name`/],
+          [fromPython, { cost: 5, name: "other" }, /no limit "other"/],
+        ]) {
+          await assert.rejects(sp.correctRateLimit(receipt, options), message);
+        }
+        console.log(single.receipt);
+        await sp.close();
+    """
+    key = name()
+    receipt = sp.rate_limits(key, LIMITS).receipt
+    arguments = json.dumps([urls, key, TOKENS, DAY_S * 1000, receipt])
+    printed = package.run("node", "--input-type=module", "-e", program, arguments, cwd=package.built())
+    assert remaining(sp, key) == [6, 450, 1900]
+    assert sp.correct_rate_limit(receipt, cost=100, name=TOKENS) == -300
+    assert sp.correct_rate_limit(printed.strip(), cost=3) == 2
+    assert remaining(sp, key) == [6, 450, 1900]
