@@ -108,5 +108,7 @@ export class LocalCache {
 
 /** Whether a request to this path of the HTTP API may change values. */
 export function writesValues(path: string): boolean {
-  return path === "/atomic" || /^\/cache\/(?!(get|mget|wait|touch|rate-limits?|reset-rate-limit)$)/.test(path);
+  return (
+    path === "/atomic" || /^\/cache\/(?!(get|mget|wait|touch|rate-limits?|(correct|reset)-rate-limit)$)/.test(path)
+  );
 }

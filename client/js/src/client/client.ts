@@ -6,6 +6,7 @@ import { Cache } from "../cache/cache";
 import { CacheContext } from "../cache/context";
 import { LocalCache, writesValues } from "../cache/local-cache";
 import {
+  correctRateLimit,
   type RateLimit,
   rateLimit,
   type RateLimitOptions,
@@ -120,6 +121,14 @@ export class Simpul {
   /** Counts a call against up to 8 limits of one key, at a moment at which all have room, or against none. */
   rateLimits(key: string, limits: Iterable<RateLimit>, options: RateLimitsOptions = {}): Promise<RateLimitsVerdict> {
     return rateLimits(this.context.transport, key, limits, options);
+  }
+
+  /**
+   * Replaces the estimated cost of an allowed call by the real one, once. After `rateLimits`, it corrects each limit
+   * with this `name`. Resolves to the largest change of a count: negative for a refund, and 0 if that came too late.
+   */
+  correctRateLimit(receipt: string | undefined, options: { cost: number; name?: string }): Promise<number> {
+    return correctRateLimit(this.context.transport, receipt, options);
   }
 
   /**

@@ -76,3 +76,4 @@ KEY_HOLD = Capability("0.12.0", "queue.find_blocked_job", "frees_slots")
 
 RERUN_UNDOES_CHILDREN = Capability("0.13.0", "queue.undo_children")
 PURGE_OF_MOVED_LETTERS = Capability("0.13.0", "queue.undo_children")
+ADMISSION_TIMES = Capability("0.13.0", "cache.rate_limits_with_time")
