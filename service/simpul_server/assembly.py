@@ -67,7 +67,6 @@ from simpul_server.store.connection.subscriber import Subscriber
 from simpul_server.store.lua_build.bundle import shipped
 from simpul_server.store.metrics import store_metrics
 from simpul_server.store.scripts.scripts import Scripts
-from simpul_server.store.scripts.single_server import SingleServerCheck
 from simpul_server.store.topology.primaries import Primaries, primaries_of
 from simpul_server.tls.certificates import Certificates
 
@@ -339,7 +338,6 @@ def _locks(core: _Core, waiting: Waiting) -> LockContext:
         decisions=core.member.decisions,
         catch_up=authority.catch_up,
         outcome_keep_ms=core.config.outcome_keep_ms,
-        single_server=SingleServerCheck(core.scripts, core.keys),
     )
 
 

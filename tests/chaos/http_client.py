@@ -55,8 +55,7 @@ class Connection:
         protocol = self._protocol
         if protocol is None or protocol.transport.is_closing():
             protocol = self._protocol = await self._connect()
-        combine = "Simpul-Combine: 1\r\n" if content.startswith(b'{"calls"') else ""
-        head = f"{method} {path} HTTP/1.1\r\nHost: localhost\r\n{combine}Content-Length: {len(content)}\r\n\r\n"
+        head = f"{method} {path} HTTP/1.1\r\nHost: localhost\r\nContent-Length: {len(content)}\r\n\r\n"
         loop = asyncio.get_running_loop()
         answer = protocol.answer = loop.create_future()
         deadline = loop.call_later(timeout_s, protocol.fail, TimeoutError)

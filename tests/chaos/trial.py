@@ -10,14 +10,12 @@ from pathlib import Path
 
 from tests.chaos.checkers import violations
 from tests.chaos.checkers.cache import reads
-from tests.chaos.clients.combined_lock_clients import has_combined_locks
 from tests.chaos.history import Event, Violation, select
 from tests.chaos.nemeses import NEMESES, Nemesis
 from tests.chaos.recorder import Recorder
 from tests.chaos.run_context import RunContext
 from tests.chaos.workload import run_workload
 from tests.chaos.world import World, world
-from tests.harness.support import DEADLINE_S
 
 WARM_S = (0.8, 1.2)
 """How long the clients run before the fault."""
@@ -89,8 +87,6 @@ async def _record(nemesis: Nemesis, seed: int, made: World) -> Trial:
 async def _strike(nemesis: Nemesis, made: World, recorder: Recorder, rng: random.Random) -> tuple[float, float]:
     """When the fault began, and when the time to recover from it was over."""
     await _let_work(recorder, rng.uniform(*WARM_S), WARM_EVENTS)
-    if nemesis.setup.servers != "cluster":
-        await _wait_for_combined_locks(recorder)
     began_ms = recorder.now_ms()
     await asyncio.to_thread(nemesis.fault, made, rng)
     is_excused = nemesis.loses and (nemesis.family != "another primary" or await asyncio.to_thread(made.reports_a_loss))
@@ -110,13 +106,6 @@ async def _let_work(recorder: Recorder, least_s: float, events: int) -> None:
     with suppress(TimeoutError):
         async with asyncio.timeout(SLOW_MOST_S):
             await recorder.reaches(wanted)
-
-
-async def _wait_for_combined_locks(recorder: Recorder) -> None:
-    """Raises TimeoutError, because a run without them would not judge them."""
-    async with asyncio.timeout(DEADLINE_S):
-        while not has_combined_locks(recorder.history):
-            await recorder.reaches(len(recorder.history) + WARM_EVENTS)
 
 
 async def _wait_for_required_operations(recorder: Recorder) -> None:

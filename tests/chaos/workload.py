@@ -12,7 +12,6 @@ from typing import Any
 from tests.chaos.checkers.loss_reports import LOSS_REPORT
 from tests.chaos.clients import coalescing_clients, dead_letter_clients, job_clients, queue_clients
 from tests.chaos.clients.cache_clients import CACHE_CLIENTS
-from tests.chaos.clients.combined_lock_clients import COMBINED_LOCK_CLIENTS
 from tests.chaos.clients.dead_letter_clients import DEAD_LETTER_CLIENTS
 from tests.chaos.clients.lock_clients import LOCK_CLIENTS
 from tests.chaos.clients.queue_clients import QUEUE_CLIENTS
@@ -20,7 +19,7 @@ from tests.chaos.run_context import RunContext
 
 ClientFunction = Callable[[RunContext, str], Coroutine[Any, Any, None]]
 """The coroutine function of one client. It takes the context and the client's name, and returns when the run ends."""
-CLIENTS = (*LOCK_CLIENTS, *QUEUE_CLIENTS, *DEAD_LETTER_CLIENTS, *CACHE_CLIENTS, *COMBINED_LOCK_CLIENTS)
+CLIENTS = (*LOCK_CLIENTS, *QUEUE_CLIENTS, *DEAD_LETTER_CLIENTS, *CACHE_CLIENTS)
 
 
 async def run_workload(

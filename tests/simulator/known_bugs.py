@@ -22,7 +22,6 @@ from simpul_server.decisions.generations.core import raise_limit, verdict
 from simpul_server.decisions.recovery import announcement, highest_tokens, leases
 from simpul_server.decisions.replicated.rules import forced_releases
 from simpul_server.error_registry import OutcomeUnknown, StoreRefused
-from simpul_server.lock import acquire_combined
 from simpul_server.lock.holds import acquisition, claim, hold
 from simpul_server.queue import request_batcher
 from simpul_server.queue.dead_letters import dead_letter_moves
@@ -92,7 +91,6 @@ def _any_generation() -> None:
         return bool(real(context, owner, answer._replace(generation=context.scripts.generation), asked_ms))
 
     real = replace(hold, "record_leases", record)
-    replace(acquire_combined, "record_leases", record)
 
 
 @_known_bug("a lease counts though the delegation does not cover it any more")
@@ -103,7 +101,6 @@ def _any_delegation() -> None:
         return bool(real(SimpleNamespace(**parts, delegation=trusting), *args))
 
     real = replace(hold, "record_leases", record)
-    replace(acquire_combined, "record_leases", record)
 
 
 @_known_bug("a late renewal shortens a lease")
@@ -311,16 +308,6 @@ def _counts_again() -> None:
             )
         }
     )
-
-
-@_known_bug("a combined acquire takes a lock that is held")
-def _combined_despite_hold() -> None:
-    replace_in_lua({"lock/acquire_combined": text('"EXISTS", hold, ', '"EXISTS", ')})
-
-
-@_known_bug("combined grants are not recorded for a restoration")
-def _combined_unrecorded() -> None:
-    replace(acquire_combined, "record_leases", lambda *_: True)
 
 
 @_known_bug("combined puts go alone if their outcome is unknown")

@@ -13,21 +13,24 @@ import tempfile
 import threading
 import time
 import uuid
+from collections import Counter
 from contextlib import ExitStack
 from functools import partial
 from itertools import cycle
 from pathlib import Path
 
 from simpul import AsyncSimpul
-from simpul.aio import combining
+from simpul.aio import combined_puts
 
 from simpul_server.limits import SIGNALS_MAX
 from simpul_server.store.lua_build.bundle import shipped
 from tests.cluster.upgrade_load import Load
 from tests.harness.clients.counting_client import CountingClient
+from tests.harness.network.plain_balancer import plain_balancer
 from tests.harness.nodes.edited_releases import active, simpul
-from tests.harness.nodes.releases import LATEST, Release
+from tests.harness.nodes.releases import COMMITS, LATEST, Release
 from tests.harness.support import DEADLINE_S, ROOT, NodeProcess, founders, redis_server, running, wait_until
+from tests.upgrade.released_locks import ReleasedLocks, released_locks
 
 ROUNDS = 15
 """Of each client, after each step."""
@@ -37,13 +40,16 @@ _SUBSCRIPTIONS = ("mail", "audit")
 class FullLoad(Load):
     """Adds clients that compete and wait, and holds and deliveries that last through all steps."""
 
-    def __init__(self, nodes: list[NodeProcess]) -> None:
+    def __init__(self, nodes: list[NodeProcess], released: ReleasedLocks, balancer_url: str) -> None:
         super().__init__(nodes)
         self.work |= {f"rival {name}": partial(self._compete, name) for name in "ab"}
         self.work |= {f"worker {name}": partial(self._consume, name) for name in _SUBSCRIPTIONS}
         self.work |= {"modes": self._modes, "keeper": self._keep, "publisher": self._publish, "counter": self._count}
         self.work |= {"durable job": self._run_durable_job, "batches": self._run_batch}
-        self.work |= {"concurrent puts": self._put_concurrently}
+        self.work |= {"concurrent puts": self._put_concurrently, "released locks": self._lock_with_released_client}
+        self._released = released
+        self._routes = {"direct": [node.url for node in nodes], "balanced": [balancer_url]}
+        self.combined_acquires: dict[str, Counter[str]] = {}
         self.writer = CountingClient(nodes[0].url, timeout=3 * DEADLINE_S)  # it waits for a node that restarts
         self._addresses = cycle([AsyncSimpul(node.url)._nodes for node in nodes])
         self._loop = asyncio.new_event_loop()
@@ -112,7 +118,7 @@ class FullLoad(Load):
 
     def _put_concurrently(self, last: dict[str, int]) -> None:
         """The client changes its node after two rounds, as behind a load balancer. So a node of the release gets the
-        combined puts and locks that another node has offered."""
+        combined puts that another node has offered."""
         number = last["rounds"] = last.get("rounds", 0) + 1
         if number % 2:
             self.writer._nodes = next(self._addresses)
@@ -132,6 +138,10 @@ class FullLoad(Load):
                 pass
 
         await asyncio.gather(*map(hold, names))
+
+    def _lock_with_released_client(self, _: dict[str, int]) -> None:
+        for route, urls in self._routes.items():
+            self.combined_acquires[route] = self._released.hold_several(urls)
 
     def _run_durable_job(self, last: dict[str, int]) -> None:
         """One attempt of a job that lasts through many steps of the roll: a step, and a wait that a signal ends."""
@@ -209,7 +219,6 @@ class Roll:
         if command == "activate":
             writer, stored = self._load.writer, self._load.writer.combined_stored
             wait_until(lambda: self._load.failures or writer.combined_stored > stored, "combined puts")
-            wait_until(lambda: self._load.failures or writer.combined_granted, "combined locks")
 
     def _goes_on(self, after: str) -> None:
         print(f"{time.monotonic() - self._began:5.1f} s  {after}", flush=True)
@@ -247,17 +256,22 @@ class Roll:
 
 def roll(commit: str, folder: Path) -> None:
     release = Release(commit, folder)
-    combining.PAUSE_S = 0.0  # the real pause after a refusal would last through several steps
+    combined_puts.PAUSE_S = 0.0  # the real pause after a refusal would last through several steps
     with ExitStack() as stack:
         server = stack.enter_context(redis_server(folder / "redis"))
         nodes = stack.enter_context(running([release.install(node) for node in founders(folder, server.url)]))
         stack.callback(_show_errors, nodes)
-        load = FullLoad(nodes)
+        balancer_url = stack.enter_context(plain_balancer(nodes, folder))
+        load = FullLoad(nodes, stack.enter_context(released_locks(release.python_path)), balancer_url)
         with load.running():
             Roll(release, nodes, load).run()
         load.judge()
     print(f"no request failed; rounds: {dict(load.done)}; asked another node: {dict(load.retried)}")
     print(f"requests with combined calls: {load.writer.combined_sent} sent, {load.writer.combined_stored} stored puts")
+    for route, counts in load.combined_acquires.items():
+        print(f"combined acquires of the released client, {route}: {counts['sent']} sent, {counts['granted']} granted")
+        if commit == COMMITS["0.12.0"]:
+            assert counts["granted"], "the client got no offer that it could remember"
 
 
 def _show_errors(nodes: list[NodeProcess]) -> None:

@@ -26,7 +26,7 @@ class NothingStored(Exception):
         """How many seconds of the timeout are used."""
 
 
-def code_if_refused(status: int, body: bytes) -> str | None:
+def _code_if_refused(status: int, body: bytes) -> str | None:
     """None unless the response shows that this attempt has changed nothing. A gateway's refusal has an empty code."""
     refusal = refusal_of(status, body) if status >= 400 else None
     if refusal is not None and "retry" in refusal.fields:  # a gateway's timeout may have a `code`, too
@@ -37,7 +37,7 @@ def code_if_refused(status: int, body: bytes) -> str | None:
 class CombinedExchange(Exchange):
     def on_response(self, status: int, retry_after: str | None, body: bytes) -> Reply | None:
         """Also raises NothingStored."""
-        code = code_if_refused(status, body)
+        code = _code_if_refused(status, body)
         if code is not None and (not self._may_have_executed or code in _CONTENT_ERRORS):
             raise NothingStored(self._timeout_s - self._left_s)
         if code in _EARLIER_RELEASE_ERRORS:

@@ -17,7 +17,7 @@ from simpul_server.api.names import request_id_of
 from simpul_server.api.operation import CombinedForm, Declared, Operation, Perform, Services
 from simpul_server.api.quotas.refusal_pace import RefusalPace
 from simpul_server.api.quotas.tenant_use import Quotas
-from simpul_server.api.quotas.upkeep import UPKEEP, is_upkeep
+from simpul_server.api.quotas.upkeep import is_upkeep
 from simpul_server.api.read import EventStream, Read
 from simpul_server.api.remote_caller import ACCESS_REFUSALS, CallerGone, RemoteCaller
 from simpul_server.api.request import Request
@@ -91,13 +91,12 @@ class BoundOperation:
     async def _perform_combined(self, form: CombinedForm, perform: Perform, request: Any, caller: Any) -> Any:
         """Perform combined calls. `invoke` counts one of them for the quota and the metrics, and this the others.
 
-        A refusal counts once, because the client then sends each call by itself. For the same reason, the metrics
-        leave out the calls that a reply leaves undone.
+        A refusal counts once, because the client then sends each call by itself.
         """
         others = len(getattr(request, form.field)) - 1
         if (use := caller.tenant_use) is not None and use.requests_per_s:
             for _ in range(others):
-                if use.requests_per_s and (admission := use.admit(caller, is_upkeep=self.path in UPKEEP)):
+                if use.requests_per_s and (admission := use.admit(caller, is_upkeep=False)):
                     await admission
             caller.authenticate(self.path, needs_key=self.needs_key)  # the key may have been revoked meanwhile
         started_s = perf_counter()
@@ -110,8 +109,7 @@ class BoundOperation:
             raise
         finally:
             self.traffic.in_flight -= others
-        undone = form.count_undone(reply) if form.count_undone else 0
-        self._count(200, started_s, max(others - undone, 0))
+        self._count(200, started_s, others)
         return reply
 
     def _count(self, status: int, started_s: float, responses: int) -> None:

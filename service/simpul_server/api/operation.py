@@ -101,8 +101,6 @@ class CombinedForm(Declared):
     """The first field of the request, which lists the calls."""
     is_offered: Callable[[Any], bool]
     """Whether clients should send this form now, given the first service of the function."""
-    count_undone: Callable[[Any], int] | None = None
-    """How many calls a reply leaves for the client to send by themselves."""
 
     def bind_offer(self, services: Services) -> Callable[[], bool]:
         return partial(self.is_offered, services[self._parameters[0]])

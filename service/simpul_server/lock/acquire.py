@@ -170,7 +170,7 @@ async def acquire(locks: LockContext, request: AcquireRequest, caller: Caller = 
     A caller that disconnects before it gets the response holds nothing. Raises also OutcomeUnknown, RequestIdReused,
     FieldInvalid, FieldMissing.
     """
-    detail = encode_options(request)  # fills in the mode, which is part of the identity
+    detail = _encode_options(request)  # fills in the mode, which is part of the identity
     identity = identity_without_timeout("lock.acquire", request)
     group = (lock_keys(locks.keys, request.resource),)
     mode = cast("LockMode", request.mode)
@@ -224,7 +224,7 @@ async def acquire_all(locks: LockContext, request: AcquireAllRequest, caller: Ca
     )
 
 
-def encode_options(request: AcquireRequest) -> bytes:
+def _encode_options(request: AcquireRequest) -> bytes:
     """Check the options of a request, and set its mode if it has none. Returns the options in the format of the scripts
     (lua/lock/lib/grant), which is empty for a plain lock.
 

@@ -14,11 +14,9 @@ from simpul_server.errors import SimpulError
 from simpul_server.keys import Keys
 from simpul_server.lock.lock_keys import Group
 from simpul_server.lock.waiting.parked_requests import Waiting
-from simpul_server.store.lua_build import bundle
 from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.scripts import Scripts
-from simpul_server.store.scripts.single_server import SingleServerCheck
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,15 +32,6 @@ class LockContext:
     decisions: Decisions
     catch_up: CatchUp
     outcome_keep_ms: int
-    single_server: SingleServerCheck
-
-    def may_combine(self) -> bool:
-        """Whether locks of any partitions can share a script call. Holds that Redis may evict need a guard instead."""
-        if capabilities.COMBINED_LOCKS.script not in bundle.shipped().scripts:
-            return False  # a lock script was edited here, and a call needs the installed header of its script
-        scripts = self.scripts
-        may_evict = scripts.may_evict(self.keys.partitions[0])
-        return scripts.supports(capabilities.COMBINED_LOCKS) and not may_evict and self.single_server.is_confirmed()
 
     def is_proven(self, script: Script, locks: Group, owner: bytes) -> bool:
         """Whether the script may work on these holds of an older generation although a quarantine runs."""

@@ -17,9 +17,6 @@ from simpul_server.limits import (
     LOCK_WAIT_S_MAX,
 )
 
-COMBINED_CALLS_MAX = 100
-"""For one combined request. `http/combining.py` limits their bytes."""
-
 LockMode = Literal["exclusive", "shared", "semaphore"]
 """`exclusive` for one holder, `shared` for many readers, `semaphore` for a number of permits."""
 LeaseMs = Annotated[int, Meta(ge=LEASE_MS_MIN, le=LEASE_MS_MAX, description="Length of the lease in milliseconds.")]

@@ -3,13 +3,10 @@
 import asyncio
 from contextlib import suppress
 
-from simpul import AsyncHeld, LockHeld
-from simpul.aio import combined_locks, connections
-
-from tests.harness.clients.counting_client import CountingClient
+from simpul import AsyncHeld, AsyncSimpul, LockHeld
 
 LOCKS = 6
-"""The locks that are taken together. The first two are sent alone."""
+"""The locks that are taken together."""
 HOLD_S = 0.05
 
 
@@ -17,11 +14,9 @@ class ConcurrentLocks:
     """Each round has names of its own, so that a failed release does not block the next."""
 
     def __init__(self, url: str, timeout_s: float) -> None:
-        combined_locks.CONTENDED_S = 0.0  # the rival is always refused, and would soon stop combining
-        connections.FRESH_S = connections.IDLE_S  # so that the first round after a stall is combined, too
-        self.client = CountingClient(url, timeout=timeout_s)
+        self.client = AsyncSimpul(url, timeout=timeout_s)
         self.held_twice: list[str] = []
-        self._rival = CountingClient(url, timeout=timeout_s)
+        self._rival = AsyncSimpul(url, timeout=timeout_s)
 
     async def hold_several(self, prefix: str) -> None:
         """Raise the error of a caller, if one has failed."""
@@ -29,7 +24,7 @@ class ConcurrentLocks:
         holds: dict[str, AsyncHeld] = {}
         work_done = asyncio.Event()
 
-        async def hold(client: CountingClient, name: str) -> None:
+        async def hold(client: AsyncSimpul, name: str) -> None:
             with suppress(LockHeld):
                 async with client.lock(name, wait=0) as held:
                     if name in holds and holds[name].left and held.left:

@@ -95,11 +95,10 @@ def _run_here(scenario: Scenario, site: Deployment, workload: Workload) -> Resul
     if publishes.lost and not is_reported:
         violations.append("the status does not report the loss")
     writer = workload.puts.client
-    for calls, client in (("puts", writer), ("locks", workload.locks.client)):
-        if scenario.setup.is_cluster and client.combined_sent:
-            violations.append(f"{calls} were combined on a Redis Cluster")
-        if site.combines_puts and not (client.combined_stored or client.combined_granted):
-            violations.append(f"no {calls} were combined")
+    if scenario.setup.is_cluster and writer.combined_sent:
+        violations.append("puts were combined on a Redis Cluster")
+    if site.combines_puts and not writer.combined_stored:
+        violations.append("no puts were combined")
     violations += [f"{name} had two holders" for name in workload.locks.held_twice]
     locks_lost = workload.lost_locks()
     if scenario.keeps_locks and locks_lost:

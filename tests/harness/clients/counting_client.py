@@ -7,20 +7,17 @@ from simpul.transport.call import Call, Reply
 
 
 def is_combined(call: Call) -> bool:
-    return call.body.startswith((b'{"puts"', b'{"calls"'))
+    return call.body.startswith(b'{"puts"')
 
 
 class CountingClient(AsyncSimpul):
     combined_sent = 0
-    """Requests that combined puts or locks. Retries are not counted."""
+    """Requests that combined puts. Retries are not counted."""
     combined_stored = 0
     """Those of them that stored puts."""
-    combined_granted = 0
-    """Those of them that granted a lock."""
 
     async def _send(self, call: Call, *arguments: Any, **named: Any) -> Reply:
         self.combined_sent += is_combined(call)
         reply = await super()._send(call, *arguments, **named)
-        self.combined_stored += is_combined(call) and call.path == "/cache/put"
-        self.combined_granted += is_combined(call) and b'"token"' in reply.body
+        self.combined_stored += is_combined(call)
         return reply

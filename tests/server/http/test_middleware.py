@@ -299,8 +299,3 @@ def test_combined_puts_are_not_offered_because_middleware_may_read_each_put(loop
 def test_combined_puts_are_refused_because_middleware_may_check_the_key_of_each_put(loop_node: LoopNode) -> None:
     response = loop_node.post("/cache/put", {"puts": [{"key": "k", "value": 1}]}, Simpul_Combine="1")
     assert response.json.get("code") == "field_unknown"
-
-
-def test_combined_locks_are_refused_because_middleware_may_check_each_name(loop_node: LoopNode) -> None:
-    response = loop_node.post("/lock/acquire", {"calls": [{"resource": "r", "owner": "o"}]}, Simpul_Combine="1")
-    assert response.json.get("code") == "field_unknown"

@@ -6,7 +6,6 @@ A workload is a group of clients that contend with each other. Each run has ALWA
 from tests.chaos.clients import job_clients, lock_clients, queue_clients, step_clients
 from tests.chaos.clients.cache_clients import CACHE_CLIENTS
 from tests.chaos.clients.coalescing_clients import COALESCING
-from tests.chaos.clients.combined_lock_clients import COMBINED_LOCK_CLIENTS
 from tests.chaos.clients.counter_clients import COUNTER_CLIENTS
 from tests.chaos.clients.dead_letter_clients import DEAD_LETTER_CLIENTS
 from tests.chaos.workload import ClientFunction
@@ -41,5 +40,5 @@ WORKLOADS: tuple[tuple[ClientFunction, ...], ...] = (
     COALESCING,
     CONCURRENT_PUTS,
     KEY_SLOTS,
-    (*CONCURRENT_LOCKS, *COMBINED_LOCK_CLIENTS),
+    CONCURRENT_LOCKS,
 )

@@ -1,24 +1,21 @@
-"""Programs whose tasks take locks at the same time, so that the client library combines their calls.
-
-Some callers are cancelled, and some responses to combined requests are lost after a delay.
-"""
+"""Programs whose tasks take locks at the same time. Some callers are cancelled."""
 
 import asyncio
 from contextlib import suppress
 
 from simpul import SimpulError
 
-from tests.chaos.clients.combined_lock_clients import RESOURCES
 from tests.chaos.run_context import RunContext
-from tests.simulator.clients.concurrent_puts import CANCELLED_SHARE, LOST_AFTER_S_MAX, CombiningProgram
+from tests.simulator.clients.concurrent_puts import CANCELLED_SHARE, LOST_AFTER_S_MAX
+from tests.simulator.clients.programs import Program
 
-NAMES = (*RESOURCES[:2], *(f"concurrent{number}" for number in range(20)))
+NAMES = tuple(f"concurrent{number}" for number in range(22))
 CALLERS = 8
 EMPTY_SHARE = 0.4
 """The share of blocks that await nothing."""
 
 
-async def _hold(program: CombiningProgram, name: str, work_done: asyncio.Event) -> None:
+async def _hold(program: Program, name: str, work_done: asyncio.Event) -> None:
     with suppress(SimpulError):
         async with program.lock(name, ttl=1.0, wait=program.rng.choice((0.0, 0.1))):
             if program.rng.random() >= EMPTY_SHARE:
@@ -26,7 +23,7 @@ async def _hold(program: CombiningProgram, name: str, work_done: asyncio.Event) 
 
 
 async def _locks_concurrently(context: RunContext, name: str) -> None:
-    program = CombiningProgram(context, name)
+    program = Program(context, name)
     rng = program.rng
     while context.running:
         work_done = asyncio.Event()

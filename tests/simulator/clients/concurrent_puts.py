@@ -24,12 +24,14 @@ CANCELLED_SHARE = 0.05
 LOST_AFTER_S_MAX = 0.15
 
 
-class CombiningProgram(Program):
+class _Writer(Program):
     """A program that loses some responses to its combined requests."""
 
-    def __init__(self, context: RunContext, name: str, local_cache: int = 0) -> None:
+    def __init__(self, context: RunContext, name: str, local_cache: int) -> None:
         super().__init__(context, name, local_cache)
         self._send = replace(self.sp._loop_state().connections, "send", self._send_unreliably)
+        self._has_copies = local_cache > 0
+        self._values = (f"{name}-{number}" for number in count())
 
     async def _send_unreliably(self, url: str, call: Call, *arguments: Any) -> Any:
         response = await self._send(url, call, *arguments)
@@ -37,13 +39,6 @@ class CombiningProgram(Program):
             await asyncio.sleep(self.rng.uniform(0, LOST_AFTER_S_MAX))
             raise ConnectionFailed(ConnectionResetError(), was_reused=False, was_sent=True)
         return response
-
-
-class _Writer(CombiningProgram):
-    def __init__(self, context: RunContext, name: str, local_cache: int) -> None:
-        super().__init__(context, name, local_cache)
-        self._has_copies = local_cache > 0
-        self._values = (f"{name}-{number}" for number in count())
 
     async def put_concurrently(self) -> None:
         """Put several values, of which some have the same key and a few are cancelled."""

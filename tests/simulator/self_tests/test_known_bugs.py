@@ -7,7 +7,6 @@ import pytest
 
 from tests.chaos.clients.dead_letter_clients import DEAD_LETTER_CLIENTS
 from tests.chaos.workload import ClientFunction
-from tests.simulator.clients.concurrent_locks import CONCURRENT_LOCKS
 from tests.simulator.clients.concurrent_puts import CONCURRENT_PUTS
 from tests.simulator.forks import in_fork
 from tests.simulator.known_bugs import KNOWN_BUGS, KnownBug, find
@@ -38,9 +37,8 @@ def _only(clients: Sequence[ClientFunction], plan: Plan) -> Spec:
     [
         ("dead letters with equal names replace each other", DEAD_LETTER_CLIENTS),
         ("combined puts go alone if their outcome is unknown", CONCURRENT_PUTS),
-        ("a combined acquire takes a lock that is held", CONCURRENT_LOCKS),
     ],
-    ids=("dead letters", "combined puts", "combined locks"),
+    ids=("dead letters", "combined puts"),
 )
 def test_a_known_bug_is_found(name: str, clients: Sequence[ClientFunction]) -> None:
     (one,) = (one for one in KNOWN_BUGS if one.name == name)

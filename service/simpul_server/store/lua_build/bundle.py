@@ -16,7 +16,7 @@ from pathlib import Path
 
 import msgspec
 
-from simpul_server.store.lua_build import combined_scripts, movable_time
+from simpul_server.store.lua_build import movable_time
 from simpul_server.store.lua_build.linker import Linker
 from simpul_server.store.lua_build.lua_header import (
     BundleError,
@@ -103,9 +103,6 @@ def shipped() -> ScriptSet:
     if _prebuilt is not None:
         return _prebuilt.script_set
     found = build(sources_dir())
-    if outdated := combined_scripts.outdated(sources_dir()):
-        scripts = {name: script for name, script in found.scripts.items() if name not in outdated}
-        found = _set_of(scripts, found.layout, found.reads)
     return _with_prelude(movable_time.BEGINNING, found) if movable_time.IS_ON else found
 
 

@@ -70,7 +70,6 @@ TIME_BOUND = Capability("0.11.0", "lock.acquire", "latest_ms")
 
 WAIT_QUEUE_HEADS = Capability("0.12.0", "lock.blockers", "waiters_max")
 SCHEDULE_TIMES = Capability("0.12.0", "queue.next_schedules", "times_only")
-COMBINED_LOCKS = Capability("0.12.0", "lock.acquire_combined")
 STEP_RUN_TIMES = Capability("0.12.0", "queue.step", "run_ms")
 KEY_HOLD = Capability("0.12.0", "queue.find_blocked_job", "frees_slots")
 

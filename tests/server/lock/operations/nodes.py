@@ -47,7 +47,6 @@ from simpul_server.store.connection.incarnation import Incarnation
 from simpul_server.store.lua_build.bundle import shipped
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.scripts import Scripts
-from simpul_server.store.scripts.single_server import SingleServerCheck
 from tests.harness.in_process.fenced_redis import Log
 from tests.simulator.redis.server import DeterministicValkey
 
@@ -228,7 +227,6 @@ class LockNode:
             decisions=decisions,  # type: ignore[arg-type]
             catch_up=CatchUp(decisions, SimpleNamespace(others=())),  # type: ignore[arg-type]
             outcome_keep_ms=60_000,
-            single_server=SingleServerCheck(self.scripts, redis.keys),
         )
         self.watching = Watching(self.scripts, redis.keys, self, partial(state_of, self.locks))
         self.subscribe(redis.keys.wake_channel, self.waiting.on_wake)
