@@ -6,6 +6,7 @@ PROGRAM = """
 from simpul import LockHeld
 
 sp = AsyncSimpul(timeout=60)
+blocking = Simpul(timeout=60)
 
 async def warm_up(number):
     async with sp.lock(f"{TOPIC}:warm-up:{number}", ttl=60):
@@ -15,7 +16,7 @@ async def handle(event):
     try:
         async with sp.lock(f"{TOPIC}:{event}", ttl=60, wait=0):
             note(event)
-            time.sleep(0.005)  # the work
+            blocking.put(f"{TOPIC}:{event}", "handled")  # reaches Redis behind the acquires that were sent
     except LockHeld:
         pass
 
