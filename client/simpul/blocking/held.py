@@ -13,8 +13,9 @@ from simpul.common.process import start_thread
 from simpul.common.seconds import Seconds, to_seconds
 from simpul.error import SimpulError
 from simpul.lock import lock_calls
-from simpul.lock.hold import Hold, LockOptions
+from simpul.lock.hold import Hold
 from simpul.lock.lazy_attribute import LazyAttribute
+from simpul.lock.options import LockOptions
 from simpul.lock.owner import Claim
 from simpul.transport.call import RELEASE_TIMEOUT_S, Reply
 

@@ -264,7 +264,7 @@ async def test_grant_that_expired_before_its_response_arrived_is_requested_again
 ) -> None:
     lock, used = name(), name()
     ids = [used, used, name(), used, name()]
-    monkeypatch.setattr("simpul.lock.hold.new_request_id", lambda: ids.pop(0))
+    monkeypatch.setattr("simpul.lock.options.new_request_id", lambda: ids.pop(0))
     sp.lock(lock, owner="o").acquire().release()
     sp.lock(lock, owner="o").acquire().release()
     await (await asp.lock(lock, owner="o").acquire()).release()
@@ -325,7 +325,7 @@ async def test_work_that_was_done_in_a_period_is_not_done_again(sp: Simpul, asp:
 def test_without_a_limit_a_lock_and_a_message_are_waited_for(
     sp: Simpul, urls: list[str], name: Name, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("simpul.lock.hold.LOCK_WAIT_S_MAX", 0.1)
+    monkeypatch.setattr("simpul.lock.options.LOCK_WAIT_S_MAX", 0.1)
     for module in ("blocking", "aio"):
         monkeypatch.setattr(f"simpul.{module}.topic.CONSUME_WAIT_S_MAX", 0.1)
     lock, topic = name(), sp.topic(name())
