@@ -12,6 +12,7 @@ from simpul.common.clock import steady_s
 from simpul.common.process import start_thread
 from simpul.common.seconds import Seconds, to_seconds
 from simpul.error import SimpulError
+from simpul.errors import LockLost
 from simpul.lock import lock_calls
 from simpul.lock.hold import Hold
 from simpul.lock.lazy_attribute import LazyAttribute
@@ -32,14 +33,15 @@ class Held(Hold):
     """A lock that this thread holds. It is renewed in the background until it is released."""
 
     lost = LazyAttribute(_new_event)
-    """Set as soon as the lock is lost, before others can get it. A release sets it only if it comes
-    through the lock object, from another thread whose own hold has ended."""
+    """Set as soon as the lock is lost, before others can get it. A release sets it only if it finds the loss, or
+    comes through the lock object, from another thread whose own hold has ended."""
 
     def __init__(self, client: BaseClient, options: LockOptions, owner: str, reply: Reply, claim: Claim) -> None:
         super().__init__(options, owner, reply, claim)
         self._client = client
         self._timers = client._timers
-        self._on_lost = options.on_lost
+        self._pending_on_lost = [] if options.on_lost is None else [options.on_lost]
+        """Several threads may find the loss. The one that pops the function calls it."""
         self._end_timer: Timer | None = None
         self._renewal_timer: Timer | None = None
         if self._is_renewed:
@@ -126,16 +128,31 @@ class Held(Hold):
         else:
             self._end_timer = self._timers.at(self._stop_at, self._stop_if_due)
 
+    # -- notifying the program
+
     def _on_foreign_release(self) -> None:
-        self.lost.set()  # without `on_lost`, which may end a program that has only handed its hold over
+        self._pending_on_lost.clear()  # it may end a program that has only handed its hold over
+        self.lost.set()
+
+    def _raise_if_lost(self) -> None:
+        if self._lost is not None:
+            self._notify_if_lost()
+            super()._raise_if_lost()
 
     def _notify_if_lost(self) -> None:
-        # A renewal that was in flight during the release is rejected. That does not mean that the lock was lost.
-        if self._lost is None or self._is_released or self.lost.is_set():
+        if self._lost is None:
             return
+        has_work_to_stop = not self._is_released  # read first, because `lost` may wake a thread that releases
         self.lost.set()
-        if self._on_lost is not None:
-            try:
-                start_thread(ON_LOST_THREAD, self._on_lost, self._lost)
-            except RuntimeError:  # no thread can start, as at the exit of Python 3.12
-                self._on_lost(self._lost)
+        if has_work_to_stop:
+            self._call_on_lost_once(self._lost)
+
+    def _call_on_lost_once(self, loss: LockLost) -> None:
+        try:
+            on_lost = self._pending_on_lost.pop()
+        except IndexError:
+            return
+        try:
+            start_thread(ON_LOST_THREAD, on_lost, loss)
+        except RuntimeError:  # no thread can start, as at the exit of Python 3.12
+            on_lost(loss)
