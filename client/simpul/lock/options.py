@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from datetime import datetime
 from functools import partial
@@ -89,13 +89,13 @@ class LockOptions(msgspec.Struct, frozen=True):
     def renamed(self, names: tuple[str, ...]) -> LockOptions:
         return msgspec.structs.replace(self, names=names)
 
-    def acquire(self, owner: str, caller: str, kind: str, enclosing: Iterable[EnclosingHold]) -> Flow[Reply]:
+    def acquire(self, owner: str, caller: str, kind: str, enclosing: Sequence[EnclosingHold]) -> Flow[Reply]:
         """Requests the lock until it is granted or the time to wait is over.
 
         `caller` is the name of a thread or a task, and `kind` is "thread" or "task". `enclosing` has the holds whose
         blocks the caller is in. The request does not wait for those, because that would be a deadlock.
         """
-        would_deadlock = any(self._would_deadlock_on(held, owner, caller) for held in enclosing)
+        would_deadlock = enclosing and any(self._would_deadlock_on(held, owner, caller) for held in enclosing)
         left_s = 0.0 if would_deadlock else seconds_to_wait(self.wait)
         ends_at = steady_s() + left_s
         was_late = False

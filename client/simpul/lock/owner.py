@@ -10,7 +10,8 @@ import math
 from collections import deque
 from contextvars import ContextVar
 from os import urandom
-from weakref import WeakKeyDictionary
+from typing import Any
+from weakref import WeakKeyDictionary, ref
 
 from simpul.common.clock import steady_s
 from simpul.common.owner import current_task
@@ -22,6 +23,10 @@ class Claim:
 
     ends_at = math.inf
     """Until when nodes may have the wait or the hold, by `steady_s`."""
+    names: tuple[str, ...] = ()
+    """The locks that were granted."""
+    hold: ref[Any]
+    """Weak, so that an owner keeps no client alive."""
 
     def keep_until(self, time_s: float) -> None:
         self.ends_at = time_s
@@ -45,13 +50,15 @@ class Owner:
         self.caller = caller
         self.name = ""
         self._claims: deque[Claim] = deque()
+        self.granted: dict[str, list[Claim]] = {}
+        """The claims that have got a hold, by the name of the lock. Some of them may have ended."""
 
     def claim(self) -> Claim:
         """Keeps `name` unchanged until the claim ends."""
         claims = self._claims
         now = steady_s()
         while claims and claims[0].ends_at <= now:
-            claims.popleft()
+            self._forget(claims.popleft())
         if claims:
             claims.rotate(-1)  # so that a long hold does not keep the ended claims behind it
         else:
@@ -59,6 +66,19 @@ class Owner:
         claim = Claim()
         claims.append(claim)
         return claim
+
+    def note_grant(self, claim: Claim, names: tuple[str, ...], hold: object) -> None:
+        claim.hold = ref(hold)
+        for name in names:
+            self.granted.setdefault(name, []).append(claim)
+        claim.names = names
+
+    def _forget(self, claim: Claim) -> None:
+        for name in claim.names:
+            claims = self.granted[name]
+            claims.remove(claim)
+            if not claims:
+                del self.granted[name]
 
 
 _of_tasks: WeakKeyDictionary[object, Owner] = WeakKeyDictionary()
