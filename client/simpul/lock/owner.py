@@ -58,7 +58,8 @@ class Owner:
         claims = self._claims
         now = steady_s()
         while claims and claims[0].ends_at <= now:
-            self._forget(claims.popleft())
+            for name in claims.popleft().names:
+                self._drop_ended(name, now)
         if claims:
             claims.rotate(-1)  # so that a long hold does not keep the ended claims behind it
         else:
@@ -69,16 +70,16 @@ class Owner:
 
     def note_grant(self, claim: Claim, names: tuple[str, ...], hold: object) -> None:
         claim.hold = ref(hold)
-        for name in names:
-            self.granted.setdefault(name, []).append(claim)
         claim.names = names
+        for name in names:
+            if name in self.granted:
+                self._drop_ended(name, steady_s())
+            self.granted.setdefault(name, []).append(claim)
 
-    def _forget(self, claim: Claim) -> None:
-        for name in claim.names:
-            claims = self.granted[name]
-            claims.remove(claim)
-            if not claims:
-                del self.granted[name]
+    def _drop_ended(self, name: str, now: float) -> None:
+        unended = [claim for claim in self.granted.pop(name, ()) if claim.ends_at > now]
+        if unended:
+            self.granted[name] = unended
 
 
 _of_tasks: WeakKeyDictionary[object, Owner] = WeakKeyDictionary()
