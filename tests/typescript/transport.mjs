@@ -322,3 +322,26 @@ test("after close() the process exits, with fake timers and pending waits, and n
     })();`);
   assert.equal(printed, "client_closed client_closed 2");
 });
+
+test("only a proxy's 504 well into a wait names the proxy's timeout, and only once", async (t) => {
+  const { advanced } = internals("common/clock");
+  const before = advanced.ms;
+  t.after(() => (advanced.ms = before));
+  const page = "<html>Gateway Time-out</html>";
+  for (const [waitMs, elapsedMs, failure, expected] of [
+    [300_000, 60_000, [504, page], 1],
+    [300_000, 0, [504, page], 0],
+    [300_000, 60_000, [502, page], 0],
+    [300_000, 60_000, [504, { code: "outcome_unknown", retry: "same-id" }], 0],
+    [0, 60_000, [504, page], 0],
+  ]) {
+    const responses = [failure, failure, [409, { code: "limit_mismatch", detail: "The end.", retry: "no" }]];
+    const { address } = await mockNode(t, () => {
+      advanced.ms += elapsedMs;
+      return responses.shift();
+    });
+    const { sp, log } = client(t, { urls: address });
+    await assert.rejects(sp.acquire("leader", { waitMs }), { code: "limit_mismatch" });
+    assert.equal(log.warnings.filter((line) => /after \d+ s.*proxy_read_timeout/.test(line)).length, expected);
+  }
+});

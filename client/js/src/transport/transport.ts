@@ -17,6 +17,7 @@ import { CHECK_TIMEOUT_MS, isWaitLost } from "./lost-waits";
 import { isIntercepted } from "./node-http-connection";
 import { Nodes } from "./nodes";
 import { Pool } from "./pool";
+import { warnIfWaitWasCut } from "./proxy-timeouts";
 import { parseObject, successOf } from "./refusals";
 import { INACTIVITY_MS, RetryPolicy } from "./retry-policy";
 import type { Addresses, Credentials } from "./settings";
@@ -269,6 +270,7 @@ export class Transport {
       const hooks = { probe: this.probe, isLost, onSlow: lane === "waits" ? release : undefined };
       request.attempt = new Attempt(this.pool, plan, path, headers, body(plan.waitMs), hooks);
       const outcome = await request.attempt.outcome;
+      if ("status" in outcome && plan.waitMs > 0) warnIfWaitWasCut(this.log, plan, outcome, leaseNow() - sentAt);
       return { outcome, node: plan.node, sentAt };
     } finally {
       release();

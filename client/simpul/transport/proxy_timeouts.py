@@ -1,0 +1,26 @@
+"""Warns of a proxy whose timeout is shorter than a long poll. `proxy-timeouts.ts` has the same rule.
+
+The wait itself is retried, so its caller sees nothing. But nginx counts each timeout as a failure of that node, and
+refuses all requests once every node has failed.
+"""
+
+from __future__ import annotations
+
+from simpul.common.warn_once import warn_once
+from simpul.transport.call import Call
+
+TIMEOUT_S_MIN = 8.0
+"""An earlier 504 rather means that the proxy could not connect to a node."""
+
+
+def warn_if_wait_was_cut(call: Call, status: int, address: str, elapsed_s: float) -> None:
+    """Takes a response that is not a node's, and how long its attempt has lasted."""
+    if status == 504 and min(elapsed_s, call.waits_s) >= TIMEOUT_S_MIN:
+        warn_once(
+            None,
+            "A proxy at %s ended a long wait with HTTP 504 after %.0f s. It may then treat healthy nodes as failed, so "
+            "that holders lose their locks. Raise its timeout to 305 s: proxy_read_timeout in nginx, or the annotation "
+            "nginx.ingress.kubernetes.io/proxy-read-timeout of an Ingress.",
+            address,
+            elapsed_s,
+        )
