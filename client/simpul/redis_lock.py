@@ -21,8 +21,9 @@ from simpul.common.name_template import fitted
 from simpul.common.seconds import Seconds, to_ms, to_seconds
 from simpul.common.warn_once import warn_once
 from simpul.errors import LockHeld, LockLost, LockNotHeld, LockQuarantine, OperationRefused, ScopeMissing, TokenStale
-from simpul.lock.hold import Hold, LockOptions
+from simpul.lock.hold import Hold
 from simpul.lock.lock_admin import Holder, find_holder
+from simpul.lock.options import LockOptions
 from simpul.transport.call import call
 
 try:

@@ -4,7 +4,6 @@ from collections.abc import Callable
 from typing import Any
 
 from tests.lua import groups
-from tests.lua.lock.combined_calls import acquire_combined
 from tests.lua.queue.admin.import_calls import imported
 from tests.lua.queue.jobs.job_calls import batch, heartbeat
 from tests.lua.queue.publishing import fan_out as fan
@@ -157,7 +156,6 @@ LINES: dict[str, Callable[[Runner], Reply]] = {
     "cache.begin_key_index": lambda run: run.begin_key_index(),
     "cache.index_keys": lambda run: run.index_keys("k"),
     "cache.remove_up_to_version": lambda run: run.remove_up_to_version("k", up_to=0),
-    "lock.acquire_combined": lambda run: acquire_combined(run, {"resource": "free"}),
     "lock.renew_session": lambda run: run.renew_session(),
     "queue.renew_session": lambda run: run.call("queue.renew_session", "", session=SESSION, session_ms=SESSION_MS),
     "queue.heartbeat": heartbeat,

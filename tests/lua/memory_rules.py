@@ -17,7 +17,7 @@ from simpul_server.store.lua_build.bundle import LuaScript
 from tests.harness.support import RedisServer
 
 FURTHER_SCRIPTS = {
-    "/lock/acquire": "lock.acquire lock.acquire_combined lock.wait",
+    "/lock/acquire": "lock.acquire lock.wait",
     "/lock/release": "lock.release lock.withdraw",
     "/lock/renew": "lock.renew",
     "/queue/ack": "queue.ack_each queue.drop_journals",

@@ -18,11 +18,11 @@ from simpul.aio.task import AsyncBatch, AsyncJob, AsyncTask, batch, enqueue, fal
 from simpul.aio.topic import AsyncTopic
 from simpul.common.argument_names import explains_arguments
 
-# blocking only: from simpul.lock.hold import LockOptions, OnLost
+# blocking only: from simpul.lock.options import LockOptions, OnLost
 from simpul.common.payload import Data
 from simpul.common.require_list import NameOrNames, flattened
 from simpul.common.seconds import Seconds, to_seconds
-from simpul.lock.hold import LockOptions  # async only
+from simpul.lock.options import LockOptions  # async only
 from simpul.queue import schedules, topic_admin
 from simpul.queue.publish_options import JobOptions, checked, outgoing
 from simpul.queue.topic_admin import ListedTopic, ListedWorker, TopicOrder

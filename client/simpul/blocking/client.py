@@ -21,7 +21,7 @@ from simpul.common.argument_names import explains_arguments
 from simpul.common.payload import Data
 from simpul.common.require_list import NameOrNames, flattened
 from simpul.common.seconds import Seconds, to_seconds
-from simpul.lock.hold import LockOptions, OnLost
+from simpul.lock.options import LockOptions, OnLost
 from simpul.queue import schedules, topic_admin
 from simpul.queue.publish_options import JobOptions, checked, outgoing
 from simpul.queue.topic_admin import ListedTopic, ListedWorker, TopicOrder
@@ -351,9 +351,7 @@ class Simpul(CacheClient):
         """
         found, cursor = list[ListedTopic](), None
         while len(found) < max:
-            page = topic_admin.topics(
-                self._call(topic_admin.list_topics(prefix, sort, max - len(found), cursor)).body
-            )
+            page = topic_admin.topics(self._call(topic_admin.list_topics(prefix, sort, max - len(found), cursor)).body)
             found += page.topics
             if (cursor := page.cursor) is None:
                 break

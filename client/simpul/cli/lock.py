@@ -83,7 +83,7 @@ def lock(
     """
     if limit is not None and (shared or once is not None):
         raise click.UsageError("--limit cannot be combined with --shared or --once")
-    from simpul.lock.hold import LockOptions  # noqa: PLC0415
+    from simpul.lock.options import LockOptions  # noqa: PLC0415
 
     about = {"command": command[0][:200].encode(errors="replace").decode()}
     options = LockOptions((name,), ttl=ttl, wait=wait, shared=shared, limit=limit, once=once, metadata=about)

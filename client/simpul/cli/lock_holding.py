@@ -9,8 +9,8 @@ from simpul.cli.lock_exits import EXIT_LOST, exit_code_for
 from simpul.cli.output import echo
 from simpul.common.owner import thread_owner
 from simpul.error import AlreadyDone, SimpulError
-from simpul.lock.hold import LockOptions
 from simpul.lock.once import mark_done
+from simpul.lock.options import LockOptions
 
 OWNER_VARIABLE = "SIMPUL_LOCK_OWNER"
 

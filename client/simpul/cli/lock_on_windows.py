@@ -19,7 +19,7 @@ from msgspec.structs import replace
 from simpul.blocking import Held, Simpul
 from simpul.cli.lock_exits import EXIT_LOST, exit_code_for_start, report_lock_lost
 from simpul.cli.lock_holding import run_while_held, variables_of
-from simpul.lock.hold import LockOptions
+from simpul.lock.options import LockOptions
 
 _POLL_INTERVAL_S = 0.02
 _EXTENDED_LIMIT_INFORMATION = 9

@@ -30,7 +30,7 @@ from simpul.cli import process_group
 from simpul.cli.lock_exits import EXIT_LOST, EXIT_NOT_GRANTED, exit_code_for_start, report, report_lock_lost
 from simpul.cli.lock_holding import run_while_held, variables_of
 from simpul.common.clock import steady_s
-from simpul.lock.hold import LockOptions
+from simpul.lock.options import LockOptions
 
 assert sys.platform != "win32"  # noqa: S101 - for mypy
 
