@@ -1,4 +1,8 @@
-"""Reads the fences, token counters and clocks of Redis primaries for the leader. It changes nothing in Redis."""
+"""Reads the fences, token counters and clocks of Redis primaries for the leader. It changes nothing in Redis.
+
+A *finding* is what one check has found in a partition. The leader keeps the latest in its memory, in `Records`. Before
+it proposes a generation, it also stores its findings in Redis, where a later leader can compare them.
+"""
 
 import asyncio
 from collections.abc import Callable, Collection
@@ -8,7 +12,7 @@ from simpul_server.decisions.generations.clock_control import ClockControl
 from simpul_server.decisions.generations.core.cause import cause_of
 from simpul_server.decisions.generations.core.finding import Finding, Found, of_other_fence
 from simpul_server.decisions.generations.core.records import Records
-from simpul_server.decisions.generations.core.verdict import Fences, Observation, compare_fences, origin_of
+from simpul_server.decisions.generations.core.verdict import Observation, compare_fences, origin_of
 from simpul_server.decisions.generations.primary_checks import Connected
 from simpul_server.decisions.generations.primary_guard import PrimaryGuard
 from simpul_server.decisions.node.fence_scripts import CHECK, FenceScripts
@@ -85,8 +89,9 @@ class Inspector:
                 await self._guard.check(link, incarnation, address.observer)
 
     async def observe(self, link: Link, incarnation: Incarnation, *, is_no_primary_replaced: bool) -> Observation:
-        """Reads one primary, and notes its fences in the records. Raises Foreign, Refused and the store's errors."""
-        state, address, partitions = self._machine.state, link.address, self._primaries.partitions_of(link)
+        """Reads one primary, and updates `Records`. Raises Foreign, Refused and the store's errors."""
+        state, address = self._machine.state, link.address
+        partitions = self._primaries.partitions_of(link)
         was_never_admitted = link.connects == 0
         origin = origin_of(
             incarnation,
@@ -94,13 +99,15 @@ class Inspector:
             may_be_added=is_no_primary_replaced and was_never_admitted,
             was_restarted_cleanly=clean_restart.is_successor(incarnation.run_id, state.primaries),
         )
-        fences = await self._read_fences(link, partitions)
-        as_recorded: Collection[Partition] = ()
-        may_lack_records = False
+        findings = await self._read_fences(link, partitions)
+        self._records.on_findings(findings, state.adopted)
+        fences = compare_fences(findings, self._records, state.generation)
+        unchanged: Collection[Partition] = ()
+        may_be_unreached = False
         if fences.unexplained and state.generations:
             found = {partition: finding.generation for partition, finding in fences.unexplained.items()}
-            as_recorded = await recorded_findings.matching(link, found, state.generations[-1])
-            may_lack_records = cause_of(state.generations[-1]).has_unreached_partitions
+            unchanged = await recorded_findings.matching(link, found, state.generations[-1])
+            may_be_unreached = cause_of(state.generations[-1]).has_unreached_partitions
         rolled_back = await self.tokens.find_rollback(link, partitions, state.generation)
         await self.clocks.read(link)
         # The holds of a partition that awaits its fence are restored anyway, under the current generation.
@@ -110,21 +117,19 @@ class Inspector:
             partitions,
             origin,
             fences,
-            as_recorded,
-            may_lack_records,
+            unchanged,
+            may_be_unreached,
             has_token_rollback=rolled_back is not None,
             clock_jump_ms=self.clocks.jump_ms(fenced),
         )
 
-    async def _read_fences(self, link: Link, partitions: tuple[Partition, ...]) -> Fences:
+    async def _read_fences(self, link: Link, partitions: tuple[Partition, ...]) -> dict[Partition, Finding]:
         state = self._machine.state
         fence = open_fence(state.generation, state.script_set)
         replies = await asyncio.gather(
             *(self._scripts.run(link, CHECK, partition, fence, cluster_id=state.cluster_id) for partition in partitions)
         )
-        findings = {p: _finding(reply, state.generation) for p, reply in zip(partitions, replies, strict=True)}
-        self._records.on_findings(findings, state.adopted)
-        return compare_fences(findings, self._records, state.generation)
+        return {p: _finding(reply, state.generation) for p, reply in zip(partitions, replies, strict=True)}
 
 
 def _finding(reply: Reply, decided_generation: int) -> Finding:

@@ -47,6 +47,9 @@ log = logging.getLogger("simpul.decisions")
 
 LOOKUP_BATCH_MAX = 500
 
+_Pages = list[tuple[float, Page]]
+"""Pages of holds, each with the time of its arrival. A node that did not respond has none."""
+
 
 class NodeLeases(Protocol):
     """The part of leader/node_status.py that a restoration needs."""
@@ -116,27 +119,38 @@ class Restoration:
         Errors of single primaries are recorded in `PrimaryChecks`. Raises NotCommitted. After any error, it must be
         called again.
         """
-        state, records = self._machine.state, self._records
+        state = self._machine.state
         if state.generation != self._generation:
             self._begin(state.generation)
         if not state.generation:
             return
-        fence_when_closed = closed_fence(self._generation)
         fence_when_open = open_fence(self._generation, state.script_set)
-        no_known_quarantine = self._fenced_among(records.partitions) - self._closed() - self._quarantined()
-        await self._shorten(no_known_quarantine, fence_when_open)  # Redis reports those that this leader does not know
+        await self._discover_quarantines(fence_when_open)
         closed = self._fenced_among(self._closed())
         quarantined = self._fenced_among(self._quarantined())
-        if closed or (quarantined and await self._can_learn_more(quarantined)):
-            records.on_closing(quarantined)
-            closed |= await self._each(quarantined - closed, partial(self._install, fence_when_closed))
-            restored = await self._restore(closed)
-            ready_to_open = await self._shorten(restored, fence_when_closed)
-            opened = await self._each(ready_to_open, partial(self._install, fence_when_open))
-            records.on_opened(opened)
+
+        if closed or await self._can_learn_more(quarantined):
+            await self._close_restore_and_open(closed, quarantined, fence_when_open)
         else:
             # Only now: a node that is back may end the quarantine, and its releases must be merged before that.
             await self._shorten(quarantined, fence_when_open)
+
+    async def _discover_quarantines(self, fence_when_open: str) -> None:
+        """Finds the quarantines that this leader does not know. Redis reports one when it is asked to shorten it."""
+        fenced = self._fenced_among(self._records.partitions)
+        await self._shorten(fenced - self._closed() - self._quarantined(), fence_when_open)
+
+    async def _close_restore_and_open(
+        self, closed: frozenset[Partition], quarantined: frozenset[Partition], fence_when_open: str
+    ) -> None:
+        """Each step continues with the partitions in which the step before has succeeded."""
+        fence_when_closed = closed_fence(self._generation)
+        self._records.on_closing(quarantined)
+        newly_closed = await self._each(quarantined - closed, partial(self._install, fence_when_closed))
+        restored = await self._restore(closed | newly_closed)
+        ready_to_open = await self._shorten(restored, fence_when_closed)
+        opened = await self._each(ready_to_open, partial(self._install, fence_when_open))
+        self._records.on_opened(opened)
 
     def _fenced_among(self, partitions: Iterable[Partition]) -> frozenset[Partition]:
         return frozenset(filter(self._checks.is_fenced, partitions))
@@ -191,50 +205,56 @@ class Restoration:
 
     async def _can_learn_more(self, quarantined: Collection[Partition]) -> bool:
         """Whether another restoration would know more than the last one. It is worth closing partitions only then."""
+        if not quarantined:
+            return False
         if not all(self._records[partition].is_restored for partition in quarantined):
             return True
         state = self._machine.state
         back = [node for node in self._node_statuses.working_with(state) if node not in self._restored.nodes]
-        return any(await asyncio.gather(*(self._known_holds.of(node, self._generation) for node in back)))
+        responses = await self._fetch_holds(back)
+        return any(responses.values())
 
     async def _restore(self, partitions: frozenset[Partition]) -> frozenset[Partition]:
         """Returns the partitions that have all known holds now."""
-        began, state, statuses = steady_s(), self._machine.state, self._node_statuses
-        queried = statuses.may_know_holds(state)
-        responses = await asyncio.gather(*(self._known_holds.of(node, self._generation) for node in queried))
-        nodes = frozenset(node for node, pages in zip(queried, responses, strict=True) if pages)
-        pages = [page for pages in responses for page in pages]
+        began, state = steady_s(), self._machine.state
+        responses = await self._fetch_holds(self._node_statuses.may_know_holds(state))
         known_at = steady_s()
+
+        pages = [page for node_pages in responses.values() for page in node_pages]
         holds = latest_holds(hold.after(known_at - came_at) for came_at, page in pages for hold in page.holds)
         by_partition, doubtful_ms = self._without_forced(holds, partitions)
-        restored = await self._each(partitions, partial(self._write, by_partition, known_at))
         forgotten = [(came_at, page) for came_at, page in pages if page.forgotten_left_ms]
         if doubtful_ms:
-            forgotten.append((known_at, Page([], doubtful_ms, 0)))
+            forgotten.append((known_at, Page([], forgotten_left_ms=doubtful_ms, forgot_ago_ms=0)))
+
+        restored = await self._each(partitions, partial(self._write, by_partition, known_at))
         self._records.on_restoration(restored)
-        self._restored = Restored(
-            nodes,
-            forgotten_end_at=max([0.0, *(at + page.forgotten_left_ms / 1000 for at, page in forgotten)]),
-            doubt_until=max(
-                [
-                    statuses.granted_until(state, nodes),
-                    *(at - page.forgot_ago_ms / 1000 / DRIFT_FACTOR for at, page in forgotten),
-                ]
-            ),
-        )
+        self._restored = self._summarize(state, responses, forgotten)
         if len(state.generations) > 1:
-            missing = ", ".join(state.nodes[node].name for node in queried if node not in nodes and node in state.nodes)
-            self._clocks.on_restored(self._without_all_records(queried, responses))
-            took_ms = (steady_s() - began) * 1000
-            log.info("holds were restored in %.0f ms%s", took_ms, f", without those of {missing}" if missing else "")
+            self._clocks.on_restored(self._nodes_with_unknown_leases(responses))
+            _log_restoration(state, responses, took_s=steady_s() - began)
         return restored
 
-    def _without_all_records(self, nodes: list[NodeId], responses: list[list[tuple[float, Page]]]) -> list[str]:
+    async def _fetch_holds(self, nodes: list[NodeId]) -> dict[NodeId, _Pages]:
+        responses = await asyncio.gather(*(self._known_holds.of(node, self._generation) for node in nodes))
+        return dict(zip(nodes, responses, strict=True))
+
+    def _summarize(self, state: State, responses: Mapping[NodeId, _Pages], forgotten: _Pages) -> Restored:
+        """`forgotten`: the pages that report running leases which were not restored."""
+        responders = frozenset(node for node, pages in responses.items() if pages)
+        forgotten_end_at = 0.0
+        doubt_until = self._node_statuses.granted_until(state, responders)
+        for came_at, page in forgotten:
+            forgotten_end_at = max(forgotten_end_at, came_at + page.forgotten_left_ms / 1000)
+            doubt_until = max(doubt_until, came_at - page.forgot_ago_ms / 1000 / DRIFT_FACTOR)
+        return Restored(responders, forgotten_end_at, doubt_until)
+
+    def _nodes_with_unknown_leases(self, responses: Mapping[NodeId, _Pages]) -> list[str]:
         """The names of the nodes that did not respond, or have forgotten leases that may still run."""
         known = self._machine.state.nodes
         return [
             known[node].name
-            for node, pages in zip(nodes, responses, strict=True)
+            for node, pages in responses.items()
             if node in known and (not pages or any(page.forgotten_left_ms for _, page in pages))
         ]
 
@@ -263,11 +283,13 @@ class Restoration:
     async def _write(self, holds: Mapping[Partition, list[KnownHold]], known_at: float, partition: Partition) -> None:
         """Merges a partition's holds into Redis, in batches. Their remaining times are those at `known_at`."""
         pending = await self._without_free(partition, holds[partition])
-        fence, guard = closed_fence(self._generation), int(self._primaries.table[partition.number].may_evict)
+        fence = closed_fence(self._generation)
+        guard = int(self._primaries.table[partition.number].may_evict)
         merged = 0
         while batch := pending[merged : merged + BATCH_HOLDS]:
             keys, items = batch_keys(partition, batch), batch_items(batch, steady_s() - known_at)
-            merged += (await self._run(RESTORE_HOLD, partition, fence, guard=guard, keys=keys, items=items)).merged
+            reply = await self._run(RESTORE_HOLD, partition, fence, guard=guard, keys=keys, items=items)
+            merged += reply.merged
 
     async def _without_free(self, partition: Partition, holds: list[KnownHold]) -> list[KnownHold]:
         """Leaves out the ended holds of free locks. On a cluster that has been in use, these are nearly all."""
@@ -297,3 +319,9 @@ class Restoration:
         if not reply.is_ok:
             raise FenceMissing(partition=partition.number)
         return reply
+
+
+def _log_restoration(state: State, responses: Mapping[NodeId, _Pages], *, took_s: float) -> None:
+    silent = [state.nodes[node].name for node, pages in responses.items() if not pages and node in state.nodes]
+    omission = f", without those of {', '.join(silent)}" if silent else ""
+    log.info("holds were restored in %.0f ms%s", took_s * 1000, omission)

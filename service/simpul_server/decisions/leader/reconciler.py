@@ -10,6 +10,7 @@ import asyncio
 import logging
 from collections.abc import Collection
 from contextlib import suppress
+from typing import NamedTuple
 
 from simpul_server.decisions.decide import Decisions
 from simpul_server.decisions.generations.control import Disputed, Foreign, GenerationControl
@@ -50,6 +51,23 @@ _RETRY_GROWTH = 1.2
 """Slowly, because a new primary refuses writes for about a second, until its first replica is there."""
 
 
+class Mismatch(NamedTuple):
+    """Why Redis did not match the log after a pass. The defaults mean that it did."""
+
+    description: str = ""
+    """For people. It is never empty if `foreign_cluster` or `refusal` is set."""
+    foreign_cluster: str = ""
+    """The other cluster whose data Redis has."""
+    refusal: SimpulError | None = None
+    """The error that prevents the leader from fencing Redis until somebody solves the problem."""
+    partial_refusals: tuple[Refusal, ...] = ()
+    """Such errors of single primaries, while other primaries work. A pass that fails early keeps the last ones."""
+
+    @property
+    def has_any_refusal(self) -> bool:
+        return self.refusal is not None or bool(self.partial_refusals)
+
+
 class Reconciler(background.Daemon, work="reconciling Redis"):
     def __init__(
         self,
@@ -67,15 +85,9 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         self.node_statuses = node_statuses
         self.rollout = rollout
         self.membership = membership
-        self.trouble = ""
-        """Why Redis did not match the log after the last pass."""
-        self.foreign = ""
-        """The other cluster whose data Redis has."""
-        self.refusal: SimpulError | None = None
-        """The error that prevents the leader from fencing Redis until somebody solves the problem."""
-        self._partial_refusals: tuple[Refusal, ...] = ()
-        """Such errors of single primaries, while other primaries work."""
-        self._logged_trouble = ""
+        self.mismatch = Mismatch()
+        """The result of the last pass."""
+        self._logged_description = ""
         self._term = 0
         self._runner = runner
         self._machine = machine
@@ -123,18 +135,18 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         is_counted = report.node in state.nodes and report.node not in state.suspensions
         may_grant = is_counted and report.generation == state.generation
         delegation_ms = state.setting("delegation_ms") if may_grant else 0
-        refusal = refused(self.refusal) if self.refusal is not None else None
+        refusal = refused(self.mismatch.refusal) if self.mismatch.refusal is not None else None
         about_redis = self._generation_control.response_fields(arrived_at)
         return Answer(
             delegation_ms,
             self._runner.applied,
-            self.foreign,
-            self.trouble,
+            self.mismatch.foreign_cluster,
+            self.mismatch.description,
             refusal=refusal,
             tokens=about_redis.tokens,
             generation=state.generation,
             doubt_ended_ms_ago=about_redis.doubt_ended_ms_ago,
-            partial_refusals=self._partial_refusals,
+            partial_refusals=self.mismatch.partial_refusals,
             redis_times_ms=about_redis.redis_times_ms,
             clock_warnings=about_redis.clock_warnings,
         )
@@ -152,7 +164,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
     async def _wait_for_fresh_pass(self) -> None:
         """Waits until a pass that began after this call has ended. While Redis refuses the generation, it does not
         wait, and the result of the last pass counts."""
-        if self.refusal is not None:
+        if self.mismatch.refusal is not None:
             return
         wanted = self._passes + 2 if self._is_in_pass else self._passes + 1
         self._due.set()
@@ -161,7 +173,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
                 while self._passes < wanted and self._runner.leads():
                     await self._pass_ended.wait()
         except TimeoutError:
-            raise NotCommitted(reason=self.trouble or "Redis does not respond to the leader") from None
+            raise NotCommitted(reason=self.mismatch.description or "Redis does not respond to the leader") from None
 
     # The passes
 
@@ -170,7 +182,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
             while not self._runner.leads():
                 await self._runner.changed()
             self._term = self._runner.soft_state.term
-            self.refusal, self._partial_refusals = None, ()
+            self.mismatch = self.mismatch._replace(refusal=None, partial_refusals=())
             self.node_statuses.take_over()
             self._disagreement.reset()
             self._generation_control.take_over(self._is_in_term)
@@ -195,13 +207,15 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
             self._passes += 1
             self._pass_ended.set()
             self._pass_ended = asyncio.Event()
-            if self.refusal is not None or self._partial_refusals:
-                # A changed report starts a pass early only if at least one primary is usable.
-                await (self._wait_until_due(pause_s) if self.refusal is None else asyncio.sleep(pause_s))
-                pause_s = min(_RETRY_GROWTH * pause_s, PASS_EVERY_S)
-            else:
+            if not self.mismatch.has_any_refusal:
                 pause_s = _RETRY_S
                 await self._wait_until_due(_RETRY_S if has_failed else background.until_beat_s(PASS_EVERY_S))
+                continue
+            if self.mismatch.refusal is None:
+                await self._wait_until_due(pause_s)
+            else:
+                await asyncio.sleep(pause_s)  # no primary is usable, so a changed report starts no pass early
+            pause_s = min(_RETRY_GROWTH * pause_s, PASS_EVERY_S)
 
     async def _wait_until_due(self, most_s: float) -> None:
         try:
@@ -214,14 +228,23 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         """Runs one pass. Returns True if it must be repeated soon."""
         if not self._machine.state.cluster_id:
             return True
-        foreign, trouble, refusal, partial_refusals = "", "", None, self._partial_refusals
         await self._step_down_after_missed_failover()
         if not self._is_in_term():
             return True
+        mismatch = await self._reconcile()
+        self._log(mismatch)
+        self.mismatch = mismatch
+        return bool(mismatch.description)
+
+    async def _reconcile(self) -> Mismatch:
+        """Runs the steps of a pass, up to the first that fails."""
+        foreign_cluster = ""
+        refusal = None
+        partial_refusals = self.mismatch.partial_refusals
         try:
             await self.rollout.settle()
             refusal = await self._fence_and_restore()
-            trouble, partial_refusals = self._generation_control.partial_failure()
+            description, partial_refusals = self._generation_control.partial_failure()
             await self._in_sync.settle()
             await self._assign_partitions()
             await self.membership.tidy()
@@ -229,18 +252,15 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
             await self._forget_longer_delegations()
             await self._step_down_without_redis(is_outvoted=False)
         except Foreign as error:
-            foreign, trouble = error.cluster_id, str(error)
+            foreign_cluster, description = error.cluster_id, str(error)
         except Disputed as error:
-            trouble = str(error) if self._disagreement.is_dispute_confirmed else _AWAITING_REPORTS
+            description = str(error) if self._disagreement.is_dispute_confirmed else _AWAITING_REPORTS
             await self._step_down_without_redis(is_outvoted=True)
         except SimpulError as error:
-            trouble = error.detail
+            description = error.detail
         if refusal is not None:
-            trouble = refusal.detail
-        was_refused = self.refusal is not None or bool(self._partial_refusals)
-        self._log(trouble, has_refusal_ended=was_refused and refusal is None and not partial_refusals)
-        self.foreign, self.trouble, self.refusal, self._partial_refusals = foreign, trouble, refusal, partial_refusals
-        return bool(trouble)
+            description = refusal.detail
+        return Mismatch(description, foreign_cluster, refusal, partial_refusals)
 
     async def _fence_and_restore(self) -> SimpulError | None:
         """Brings Redis into agreement with the log. Returns the error if no primary works and one refuses the fence.
@@ -248,7 +268,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         Raises the other errors of `GenerationControl.fence` and `restore`."""
         control = self._generation_control
         if not control.reaches_redis():
-            return self.refusal  # no new information
+            return self.mismatch.refusal  # no new information
         try:
             await control.fence(self._objectors)
             self._disagreement.end_dispute()
@@ -256,19 +276,19 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         except Refused as error:
             return error.error
         except (StoreUnavailable, OutcomeUnknown):
-            if self.refusal is None:
+            if self.mismatch.refusal is None:
                 raise
-            return self.refusal  # the connection ended before Redis gave a new reason
+            return self.mismatch.refusal  # the connection ended before Redis gave a new reason
         return None
 
-    def _log(self, trouble: str, *, has_refusal_ended: bool) -> None:
+    def _log(self, new: Mismatch) -> None:
         """Logs each problem once, because the same one comes and goes with every attempt to connect."""
-        if has_refusal_ended:
+        if self.mismatch.has_any_refusal and not new.has_any_refusal:
             log.info("Redis accepts the generation again")
-            self._logged_trouble = ""
-        if trouble not in ("", _AWAITING_REPORTS, self._logged_trouble):
-            log.warning("Redis does not match the cluster state: %s", trouble)
-            self._logged_trouble = trouble
+            self._logged_description = ""
+        if new.description not in ("", _AWAITING_REPORTS, self._logged_description):
+            log.warning("Redis does not match the cluster state: %s", new.description)
+            self._logged_description = new.description
 
     def _objectors(self, run_id: str, seen: Collection[str]) -> tuple[str, ...]:
         state = self._machine.state

@@ -92,8 +92,8 @@ class Seen(NamedTuple):
     current_why: str = LOSS
     jump_ms: int | None = None
     has_token_rollback: bool = False
-    is_as_recorded: bool = False
-    may_lack_records: bool = False
+    is_unchanged: bool = False
+    may_be_unreached: bool = False
     may_be_added: bool = False
     was_restarted_cleanly: bool = False
 
@@ -139,8 +139,8 @@ def verdict_of(partition, seen, state, records):
             seen.process, state, may_be_added=seen.may_be_added, was_restarted_cleanly=seen.was_restarted_cleanly
         ),
         compare_fences({partition: seen.finding}, records, state.generation),
-        as_recorded={partition} if seen.is_as_recorded else (),
-        may_lack_records=seen.may_lack_records,
+        unchanged={partition} if seen.is_unchanged else (),
+        may_be_unreached=seen.may_be_unreached,
         has_token_rollback=seen.has_token_rollback,
         clock_jump_ms=seen.jump_ms,
     )
@@ -197,13 +197,13 @@ SCENARIOS = {
     "reply lost, fence is there": (Seen(ACCEPTED, IN_ORDER, reply_lost), 5, "none", "unchanged"),
     "reply lost, previous fence is there": (Seen(ACCEPTED, PREVIOUS, reply_lost), 5, "none", "quarantined"),
     "reply lost, and empty": (Seen(ACCEPTED, MISSING, reply_lost), 6, "lost", "quarantined"),
-    "new term, as recorded": (Seen(ACCEPTED, PREVIOUS, new_term, is_as_recorded=True), 6, "none", "quarantined"),
+    "new term, as recorded": (Seen(ACCEPTED, PREVIOUS, new_term, is_unchanged=True), 6, "none", "quarantined"),
     "new term, not as recorded": (Seen(ACCEPTED, PREVIOUS, new_term), 6, "lost", "quarantined"),
-    "new term, never reached": (Seen(ACCEPTED, PREVIOUS, new_term, may_lack_records=True), 6, "maybe", "quarantined"),
-    "new term, and empty": (Seen(ACCEPTED, MISSING, new_term, may_lack_records=True), 6, "lost", "quarantined"),
-    "removed by this leader": (Seen(RESTARTED, MISSING, removed, is_as_recorded=True), 6, "maybe", "quarantined"),
-    "removed by another leader": (Seen(RESTARTED, MISSING, new_term, is_as_recorded=True), 6, "maybe", "quarantined"),
-    "record outlived the installation": (Seen(finding=PREVIOUS, is_as_recorded=True), 6, "lost", "quarantined"),
+    "new term, never reached": (Seen(ACCEPTED, PREVIOUS, new_term, may_be_unreached=True), 6, "maybe", "quarantined"),
+    "new term, and empty": (Seen(ACCEPTED, MISSING, new_term, may_be_unreached=True), 6, "lost", "quarantined"),
+    "removed by this leader": (Seen(RESTARTED, MISSING, removed, is_unchanged=True), 6, "maybe", "quarantined"),
+    "removed by another leader": (Seen(RESTARTED, MISSING, new_term, is_unchanged=True), 6, "maybe", "quarantined"),
+    "record outlived the installation": (Seen(finding=PREVIOUS, is_unchanged=True), 6, "lost", "quarantined"),
 }
 
 

@@ -292,10 +292,10 @@ class TestTrouble:
         await lead.report(is_troubled=True)
         lead.redis.trouble = AWAY
         await asyncio.sleep(2)
-        assert lead.reconciler.refusal is READ_ONLY
+        assert lead.reconciler.mismatch.refusal is READ_ONLY
         lead.redis.is_reached, lead.redis.trouble = False, None
         await asyncio.sleep(2)
-        assert lead.reconciler.refusal is READ_ONLY
+        assert lead.reconciler.mismatch.refusal is READ_ONLY
 
     async def test_each_trouble_is_logged_once_until_it_is_over(
         self, lead: Leader, caplog: pytest.LogCaptureFixture
@@ -330,9 +330,9 @@ class TestTerms:
         other = await cluster.leader()
         assert await other.runner.hand_over(1, lead.member.id)
         await until(lambda: lead.redis.terms == terms + 1, 2)
-        await until(lambda: lead.reconciler.trouble, 1)
+        await until(lambda: lead.reconciler.mismatch.description, 1)
         assert lead.statuses.latest == {}
-        assert lead.reconciler.refusal is None
+        assert lead.reconciler.mismatch.refusal is None
         assert lead.reconciler.quarantine_left_s() == 0
 
     async def test_lease_knowledge_of_an_earlier_term_is_not_used_for_the_quarantine(self, lead: Leader) -> None:
@@ -450,7 +450,7 @@ class TestLeaderWithoutRedis:
         assert lead.member.runner.leads(), "that report may be older than a restart of Redis"
         self.sees(lead, better, "run")
         await until(lambda: not lead.member.runner.leads(), 1.5)
-        await until(lambda: lead.reconciler.trouble == "another Redis")
+        await until(lambda: lead.reconciler.mismatch.description == "another Redis")
         assert lead.redis.objections == (better.removeprefix("http://"),)
 
 

@@ -25,23 +25,41 @@ class Installation(Enum):
 
 
 class PartitionRecord(NamedTuple):
+    """The fields are grouped by how long they are valid."""
+
+    # Until the next check begins
     found: int | None = None
     """The generation of its fence at the latest check; 0 if that was missing, and None if it was not checked."""
-    highest_found: int = 0
-    """The highest such generation in this term, since the last generation began. A lower one is always a loss."""
     is_outdated: bool = False
-    """Whether this pass must install a fence."""
+    """Whether this pass must install a fence. It stays set after the installation."""
     needs_restoration: bool = False
-    """Whether this pass has found that holds may be missing. Then it installs the closed fence."""
+    """Whether this pass has found that holds may be missing. Then it installs the closed fence.
+
+    Invariant: a check begins with it set exactly if `awaits_fence`, and clears it only if the fence is in order."""
+
+    # Until the next term begins
+    highest_found: int = 0
+    """The highest generation found or installed since the last generation began. A lower one is always a loss.
+
+    Invariant: a check never lowers it, and leaves it at `found` or above."""
     installation: Installation = Installation.NOT_DUE
-    is_closed: bool = False
-    """Whether Redis has the closed fence, or may have it."""
-    adopted_from: str = ""
-    """The adopted cluster whose data was last found in it."""
+    """Invariant: only a new generation makes it PENDING, and it never goes from NOT_DUE to UNCONFIRMED."""
+
+    # Until the next term or generation begins
     is_restored: bool = False
-    """Whether the latest restoration of this generation has merged its holds."""
+    """Whether the latest restoration has merged its holds.
+
+    Invariant: it becomes true only while `is_closed`. Until then, no quarantine is cut below the old leases."""
     quarantine_ends_at: float | None = None
-    """By the steady clock, as last reported by Redis in this generation; None until then."""
+    """By the steady clock, as last reported by Redis; None until then. A time in the past means no quarantine."""
+
+    # Across terms and generations
+    is_closed: bool = False
+    """Whether Redis has the closed fence, or may have it.
+
+    Invariant: it is set before that fence is sent, and only a reply of Redis clears it."""
+    adopted_from: str = ""
+    """The adopted cluster whose data was last found in it. It is never cleared."""
 
     @property
     def awaits_fence(self) -> bool:

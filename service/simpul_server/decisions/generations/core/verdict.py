@@ -49,9 +49,9 @@ class Observation(NamedTuple):
     partitions: tuple[Partition, ...]
     origin: Origin
     fences: Fences
-    as_recorded: Collection[Partition] = ()
-    """The unexplained partitions that are as a leader recorded them in Redis before the current generation."""
-    may_lack_records: bool = False
+    unchanged: Collection[Partition] = ()
+    """The unexplained partitions that match the findings which a leader stored before the current generation."""
+    may_be_unreached: bool = False
     """Whether that leader could not reach all partitions."""
     has_token_rollback: bool = False
     clock_jump_ms: int | None = None
@@ -160,9 +160,9 @@ def judge(observed: Observation) -> Verdict:
     losses = list(observed.fences.regressed)
     is_unfenced = is_in_doubt = False
     for partition, finding in observed.fences.unexplained.items():
-        if partition in observed.as_recorded:
+        if partition in observed.unchanged:
             is_unfenced = True
-        elif finding.kind is Found.OLDER and observed.may_lack_records:
+        elif finding.kind is Found.OLDER and observed.may_be_unreached:
             is_in_doubt = True
         else:
             losses.append(finding)
