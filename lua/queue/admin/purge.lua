@@ -40,20 +40,20 @@ local has_ids = (ARGV[FIRST.id] or "") ~= ""
 if has_ids and (state == "ready" or state == "waiting") then
   return { FIELD_INVALID, "id" }
 end
--- A purge has twice the usual budget, because it sends none of the records back.
-queue.bytes_read = -Limits.script_read_bytes_max
-local batch_max = config.has_jobs and Limits.jobs_at_once_max or Limits.queue_move_max
-if state == "topic" and (config.subscriptions or config.subscription and not config.is_leaving) then
-  return { TOPIC_IN_USE, config.subscription and "subscription" or "subscriptions" }
-end
-if state == "topic" and redis.call("EXISTS", queue.messages, queue.settings) == 0 then
-  return { TOPIC_UNKNOWN }
-end
-if state == "topic" and ARGV.is_forced ~= "1" then
-  if redis.call("ZCOUNT", queue.inflight, "(" .. queue.now_ms, "+inf") > 0 then
+if state == "topic" then
+  if config.subscriptions or (config.subscription and not config.is_leaving) then
+    return { TOPIC_IN_USE, config.subscription and "subscription" or "subscriptions" }
+  end
+  if redis.call("EXISTS", queue.messages, queue.settings) == 0 then
+    return { TOPIC_UNKNOWN }
+  end
+  if ARGV.is_forced ~= "1" and redis.call("ZCOUNT", queue.inflight, "(" .. queue.now_ms, "+inf") > 0 then
     return { TOPIC_IN_USE, "inflight" }
   end
 end
+-- A purge has twice the usual budget, because it sends none of the records back.
+queue.bytes_read = -Limits.script_read_bytes_max
+local batch_max = config.has_jobs and Limits.jobs_at_once_max or Limits.queue_move_max
 
 -- Each purge_ function returns how many messages it has removed, and whether more are left. `count`: how many it may remove.
 
@@ -72,7 +72,8 @@ end
 -- Ids leave the list with their messages, so that none remains to be skipped.
 local function purge_ready(count)
   local removed = purge_set(queue.urgent, count)
-  local ids, examined = redis.call("LPOP", queue.ready, math.max(count - removed, 1)) or {}, 0
+  local ids = redis.call("LPOP", queue.ready, math.max(count - removed, 1)) or {}
+  local examined = 0
   while examined < #ids and ReadBudget.has_room(queue) do
     examined = examined + 1
     local id = ids[examined]
@@ -108,8 +109,10 @@ local function purge_state(name, count)
     return purge_set(queue.ordering_queue, count, Record.ordering_member_id)
   elseif name == "inflight" and state == "topic" then
     return purge_set(queue.inflight, count)
+  elseif name == "dead" then
+    return purge_set(queue.dead, count)
   end
-  return purge_set(name == "dead" and queue.dead or queue.delayed, count)
+  return purge_set(queue.delayed, count)
 end
 
 -- Whether a dead letter has moved away and is kept here as finished, or was sent here by another topic.
@@ -123,29 +126,44 @@ local function is_moved_letter(id)
   return has_id_of_move and Headers.was_sent_here(ReadBudget.read_record(queue, id))
 end
 
--- Also returns the ids that are in flight, if there are any.
-local function purge_ids()
-  local removed, is_left, running = 0, false, {}
-  for at = FIRST.id, math.min(#ARGV, FIRST.id + Limits.queue_move_max - 1) do
-    local id = ARGV[at]
-    local is_selected = state == "" or redis.call("ZSCORE", queue.dead, id)
-    if not is_selected and state == "dead" then
-      if not ReadBudget.has_room(queue) then
-        return removed, removed > 0, running[1] and running
-      end
-      is_selected = is_moved_letter(id)
-    end
-    if is_selected and redis.call("ZSCORE", queue.inflight, id) then
-      running[#running + 1] = id
-    elseif is_selected and redis.call("HEXISTS", queue.messages, id) == 1 then
-      is_left = removed >= batch_max or not ReadBudget.has_room(queue)
-      if not is_left then
-        Ending.discard(queue, id, "removed")
-        removed = removed + 1
-      end
+-- Decides about one given id: "remove", "inflight", "skip", or "undecided" if the read budget is too small to find out.
+local function verdict_on(id)
+  if state ~= "" and not redis.call("ZSCORE", queue.dead, id) then
+    if state ~= "dead" then
+      return "skip"
+    elseif not ReadBudget.has_room(queue) then
+      return "undecided"
+    elseif not is_moved_letter(id) then
+      return "skip"
     end
   end
-  return removed, is_left, running[1] and running
+  if redis.call("ZSCORE", queue.inflight, id) then
+    return "inflight"
+  end
+  return redis.call("HEXISTS", queue.messages, id) == 1 and "remove" or "skip"
+end
+
+-- Also returns the ids that stay because they are in flight.
+local function purge_ids()
+  local removed, more, inflight_ids = 0, false, {}
+  for at = FIRST.id, math.min(#ARGV, FIRST.id + Limits.queue_move_max - 1) do
+    local id = ARGV[at]
+    local verdict = verdict_on(id)
+    if verdict == "remove" then
+      if removed < batch_max and ReadBudget.has_room(queue) then
+        Ending.discard(queue, id, "removed")
+        removed = removed + 1
+      else
+        more = true
+      end
+    elseif verdict == "inflight" then
+      inflight_ids[#inflight_ids + 1] = id
+    elseif verdict == "undecided" then
+      more = removed > 0 -- otherwise another call would stop at the same id
+      break
+    end
+  end
+  return removed, more, inflight_ids
 end
 
 -- Messages that wait for their ordering key go first, so that they do not become ready meanwhile.
@@ -170,11 +188,11 @@ local function purge_topic()
 end
 
 Memory.ignore_maxmemory(queue.due)
-local removed, more, running
+local removed, more, inflight_ids
 if state == "topic" then
   removed, more = purge_topic()
 elseif state == "" or has_ids then
-  removed, more, running = purge_ids()
+  removed, more, inflight_ids = purge_ids()
 else
   removed, more = purge_state(state, batch_max)
 end
@@ -183,4 +201,8 @@ if state ~= "topic" and queue.is_listed then
   -- The owner of the partition deletes an empty topic, and deletes a list that has only ids of removed messages.
   Due.wake_owner_by(queue, queue.now_ms)
 end
-return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, removed, more and 1 or 0, running })
+local reply = { OK, removed, more and 1 or 0 }
+if inflight_ids and #inflight_ids > 0 then
+  reply[#reply + 1] = inflight_ids
+end
+return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)

@@ -43,22 +43,39 @@ local first_outcome, is_refused = Idempotency.find_outcome(KEYS.outcome, ARGV.fi
 if is_refused then
   return first_outcome
 end
-local messages, now_ms, which = queue.messages, queue.now_ms, ARGV.which
+local messages, now_ms = queue.messages, queue.now_ms
+local is_redrive = ARGV.which ~= "dead" -- otherwise the letters move to the dead-letter topic
+local takes_own_letters = ARGV.which ~= "sent"
 local letters_max, examined_max = 100, 1000
 local no_more, more_dead, maybe_more_ready = 0, 1, 2 -- the values of `more`
 -- The outcome is not a reply, but a list with these values. Layout 4 has the code in place of `unexamined`.
 local unexamined_at, more_at, claimed_to_at, first_claim_at, ids_at = 1, 2, 3, 4, 5
--- A retry recognizes the messages that it has claimed by the end of their claim.
 local claimed_to = string.format("%.0f", now_ms + ARGV.claim_ms)
-local own_claim_ends_at = first_outcome and tonumber(first_outcome[claimed_to_at])
-local first_claimed_at = first_outcome and tonumber(first_outcome[first_claim_at]) or math.huge
+-- A retry recognizes the messages that it has claimed by the end of their claim.
+local own_claim_ends_at, first_claimed_at = nil, math.huge
+if first_outcome then
+  own_claim_ends_at = tonumber(first_outcome[claimed_to_at])
+  first_claimed_at = tonumber(first_outcome[first_claim_at]) or math.huge
+end
+
+-- Returns the journal with which a job runs after a redrive, why it cannot resume, and the topics of its old children.
+local function plan_redrive(id, journal)
+  local job = JobRecord.read(messages, id)
+  local restarts, child_topics = ARGV.restart == "1", {}
+  if restarts then
+    Redrive.add_child_topics(queue, job, journal, child_topics)
+  end
+  local new_journal, unresumable = Redrive.journal_after(queue, job, journal, restarts)
+  return new_journal, unresumable, table.concat(child_topics, "\0")
+end
 
 -- Returns a message as a letter for the reply, or nil if this request may not claim it. `is_ready`: also true for a message that
 -- was ready before it was claimed.
 local function claimable_letter(id, is_ready)
   local delivered, reason = unpack(redis.call("HMGET", messages, Record.delivery_field .. id, Record.reason_field .. id))
   local claim_ends_at = Record.claimed_until(reason)
-  local is_taken = claim_ends_at > now_ms or which ~= "dead" and not is_ready and Message.is_being_moved(queue, reason)
+  local may_be_moving = is_redrive and not is_ready
+  local is_taken = claim_ends_at > now_ms or (may_be_moving and Message.is_being_moved(queue, reason))
   if is_taken and claim_ends_at ~= own_claim_ends_at then
     return
   end
@@ -66,20 +83,20 @@ local function claimable_letter(id, is_ready)
   if record == "" or Record.published_ms(record) > first_claimed_at then
     return -- gone, or published since under the same id
   end
-  local is_selected = which ~= "sent" and not is_ready or Headers.was_sent_here(record)
+  local is_selected = (takes_own_letters and not is_ready) or Headers.was_sent_here(record)
   if not is_selected then
     return
   end
-  local payload = ReadBudget.count_read(queue, queue.shared and (redis.call("HGET", queue.shared, id) or SharedPayloads.missing))
-  local journal = ReadBudget.count_read(queue, queue.config.has_jobs and Journal.read(messages, id))
-  local unresumable
-  local child_topics = {}
-  if which ~= "dead" and queue.config.has_jobs then
-    local job, restarts = JobRecord.read(messages, id), ARGV.restart == "1"
-    if restarts then
-      Redrive.add_child_topics(queue, job, journal, child_topics)
+  local payload, journal = "", ""
+  if queue.shared then
+    payload = ReadBudget.count_read(queue, redis.call("HGET", queue.shared, id) or SharedPayloads.missing)
+  end
+  local unresumable, child_topics
+  if queue.config.has_jobs then
+    journal = ReadBudget.count_read(queue, (Journal.read(messages, id)))
+    if is_redrive then
+      journal, unresumable, child_topics = plan_redrive(id, journal)
     end
-    journal, unresumable = Redrive.journal_after(queue, job, journal, restarts)
   end
   return {
     id = id,
@@ -89,7 +106,7 @@ local function claimable_letter(id, is_ready)
     is_ready = is_ready,
     journal = journal,
     unresumable = unresumable,
-    child_topics = table.concat(child_topics, "\0"),
+    child_topics = child_topics,
   }
 end
 
@@ -103,7 +120,9 @@ local function fill_page(page, ids, is_ready)
     local letter = claimable_letter(id, is_ready)
     if letter then
       letters[#letters + 1] = letter
-      page.wanted = page.wanted - (letter.unresumable and 0 or 1)
+      if not letter.unresumable then
+        page.wanted = page.wanted - 1
+      end
     end
   end
   return true
@@ -112,22 +131,25 @@ end
 -- Returns the ids of the first ready messages. Ids of removed messages leave the list, so that the next call reaches the messages
 -- behind them. A claimed message that stands behind another message keeps its place.
 local function first_ready_ids()
-  local ids, present, staying, leaving = redis.call("LRANGE", queue.ready, 0, examined_max - 1), {}, {}, {}
+  local ids = redis.call("LRANGE", queue.ready, 0, examined_max - 1)
+  local present, staying, leaving = {}, {}, {}
   local is_removed = Message.tombstone_reader(queue.removed)
   for _, id in ipairs(ids) do
-    local is_there = not is_removed(id)
-    if is_there then
+    if not is_removed(id) then
       present[#present + 1] = id
+      staying[#staying + 1] = id
+    elseif #staying > 0 and redis.call("HEXISTS", messages, id) == 1 then
+      staying[#staying + 1] = id
+    else
+      leaving[#leaving + 1] = id
     end
-    local stays = is_there or #staying > 0 and redis.call("HEXISTS", messages, id) == 1
-    local destination = stays and staying or leaving
-    destination[#destination + 1] = id
   end
-  -- Only if ids leave: pop the whole page, and push back those that stay, the last one first.
-  if #leaving > 0 then
-    redis.call("LPOP", queue.ready, #ids)
+  if #leaving == 0 then
+    return present
   end
-  for at = #leaving > 0 and #staying or 0, 1, -1 do
+  -- Pop the whole page, and push back the ids that stay, the last one first.
+  redis.call("LPOP", queue.ready, #ids)
+  for at = #staying, 1, -1 do
     redis.call("LPUSH", queue.ready, staying[at])
   end
   for _, id in ipairs(leaving) do
@@ -166,58 +188,70 @@ local function named_letters(ids)
     end
     if redis.call("ZSCORE", queue.dead, id) then
       letters[#letters + 1] = claimable_letter(id, false)
-    elseif which ~= "dead" and is_ready_or_claimed(id) then
+    elseif is_redrive and is_ready_or_claimed(id) then
       letters[#letters + 1] = claimable_letter(id, true)
     end
   end
   return letters, 0
 end
 
--- Ready messages are searched only if dead letters were sent to this topic.
-local may_have_ready = which ~= "dead" and redis.call("HEXISTS", queue.flow, Flow.sent_here_field) == 1
-local found
-local more, unexamined = no_more, 0
+-- Choose the letters. A retry keeps the outcome of the first call, and replies with its counts.
+local letters, outcome
 if first_outcome then
-  found = named_letters({ unpack(first_outcome, ids_at) })
-elseif (ARGV[FIRST.id] or "") ~= "" then
-  found, unexamined = named_letters({ unpack(ARGV, FIRST.id, FIRST.id + letters_max - 1) })
-  more = may_have_ready and maybe_more_ready or no_more
+  letters = named_letters({ unpack(first_outcome, ids_at) })
+  outcome = first_outcome
+  outcome[claimed_to_at] = claimed_to
 else
-  local is_complete
-  found, is_complete = first_letters(may_have_ready)
-  if not is_complete then
-    more = may_have_ready and maybe_more_ready or more_dead
+  -- Ready messages are searched only if dead letters were sent to this topic.
+  local may_have_ready = is_redrive and redis.call("HEXISTS", queue.flow, Flow.sent_here_field) == 1
+  local has_ids = (ARGV[FIRST.id] or "") ~= ""
+  local more, unexamined = no_more, 0
+  if has_ids then
+    letters, unexamined = named_letters({ unpack(ARGV, FIRST.id, FIRST.id + letters_max - 1) })
+    more = may_have_ready and maybe_more_ready or no_more
+  else
+    local is_complete
+    letters, is_complete = first_letters(may_have_ready)
+    if not is_complete then
+      more = may_have_ready and maybe_more_ready or more_dead
+    end
   end
-end
-
--- A retry keeps the outcome of the first call, and replies with its counts.
-local outcome = first_outcome or { unexamined, more, claimed_to, string.format("%.0f", now_ms) }
-outcome[claimed_to_at] = claimed_to
-if not first_outcome then
-  for _, letter in ipairs(found) do
+  outcome = { unexamined, more, claimed_to, string.format("%.0f", now_ms) }
+  for _, letter in ipairs(letters) do
     outcome[#outcome + 1] = letter.id
   end
 end
-local reply = { OK, claimed_to, #outcome - ids_at + 1, outcome[more_at], tonumber(outcome[unexamined_at]) or 0 }
+
+-- Build the reply.
+local count = #outcome - ids_at + 1
+local reply = { OK, claimed_to, count, outcome[more_at], tonumber(outcome[unexamined_at]) or 0 }
+for _, letter in ipairs(letters) do
+  reply[#reply + 1] = letter.id
+  reply[#reply + 1] = letter.delivered or ""
+  reply[#reply + 1] = letter.record
+  reply[#reply + 1] = letter.reason
+  reply[#reply + 1] = redis.call("HGET", messages, Record.traceback_field .. letter.id) or ""
+  reply[#reply + 1] = letter.journal or ""
+  reply[#reply + 1] = letter.unresumable or ""
+  reply[#reply + 1] = letter.child_topics or ""
+end
+
+-- Write the claims.
 local has_ready = false
-for place, letter in ipairs(found) do
+for place, letter in ipairs(letters) do
   if letter.is_ready then
     has_ready = true
-    if not redis.call("ZSCORE", queue.delayed, letter.id) and redis.call("ZREM", queue.urgent, letter.id) == 0 then
-      Message.add_tombstone(queue, letter.id)
+    local is_delayed = redis.call("ZSCORE", queue.delayed, letter.id)
+    if not is_delayed then
+      local was_urgent = redis.call("ZREM", queue.urgent, letter.id) == 1
+      if not was_urgent then
+        Message.add_tombstone(queue, letter.id)
+      end
     end
     -- The first message goes back last, so that it is at the head again.
-    redis.call("ZADD", queue.delayed, claimed_to + (#found - place) / Scores.due_positions_per_ms, letter.id)
+    redis.call("ZADD", queue.delayed, claimed_to + (#letters - place) / Scores.due_positions_per_ms, letter.id)
   end
   redis.call("HSET", messages, Record.reason_field .. letter.id, Record.with_claim(letter.reason, claimed_to))
-  local traceback = redis.call("HGET", messages, Record.traceback_field .. letter.id) or ""
-  local values = {
-    letter.id, letter.delivered or "", letter.record, letter.reason, traceback, letter.journal or "", letter.unresumable or "",
-    letter.child_topics,
-  }
-  for _, value in ipairs(values) do
-    reply[#reply + 1] = value
-  end
 end
 if has_ready then
   Due.wake_owner_by(queue, now_ms + ARGV.claim_ms)

@@ -23,13 +23,15 @@ if installed ~= ARGV.fence then
   return Fence.refusal(installed, ARGV.fence)
 end
 local has_settings = packed_settings and packed_settings ~= ""
-if has_settings or KEYS.shared then
+local is_subscription = KEYS.shared ~= nil
+if has_settings or is_subscription then
   local refusal = Queue.refuse_keys(packed_settings, KEYS.flow, KEYS.shared)
   if refusal then
     return refusal
   end
 end
-if ARGV.fingerprint ~= "" then
+local has_request_id = ARGV.fingerprint ~= ""
+if has_request_id then
   local early_reply = Idempotency.find_outcome(KEYS.outcome, ARGV.fingerprint)
   if early_reply then
     return early_reply
@@ -38,20 +40,27 @@ end
 local generation = string.match(ARGV.fence, Fence.generation_pattern)
 local now_digits = Clock.now_digits()
 local reply = { OK }
-local acked
-if has_settings then
-  local queue = Queue.with_settings(KEYS.queue, packed_settings, now_digits + 0)
-  local end_acked = Delivery.ack_ender(queue, ARGV.results)
-  acked = Delivery.acknowledge(queue, ARGV, FIRST.id, generation, reply, end_acked)
-  if acked > 0 then
-    Delivery.after_acks(queue)
-  end
-else
-  -- In a plain list, an acknowledgement only deletes the message, which needs two keys.
+
+-- A topic without settings is a plain list. An acknowledgement only deletes the message, which needs two keys.
+if not has_settings then
   local plain = { messages = KEYS.messages, inflight = KEYS.inflight, now_ms = now_digits }
-  acked = Delivery.acknowledge(plain, ARGV, FIRST.id, generation, reply)
-end
-if ARGV.fingerprint == "" or acked == 0 then
+  local acked = Delivery.acknowledge(plain, ARGV, FIRST.id, generation, reply)
+  if acked > 0 and has_request_id then
+    return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)
+  end
   return reply
 end
-return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)
+
+-- With settings, it may also keep a result, free an ordering key and wake consumers.
+local now_ms = now_digits + 0
+local queue = Queue.with_settings(KEYS.queue, packed_settings, now_ms)
+local end_acked = Delivery.ack_ender(queue, ARGV.results)
+local acked = Delivery.acknowledge(queue, ARGV, FIRST.id, generation, reply, end_acked)
+if acked == 0 then
+  return reply
+end
+Delivery.after_acks(queue)
+if has_request_id then
+  return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)
+end
+return reply

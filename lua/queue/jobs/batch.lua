@@ -33,42 +33,64 @@ local Queue = require("queue.lib.storage.queue")
 local Record = require("queue.lib.storage.record")
 
 local queue, early_reply = Queue.open(KEYS.fence, ARGV.fence, KEYS.queue)
-local name, field, stem = ARGV.name, Record.batch_field .. ARGV.name, ARGV.stem ~= "" and ARGV.stem or nil
-local batch = Record.read_packed(queue.messages, field)
--- This comes before the outcome, because the caller has made the ids of its response from the stem.
-local has_other_stem = stem and batch.total and batch.stem ~= stem
-early_reply = early_reply or has_other_stem and { BATCH_UNKNOWN } or Idempotency.find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
   return early_reply
 end
-local messages, now_ms = cmsgpack.unpack(ARGV.batch), queue.now_ms
-local count = #messages / MessageList.stride
-local then_id = ARGV.closes == "1" and MessageList.get(messages, count) or nil
-local members = count - (then_id and 1 or 0)
-if queue.config.subscriptions then
-  return { FIELD_INVALID, "topic" }
-elseif batch.parents then
-  return { BATCH_CLOSED } -- see queue/lib/steps/children
-end
-local repeated = stem and (batch.then_id and members or math.min((batch.positions or 0) - ARGV.offset, members)) or 0
-if not batch.total and ARGV.is_new ~= "1" or repeated < 0 then
+local name, field = ARGV.name, Record.batch_field .. ARGV.name
+local has_stem = ARGV.stem ~= ""
+local found = Record.read_packed(queue.messages, field)
+local exists, is_closed = found.total ~= nil, found.then_id ~= nil
+-- This comes before the outcome, because the caller has made the ids of its response from the stem.
+if has_stem and exists and found.stem ~= ARGV.stem then
   return { BATCH_UNKNOWN }
 end
-local reply = { OK, name, batch.total or 0 }
-local total_at, handled_before = 3, -1
+local first_outcome = Idempotency.find_outcome(KEYS.outcome, ARGV.fingerprint)
+if first_outcome then
+  return first_outcome
+end
+local messages = cmsgpack.unpack(ARGV.batch)
+local count = #messages / MessageList.stride
+local closes = ARGV.closes == "1" and count > 0
+local members = closes and count - 1 or count
+
+-- Check the batch.
+if queue.config.subscriptions then
+  return { FIELD_INVALID, "topic" }
+elseif found.parents then
+  return { BATCH_CLOSED } -- see queue/lib/steps/children
+elseif not exists and ARGV.is_new ~= "1" then
+  return { BATCH_UNKNOWN }
+elseif is_closed and not has_stem then
+  return { BATCH_CLOSED }
+end
+
+-- With a stem, earlier calls may have handled the first members, or all.
+local repeated = 0
+if is_closed then
+  repeated = members
+elseif has_stem then
+  repeated = math.min((found.positions or 0) - ARGV.offset, members)
+end
+if repeated < 0 then
+  return { BATCH_UNKNOWN } -- positions before the offset are missing
+end
+local reply, total_at = { OK, name, found.total or 0 }, 3
+local stored, id_taken, handled_before = 1, 0, -1 -- what the reply says of a member
 for _ = 1, repeated do
   reply[#reply + 1] = handled_before
 end
-if batch.then_id then
-  return stem and reply or { BATCH_CLOSED }
+if is_closed then
+  return reply
 end
+
+-- Check the other messages.
 local function id_of(number)
   return (MessageList.get(messages, repeated + number))
 end
 local function last_id()
-  return then_id
+  return (MessageList.get(messages, count))
 end
-if then_id and Store.count_new(queue, 1, last_id, {}) == 0 then
+if closes and Store.count_new(queue, 1, last_id, {}) == 0 then
   return { FIELD_INVALID, "then.id" }
 end
 local present = {}
@@ -77,16 +99,21 @@ if refusal then
   return refusal
 end
 
+-- Make room. That may drop members, so the batch is read again.
 queue.reserves = ARGV.reserves == "1"
 Queue.list(queue)
 Queue.mark_jobs(queue)
 Store.drop_oldest(queue, excess)
--- Members may have been dropped.
-batch = batch.total and Record.read_packed(queue.messages, field)
-  or { total = 0, pending = 0, failed = 0, stem = stem, digest = stem and ARGV.digest, positions = stem and 0 }
-if stem then
-  batch.positions = batch.positions + members - repeated
+local batch
+if exists then
+  batch = Record.read_packed(queue.messages, field)
+elseif has_stem then
+  batch = { total = 0, pending = 0, failed = 0, stem = ARGV.stem, digest = ARGV.digest, positions = 0 }
+else
+  batch = { total = 0, pending = 0, failed = 0 }
 end
+
+-- Store the members.
 local options = Options.decode(ARGV.options)
 for number = repeated + 1, members do
   local id, delay_ms, data = MessageList.get(messages, number)
@@ -96,20 +123,27 @@ for number = repeated + 1, members do
   if is_stored then
     batch.total, batch.pending = batch.total + 1, batch.pending + 1
   end
-  reply[#reply + 1] = is_stored and 1 or 0
+  reply[#reply + 1] = is_stored and stored or id_taken
 end
-if then_id then
+reply[total_at] = batch.total
+if has_stem then
+  batch.positions = batch.positions + members - repeated
+end
+
+-- Close the batch, or keep it open.
+if closes then
+  local then_id, _, data = MessageList.get(messages, count)
   local place = Record.ordering_member(field, 0, then_id)
-  local _, _, data = MessageList.get(messages, count)
   Store.message(queue, then_id, "0", data, Options.named(options[count]), count, true)
   redis.call("ZADD", queue.ordering_queue, 0, place)
   redis.call("HSET", queue.messages, Record.place_field .. then_id, place)
   redis.call("ZREM", queue.expiring, field)
+  batch.then_id = then_id
 else
-  redis.call("ZADD", queue.expiring, now_ms + ARGV.open_ms, field)
-  Due.wake_owner_by(queue, now_ms + ARGV.open_ms)
+  local expires_at = queue.now_ms + ARGV.open_ms
+  redis.call("ZADD", queue.expiring, expires_at, field)
+  Due.wake_owner_by(queue, expires_at)
 end
-batch.then_id, reply[total_at] = then_id, batch.total
 Batches.save(queue, name, batch)
 WaitingConsumers.wake(queue)
 return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)

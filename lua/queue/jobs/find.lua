@@ -30,8 +30,10 @@ local record, delivered, reason, place =
 if not record then
   local settings = redis.call("GET", KEYS.settings)
   local config = Queue.with_settings({}, settings).config
-  local names_other_queues = config.subscriptions or config.dead_letter_topic
-  return { MESSAGE_UNKNOWN, names_other_queues and settings or nil }
+  if config.subscriptions or config.dead_letter_topic then
+    return { MESSAGE_UNKNOWN, settings }
+  end
+  return { MESSAGE_UNKNOWN }
 end
 
 local traceback, job, result, progress = unpack(redis.call(

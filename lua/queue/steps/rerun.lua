@@ -37,22 +37,29 @@ early_reply = early_reply or Idempotency.find_outcome(KEYS.outcome, ARGV.fingerp
 if early_reply then
   return early_reply
 end
+local is_dry_run = ARGV.dry_run == "1"
 
 local function respond(reply)
-  return ARGV.dry_run == "1" and reply or Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)
+  if is_dry_run then
+    return reply
+  end
+  return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)
 end
 
-local id, messages, names_max = ARGV.id, queue.messages, 100
+-- Read the job.
+local id, messages = ARGV.id, queue.messages
 local record, delivered, reason = unpack(redis.call("HMGET", messages, id, Record.delivery_field .. id, Record.reason_field .. id))
 if not record then
   return respond({ OK, "unknown" })
 end
-local job, text = JobRecord.read(messages, id), Journal.read(messages, id) or ""
-local first = JournalEntry.find(text, JournalEntry.step_section, ARGV.name)
+local job = JobRecord.read(messages, id)
+local text = Journal.read(messages, id) or ""
+local named_step = JournalEntry.find(text, JournalEntry.step_section, ARGV.name)
   or JournalEntry.find(text, JournalEntry.open_section, ARGV.name)
 local priority, expires_at, key = Record.attributes_of(record)
-local is_dead = redis.call("ZSCORE", queue.dead, id)
-local has_ended = is_dead or job.state
+local is_dead = redis.call("ZSCORE", queue.dead, id) ~= false
+local is_finished = job.state ~= nil
+local has_ended = is_dead or is_finished
 
 local function has_or_had_cleanups()
   return job.has_cleanups
@@ -62,9 +69,10 @@ local function has_or_had_cleanups()
 end
 
 local function why_job_is_skipped()
-  if first and JournalEntry.stored_ms_of(first) >= (tonumber(ARGV.stored_before_ms) or math.huge) then
+  local stored_before_ms = tonumber(ARGV.stored_before_ms) or math.huge
+  if named_step and JournalEntry.stored_ms_of(named_step) >= stored_before_ms then
     return "step_newer"
-  elseif job.state == "dead" or Headers.was_sent_here(record) or is_dead and Message.is_being_moved(queue, reason) then
+  elseif job.state == "dead" or Headers.was_sent_here(record) or (is_dead and Message.is_being_moved(queue, reason)) then
     return "moved"
   elseif job.state == "cancelled" or job.state == "expired" then
     return job.state
@@ -76,34 +84,36 @@ local function why_job_is_skipped()
     return "running"
   elseif not has_ended and expires_at > 0 and expires_at <= queue.now_ms then
     return "expired"
-  elseif job.state and Children.is_child_id(id) then
+  elseif is_finished and Children.is_child_id(id) then
     return "finished_child"
-  elseif not first then
+  elseif not named_step then
     return job.is_journal_dropped and "journal_dropped" or "step_missing"
   end
 end
 
-local skipped = why_job_is_skipped()
-if skipped then
-  return respond({ OK, skipped })
+-- Decide whether it runs again, and what is removed.
+local skip_reason = why_job_is_skipped()
+if skip_reason then
+  return respond({ OK, skip_reason })
 end
-local cut = JournalCut.at(text, first)
+local cut = JournalCut.at(text, named_step)
 if JournalFailures.has_step_after_failure(cut.steps) then
   return respond({ OK, "continued_after_failure" })
 end
 local choices = ARGV.signals ~= "" and cmsgpack.unpack(ARGV.signals) or {}
-local step_names, signal_names = {}, JournalCut.signal_names(cut)
+local signal_names = JournalCut.signal_names(cut)
+local step_names, names_max = {}, 100
 for number = 1, math.min(#cut.steps, names_max) do
   step_names[number] = JournalEntry.parse(cut.steps[number])
 end
 for _, name in ipairs(signal_names) do
   if not choices[name] then
-    skipped = "has_signals"
+    return respond({ OK, "has_signals", #cut.steps, step_names, signal_names })
   end
 end
-local reply = { OK, skipped or "", #cut.steps, step_names, signal_names }
-if skipped or ARGV.dry_run == "1" then
-  return respond(reply)
+local reply = { OK, "", #cut.steps, step_names, signal_names }
+if is_dry_run then
+  return reply
 end
 
 -- A check finds that the step of the children is gone, and cancels them.
@@ -116,7 +126,7 @@ local function cancel_removed_children()
       table.insert(checks, check)
     end
   end
-  if checks[1] and job.children then
+  if #checks > 0 and job.children then
     JobRecord.forget_children(messages, id, job, checks)
     if not next(job.children) then
       Children.forget_key_holder(queue, id, key)
@@ -133,7 +143,7 @@ local function requeue_ended_job()
   if expires_at > 0 then
     redis.call("HSET", messages, id, Record.without_expiry(record))
   end
-  if job.state then
+  if is_finished then
     JobRecord.mark_unfinished(messages, id, job)
   end
   if Message.acquire_key_slot(queue, id, key) then
@@ -153,11 +163,12 @@ local function wake_unfinished_job()
   end
 end
 
+-- Write the journal, undo the removed children, and let the job run.
 Journal.replace(queue, id, JournalCut.apply(text, cut, choices))
 Journal.add_error(queue, id, 0, "rerun from step " .. ARGV.name)
 cancel_removed_children()
 local groups = WindDown.groups_in(queue, table.concat(cut.steps))
-if groups[1] then
+if #groups > 0 then
   WindDown.begin_unawaited(queue, groups)
   reply[#reply + 1] = cmsgpack.pack(groups)
 end

@@ -30,62 +30,65 @@ early_reply = early_reply or Idempotency.find_outcome(KEYS.outcome, ARGV.fingerp
 if early_reply then
   return early_reply
 end
-local id, name, messages, now_ms = ARGV.id, ARGV.name, queue.messages, queue.now_ms
+local id, messages, now_ms = ARGV.id, queue.messages, queue.now_ms
 if redis.call("HEXISTS", messages, id) == 0 then
   return { MESSAGE_UNKNOWN }
 end
 local reason = redis.call("HGET", messages, Record.reason_field .. id)
-if Job.is_finished(messages, id) or Record.without_claim(reason) ~= "" and Message.is_being_moved(queue, reason) then
+if Job.is_finished(messages, id) then
+  return { OK, "ended" }
+end
+if Record.without_claim(reason) ~= "" and Message.is_being_moved(queue, reason) then
   return { OK, "ended" }
 end
 local journal = JournalPages.open(queue, id)
+local text = JournalPages.text_of(journal)
+local has_concurrent_waits = JournalPages.has_concurrent_waits(journal)
 
-local function first_free_name()
+-- The first numbered name that no signal has, or nil if all are taken.
+local function first_free_name(base_name)
   local is_taken = {}
-  for _, signal in ipairs(JournalEntry.entries_in(JournalPages.text_of(journal), JournalEntry.signal_section)) do
+  for _, signal in ipairs(JournalEntry.entries_in(text, JournalEntry.signal_section)) do
     is_taken[JournalEntry.parse(signal)] = true
   end
   for number = 1, Limits.signals_max do
-    if not is_taken[name .. " #" .. number] then
-      return name .. " #" .. number
+    local numbered_name = base_name .. " #" .. number
+    if not is_taken[numbered_name] then
+      return numbered_name
     end
   end
 end
 
+-- Choose the name.
+local name = ARGV.name
 if ARGV.numbered == "1" then
-  name = first_free_name()
+  name = first_free_name(ARGV.name)
   if not name then
     return { JOURNAL_FULL, "signals", Limits.signals_max }
   end
-elseif JournalEntry.find(JournalPages.text_of(journal), JournalEntry.signal_section, name) then
+elseif JournalEntry.find(text, JournalEntry.signal_section, name) then
   return { OK, "duplicate" }
 end
--- After the timeout of a wait with a list of signals, a later wait may still ask for this one.
-local open_waits, is_late = {}, false
-local steps = JournalEntry.entries_in(JournalPages.text_of(journal), JournalEntry.step_section)
-if JournalPages.has_concurrent_waits(journal) then
-  for _, call in ipairs(JournalEntry.entries_in(JournalPages.text_of(journal), JournalEntry.open_section)) do
+
+-- Find the waits for this signal.
+local steps = JournalEntry.entries_in(text, JournalEntry.step_section)
+if has_concurrent_waits then
+  for _, call in ipairs(JournalEntry.entries_in(text, JournalEntry.open_section)) do
     steps[#steps + 1] = call
   end
 end
+local open_waits, has_timed_out = {}, false
 for _, step in ipairs(steps) do
   local _, state, until_ms, value_at = JournalEntry.parse(step)
   if (state == "waiting" or state == "timed_out") and JournalEntry.awaits(step, name) then
-    if state == "waiting" and (until_ms == 0 or until_ms > now_ms) then
+    local has_time_left = until_ms == 0 or until_ms > now_ms
+    local has_signal_list = value_at <= #step
+    if state == "waiting" and has_time_left then
       open_waits[#open_waits + 1] = step
-    else
-      local has_signal_list = value_at <= #step
-      is_late = is_late or not has_signal_list
+    elseif not has_signal_list then -- after the timeout of a list, a later wait may still ask for this signal
+      has_timed_out = true
     end
   end
-end
-if is_late and not open_waits[1] then
-  return { OK, "late" }
-end
-local signal = JournalEntry.build(JournalEntry.signal_section, name, "sent", now_ms, 0, ARGV.data)
-local refusal = JournalPages.add_entries(journal, JournalEntry.signal_section, { signal })
-if refusal then
-  return refusal
 end
 
 -- Whether the job has had no run and no outcome since it was suspended for its open calls.
@@ -104,19 +107,36 @@ local function is_still_suspended()
   return true
 end
 
-Memory.ignore_maxmemory(queue.messages)
-if not JournalPages.has_concurrent_waits(journal) then
+-- Decide whether the signal is stored, and what it ends.
+local is_awaited = #open_waits > 0
+if has_timed_out and not is_awaited then
+  return { OK, "late" }
+end
+local signal = JournalEntry.build(JournalEntry.signal_section, name, "sent", now_ms, 0, ARGV.data)
+local refusal = JournalPages.add_entries(journal, JournalEntry.signal_section, { signal })
+if refusal then
+  return refusal
+end
+local ends_open_call = has_concurrent_waits and is_awaited and is_still_suspended()
+-- A delayed message with a reason is held back by a rate, and returns by itself.
+local wakes_job = is_awaited and not reason
+
+-- Write the journal, and wake the job.
+Memory.ignore_maxmemory(messages)
+if ends_open_call then
+  local calls, dropped = OpenCalls.read(journal)
+  local _, position, state = OpenCalls.first_ready(calls, text .. signal)
+  OpenCalls.conclude(journal, calls, dropped, position, state) -- if the journal is full, queue.suspend reports that to the job
+elseif not has_concurrent_waits then
   for _, wait in ipairs(open_waits) do
     JournalPages.set_step_state(journal, wait, "received")
   end
-elseif open_waits[1] and is_still_suspended() then
-  local calls, dropped = OpenCalls.read(journal)
-  local _, position, state = OpenCalls.first_ready(calls, JournalPages.text_of(journal) .. signal)
-  OpenCalls.conclude(journal, calls, dropped, position, state) -- if the journal is full, queue.suspend reports that to the job
 end
 JournalPages.save(journal)
--- A delayed message with a reason is held back by a rate, and returns by itself.
-if open_waits[1] and not reason and redis.call("ZADD", queue.delayed, "XX", "CH", now_ms, id) == 1 then
-  Due.wake_owner_by(queue, now_ms)
+if wakes_job then
+  local is_rescheduled = redis.call("ZADD", queue.delayed, "XX", "CH", now_ms, id) == 1
+  if is_rescheduled then
+    Due.wake_owner_by(queue, now_ms)
+  end
 end
 return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, "stored" })

@@ -72,7 +72,8 @@ function Redrive.add_child_topics(queue, job, journal, topics)
     if state == "children" or state == "child_failed" or JournalEntry.has_returned_failures(entry) then
       local _, topic = ChildChecks.stem_and_topic(ChildChecks.check_of_step(entry))
       if not topics[topic] and #topics < topics_max then
-        topics[#topics + 1], topics[topic] = topic, true
+        topics[#topics + 1] = topic
+        topics[topic] = true
       end
     end
   end

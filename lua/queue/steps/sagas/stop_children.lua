@@ -66,7 +66,9 @@ while stopped < math.min(count - ARGV.offset, Limits.jobs_at_once_max) and ReadB
   if not unsettled_id then
     local state, job = Children.state_of_child(queue, id)
     local is_pending = state == "unfinished" or Chain.is_unsettled(queue.messages, id)
-    if is_pending and not never_waits or state == "vanished" and ARGV.awaits_missing == "1" then
+    local awaits_end = is_pending and not never_waits
+    local awaits_missing = state == "vanished" and ARGV.awaits_missing == "1"
+    if awaits_end or awaits_missing then
       unsettled_id = id
     else
       local may_have_dead = is_pending and WindDown.keep_unawaited_child(queue, id, job)
