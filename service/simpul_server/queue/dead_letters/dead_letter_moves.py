@@ -106,6 +106,10 @@ class _Claim(NamedTuple):
     letters: list[_Letter]
     restarts: bool
 
+    def skip_reasons(self) -> dict[str, str]:
+        """Why each of the jobs that cannot resume is skipped, by its id."""
+        return {letter.id: letter.unresumable for letter in self.letters if letter.unresumable}
+
 
 class _Refused(NamedTuple):
     error: SimpulError
@@ -134,6 +138,68 @@ class Moved(msgspec.Struct):
         self.has_freed_key |= any(letter.is_ready and letter.message.key for letter in gone)
         self.may_be_ready = claim.may_be_ready or self.has_freed_key
         return gone
+
+
+class _Search:
+    """Decides which letters a redrive claims next, and when it ends. It calls no script.
+
+    A move makes the next letter of its ordering key ready, which takes another pass over the topic or the ids. Those
+    passes leave the letters that have arrived meanwhile, because this request may have redriven them already.
+    """
+
+    def __init__(self, ids: list[str], limit: int, redriven: int) -> None:
+        self.moved = Moved(redriven)
+        self.offset = 0
+        """Number of dead letters that cannot resume, which the next claim passes over."""
+        self.arrived_by_ms = inf
+        """Letters that have arrived after this time stay."""
+        self._all_ids = ids
+        self._limit = limit
+        self._deadline_s = steady_s() + _SEARCH_S
+        self._began_ms: int | None = None
+        """Time of the first claim, by the clock of Redis."""
+        self._ids_left_in_pass = ids
+        self._redriven_before_pass = redriven
+
+    @property
+    def next_ids(self) -> list[str]:
+        return self._ids_left_in_pass[:COPIED_AT_ONCE_MAX]
+
+    @property
+    def next_limit(self) -> int:
+        return min(self._limit - self.moved.redriven, COPIED_AT_ONCE_MAX)
+
+    def advance(self, claim: _Claim, *, has_errors: bool) -> bool:
+        """Move past a claim that `moved` has counted. Returns whether another claim follows."""
+        if self.moved.redriven >= self._limit:
+            return False
+        if self._began_ms is None:
+            self._began_ms = claim.until - CLAIM_MS
+        self.offset += sum(1 for letter in claim.letters if letter.unresumable and not letter.is_ready)
+        examined = max(len(self.next_ids) - claim.unexamined, 0)
+        self._ids_left_in_pass = self._ids_left_in_pass[examined:]
+
+        has_more = self._has_more_in_pass(claim)
+        # Only counts decide, because a retry must make the same claims without seeing the moved letters.
+        needs_pass = not has_more and self.moved.redriven > self._redriven_before_pass
+        has_left_letters = has_errors or self.moved.refused > 0 or self.offset > 0
+        if (needs_pass or has_left_letters) and steady_s() > self._deadline_s:
+            self.moved.is_out_of_time = self.moved.has_freed_key
+            return False
+        if needs_pass:
+            self._begin_pass(arrived_by_ms=self._began_ms)
+        return has_more or needs_pass
+
+    def _has_more_in_pass(self, claim: _Claim) -> bool:
+        if self._all_ids:
+            return bool(self._ids_left_in_pass)
+        return claim.has_more and claim.claimed > 0
+
+    def _begin_pass(self, *, arrived_by_ms: int) -> None:
+        self.arrived_by_ms = arrived_by_ms
+        self.moved.has_freed_key = False
+        self._ids_left_in_pass = self._all_ids
+        self._redriven_before_pass = self.moved.redriven
 
 
 class DeadLetterMoves:
@@ -174,58 +240,38 @@ class DeadLetterMoves:
         number of letters that the request has already redriven in place; they count towards `limit`. Jobs that cannot
         resume stay, too, and are added to `notes` with the reason.
 
-        A move makes the next letter of its ordering key ready, which takes another pass. Those passes leave the letters
-        that have arrived meanwhile, because this request may have redriven them already.
-
         Raises the refusal when nothing was redriven, and OutcomeUnknown when it is unknown what was redriven.
         """
         which: Which = "sent" if to is None else "all"
-        until_s, offset, has_more = steady_s() + _SEARCH_S, 0, True
-        moved, all_ids, before_pass = Moved(redriven), ids, redriven
-        began_ms, arrived_by_ms = 0, inf
+        search = _Search(ids, limit, redriven)
         errors: dict[Topic, SimpulError] = {}
         # Refused letters stay claimed until the end, so that the next call claims the letters behind them. The last
         # claim is ended first, because returned letters go to the head.
         with Changes(are_made=redriven > 0) as changes:
             async with AsyncExitStack() as cleanup:
-                while has_more:
-                    batch_ids = ids[:COPIED_AT_ONCE_MAX]
-                    batch_limit = min(limit - moved.redriven, COPIED_AT_ONCE_MAX)
+                while True:
                     claim = await self._claim(
                         source,
                         identities.next(),
                         which,
-                        batch_limit,
-                        batch_ids,
-                        offset=offset,
-                        restart=1 if restart else b"",
+                        search.next_limit,
+                        search.next_ids,
+                        offset=search.offset,
+                        restart=restart,
                     )
-                    unresumable = [letter for letter in claim.letters if letter.unresumable]
-                    notes.skipped.update((letter.id, letter.unresumable) for letter in unresumable)
-                    offset += sum(not letter.is_ready for letter in unresumable)
-                    ids = ids[max(len(batch_ids) - claim.unexamined, 0) :]
-                    began_ms = began_ms or claim.until - CLAIM_MS
-                    staying = await self._move_each(source, claim, to, errors, access, arrived_by_ms=arrived_by_ms)
+                    notes.skipped.update(claim.skip_reasons())
+                    staying = await self._move_each(
+                        source, claim, to, errors, access, arrived_by_ms=search.arrived_by_ms
+                    )
                     if staying:
                         cleanup.push_async_callback(self._release, source, claim, staying)
-                    for letter in moved.add(claim, staying):
+                    for letter in search.moved.add(claim, staying):
                         changes.note()
                         notes.add_child_topics(letter.child_topics)
-                    has_more = bool(ids) if batch_ids else claim.has_more and claim.claimed > 0
-                    if moved.redriven >= limit or _ends_redrive(errors, to):
+                    if _ends_redrive(errors, to) or not search.advance(claim, has_errors=bool(errors)):
                         break
-                    # Only counts decide, because a retry must make the same claims without seeing the moved letters.
-                    needs_pass = moved.redriven > before_pass and not has_more
-                    if (needs_pass or errors or moved.refused or offset) and steady_s() > until_s:
-                        moved.is_out_of_time = moved.has_freed_key
-                        break
-                    if needs_pass:
-                        ids, before_pass, arrived_by_ms = all_ids, moved.redriven, began_ms
-                        has_more, moved.has_freed_key = True, False
-        for error in sorted(errors.values(), key=promises_no_change):
-            if not moved.redriven or not promises_no_change(error):
-                raise error
-        return moved
+        _raise_if_failed(list(errors.values()), search.moved)
+        return search.moved
 
     async def _move_each(
         self,
@@ -246,18 +292,18 @@ class DeadLetterMoves:
         }
         resumable = [letter for letter in claim.letters if letter.id not in staying]
         for destination, moves in self._destinations(source, resumable, to).items():
-            error, left = errors.get(destination), moves
-            if error is None:
-                refused = _check_access(access, destination, moves) or await self._move(
-                    source, claim, destination, moves
-                )
-                if refused is None:
-                    continue
-                error, left = refused
-                errors[destination] = error
-            # If a letter may still be stored, it stays claimed until that is impossible.
-            if promises_no_change(error):
-                staying.update(move.letter.id for move in left)
+            refused: _Refused | None
+            if destination in errors:
+                refused = _Refused(errors[destination], moves)
+            else:
+                refused = _check_access(access, destination, moves)
+            if refused is None:
+                refused = await self._move(source, claim, destination, moves)
+            if refused is not None:
+                errors[destination] = refused.error
+                # If a letter may still be stored, it stays claimed until that is impossible.
+                if promises_no_change(refused.error):
+                    staying.update(move.letter.id for move in refused.moves)
         return [letter for letter in claim.letters if letter.id in staying]
 
     def _destinations(self, source: Topic, letters: list[_Letter], to: str | None) -> dict[Topic, list[_Move]]:
@@ -282,11 +328,27 @@ class DeadLetterMoves:
         return self._topics.get(to), _Move(letter, "", headers)
 
     async def _claim(
-        self, source: Topic, identity: RequestIdentity, which: Which, limit: int, ids: list[str], **arguments: object
+        self,
+        source: Topic,
+        identity: RequestIdentity,
+        which: Which,
+        limit: int,
+        ids: list[str],
+        *,
+        offset: int = 0,
+        restart: bool = False,
     ) -> _Claim:
         requested_at_s = steady_s()
         reply = await self._topics.call(
-            CLAIM, source, identity, items=ids, claim_ms=CLAIM_MS, which=which, max=limit, **arguments
+            CLAIM,
+            source,
+            identity,
+            items=ids,
+            claim_ms=CLAIM_MS,
+            which=which,
+            max=limit,
+            offset=offset,
+            restart=1 if restart else b"",
         )
         if not reply.is_ok:
             raise refusal(reply, source.name, request_id=identity.key_suffix.decode())
@@ -300,7 +362,7 @@ class DeadLetterMoves:
             reply.more > 0,
             may_be_ready,
             letters,
-            restarts=bool(arguments.get("restart")),
+            restarts=restart,
         )
 
     async def _move(self, source: Topic, claim: _Claim, to: Topic, moves: list[_Move]) -> _Refused | None:
@@ -312,7 +374,7 @@ class DeadLetterMoves:
             try:
                 await self._store(source, claim, to, batch)
                 with Changes(are_made=True):
-                    await self._end_claim(source, claim, [move.letter for move in batch], has_moved=1)
+                    await self._end_claim(source, claim, [move.letter for move in batch], has_moved=True)
             except SimpulError as error:
                 if not isinstance(error, TopicFull | BatchTooLarge) or len(batch) == 1:
                     return _Refused(error, moves)
@@ -323,18 +385,24 @@ class DeadLetterMoves:
 
     async def _release(self, source: Topic, claim: _Claim, letters: list[_Letter]) -> None:
         with Changes(are_made=True):
-            await self._end_claim(source, claim, letters, has_moved=b"")
+            await self._end_claim(source, claim, letters, has_moved=False)
 
-    async def _end_claim(self, source: Topic, claim: _Claim, letters: list[_Letter], *, has_moved: Any) -> None:
+    async def _end_claim(self, source: Topic, claim: _Claim, letters: list[_Letter], *, has_moved: bool) -> None:
         ids = [letter.id for letter in letters]
-        restarted = 1 if claim.restarts and self._scripts.supports(capabilities.RESTARTED_CLAIMS) else b""
+        is_restarted = claim.restarts and self._scripts.supports(capabilities.RESTARTED_CLAIMS)
         await self._topics.call(
-            END_CLAIM, source, items=ids, claimed_until=claim.until, has_moved=has_moved, restarted=restarted
+            END_CLAIM,
+            source,
+            items=ids,
+            claimed_until=claim.until,
+            has_moved=1 if has_moved else b"",
+            restarted=1 if is_restarted else b"",
         )
 
     async def _store(self, source: Topic, claim: _Claim, to: Topic, moves: list[_Move]) -> None:
         """Store the letters in the other topic. Raises ClaimExpired, and what a publish raises."""
-        options, items = _pack([_options(move) for move in moves]), list[Any]()
+        options = _pack([_options(move) for move in moves])
+        items: list[Any] = []
         for move in moves:
             letter = move.letter
             moved_id = id_after_move(source, letter.id, letter.message, letter.last_delivered)
@@ -382,6 +450,15 @@ def _check_access(access: Access, to: Topic, moves: list[_Move]) -> _Refused | N
 def _ends_redrive(errors: dict[Topic, SimpulError], to: str | None) -> bool:
     """Whether an error concerns all destinations."""
     return any(to or not isinstance(error, _DESTINATION_ERRORS) for error in errors.values())
+
+
+def _raise_if_failed(errors: list[SimpulError], moved: Moved) -> None:
+    """An unknown outcome always fails a redrive, and a refusal only if nothing was redriven."""
+    for error in errors:
+        if not promises_no_change(error):
+            raise error
+    if errors and moved.redriven == 0:
+        raise errors[0]
 
 
 def _headers_in(message: Message) -> dict[str, str]:

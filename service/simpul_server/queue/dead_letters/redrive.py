@@ -104,11 +104,12 @@ async def redrive(queues: QueueContext, request: RedriveRequest, caller: Caller)
         response = await run.redrive_group(request.group)
     else:
         raise FieldInvalid(field="ids", reason="cannot be combined with group")
-    skipped, whereabouts = run.notes.skipped, Whereabouts(queues, request.topic, request.subscription)
+    skipped = run.notes.skipped
     if skipped:
         response.skipped, response.skipped_jobs = len(skipped), first_skipped(skipped)
     response.child_topics = sorted(run.notes.child_topics) or UNSET
     response.warning = " ".join(run.warnings()) or UNSET
+    whereabouts = Whereabouts(queues, request.topic, request.subscription)
     if request.ids is None:
         response.elsewhere = await whereabouts.of_topic(with_dead_letters=True)
     elif response.redriven + len(skipped) < len(ids):
@@ -202,4 +203,7 @@ class _Redrive:
             _PEEK_AFTER_CHANGES, self._topic, state="waiting", offset=0, limit=PEEK_MAX
         )
         letters = sum(source_topic_of(stored.record) is not None for stored in page.messages)
-        return letters + max(total - len(page.messages), 0) if letters else 0
+        if letters == 0:
+            return 0
+        unexamined = max(total - len(page.messages), 0)
+        return letters + unexamined
