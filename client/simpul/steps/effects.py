@@ -7,7 +7,7 @@ import math
 import threading
 from collections.abc import Callable
 from functools import partial
-from typing import Any, Generic, NamedTuple, cast
+from typing import Any, Generic, NamedTuple
 
 from simpul.common.clock import steady_s
 from simpul.common.own_threads import in_own_thread
@@ -19,15 +19,20 @@ LOOP_ITERATIONS = 20
 """Enough for a result or an error to pass through nested calls of `gather`, `wait_for` and task groups."""
 _background: set[asyncio.Future[Any]] = set()
 """An event loop has only weak references to its tasks."""
+_NO_OUTCOME = object()
 
 
 class Waiters(dict[Callable[[], None], Callable[[], object]]):
     """For each waiting flow, the function that wakes it and its condition."""
 
     def notify(self) -> None:
-        for wake, until in self.copy().items() if self else ():
-            if until() and self.pop(wake, None):
-                wake()
+        if not self:
+            return
+        for wake, until in self.copy().items():
+            if until():
+                was_waiting = self.pop(wake, None) is not None  # another thread may have woken it
+                if was_waiting:
+                    wake()
 
 
 class Wait(NamedTuple):
@@ -40,7 +45,8 @@ class Wait(NamedTuple):
     def perform(self) -> None:
         ends_at = steady_s() + self.timeout_s
         while not self.until() and (left_s := ends_at - steady_s()) > 0:
-            self.waiters[(woken := threading.Event()).set] = self.until
+            woken = threading.Event()
+            self.waiters[woken.set] = self.until
             if not self.until():  # another thread may have notified meanwhile
                 woken.wait(min(left_s, threading.TIMEOUT_MAX))
             self.waiters.pop(woken.set, None)
@@ -49,17 +55,23 @@ class Wait(NamedTuple):
         ends_at = steady_s() + self.timeout_s
         while not self.until() and (left_s := ends_at - steady_s()) > 0:
             woken = asyncio.get_running_loop().create_future()
-            self.waiters[wake := partial(_wake, woken, threading.get_ident())] = self.until
+            wake = partial(_wake, woken, threading.get_ident())
+            self.waiters[wake] = self.until
             try:
-                if not self.until():
-                    await (woken if left_s == math.inf else asyncio.wait([woken], timeout=left_s))
+                if self.until():  # another thread may have notified meanwhile
+                    continue
+                if left_s == math.inf:
+                    await woken
+                else:
+                    await asyncio.wait([woken], timeout=left_s)
             finally:
                 self.waiters.pop(wake, None)
 
 
-def _wake(future: asyncio.Future[None], thread: int | None = None) -> None:
+def _wake(future: asyncio.Future[None], loop_thread: int | None = None) -> None:
+    """Completes a future from any thread. Without `loop_thread`, the caller runs in the future's event loop."""
     try:
-        if thread not in (None, threading.get_ident()):
+        if loop_thread is not None and loop_thread != threading.get_ident():
             future.get_loop().call_soon_threadsafe(_wake, future)
         elif not future.done():
             future.set_result(None)
@@ -87,11 +99,11 @@ class Start(NamedTuple):
         self.client._run(self.flow)
 
     async def perform_async(self) -> None:
-        future: asyncio.Future[None] = (
-            asyncio.create_task(self.client._run(self.flow))
-            if is_async_client(self.client)
-            else in_own_thread(self.perform)
-        )
+        future: asyncio.Future[None]
+        if is_async_client(self.client):
+            future = asyncio.create_task(self.client._run(self.flow))
+        else:
+            future = in_own_thread(self.perform)
         _background.add(future)
         future.add_done_callback(_background.discard)
 
@@ -100,21 +112,29 @@ class Pending(Generic[Result]):
     """Waits for a result or an error that another flow sets, once. A thread has run that flow itself before."""
 
     def __init__(self) -> None:
-        self._outcome: list[Result | BaseException] = []
-        self._waiter: tuple[asyncio.Future[None], int] | None = None
+        self._outcome: object = _NO_OUTCOME
+        self._wake_waiter: Callable[[], None] | None = None
 
     def set(self, outcome: Result | BaseException) -> None:
-        self._outcome.append(outcome)
-        if self._waiter is not None:
-            _wake(*self._waiter)
+        self._outcome = outcome
+        if self._wake_waiter is not None:
+            self._wake_waiter()
 
     def perform(self) -> Any:
-        if isinstance(self._outcome[0], BaseException):
-            raise cast(BaseException, self._outcome.pop())  # in a variable, it would form a cycle with this frame
-        return self._outcome.pop()
+        if isinstance(self._outcome, BaseException):
+            raise self._take()  # in a variable, it would form a cycle with this frame
+        return self._take()
 
     async def perform_async(self) -> Any:
-        self._waiter = asyncio.get_running_loop().create_future(), threading.get_ident()
-        if not self._outcome:
-            await self._waiter[0]
+        woken = asyncio.get_running_loop().create_future()
+        self._wake_waiter = partial(_wake, woken, threading.get_ident())
+        if self._outcome is _NO_OUTCOME:
+            await woken
         return self.perform()
+
+    def _take(self) -> Any:
+        outcome = self._outcome
+        if outcome is _NO_OUTCOME:
+            raise RuntimeError("the other flow has set no outcome")
+        self._outcome = _NO_OUTCOME
+        return outcome

@@ -89,7 +89,9 @@ def _find_owner(views: Sequence[NodeView], earlier: Sequence[Backup]) -> tuple[s
             return view.foreign_owner, True
     if serving:
         return serving[0], False
-    return (earlier[-1] if earlier else views[0]).cluster_id, False
+    if earlier:
+        return earlier[-1].cluster_id, False
+    return views[0].cluster_id, False
 
 
 def _write_export_of_owner(views: Sequence[NodeView], target: Path, earlier: Sequence[Backup]) -> WrittenExport:
@@ -112,7 +114,8 @@ def _write_export_of_owner(views: Sequence[NodeView], target: Path, earlier: Seq
         )
     else:
         shortfall = reason if is_refused else ""
-    return WrittenExport(shortfall, owner, [at_s for at_s, cause in member.generations if cause.has_empty_partition])
+    emptied_at_s = [at_s for at_s, cause in member.generations if cause.has_empty_partition]
+    return WrittenExport(shortfall, owner, emptied_at_s)
 
 
 def _awaiting_import(member: NodeView, earlier: Sequence[Backup]) -> Backup | None:
@@ -164,4 +167,5 @@ def _carry_over(earlier: Sequence[Backup], target: Path, failure: Failure) -> st
     if isinstance(failure, ExportUnsupported):
         note(f"this backup has {export}, because {failure.message}")
         return ""
-    return f"it has Redis, but {export}, because {failure.what if isinstance(failure, NodeAway) else failure.message}"
+    reason = failure.what if isinstance(failure, NodeAway) else failure.message
+    return f"it has Redis, but {export}, because {reason}"

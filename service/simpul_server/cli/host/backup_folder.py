@@ -45,10 +45,12 @@ def _read_backup(path: Path) -> Backup:
     ended_at_s = datetime.fromisoformat(path.name).timestamp()
     file = path / EXPORT_FILE
     try:
-        # A folder that was copied from another disk may have later modification times.
-        return Backup(path, ended_at_s, dict(json.loads(file.read_bytes())), min(file.stat().st_mtime, ended_at_s))
+        export = dict(json.loads(file.read_bytes()))
+        modified_at_s = file.stat().st_mtime
     except (OSError, ValueError, TypeError):
-        return Backup(path, ended_at_s, {}, ended_at_s)
+        return Backup(path, ended_at_s, export={}, exported_at_s=ended_at_s)
+    # A folder that was copied from another disk may have later modification times.
+    return Backup(path, ended_at_s, export, exported_at_s=min(modified_at_s, ended_at_s))
 
 
 def set_link(link: Path, backup: Path) -> None:

@@ -59,7 +59,8 @@ async def kick(queues: QueueContext, request: KickRequest) -> Kicked:
     if request.ids == []:
         return Kicked(0, (await state_of(queues, request.topic, request.subscription)).delayed)
     identities = CallIdentities("queue.kick", request, request.request_id)
-    ids, whereabouts = checked_ids(request.ids), Whereabouts(queues, request.topic, request.subscription)
+    ids = checked_ids(request.ids)
+    whereabouts = Whereabouts(queues, request.topic, request.subscription)
     response = await make_ready(queues, request, identities, ids, request.max, notes=RedriveNotes(), state="delayed")
     if not ids:
         response.elsewhere = await whereabouts.of_topic(with_dead_letters=False)

@@ -106,6 +106,7 @@ async def _purge_group(queues: QueueContext, request: PurgeRequest, group: str) 
     topic = queues.topics.get(request.topic, request.subscription)
     ids = await ids_in_group(queues, topic, group, QUEUE_MOVE_MAX)
     reply = await queues.call(PURGE, request, items=ids, state="dead")
-    more = reply.more == 1 or QUEUE_MOVE_MAX in (len(ids), reply.removed)
+    is_full_page = QUEUE_MOVE_MAX in (len(ids), reply.removed)
+    more = reply.more == 1 or is_full_page
     elsewhere = await Whereabouts(queues, request.topic, request.subscription).of_topic(with_dead_letters=True)
     return Purged(reply.removed, more, elsewhere=elsewhere)

@@ -113,9 +113,10 @@ async def search(queues: QueueContext, request: SearchRequest) -> SearchPage:
     elif request.text is None:
         raise ChoiceMissing("text", "key")
     text = SearchText(request.text) if request.text else None
-    first_id = None if request.key else request.text
-    # Other fields of the hash begin with a control character, and <nul> separates ids.
-    ids = [first_id] if first_id and not request.cursor and min(first_id) >= " " else []
+    first_id = None if request.key else request.text  # the message with exactly this id leads the first page
+    ids = []
+    if first_id and not request.cursor and _may_be_id(first_id):
+        ids.append(first_id)
     matches, scanned, bytes_read = list[SearchMatch](), 0, 0
     for calls in range(1, _CALLS_MAX + 1):
         page = await queues.scripts.call(SEARCH, topic, cursor=str(cursor.position), after=cursor.after)
@@ -137,6 +138,11 @@ async def search(queues: QueueContext, request: SearchRequest) -> SearchPage:
         whereabouts = Whereabouts(queues, request.topic, request.subscription)
         response.elsewhere = await whereabouts.of_topic(with_dead_letters=request.state in (None, "dead"))
     return response
+
+
+def _may_be_id(text: str) -> bool:
+    """Other fields of the hash begin with a control character, and <nul> separates ids."""
+    return min(text) >= " "
 
 
 def _decode_cursor(text: str) -> _Cursor:

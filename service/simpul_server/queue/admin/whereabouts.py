@@ -104,7 +104,10 @@ class Whereabouts:
     async def _is_empty(self, topic: str) -> bool:
         """False also if the topic passes its messages on to other queues."""
         state = await self._inspect(self._queues.topics.get(topic))
-        if state is None or _queues_in(state.settings) != Elsewhere(""):
+        if state is None:
+            return False
+        others = _queues_in(state.settings)
+        if others.subscriptions or others.dead_letter_topic:
             return False
         return not any((state.ready, state.delayed, state.inflight, state.waiting, state.dead))
 

@@ -125,30 +125,42 @@ async def batch(queues: QueueContext, request: BatchRequest) -> BatchPublished:
     encode_name("batch", name)
     messages = [*request.messages, *_following(request, name)]
     ids = queues.ids_of(messages, request.request_id)
-    return await _publish(queues, request, messages, ids, name=name, is_new=b"" if request.batch else 1)
+    return await _publish(queues, request, messages, ids, name=name, is_new=not request.batch)
 
 
 async def _publish_with_id(queues: QueueContext, request: BatchRequest, name: str) -> BatchPublished:
     """Messages without an id are named after the batch's stem and their position, so a repeat names them alike."""
-    encoded_name, messages = encode_name("id", name), [*request.messages, *_following(request, name)]
+    encoded_name = encode_name("id", name)
+    messages = [*request.messages, *_following(request, name)]
     found = await queues.scripts.call(FIND_BATCH, queues.topics.get(request.topic), name=encoded_name)
     if found.is_ok and not found.stem:
         raise FieldInvalid(field="id", reason="names a batch that was opened without an id; give it as batch")
-    stem, offset = found.stem if found.is_ok else system_calls.random_bytes(10).hex(), request.offset or 0
+
+    stem = found.stem if found.is_ok else system_calls.random_bytes(10).hex()
+    offset = request.offset or 0
     ids = [message.id or f"{stem}-{position}" for position, message in enumerate(request.messages, offset + 1)]
     if request.then:
         ids.append(request.then.id or f"{stem}-then")
-    digest, is_new = "" if offset else _digest(request.messages), b"" if found.is_ok or offset else 1
+    is_first_request = offset == 0
+    is_new = is_first_request and not found.is_ok
+    digest = _digest(request.messages) if is_first_request else ""
+
     published = await _publish(
         queues, request, messages, ids, name=name, is_new=is_new, stem=stem, digest=digest, offset=offset
     )
     if found.is_ok:
         published.then_id = found.then_id or published.then_id
-        end = offset + len(request.messages)
-        has_other_length = (found.then_id and end > found.positions) or (request.then and end < found.positions)
-        if has_other_length or (not offset and digest != found.digest):
+        has_other_members = is_first_request and digest != found.digest
+        if has_other_members or _has_other_length(found, offset + len(request.messages), closes=bool(request.then)):
             published.differs = True
     return published
+
+
+def _has_other_length(found: Reply, end: int, *, closes: bool) -> bool:
+    """Whether a request whose last member has the position `end` contradicts the stored batch."""
+    positions: int = found.positions
+    is_closed = bool(found.then_id)
+    return (is_closed and end > positions) or (closes and end < positions)
 
 
 def _digest(members: list[OutgoingMessage]) -> str:
@@ -157,7 +169,13 @@ def _digest(members: list[OutgoingMessage]) -> str:
 
 
 async def _publish(
-    queues: QueueContext, request: BatchRequest, messages: list[OutgoingMessage], ids: list[str], **arguments: Any
+    queues: QueueContext,
+    request: BatchRequest,
+    messages: list[OutgoingMessage],
+    ids: list[str],
+    *,
+    is_new: bool,
+    **arguments: Any,
 ) -> BatchPublished:
     """`messages` and `ids` end with the message that follows, if there is one."""
     topic = queues.topics.get(request.topic)
@@ -166,6 +184,7 @@ async def _publish(
         topic,
         identity_of(BATCH.name, request, request.request_id),
         open_ms=request.open_ms,
+        is_new=1 if is_new else b"",
         closes=1 if request.then else b"",
         reserves=queues.memory.reserves(topic.partition, len(ids)),
         **arguments,
@@ -176,8 +195,11 @@ async def _publish(
     then_id = ids.pop() if request.then else None
     duplicates = [message_id for message_id, stored in zip(ids, reply.stored, strict=True) if stored == _TAKEN]
     repeated = reply.stored.count(_REPEATED)
-    is_repeat = 0 < repeated == len(ids)
-    queues.rates.published(topic, reply.stored.count(_STORED) + bool(then_id and not is_repeat))
+    is_repeat = repeated > 0 and repeated == len(ids)
+    stored_count = reply.stored.count(_STORED)
+    if then_id and not is_repeat:
+        stored_count += 1
+    queues.rates.published(topic, stored_count)
     return BatchPublished(reply.name, ids, duplicates, reply.total, then_id, repeated if request.id else UNSET)
 
 

@@ -37,7 +37,9 @@ class RemovedChildren:
         self._moved = Counter[str]()
         """Dead children by their dead-letter topic, or by their own if it has none."""
         self._shared = set[str]()
+        """The topics of children that a copy of their parent shares."""
         self._unsupported = set[str]()
+        """The topics of children that the active scripts cannot mark."""
 
     async def topics_without_marks(self, job_id: str, step: str) -> set[str]:
         """The topics of the children that a rerun would remove, if the active scripts cannot mark them."""

@@ -136,7 +136,8 @@ async def rerun(queues: QueueContext, request: RerunRequest) -> Rerun:
         "signals": _pack_signal_choices(request),
         "dry_run": b"1" if request.dry_run else b"",
     }
-    identities, jobs = CallIdentities("queue.rerun", request, request.request_id), list[RerunJob]()
+    identities = CallIdentities("queue.rerun", request, request.request_id)
+    jobs: list[RerunJob] = []
     children = RemovedChildren(queues, queues.topics.get(request.topic, request.subscription))
     with Changes() as changes:
         for job_id in dict.fromkeys(request.ids):
