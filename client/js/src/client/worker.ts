@@ -91,6 +91,7 @@ export class Worker extends EventEmitter<WorkerEvents> {
       emit: this.emitSafely,
     });
     this.unregisterTasks = functions && registerTasks({ cluster, topic: source.topic, functions }, log);
+    startChecks.warnIfBuilding(source);
     workers.add(this);
     context.dispatchers.add(this.dispatcher);
     const finished = new AbortController();
