@@ -1,4 +1,7 @@
-/** Warns of two ways to undo work that look right and are not: a saga of plain steps, and a step after a cancel. */
+/**
+ * Warns of durable code that looks right and is not: in how it undoes work, receives signals, repeats a sleep or blocks
+ * a timeout. Each warning is logged once for a task. It also records the cancel and the cleanups that a run has seen.
+ */
 
 import { causesOf } from "../common/error-text";
 import { type SimpulError, storedFailureIn } from "../common/errors";
