@@ -1,8 +1,7 @@
 /** Limits one attempt of a step. JavaScript cannot stop a function, so a late one is aborted and left behind. */
 
-import { setMaxListeners } from "node:events";
-
 import { after, clearTimeout, now } from "../common/clock";
+import { allowManyListeners } from "../common/listeners";
 import { Scope } from "../common/scope";
 import type { StepAttempt } from "../tasks/message";
 import type { Run } from "./run";
@@ -27,7 +26,7 @@ export async function withTimeout(
     clearTimeout(timer);
     controller.abort(jobSignal.reason);
   };
-  setMaxListeners(0, jobSignal); // each concurrent step adds a listener
+  allowManyListeners(jobSignal); // each concurrent step adds a listener
   jobSignal.addEventListener("abort", onInterrupted);
   try {
     return await new Promise((resolve, reject) => {

@@ -1,5 +1,7 @@
 /** Reports that a worker's function has thrown: the message is retried later, or becomes a dead letter. */
 
+import { TextEncoder } from "node:util"; // jsdom has no such global
+
 import { errorSummary, errorTrace, fieldOf } from "../common/error-text";
 import { asSimpulError, Reject, Retry, SimpulError, storedFailureIn } from "../common/errors";
 import { newRequestId } from "../common/names";
