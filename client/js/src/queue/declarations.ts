@@ -1,5 +1,7 @@
 /** What a program has declared: settings and schedules. Redis stores them, so they are restored after it was emptied. */
 
+import { AsyncResource } from "node:async_hooks";
+
 import type { Schemas } from "../common/api";
 import { sleep } from "../common/clock";
 import { asSimpulError } from "../common/errors";
@@ -8,6 +10,8 @@ import type { Transport } from "../transport/transport";
 export const CHECK_EVERY_MS = 2_000;
 /** A program with workers compares its declarations with the cluster once in this many checks. */
 const COMPARE_EVERY = 15;
+/** The async context in which this module was loaded. In a caller's, each check would add a span to its trace. */
+const background = new AsyncResource("SimpulDeclarations");
 
 export interface Declaration {
   /** For the log, such as "the settings of mails". */
@@ -42,7 +46,10 @@ export class Declarations {
 
   set(key: string, declaration: Declaration): void {
     this.declared.set(key, declaration);
-    if (!this.watching) void this.watch((this.watching = new AbortController()).signal);
+    if (this.watching) return;
+    this.watching = new AbortController();
+    const { signal } = this.watching;
+    void background.runInAsyncScope(() => this.watch(signal));
   }
 
   delete(key: string): void {
