@@ -15,6 +15,7 @@ import { advanced, sleep } from "./common/clock";
 import { asSimpulError } from "./common/errors";
 import { consoleLog, Logger } from "./common/log";
 import { checkOptions } from "./common/options";
+import { testFailures, UnreportedFailures } from "./common/test-failures";
 import { readTopic } from "./queue/settings";
 import { refusalOf } from "./transport/refusals";
 import { findAddresses } from "./transport/settings";
@@ -56,8 +57,12 @@ export interface TestServer extends AsyncDisposable {
   advance(by: number | Date): Promise<void>;
   /** What time it is for the server. */
   now(): Promise<Date>;
-  /** Resolves when no message of the topic is ready or running: each has ended, sleeps, or waits. It needs a worker. */
-  idle(topic: string, options?: { subscription?: string }): Promise<void>;
+  /**
+   * Resolves when no message of the topic is ready or running: each has ended, sleeps, or waits. It needs a worker.
+   * With `throwOnFailure`, it then throws the first unreported error of this process's workers for the topic.
+   * `Retry`, cancels and retried steps do not count.
+   */
+  idle(topic: string, options?: { subscription?: string; throwOnFailure?: boolean }): Promise<void>;
   /** Stops the node and its Redis, and deletes their data. This also happens when the process ends. */
   stop(): Promise<void>;
 }
@@ -96,16 +101,19 @@ async function start(command: string, port: number): Promise<TestServer | { code
   if (code !== "ready") return { code, log };
   const handles = [supervisor, ...supervisor.stdio] as { ref?(): void; unref?(): void }[];
   handles.forEach((handle) => handle.unref?.()); // in Bun, not every pipe has these methods
+  const url = `http://127.0.0.1:${port}`;
+  const failures = new UnreportedFailures();
+  testFailures.set(url, failures);
   const stop = async () => {
+    testFailures.delete(url);
     handles.forEach((handle) => handle.ref?.());
     supervisor.stdin.destroy();
     await closed;
   };
-  const url = `http://127.0.0.1:${port}`;
-  return { url, ...timeControls(url), stop, [Symbol.asyncDispose]: stop };
+  return { url, ...timeControls(url, failures), stop, [Symbol.asyncDispose]: stop };
 }
 
-function timeControls(url: string): Pick<TestServer, "advance" | "now" | "idle"> {
+function timeControls(url: string, failures: UnreportedFailures): Pick<TestServer, "advance" | "now" | "idle"> {
   const transport = new Transport({
     addresses: findAddresses(url),
     credentials: { key: undefined, logins: new Map(), ca: undefined },
@@ -126,12 +134,15 @@ function timeControls(url: string): Pick<TestServer, "advance" | "now" | "idle">
       throw new Error("The time has moved, but the server has not finished the work that is due. Take smaller steps.");
     },
     async idle(topic, options = {}) {
-      checkOptions(options, ["subscription"]);
+      checkOptions(options, ["subscription", "throwOnFailure"]);
+      const { throwOnFailure, ...others } = options;
+      const source = { topic, ...others };
       const isIdle = async () => {
-        const { ready, inflight } = await readTopic(transport, { topic, ...options });
+        const { ready, inflight } = await readTopic(transport, source);
         return ready + inflight === 0;
       };
       while (!((await isIdle()) && (await catchUp(url)) && (await isIdle()))) await sleep(POLL_MS);
+      if (throwOnFailure) failures.throwFirst(source);
     },
   };
 }

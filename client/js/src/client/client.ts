@@ -81,7 +81,8 @@ export class Simpul {
     checkPositiveInteger("maxConnections", maxConnections);
     const identity = JSON.stringify([addresses.urls.toSorted(), key]);
     const cluster = createHash("sha256").update(identity).digest("hex");
-    this.context = new Context(new Transport({ addresses, credentials, timeoutMs, maxConnections, log }), cluster);
+    const transport = new Transport({ addresses, credentials, timeoutMs, maxConnections, log });
+    this.context = new Context(transport, cluster, addresses.urls);
     this.cacheContext = new CacheContext(this.context.transport, new LocalCache(options.localCache ?? 0));
     this.cache = new Cache(this.cacheContext);
     hide(this, "context", "cacheContext", "onClose");

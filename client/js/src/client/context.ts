@@ -30,6 +30,7 @@ export class Context {
     readonly transport: Transport,
     /** A hash of the addresses and the key. Clients with the same hash have the same topics. */
     readonly cluster: string,
+    readonly urls: readonly string[],
   ) {
     this.log = transport.log;
     this.publishers = new Publishers(transport);

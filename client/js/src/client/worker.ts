@@ -8,6 +8,7 @@ import { hide } from "../common/hide";
 import type { Logger } from "../common/log";
 import { newName } from "../common/names";
 import { checkOptions, checkPositiveInteger } from "../common/options";
+import { recordForTests } from "../common/test-failures";
 import type { Source } from "../queue/source";
 import { WorkerRequests } from "../queue/worker-requests";
 import type { Handler } from "../tasks/message";
@@ -89,6 +90,7 @@ export class Worker extends EventEmitter<WorkerEvents> {
       hooks,
       handler,
       emit: this.emitSafely,
+      onError: (error) => recordForTests(context.urls, source, error),
     });
     this.unregisterTasks = functions && registerTasks({ cluster, topic: source.topic, functions }, log);
     startChecks.warnIfBuilding(source);

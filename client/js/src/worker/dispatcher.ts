@@ -43,6 +43,7 @@ export interface DispatcherSettings extends RunSettings {
   concurrency: number;
   bulk: BulkSettings | undefined;
   emit: Emit;
+  onError: (error: unknown) => void;
 }
 
 export class Dispatcher {
@@ -72,7 +73,7 @@ export class Dispatcher {
     this.buffer = bulk ? new BulkBuffer(requests, bulk) : new DeliveryBuffer();
     this.leases = new Leases(requests, visibilityMs, () => this.changed.notify());
     this.reports = new TaskReports(requests.source.topic);
-    this.settler = new Settler(requests, this.leases, (event, ...args) => {
+    this.settler = new Settler(requests, this.leases, settings.onError, (event, ...args) => {
       const [message, error] = args;
       if (event === "completed") this.reports.addOutcome(message, "done");
       else if (!(error instanceof Retry) || error.countAttempt) this.reports.addOutcome(message, "failed");

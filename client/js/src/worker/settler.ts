@@ -50,6 +50,8 @@ export class Settler {
   constructor(
     private readonly requests: WorkerRequests,
     private readonly leases: Leases,
+    /** Gets each unexpected error of a job before the cluster does, and so before its topic is idle. */
+    private readonly onError: (error: unknown) => void,
     private readonly emit: Emit,
   ) {}
 
@@ -71,6 +73,7 @@ export class Settler {
     const { label, message } = delivery;
     const failed = `${label} failed on attempt ${message.attempt}`;
     const isExpected = delivery.isCancelled || error instanceof Retry;
+    if (!isExpected) this.onError(error);
     try {
       const state = await reportFailure(this.requests, message, error, TIMEOUT_MS);
       const dead = state === "dead";
@@ -89,6 +92,7 @@ export class Settler {
   async postpone(delivery: Delivery, delay_ms: number): Promise<void> {
     const { message } = delivery;
     const error = delivery.suspension?.error;
+    if (error && !delivery.isCancelled) this.onError(error);
     const request = {
       receipt: message.receipt,
       delay_ms,
