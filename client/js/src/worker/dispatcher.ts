@@ -14,6 +14,7 @@ import type { RunSettings } from "../steps/run";
 import { jobStorage } from "../tasks/message";
 import { workerSlots } from "../tasks/result-waits";
 import { CLEANUP_TIMEOUT_MS } from "../transport/transport";
+import { BlockedLoop } from "./blocked-loop";
 import { BulkBuffer, type BulkSettings, DeliveryBuffer } from "./buffer";
 import { BulkCall, type Failure } from "./bulk-call";
 import type { WorkerActivity } from "./burst";
@@ -58,6 +59,7 @@ export class Dispatcher {
   private readonly settler: Settler;
   private readonly fetcher: Fetcher;
   private readonly stallGuard: StallGuard;
+  private readonly blockedLoop: BlockedLoop;
   private readonly reports: TaskReports;
   /** The last delivery that was fetched with `mustRunAlone`. */
   private alone: Delivery | undefined;
@@ -82,7 +84,11 @@ export class Dispatcher {
     const consumer = { consumer: name, visibility_ms: visibilityMs };
     this.fetcher = new Fetcher(requests, consumer, this.stopping.signal, this.health);
     const stallMs = Math.max(visibilityMs * STALLED_AFTER, BLOCKED_MS);
-    this.stallGuard = new StallGuard(stallMs, () => this.leases.extendWhileBlocked());
+    this.blockedLoop = new BlockedLoop(settings, this.running, this.leases, requests.log);
+    this.stallGuard = new StallGuard(stallMs, () => {
+      this.blockedLoop.check();
+      this.leases.extendWhileBlocked();
+    });
   }
 
   /** Resolves after `stop`, when all deliveries are settled. */
@@ -230,6 +236,7 @@ export class Dispatcher {
   }
 
   private tick(): void {
+    this.blockedLoop.check();
     if (this.leases.size === 0) this.stallGuard.disable();
     this.stallGuard.tick();
     void this.maintain();
@@ -297,6 +304,7 @@ export class Dispatcher {
   private finish(delivery: Delivery): boolean {
     const startedAt = this.running.get(delivery);
     if (startedAt === undefined) return false;
+    this.blockedLoop.check();
     this.running.delete(delivery);
     const time = now();
     for (const { message } of delivery.members) this.reports.addRun(message, time - startedAt);

@@ -39,6 +39,12 @@ export class Leases {
     return leaseNow() >= this.nextDueAt;
   }
 
+  /** Whether a whole visibility timeout has passed since the last confirmed extension. */
+  hasExpired(delivery: Delivery): boolean {
+    const extendAt = this.leases.get(delivery)?.extendAt ?? Infinity;
+    return leaseNow() >= extendAt + this.visibilityMs * (1 - EXTEND_AFTER);
+  }
+
   /** The lease counts from `requestedAt`, because nobody knows for how long the response was in flight. */
   add(delivery: Delivery, requestedAt: number): void {
     const extendAt = requestedAt + this.visibilityMs * EXTEND_AFTER;
