@@ -11,6 +11,7 @@ import { checkOptions, checkPositiveInteger } from "../common/options";
 import { recordForTests } from "../common/test-failures";
 import type { Source } from "../queue/source";
 import { WorkerRequests } from "../queue/worker-requests";
+import { monitorCrashes } from "../steps/unawaited";
 import type { Handler } from "../tasks/message";
 import type { BulkSettings } from "../worker/buffer";
 import { Dispatcher } from "../worker/dispatcher";
@@ -94,6 +95,7 @@ export class Worker extends EventEmitter<WorkerEvents> {
     });
     this.unregisterTasks = functions && registerTasks({ cluster, topic: source.topic, functions }, log);
     startChecks.warnIfBuilding(source);
+    monitorCrashes();
     workers.add(this);
     context.dispatchers.add(this.dispatcher);
     const finished = new AbortController();

@@ -52,6 +52,8 @@ export class Scope {
   abortWork: ((reason: Error) => void) | undefined;
   /** For the outermost scope: the name of a numbered signal that the run has sent outside a step. */
   unstoredSend: string | undefined;
+  /** For the outermost scope: called when an error of code that the run has started ends the process. */
+  onCrash: ((error: unknown) => void) | undefined;
   /** For a phase whose function has ended. */
   outcome: "returned" | "failed" | undefined;
   private blockedCalls = 0;

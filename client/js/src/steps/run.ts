@@ -5,7 +5,7 @@
  */
 
 import { after, clearTimeout, nextIteration, now, waitAtMost } from "../common/clock";
-import { causesOf } from "../common/error-text";
+import { causesOf, errorSummary } from "../common/error-text";
 import { isStoreFull, Reject, Retry, SimpulError } from "../common/errors";
 import type { Logger } from "../common/log";
 import { currentScope, Scope } from "../common/scope";
@@ -15,6 +15,7 @@ import type { Handler, Message } from "../tasks/message";
 import { BusyLocks } from "./busy-locks";
 import type { Pitfalls } from "./pitfalls";
 import { StepOrder } from "./step-order";
+import { CallErrors } from "./unawaited";
 
 /** A run waits for a step for the visibility timeout, but at least this long. */
 export const STEP_WAIT_MS_MIN = 30_000;
@@ -100,6 +101,8 @@ export class Run {
   private leftoverRejection: Reject | undefined;
   /** The errors that have escaped from steps because Redis is nearly full, with the names of those steps. */
   private storeFullErrors: WeakMap<object, string> | undefined;
+  /** Created when the first call fails. */
+  private callErrors: CallErrors | undefined;
 
   constructor(
     readonly owner: RunOwner,
@@ -107,6 +110,8 @@ export class Run {
     private readonly log: Logger,
   ) {
     this.order = new StepOrder(new BusyLocks(this.root, this.briefWaitMs));
+    this.root.onCrash = (error) =>
+      log.error(`${owner.label} has started code whose unhandled error ends the process: ${errorSummary(error)}`);
   }
 
   /** For how long it waits for one step. */
@@ -172,6 +177,7 @@ export class Run {
       this.rootWork = undefined;
       this.pitfalls = undefined;
       this.isOver = true;
+      this.callErrors?.onRunOver(this.suspension !== undefined);
       this.phases.clear();
       this.leftoverRejection = undefined;
       if (this.hasAbandonedSteps) timeLimit?.unref();
@@ -182,6 +188,17 @@ export class Run {
       const checking = hasReturned && this.owner.onReturned();
       if (checking) await checking;
     }
+  }
+
+  /** Settles like a call of the job, such as a step. Its error does not end the process before the job awaits it. */
+  watch<Result>(call: Promise<Result>): Promise<Result> {
+    const watched: Promise<Result> = call.catch((error: unknown) => {
+      this.callErrors ??= new CallErrors(this.root, this.owner, this.log);
+      this.callErrors.add(watched, error);
+      if (this.isOver) this.callErrors.onRunOver(false);
+      throw error;
+    });
+    return watched;
   }
 
   /** Ends the run as if the function had returned. */
@@ -271,6 +288,8 @@ export class Run {
       });
       scope.outcome = "returned";
       if (scope.open.size > 0) await this.finishSteps(scope);
+      const hasJobReturned = scope === this.root && !this.suspension && !this.misfit;
+      if (hasJobReturned && this.callErrors) await this.callErrors.throwIfUnhandled();
       return result;
     } catch (error) {
       scope.outcome = "failed";

@@ -87,7 +87,7 @@ export class Steps {
 
   retrying(options?: RetryingOptions): RetryingSteps {
     const policy = new RetryPolicy(options);
-    return { step: (name, work) => this.step(name, work, policy) };
+    return { step: (name, work) => this.run.watch(this.step(name, work, policy)) };
   }
 
   async child<Result>(name: string, call: TaskCall<Result>): Promise<Result> {

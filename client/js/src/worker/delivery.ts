@@ -55,15 +55,15 @@ export class Delivery {
         return getSignal();
       },
       progress: (value) => this.setProgress(value),
-      step: (name, run) => this.steps.step(name, run),
-      sleep: (name, ms) => this.steps.sleep(name, ms),
-      waitFor: (name, options) => this.steps.waitFor(name, options),
-      waitForAny: (names, options) => this.steps.waitForAny(names, options) as Promise<never>,
-      receive: (name, options) => this.steps.receive(name, options),
+      step: (name, run) => this.run!.watch(this.steps.step(name, run)),
+      sleep: (name, ms) => this.run!.watch(this.steps.sleep(name, ms)),
+      waitFor: (name, options) => this.run!.watch(this.steps.waitFor(name, options)),
+      waitForAny: (names, options) => this.run!.watch(this.steps.waitForAny(names, options)) as Promise<never>,
+      receive: (name, options) => this.run!.watch(this.steps.receive(name, options)),
       retrying: (options?: RetryingOptions) => this.steps.retrying(options) as never,
-      child: (name, call) => this.steps.child(name, call),
-      children: (name, calls, options) => this.steps.children(name, calls, options) as Promise<never>,
-      onFailure: (name, call) => this.steps.onFailure(name, call),
+      child: (name, call) => this.run!.watch(this.steps.child(name, call)),
+      children: (name, calls, options) => this.run!.watch(this.steps.children(name, calls, options)) as Promise<never>,
+      onFailure: (name, call) => this.run!.watch(this.steps.onFailure(name, call)),
     };
   }
 
