@@ -35,5 +35,6 @@ export {
   type StepAttempt,
 } from "./tasks/message";
 export type { TaskCall } from "./tasks/task-call";
+export type { Transformer } from "./tasks/transformer";
 export type { WorkerHealth } from "./worker/health";
 export type { WorkerEvents } from "./worker/settler";

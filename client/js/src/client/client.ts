@@ -27,12 +27,13 @@ import { WITH_REQUEST_ID } from "../openapi";
 import { listTopics, listWorkers, type TopicsOptions } from "../queue/listings";
 import type { AnyFunctions, Functions, MethodsOf } from "../tasks/functions";
 import type { AroundJob, BeforePublish } from "../tasks/hooks";
+import { checkTransformer } from "../tasks/transformer";
 import { findAddresses, findCertificateAuthority, findKey, type Urls } from "../transport/settings";
 import { Transport } from "../transport/transport";
 import { Burst } from "../worker/burst";
 import { Context } from "./context";
 import { Job } from "./job";
-import { Tasks } from "./tasks";
+import { Tasks, type TasksOptions } from "./tasks";
 import { Topic } from "./topic";
 import { type StopOptions, stopTimeout } from "./worker";
 
@@ -147,13 +148,16 @@ export class Simpul {
     return new Topic(this.context, { topic: checkTopic(name), ...options });
   }
 
-  /** The tasks of a topic. `keepMs`: for how long a finished job is kept. Without it there is no result. */
-  tasks<All extends Functions<All> = AnyFunctions>(topic: string, options?: { keepMs?: number }): Tasks<All>;
+  /** The tasks of a topic. */
+  tasks<All extends Functions<All> = AnyFunctions>(topic: string, options?: TasksOptions): Tasks<All>;
   /** For a class that also has public fields. */
-  tasks<All extends object>(topic: string, options?: { keepMs?: number }): Tasks<MethodsOf<All>>;
-  tasks(topic: string, options: { keepMs?: number } = {}): Tasks {
-    checkOptions(options, ["keepMs"]);
-    return new Tasks(this.context, checkTopic(topic), options.keepMs);
+  tasks<All extends object>(topic: string, options?: TasksOptions): Tasks<MethodsOf<All>>;
+  tasks(topic: string, options: TasksOptions = {}): Tasks {
+    checkOptions(options, ["keepMs", "transformer"]);
+    checkTopic(topic);
+    const { keepMs, transformer } = options;
+    if (transformer !== undefined) this.context.transformers.set(topic, checkTransformer(transformer));
+    return new Tasks(this.context, topic, keepMs);
   }
 
   /** A job that any program has enqueued. */

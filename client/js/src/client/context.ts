@@ -5,6 +5,7 @@ import { Declarations } from "../queue/declarations";
 import { Publishers } from "../queue/publisher";
 import { Schedules } from "../queue/schedules";
 import { Hooks } from "../tasks/hooks";
+import type { Transformer } from "../tasks/transformer";
 import { WorkerChecks } from "../tasks/worker-check";
 import { Limiter } from "../transport/limiter";
 import type { Transport } from "../transport/transport";
@@ -16,6 +17,8 @@ const RESULT_POLLS = 128;
 export class Context {
   readonly log: Logger;
   readonly hooks = new Hooks();
+  /** By topic. */
+  readonly transformers = new Map<string, Transformer>();
   readonly workers = new Set<{ stop(options: { timeoutMs?: number }): Promise<void> }>();
   readonly dispatchers = new Set<BurstWorker>();
   readonly publishers: Publishers;

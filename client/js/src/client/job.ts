@@ -2,7 +2,8 @@
 
 import type { Schemas } from "../common/api";
 import { now } from "../common/clock";
-import { clientClosed, explainOldNodes, JobFailed, SimpulError } from "../common/errors";
+import { asSimpulError, clientClosed, explainOldNodes, JobFailed, SimpulError } from "../common/errors";
+import { isSimple } from "../common/json";
 import { newRequestId } from "../common/names";
 import { checkOptions } from "../common/options";
 import { logHints } from "../queue/hints";
@@ -10,6 +11,7 @@ import { noteSend } from "../common/scope";
 import { queueName } from "../steps/signal-queues";
 import { jobStorage } from "../tasks/message";
 import { CHECK_EVERY_MS, ResultWait } from "../tasks/result-waits";
+import { isTransformedJob, type Transformer, unwrap, wrap } from "../tasks/transformer";
 import type { Context } from "./context";
 import { currentFamilyJob } from "./family-job";
 
@@ -63,7 +65,8 @@ export class Job<Result = unknown> {
    * an earlier signal of this name, its wait has timed out, or it has ended.
    */
   async signal(name: string, data: unknown = null): Promise<boolean> {
-    const request = { topic: this.topic, id: this.id, name, data, request_id: newRequestId() };
+    const stored = this.#transformer ? await this.encodeSignal(data) : data;
+    const request = { topic: this.topic, id: this.id, name, data: stored, request_id: newRequestId() };
     const response = await this.#context.transport.post("/queue/signal", request);
     logHints(this.#context.log, "signal", response);
     return response.outcome === "stored";
@@ -79,12 +82,33 @@ export class Job<Result = unknown> {
       topic: this.topic,
       id: this.id,
       name: queueName(name),
-      data,
+      data: this.#transformer ? await this.encodeSignal(data) : data,
       numbered: true,
       request_id: newRequestId(),
     };
     const response = this.#context.transport.post("/queue/signal", request);
     return (await response.catch(explainOldNodes("Job.send()", "0.11.0"))).outcome === "stored";
+  }
+
+  get #transformer(): Transformer | undefined {
+    return this.#context.transformers.get(this.topic);
+  }
+
+  /** Only the cluster knows whether the job is plain: even `enqueue` may have returned an older job with its id. */
+  private async encodeSignal(data: unknown): Promise<unknown> {
+    try {
+      const { message } = await this.status();
+      if (!isTransformedJob(message.data)) return data;
+    } catch (error) {
+      const { status } = asSimpulError(error);
+      if (status === 403 && isSimple(data)) return data; // the key may only publish, and every job reads plain JSON
+      if (status !== 404) throw error; // the signal's own response reports a missing job
+    }
+    return wrap(this.#transformer, data);
+  }
+
+  private resultOf({ message, result = null }: JobStatus): unknown {
+    return isTransformedJob(message?.data) ? unwrap(this.#transformer, result, this.topic) : result;
   }
 
   private async waitForResult(options: { waitMs?: number; signal?: AbortSignal }): Promise<Result> {
@@ -104,7 +128,7 @@ export class Job<Result = unknown> {
           if (!isClosed()) throw error;
         });
         if (!found) break;
-        if (found.state === "done" && !found.result_dropped) return (found.result ?? null) as Result;
+        if (found.state === "done" && !found.result_dropped) return this.resultOf(found) as Result;
         if (FINAL_STATES.includes(found.state) || now() >= deadline) throw whyNoResult(this, found);
         ownTopicWait?.warnIfBlocked(found, log);
         if (found.state === "waiting") await this.reportWaiter(options.signal);

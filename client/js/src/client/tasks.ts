@@ -6,10 +6,18 @@ import type { PublishOptions } from "../queue/outgoing";
 import type { ScheduleOptions } from "../queue/schedules";
 import { type AnyFunctions, type Functions, jobData, runTask } from "../tasks/functions";
 import type { TaskCall } from "../tasks/task-call";
+import type { Transformer } from "../tasks/transformer";
 import type { Context } from "./context";
 import { Job } from "./job";
 import { Topic } from "./topic";
 import { Worker, type WorkerOptions } from "./worker";
+
+export interface TasksOptions {
+  /** For how long a finished job is kept. Without it there is no result. */
+  keepMs?: number;
+  /** Keeps the types of arguments, results, steps and signals. It applies to the whole topic in this client. */
+  transformer?: Transformer;
+}
 
 export interface EnqueueOptions extends PublishOptions {
   /** Keyword arguments of a Python task. A task in Node receives them as one more argument. */
@@ -38,7 +46,7 @@ export class Tasks<All extends Functions<All> = AnyFunctions> {
     args: Parameters<All[Name]>,
     { kwargs, ...options }: EnqueueOptions = {},
   ): Promise<Job<Awaited<ReturnType<All[Name]>>>> {
-    const { id } = await this.topic.publish(jobData(this.context.log, task, args, kwargs), {
+    const { id } = await this.topic.publish(this.jobData(task, args, kwargs), {
       keepMs: this.keepMs,
       ...options,
     });
@@ -53,7 +61,7 @@ export class Tasks<All extends Functions<All> = AnyFunctions> {
     const messages = Array.from(jobs, ({ args, kwargs, ...options }) => {
       if (!Array.isArray(args))
         throw new TypeError(`Each job needs its arguments: enqueueMany("${task}", [{ args: [first] }])`);
-      return { keepMs: this.keepMs, ...options, data: jobData(this.context.log, task, args, kwargs) };
+      return { keepMs: this.keepMs, ...options, data: this.jobData(task, args, kwargs) };
     });
     return (await this.topic.publishMany(messages)).map(({ id }) => new Job(this.context, this.topic.name, id));
   }
@@ -66,7 +74,7 @@ export class Tasks<All extends Functions<All> = AnyFunctions> {
   ): TaskCall<Awaited<ReturnType<All[Name]>>> {
     checkOptions(options, ["kwargs", "key", "delayMs", "at", "priority", "ttlMs", "keepMs", "headers"]);
     const { kwargs, ...others } = options;
-    const data = jobData(this.context.log, task, args, kwargs);
+    const data = this.jobData(task, args, kwargs);
     return { topic: this.topic.name, data, options: { keepMs: this.keepMs, ...others } };
   }
 
@@ -77,7 +85,7 @@ export class Tasks<All extends Functions<All> = AnyFunctions> {
     args: Parameters<All[Name]>,
     { kwargs, ...options }: ScheduleOptions & Pick<EnqueueOptions, "kwargs"> = {},
   ): Promise<Date[]> {
-    return await this.topic.schedule(name, jobData(this.context.log, task, args, kwargs), options);
+    return await this.topic.schedule(name, this.jobData(task, args, kwargs), options);
   }
 
   /** Removes a schedule. False if there was none. */
@@ -96,9 +104,17 @@ export class Tasks<All extends Functions<All> = AnyFunctions> {
     return new Worker(
       this.context,
       { topic: this.topic.name },
-      (message) => runTask(functions, message),
+      (message) => runTask(functions, message, this.transformer),
       options,
       { functions },
     );
+  }
+
+  private get transformer(): Transformer | undefined {
+    return this.context.transformers.get(this.topic.name);
+  }
+
+  private jobData(task: string, args: unknown[], kwargs: EnqueueOptions["kwargs"]): TaskCall["data"] {
+    return jobData(this.context.log, task, args, kwargs, this.transformer);
   }
 }

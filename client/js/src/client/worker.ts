@@ -89,6 +89,7 @@ export class Worker extends EventEmitter<WorkerEvents> {
       eagerTimeouts,
       bulk,
       hooks,
+      transformers: context.transformers,
       handler,
       emit: this.emitSafely,
       onError: (error) => recordForTests(context.urls, source, error),

@@ -8,6 +8,7 @@ import { toJson } from "../common/json";
 import type { Logger } from "../common/log";
 import { encodeMessage, type EncodingContext } from "../queue/outgoing";
 import { checkCall, type TaskCall } from "../tasks/task-call";
+import { isTransformedJob, type Transformer, unwrap } from "../tasks/transformer";
 import type { Journal, Step } from "./journal";
 import type { RunOwner } from "./run";
 
@@ -23,6 +24,8 @@ export class Children {
   private readonly topic: string;
   private readonly messages: string[];
   private readonly digest: string;
+  /** For each call. */
+  private readonly isTransformed: boolean[];
 
   constructor(
     context: EncodingContext,
@@ -34,6 +37,7 @@ export class Children {
     this.log = context.log;
     this.topic = checkedTopic(calls, parent);
     this.messages = calls.map(({ data, options }) => encodeMessage(context, this.topic, data, options).json);
+    this.isTransformed = calls.map(({ data }) => isTransformedJob(data));
     const json = JSON.stringify([this.topic, calls.map(({ data }) => ({ ...data, kwargs: data.kwargs ?? {} }))]);
     this.digest = createHash("sha256").update(json).digest("hex").slice(0, 32); // as in Python
   }
@@ -67,7 +71,9 @@ export class Children {
   /** The results of the concluded step. Throws its first failure, unless failures are returned. */
   outcomes({ result, children }: Step): unknown[] {
     const { topic, stem, digest, failures = [] } = children!;
-    if (digest !== this.digest) {
+    // An earlier run of a plain job may have enqueued the same calls before the transformer was deployed.
+    const mayPredateTransformer = !this.parent.transformer && this.isTransformed.includes(true);
+    if (digest !== this.digest && !mayPredateTransformer) {
       this.warn("changed", "were enqueued with other calls, whose outcomes it gets. Compute the arguments in a step.");
     }
     const outcomes = result as unknown[];
@@ -77,6 +83,15 @@ export class Children {
       outcomes[index] = failure;
     }
     return outcomes;
+  }
+
+  /** Reads the results of transformed children. If the calls have changed, only a result's form identifies those. */
+  unwrapResults(outcomes: unknown[], { children }: Step, transformers: ReadonlyMap<string, Transformer>): unknown[] {
+    const { topic, digest } = children!;
+    return outcomes.map((outcome, index) => {
+      const isPlain = digest === this.digest && !this.isTransformed[index];
+      return isPlain ? outcome : unwrap(transformers.get(topic), outcome, topic);
+    });
   }
 
   private batchAt(offset: number, count: number, topic: string): string[] {

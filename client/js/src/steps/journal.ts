@@ -7,6 +7,7 @@ import { asSimpulError, explainOldNodes, Reject, SimpulError } from "../common/e
 import { resultToJson } from "../common/jsonified";
 import { newRequestId } from "../common/names";
 import type { WorkerRequests } from "../queue/worker-requests";
+import { wrap } from "../tasks/transformer";
 import { Backlog } from "./backlog";
 import { FailureWriter } from "./failure-writer";
 import type { RunOwner } from "./run";
@@ -168,7 +169,7 @@ export class Journal {
     try {
       const source = `a step of ${task ?? topic}`;
       const json = resultToJson(
-        result ?? null,
+        wrap(this.owner.transformer, result) ?? null,
         this.requests.log,
         source,
         `The result of step "${name}" of ${task ?? topic}`,

@@ -12,6 +12,7 @@ import { currentScope, Scope } from "../common/scope";
 import { UnknownTask } from "../tasks/failure";
 import type { Hooks } from "../tasks/hooks";
 import type { Handler, Message } from "../tasks/message";
+import type { Transformer } from "../tasks/transformer";
 import { BusyLocks } from "./busy-locks";
 import type { Pitfalls } from "./pitfalls";
 import { StepOrder } from "./step-order";
@@ -32,6 +33,8 @@ const KEEP_DELIVERY = ["job_cancelled", "time_limit_exceeded"];
 export interface RunSettings {
   handler: Handler;
   hooks: Hooks;
+  /** By topic. */
+  transformers: ReadonlyMap<string, Transformer>;
   visibilityMs: number;
   timeLimitMs: number;
   eagerTimeouts: boolean;
@@ -41,6 +44,8 @@ export interface RunSettings {
 export interface RunOwner {
   readonly message: Message;
   readonly label: string;
+  /** Only for a job that was enqueued with one. */
+  readonly transformer: Transformer | undefined;
   readonly interruption: SimpulError | undefined;
   /** Whether the function has learned of a cancel from its signal or from `progress`. */
   readonly hasNoticedCancel: boolean;

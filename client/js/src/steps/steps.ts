@@ -12,6 +12,7 @@ import type { EncodingContext } from "../queue/outgoing";
 import type { WorkerRequests } from "../queue/worker-requests";
 import type { ReceivedSignal, RetryingOptions, RetryingSteps } from "../tasks/message";
 import type { TaskCall } from "../tasks/task-call";
+import { isTransformedJob, unwrap } from "../tasks/transformer";
 import { Admission, type CallKind, SCOPE_KINDS } from "./admission";
 import { withTimeout } from "./attempt-timeout";
 import { Children, MissingCalls } from "./children";
@@ -80,7 +81,7 @@ export class Steps {
     const step: Attempted = await this.openStep("step", name, (scope, stored) =>
       policy ? this.retry(scope, work, policy, stored) : this.execute(scope, work),
     );
-    if (!step.failure?.final) return step.result as Awaited<Result>;
+    if (!step.failure?.final) return this.readOrMisfit(() => this.unwrap(step.result)) as Awaited<Result>;
     const failed = new StepFailed(name, step.failure.type, step.failure.error, step.failed_attempts ?? 1);
     throw Object.defineProperty(failed, "cause", { value: step.cause, writable: true, configurable: true });
   }
@@ -111,7 +112,8 @@ export class Steps {
       this.journal.backlog.onOutcome(step);
       return step;
     });
-    return children.outcomes(concluded);
+    const outcomes = children.outcomes(concluded);
+    return this.readOrMisfit(() => children.unwrapResults(outcomes, concluded, this.run.settings.transformers));
   }
 
   /** A cancelled job still stores it, because the work that it undoes may be done. */
@@ -175,6 +177,20 @@ export class Steps {
       this.pitfalls.onSignalCheckFailed(asSimpulError(error));
     }
     signalQueues.warnOfUnread(log, label, journal, signalNames);
+  }
+
+  private unwrap(stored: unknown): unknown {
+    const { message, transformer } = this.run.owner;
+    return isTransformedJob(message.data) ? unwrap(transformer, stored, message.topic) : stored;
+  }
+
+  /** A stored value that this worker's transformer cannot read must not undo a saga. */
+  private readOrMisfit<Value>(read: () => Value): Value | Promise<never> {
+    try {
+      return read();
+    } catch (error) {
+      return this.misfits.onEntryError(this.run.callerScope, asSimpulError(error));
+    }
   }
 
   /** Resolves if the step may begin its work. */
@@ -276,7 +292,7 @@ export class Steps {
     const { state, signal = name } = await this.joinWait({ name, kind: "wait", signals, duration_ms });
     if (state === "received") {
       if (!isReceive(name)) this.warnIfReceivedBefore(name, signal);
-      return { name: signal, data: this.journal.signalData(signal) };
+      return this.readOrMisfit(() => ({ name: signal, data: this.unwrap(this.journal.signalData(signal)) }));
     }
     const missed = this.signalQueues.otherForm(this.journal, name, signals);
     if (missed) this.pitfalls.onOtherForm(missed);

@@ -1,10 +1,12 @@
 /** Task functions: how a call becomes the data of a job, and how a worker finds the function again. */
 
-import { Reject } from "../common/errors";
+import { asSimpulError, Reject } from "../common/errors";
 import { warnOfChangedFields } from "../common/jsonified";
 import type { Logger } from "../common/log";
 import { UnknownTask } from "./failure";
 import type { Message } from "./message";
+import type { TaskCall } from "./task-call";
+import { isTransformedJob, type Transformer, unwrapArguments, wrap } from "./transformer";
 
 type Task = (...args: never[]) => unknown;
 /** An object with a function for each task. */
@@ -14,25 +16,48 @@ export type MethodsOf<All> = { [Name in MethodName<All>]: Extract<All[Name], Tas
 type MethodName<All> = { [Name in keyof All]-?: All[Name] extends Task ? Name : never }[keyof All];
 export type AnyFunctions = Record<string, (...args: unknown[]) => unknown>;
 
-export function jobData(log: Logger, task: string, args: unknown[], kwargs: Record<string, unknown> | undefined) {
+export function jobData(
+  log: Logger,
+  task: string,
+  args: unknown[],
+  kwargs: Record<string, unknown> | undefined,
+  transformer: Transformer | undefined,
+): TaskCall["data"] {
   if (!Array.isArray(args))
     throw new TypeError(`The arguments of ${task} must be an array: enqueue("${task}", [first])`);
   // JSON would turn an omitted argument into null, and the function would not use its default.
-  const data = { task, args: args.slice(0, args.findLastIndex((arg) => arg !== undefined) + 1), kwargs };
+  const given = args.slice(0, args.findLastIndex((arg) => arg !== undefined) + 1);
+  const data = transformer
+    ? { task, args: wrap(transformer, withKeywords(given, kwargs)) as never }
+    : { task, args: given, kwargs };
   warnOfChangedFields(data, log, `the arguments of ${task}`, `A call of ${task}`);
   return data;
 }
 
-export function runTask(functions: object, { data }: Message): unknown {
+export function runTask(functions: object, { data, topic }: Message, transformer: Transformer | undefined): unknown {
   const call = (data ?? {}) as Record<string, unknown>;
+  const given = isTransformedJob(data) ? readArguments(transformer, call.args, topic) : call.args;
   // Go encodes a missing list or map as null.
-  const [task, args, kwargs] = [call.task, call.args ?? [], call.kwargs ?? {}];
+  const [task, args, kwargs] = [call.task, given ?? [], call.kwargs ?? {}];
   if (typeof task !== "string" || !Array.isArray(args) || typeof kwargs !== "object") {
     throw new Reject('not a job: its data is not {"task": name, "args": […], "kwargs": {…}}');
   }
   const found = findTask(functions, task);
   if (!found) throw new UnknownTask(`unknown task ${task}: this worker has ${taskNames(functions).join(", ")}`);
-  return found.call(functions, ...(args as unknown[]), ...(Object.keys(kwargs).length > 0 ? [kwargs] : []));
+  return found.call(functions, ...withKeywords(args, kwargs));
+}
+
+/** A task receives its keyword arguments as one more argument. */
+function withKeywords(args: unknown[], kwargs: object | undefined): unknown[] {
+  return kwargs && Object.keys(kwargs).length > 0 ? [...args, kwargs] : args;
+}
+
+function readArguments(transformer: Transformer | undefined, stored: unknown, topic: string): unknown[] {
+  try {
+    return unwrapArguments(transformer, stored, topic);
+  } catch (error) {
+    throw new UnknownTask(asSimpulError(error).message); // during a deploy, another worker may have the transformer
+  }
 }
 
 export function taskNames(functions: object): string[] {

@@ -8,6 +8,7 @@ import type { WorkerRequests } from "../queue/worker-requests";
 import { Run, type RunSettings, type Suspension } from "../steps/run";
 import { Steps } from "../steps/steps";
 import type { Message, RetryingOptions } from "../tasks/message";
+import { isTransformedJob, type Transformer } from "../tasks/transformer";
 import { CLEANUP_TIMEOUT_MS } from "../transport/transport";
 
 const PROGRESS_BYTES_MAX = 16 * 1024;
@@ -26,6 +27,8 @@ export class Delivery {
   isRerun = false;
   hasNoticedCancel = false;
   isInSaga = false;
+  /** Only for a job that was enqueued with one. */
+  transformer: Transformer | undefined;
   /** As JSON. */
   unsentProgress: string | undefined;
   private run: Run | undefined;
@@ -87,6 +90,7 @@ export class Delivery {
 
   /** Settles with the handler, or resolves when the job is suspended. */
   start(settings: RunSettings): Promise<unknown> {
+    if (isTransformedJob(this.message.data)) this.transformer = settings.transformers.get(this.message.topic);
     this.run = new Run(this, settings, this.requests.log);
     return this.run.execute();
   }

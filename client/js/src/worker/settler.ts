@@ -10,6 +10,7 @@ import { newRequestId } from "../common/names";
 import type { WorkerRequests } from "../queue/worker-requests";
 import { ERROR_LENGTH_MAX, reportFailure } from "../tasks/failure";
 import type { Message } from "../tasks/message";
+import { wrap } from "../tasks/transformer";
 import type { Delivery } from "./delivery";
 import type { Leases } from "./leases";
 
@@ -57,9 +58,11 @@ export class Settler {
 
   /** `mayWait`: more completions will follow shortly, which can share the request. */
   complete(delivery: Delivery, result: unknown, mayWait: boolean): void {
-    if (result === undefined) return this.enqueue({ delivery, result, json: "null", bytes: 0 }, mayWait);
+    const { transformer } = delivery;
+    const isEmpty = result === undefined && !transformer;
+    if (isEmpty) return this.enqueue({ delivery, result, json: "null", bytes: 0 }, mayWait);
     try {
-      const json = resultToJson(result, this.requests.log, `${delivery.message.task}`);
+      const json = resultToJson(wrap(transformer, result), this.requests.log, `${delivery.message.task}`);
       const bytes = Buffer.byteLength(json);
       if (bytes > RESULT_BYTES_MAX) throw new RangeError(`${bytes} bytes exceed the limit of ${RESULT_BYTES_MAX}`);
       this.enqueue({ delivery, result, json, bytes }, mayWait);
