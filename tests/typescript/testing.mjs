@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 
-import { currentJob } from "simpul";
+import { currentJob, Reject, Retry } from "simpul";
 import { startServer } from "simpul/testing";
 
-import { client } from "./helpers.mjs";
+import { client, until } from "./helpers.mjs";
 
 const DAY_MS = 86_400_000;
 const server = await startServer();
@@ -65,4 +65,36 @@ test("advance to a moment ends leases, values and their local copies", async (t)
   await server.advance(moment);
   assert.deepEqual([await sp.cache.get("a"), (await server.now()) >= moment], [undefined, true]);
   for (const invalid of [-1, NaN, "1s", new Date(0)]) await assert.rejects(server.advance(invalid), TypeError);
+});
+
+test("idle with throwOnFailure throws each error of its topic's jobs once", async (t) => {
+  const tasks = client(t, { urls: server.url }).sp.tasks("failing");
+  const errors = [new Error("retried"), new Reject("dead")];
+  await tasks.topic.configure({ backoff_ms: 600_000 });
+  await tasks.enqueueMany("fail", [{ args: [0] }, { args: [1] }]);
+  tasks.worker({ fail: (index) => Promise.reject(errors[index]) });
+  const idle = (topic) => server.idle(topic, { throwOnFailure: true }).catch((error) => error);
+  assert.equal(await idle("failing"), errors[0]);
+  await server.idle("failing");
+  assert.equal(await idle("another"), undefined);
+  assert.equal(await idle("failing"), errors[1]);
+  assert.equal(await idle("failing"), undefined);
+});
+
+test("idle with throwOnFailure ignores Retry, cancels and retried steps", async (t) => {
+  const { sp } = client(t, { urls: server.url });
+  const tasks = sp.tasks("expected");
+  const functions = {
+    retry: () => Promise.reject(new Retry("busy", { delayMs: DAY_MS })),
+    step: () => currentJob().retrying({ backoffMs: DAY_MS }).step("busy", assert.fail),
+    async cancel() {
+      const { topic, id, signal } = currentJob();
+      await sp.job(topic, id).cancel();
+      await until(() => signal.aborted);
+      signal.throwIfAborted();
+    },
+  };
+  for (const name of Object.keys(functions)) await tasks.enqueue(name, []);
+  tasks.worker(functions);
+  await assert.doesNotReject(server.idle("expected", { throwOnFailure: true }));
 });

@@ -1,0 +1,26 @@
+"""The client beside what else a Node program has: a transformer, listeners of the process, a tracer, a build."""
+
+import shutil
+from pathlib import Path
+
+import pytest
+
+from tests.typescript.package import SOURCES, install, run
+
+SUITES = ["transformer.mjs", "unawaited.mjs", "host-process.mjs"]
+
+
+@pytest.fixture(scope="module")
+def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    made = tmp_path_factory.mktemp("program")
+    install(made)
+    (made / "node_modules/superjson").symlink_to(SOURCES / "node_modules/superjson")
+    for name in ("helpers.mjs", *SUITES):
+        shutil.copy(Path(__file__).with_name(name), made)
+    return made
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("suite", SUITES)
+def test_the_suite_for_node_programs_passes(suite: str, folder: Path, tls_env: dict[str, str]) -> None:
+    assert "# fail 0" in run("node", "--test-reporter=tap", suite, cwd=folder, env=tls_env)

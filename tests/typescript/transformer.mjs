@@ -1,0 +1,203 @@
+// The option `transformer`, with superjson. test_node_programs.py runs this beside the installed package.
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { test } from "node:test";
+
+import { currentJob, JobFailed, Reject } from "simpul";
+import superjson, { SuperJSON } from "superjson";
+
+import { client, gate, KEEP, mockNode, shorten, until } from "./helpers.mjs";
+
+const DATE = new Date(0);
+const RICH = { at: DATE, big: 2n ** 70n, map: new Map([[1, new Set([NaN])]]), missing: undefined };
+const LOOKALIKE = { $transformed: { json: 1 } };
+const echo = (value) => value;
+
+/** A new client for the test's topic. */
+function program(t, transformer) {
+  const { sp, log } = client(t);
+  return { sp, log, tasks: sp.tasks(`${process.pid} ${t.name.slice(0, 60)}`, { ...KEEP, transformer }) };
+}
+
+function waitsAt(job, step) {
+  return until(async () => (await job.status()).journal?.steps.some(({ name }) => name === step));
+}
+
+test("arguments, steps, signals, children and results keep their types, also in a replay", async (t) => {
+  const { sp, tasks, log } = program(t, superjson);
+  const seen = [];
+  tasks.worker({
+    echo,
+    refuse: () => Promise.reject(new Reject("no")),
+    async run(...args) {
+      const job = currentJob();
+      seen.push([await job.step("row", () => undefined), await job.retrying().step("rich", () => RICH)]);
+      const calls = [tasks.call("echo", [RICH]), tasks.call("echo", []), tasks.call("refuse", [])];
+      const children = await job.children("children", calls, { returnFailures: true });
+      assert.ok(children.pop() instanceof JobFailed);
+      const signals = [await job.waitFor("one"), (await job.waitForAny(["any"])).data, await job.receive("queue")];
+      return { args, children, signals };
+    },
+  });
+  const { topic, id } = await tasks.enqueue("run", [undefined, RICH], { kwargs: { at: DATE } });
+  const job = sp.job(topic, id);
+  await Promise.all([job.signal("one", RICH), job.signal("any", LOOKALIKE), job.send("queue", { missing: undefined })]);
+  assert.deepEqual(await job.result(), {
+    args: [undefined, RICH, { at: DATE }],
+    children: [RICH, undefined],
+    signals: [RICH, LOOKALIKE, { missing: undefined }],
+  });
+  assert.deepEqual(seen.slice(0, 2), Array(2).fill([undefined, RICH]));
+  assert.deepEqual(log.warnings, []);
+  assert.equal(await job.signal("late", 1n), false);
+});
+
+test("enqueueMany, schedules and cleanups are transformed, and search finds their arguments", async (t) => {
+  const { sp, tasks } = program(t, superjson);
+  const gates = { cleanup: gate(), schedule: gate() };
+  sp.tasks(tasks.topic.name).worker({
+    echo,
+    open: (name, value) => gates[name].open(value),
+    async saga() {
+      await currentJob().onFailure("undo", tasks.call("open", ["cleanup", RICH]));
+      throw new Reject("no");
+    },
+  });
+  const [job] = await tasks.enqueueMany("echo", [{ args: [RICH] }]);
+  await tasks.enqueue("saga", []);
+  await tasks.schedule("daily", "open", ["schedule", RICH], { everyMs: 86_400_000 });
+  await sp.call("/queue/run-schedule", { topic: job.topic, name: "daily" });
+  assert.deepEqual(await Promise.all([job.result(), gates.cleanup.opened, gates.schedule.opened]), [RICH, RICH, RICH]);
+  const delayed = await tasks.enqueue("echo", ["needle"], { delayMs: 600_000 });
+  const found = [];
+  for await (const { id } of tasks.topic.search("needle")) found.push(id);
+  assert.deepEqual(found, [delayed.id]);
+});
+
+test("a plain job stays plain at a worker with a transformer", async (t) => {
+  const plain = program(t);
+  const { sp, tasks } = program(t, superjson);
+  tasks.worker({
+    echo,
+    async run() {
+      const { step, waitFor } = currentJob();
+      return [await step("date", () => DATE), await step("lookalike", () => LOOKALIKE), await waitFor("go")];
+    },
+  });
+  const job = await plain.tasks.enqueue("run", [], { id: "first" });
+  const duplicate = await tasks.enqueue("run", [], { id: "first" });
+  await duplicate.signal("go", DATE);
+  assert.deepEqual(await job.result(), [DATE.toJSON(), LOOKALIKE, DATE.toJSON()]);
+  const { topic, id } = await plain.tasks.enqueue("echo", [LOOKALIKE]);
+  assert.deepEqual(await sp.job(topic, id).result(), LOOKALIKE);
+});
+
+test("without a transformer, a value that looks wrapped is read as it is", async (t) => {
+  const { tasks } = program(t);
+  tasks.worker({
+    echo,
+    async run() {
+      const { step, waitFor, child } = currentJob();
+      const signal = await waitFor("go");
+      return child("child", tasks.call("echo", [await step("step", () => signal)]));
+    },
+  });
+  const job = await tasks.enqueue("run", []);
+  await job.signal("go", LOOKALIKE);
+  assert.deepEqual(await job.result(), LOOKALIKE);
+});
+
+test("a job that began before the transformer was deployed replays its children without a warning", async (t) => {
+  const [before, after] = [program(t), program(t, superjson)];
+  const start = ({ tasks }) =>
+    tasks.worker({
+      echo,
+      async run() {
+        const { child, waitFor } = currentJob();
+        return [
+          await child("a", tasks.call("echo", [1])),
+          await waitFor("go"),
+          await child("b", tasks.call("echo", [3])),
+        ];
+      },
+    });
+  const worker = start(before);
+  const job = await before.tasks.enqueue("run", []);
+  await waitsAt(job, "go");
+  await worker.stop();
+  start(after);
+  await job.signal("go", 2);
+  assert.deepEqual([await job.result(), after.log.warnings], [[1, 2, 3], []]);
+});
+
+test("a client without the transformer leaves the job to others, can signal it, and cannot read its result", async (t) => {
+  const plain = program(t);
+  const { tasks } = program(t, superjson);
+  const functions = { run: async (value) => [value, await currentJob().waitFor("go")] };
+  const job = await tasks.enqueue("run", [DATE]);
+  const worker = plain.tasks.worker(functions);
+  const [, error, { dead }] = await once(worker, "failed");
+  await worker.stop();
+  assert.deepEqual([error.name, dead], ["UnknownTask", false]);
+  assert.match(error.message, /stored with a transformer/);
+  tasks.worker(functions);
+  await plain.sp.job(job.topic, job.id).signal("go", { json: 1 });
+  assert.deepEqual(await job.result(), [DATE, { json: 1 }]);
+  await assert.rejects(plain.sp.job(job.topic, job.id).result(), { code: "transformer_mismatch" });
+});
+
+test("a step that a worker's transformer cannot read does not undo its saga", async (t) => {
+  shorten(t, "steps/misfits", "MISFIT_DELAY_MS", 50);
+  class Money {
+    cents = 5;
+  }
+  const withMoney = new SuperJSON();
+  withMoney.registerClass(Money);
+  const { tasks } = program(t, withMoney);
+  async function run() {
+    const job = currentJob();
+    await job.onFailure("undo", tasks.call("undo", []));
+    const price = await job.step("price", () => new Money()).catch(() => "caught");
+    await job.waitFor("go");
+    return [price, job.attempt];
+  }
+  const first = tasks.worker({ run });
+  const job = await tasks.enqueue("run", []);
+  await waitsAt(job, "go");
+  await first.stop();
+  await job.signal("go");
+  const second = program(t, superjson).tasks.worker({ run });
+  assert.equal((await once(second, "failed"))[1].code, "transformer_mismatch");
+  await second.stop();
+  tasks.worker({ run });
+  assert.deepEqual(await job.result(), [new Money(), 1]);
+});
+
+test("a Buffer, which superjson cannot read back, is never stored", async (t) => {
+  const { tasks } = program(t, superjson);
+  const bytes = () => Buffer.from("a");
+  await assert.rejects(tasks.enqueue("echo", [bytes()]), { name: "TypeError", message: /read it back/ });
+  const jobs = [await tasks.enqueue("bytes", []), await tasks.enqueue("step", [])];
+  await assert.rejects(jobs[0].signal("go", bytes()), /read it back/);
+  tasks.worker({ bytes, step: () => currentJob().step("bytes", bytes) });
+  for (const job of jobs) await assert.rejects(job.result(), { code: "job_failed", message: /read it back/ });
+});
+
+test("a key that cannot read the job signals plain JSON, and nothing that would lose its type", async (t) => {
+  const refusal = { code: "scope_missing", status: 403, retry: "no", detail: "It needs queue:read.", action: "" };
+  const { address, requests } = await mockNode(t, ({ path }) =>
+    path === "/queue/find" ? [403, refusal] : [200, { outcome: "stored" }],
+  );
+  const { sp } = client(t, { urls: address });
+  sp.tasks("orders", { transformer: superjson });
+  await sp.job("orders", "a").signal("go", { by: "ops" });
+  assert.deepEqual(requests.at(-1).body.data, { by: "ops" });
+  await assert.rejects(sp.job("orders", "a").signal("go", DATE), { status: 403 });
+});
+
+test("an incomplete or asynchronous transformer is refused", async (t) => {
+  for (const invalid of [null, JSON, { serialize: echo }])
+    assert.throws(() => program(t, invalid), /serialize and deserialize/);
+  const { tasks } = program(t, { serialize: async (value) => value, deserialize: echo });
+  await assert.rejects(tasks.enqueue("echo", [1]), /Promise/);
+});
