@@ -197,12 +197,18 @@ export class Run {
 
   /** Settles like a call of the job, such as a step. Its error does not end the process before the job awaits it. */
   watch<Result>(call: Promise<Result>): Promise<Result> {
-    const watched: Promise<Result> = call.catch((error: unknown) => {
-      this.callErrors ??= new CallErrors(this.root, this.owner, this.log);
-      this.callErrors.add(watched, error);
-      if (this.isOver) this.callErrors.onRunOver(false);
-      throw error;
-    });
+    // Not `call.catch()`: Bun does not report when the promise from that is handled late.
+    const settle = async (): Promise<Result> => {
+      try {
+        return await call;
+      } catch (error) {
+        this.callErrors ??= new CallErrors(this.root, this.owner, this.log);
+        this.callErrors.add(watched, error);
+        if (this.isOver) this.callErrors.onRunOver(false);
+        throw error;
+      }
+    };
+    const watched = settle();
     return watched;
   }
 
