@@ -26,8 +26,12 @@ test("a worker runs with signals that are not Node's, and without a global TextE
   globalThis.TextEncoder = undefined;
   globalThis.AbortController = function () {
     const real = new AbortController();
-    const get = (_, name) => real.signal[name]?.bind?.(real.signal) ?? real.signal[name];
-    return { signal: new Proxy({}, { get }), abort: (reason) => real.abort(reason) };
+    const signal = {};
+    for (const name of ["aborted", "reason"]) Object.defineProperty(signal, name, { get: () => real.signal[name] });
+    for (const name of ["addEventListener", "removeEventListener", "throwIfAborted"]) {
+      signal[name] = (...args) => real.signal[name](...args);
+    }
+    return { signal, abort: (reason) => real.abort(reason) };
   };
   const topic = client(t).sp.topic(`jsdom ${process.pid}`);
   await topic.publish(1);
