@@ -1,0 +1,168 @@
+"""The programs of the guide to Node frameworks, built for production; the client under Jest and OpenTelemetry."""
+
+import json
+import signal
+import socket
+from collections.abc import Iterator
+
+import pytest
+from simpul import JobCancelled, Simpul
+
+from tests.harness.manual_pages import table
+from tests.harness.support import DEADLINE_S, call, free_port, redis_server, shared_cluster, wait_until
+from tests.typescript.frameworks.projects import GUIDE, Project, project
+
+pytestmark = [pytest.mark.release, pytest.mark.timeout(900)]  # one test may install and build everything
+
+WORKER, RELOADING_WORKER = (row["command"] for row in table(GUIDE.section("Next.js")))
+TSC = "tsc --strict --skipLibCheck --module nodenext --target es2023 --types node"
+BUILD_WARNING = "has started during `next build`"
+
+
+@pytest.fixture(scope="module")
+def url(tmp_path_factory) -> Iterator[str]:
+    folder = tmp_path_factory.mktemp("frameworks")
+    with redis_server(folder / "redis") as redis, shared_cluster(folder, redis.url, 1) as (node,):
+        yield node.url
+
+
+@pytest.fixture(scope="module")
+def sp(url) -> Iterator[Simpul]:
+    with Simpul(url) as client:
+        yield client
+
+
+def is_listening(port: int) -> bool:
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", port)) == 0
+
+
+def enqueue_welcome(sp: Simpul, to: str):
+    return sp.enqueue("mails", "welcome", [to, "en"], keep=3600)
+
+
+def sign_up(sp: Simpul, port: int, email: str, cookie: str = ""):
+    """The job that a request to the application enqueues."""
+    headers = {"content-type": "application/json", "cookie": cookie}
+    response = call(f"http://127.0.0.1:{port}/signup", "POST", {"email": email}, headers)
+    assert response.status in (200, 201), response
+    return sp.job("mails", response.json["id"])
+
+
+class TestNext:
+    @pytest.fixture(scope="class")
+    @classmethod
+    def app(cls, url) -> Iterator[Project]:
+        with project("next", url) as app:
+            app.add_examples("Next.js")
+            yield app
+
+    @pytest.fixture(scope="class")
+    @classmethod
+    def build(cls, app, sp) -> tuple[str, list[str]]:
+        """The log of `next build`, and the states in which it left the jobs that were queued."""
+        jobs = [enqueue_welcome(sp, "queued") for _ in range(6)]
+        log = app.run("next build")
+        states = [job.status().state for job in jobs]
+        sp.topic("mails").purge()
+        return log, states
+
+    def test_build_runs_no_queued_job_and_does_not_warn(self, build) -> None:
+        log, states = build
+        assert states == ["ready"] * 6
+        assert BUILD_WARNING not in log
+
+    @pytest.mark.usefixtures("build")
+    def test_jobs_get_their_own_arguments_and_no_visitors_cookies(self, app, sp) -> None:
+        port = free_port()
+        with app.start(f"next start --hostname 127.0.0.1 --port {port}") as server, app.start(WORKER):
+            server.wait_for("Ready")
+            first = sign_up(sp, port, "sari", "language=id; session=secret")
+            second = sign_up(sp, port, "ada")
+            assert first.result(DEADLINE_S) == {"text": "welcome sari in id", "cookies": None}
+            assert second.result(DEADLINE_S) == {"text": "welcome ada in en", "cookies": None}
+
+    def test_worker_runs_a_queued_job_without_a_request_and_finishes_it_after_sigterm(self, app, sp) -> None:
+        job = enqueue_welcome(sp, "slow")
+        with app.start(WORKER) as worker:
+            worker.wait_for("sending slowly")
+            assert worker.terminate() == 0
+        assert job.result(0)["text"] == "welcome slow in en"
+
+    def test_tsx_watch_replaces_the_worker_when_a_task_changes(self, app, sp) -> None:
+        def greeting() -> str:
+            return enqueue_welcome(sp, "ada").result(DEADLINE_S)["text"].split()[0]
+
+        mailer = app.folder / "jobs/mailer.ts"
+        original = mailer.read_text()
+        try:
+            with app.start(RELOADING_WORKER):
+                assert greeting() == "welcome"
+                mailer.write_text(original.replace("welcome", "hello"))
+                wait_until(lambda: greeting() == "hello", "the new code to run")
+                assert {greeting() for _ in range(10)} == {"hello"}
+        finally:
+            mailer.write_text(original)
+
+
+def test_next_build_warns_of_a_worker_that_a_route_starts(url) -> None:
+    route = """
+        import { Simpul } from "simpul";
+        new Simpul().tasks("in-route").worker({ send() {} });
+        export const POST = () => new Response();
+    """
+    with project("next", url) as app:
+        app.write("app/route.js", route)
+        assert BUILD_WARNING in app.run("next build")
+
+
+class TestNest:
+    @pytest.fixture(scope="class")
+    @classmethod
+    def app(cls, url) -> Iterator[Project]:
+        with project("nest", url) as app:
+            app.add_examples("NestJS")
+            app.run(f"{TSC} --experimentalDecorators --emitDecoratorMetadata --outDir dist src/main.ts")
+            yield app
+
+    def test_controller_enqueues_a_job_that_uses_an_injected_provider(self, app, sp) -> None:
+        port = free_port()
+        with app.start("node dist/main.js", PORT=str(port)):
+            wait_until(lambda: is_listening(port), "Nest to listen")
+            assert sign_up(sp, port, "sari").result(DEADLINE_S) == "welcome sari"
+
+    def test_queued_job_runs_without_a_request_and_ends_before_sigterm_closes_its_provider(self, app, sp) -> None:
+        job = enqueue_welcome(sp, "slow")
+        with app.start("node dist/main.js", PORT=str(free_port())) as server:
+            server.wait_for("sending slowly")
+            assert server.terminate() == -signal.SIGTERM  # Nest raises it again after its hooks
+            server.wait_for("mailer closed")
+        assert job.result(0) == "welcome slow"
+
+
+def test_piscina_worker_cancels_a_blocked_thread_and_runs_the_next_job(url, sp) -> None:
+    with project("piscina", url) as app:
+        app.add_examples("CPU-bound jobs with Piscina")
+        app.run(f"{TSC} render-worker.mts")
+        endless = sp.enqueue("reports", "render", ["endless"], keep=3600)
+        with app.start("node render-worker.mjs") as worker:
+            worker.wait_for("rendering endless")
+            assert endless.cancel()
+            with pytest.raises(JobCancelled):
+                endless.result(DEADLINE_S)
+            assert sp.enqueue("reports", "render", ["may"], keep=3600).result(DEADLINE_S) == "may.pdf"
+            assert worker.terminate() == 0
+
+
+def test_worker_runs_under_jest_with_jsdom(url) -> None:
+    with project("jest", url) as app:
+        log = app.run("jest --env=jsdom --runInBand --no-watchman --cacheDirectory=cache")
+    assert "1 passed" in log
+    assert "TypeError" not in log
+
+
+def test_opentelemetry_trace_has_the_publish_and_gains_no_span_after_its_request(url) -> None:
+    with project("tracing", url) as app:
+        at_end, two_polls_later = json.loads(app.run("node request.js"))
+    assert "/queue/publish" in at_end
+    assert two_polls_later == at_end
