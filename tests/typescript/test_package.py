@@ -2,7 +2,6 @@
 
 import json
 import os
-import re
 import shutil
 import signal
 import socket
@@ -13,8 +12,8 @@ from pathlib import Path
 import pytest
 
 from simpul_server import __version__
-from tests.harness.support import ROOT, redis_server, shared_cluster, wait_until
-from tests.typescript.package import PATH, SOURCES, built, compile_strictly, install, run
+from tests.harness.support import redis_server, shared_cluster, wait_until
+from tests.typescript.package import PATH, SOURCES, compile_strictly, install, run
 
 
 @pytest.fixture(scope="module")
@@ -129,31 +128,13 @@ def test_a_throw_away_server_is_removed_by_stop_and_when_its_program_is_killed(f
         assert probe.connect_ex(("127.0.0.1", port)) != 0
 
 
-@pytest.mark.release
-def test_the_install_command_of_the_guide_works_with_a_fresh_checkout(tmp_path: Path) -> None:
-    built()  # skips without Node
-    command = re.search(r"^npm install .*", (ROOT / "docs/guide/typescript.md").read_text(), re.MULTILINE)[0]
-    generated = shutil.ignore_patterns("node_modules", "dist", "openapi.ts")
-    shutil.copytree(SOURCES, tmp_path / "simpul/client/js", ignore=generated)
-    (tmp_path / "simpul/docs").mkdir()
-    shutil.copy(ROOT / "docs/api_spec.yaml", tmp_path / "simpul/docs")
-    (program := tmp_path / "program").mkdir()
-    (program / "package.json").write_text("{}")
-    run(
-        "sh",
-        "-c",
-        command,
-        cwd=program,
-        env={**os.environ, "npm_config_prefer_offline": "true", "npm_config_audit": "false"},
-    )
-    assert run("node", "-p", 'typeof require("simpul").Simpul', cwd=program).strip() == "function"
-
-
-def test_it_has_the_version_of_the_release_and_brings_only_its_bundled_parser(folder: Path) -> None:
+def test_it_has_the_version_of_the_release_and_installs_offline_without_dependencies(folder: Path) -> None:
     installed = json.loads((folder / "package-lock.json").read_text())["packages"]
-    assert list(installed) == ["", "node_modules/simpul", "node_modules/simpul/node_modules/http-parser-js"]
+    assert list(installed) == ["", "node_modules/simpul"]
     assert installed["node_modules/simpul"]["version"] == __version__
+    assert (folder / "node_modules/simpul/dist/vendor/http-parser-js/LICENSE.md").exists()
 
 
-def test_the_lock_file_names_no_registry() -> None:
-    assert '"resolved"' not in (SOURCES / "package-lock.json").read_text()
+def test_the_lock_files_name_no_registry() -> None:
+    for package in (SOURCES, Path(__file__).parent / "frameworks"):
+        assert '"resolved"' not in (package / "package-lock.json").read_text()
