@@ -120,7 +120,7 @@ OTHER_WORDS = {
     *("blocking_timeout", "send_message", "receive_message", "delete_message", "update_state"),
     # the TypeScript client's own error codes
     *("job_cancelled", "job_failed", "job_pending", "no_answer", "not_a_node", "time_limit_exceeded"),
-    *("client_closed", "step_failed", "worker_stopped"),
+    *("client_closed", "step_failed", "transformer_mismatch", "worker_stopped"),
     *("execute_child_workflow", "retries_allowed", "start_workflow"),  # of Temporal and DBOS
     "auth_basic",  # of nginx
     "wait_queue",  # a group of keys in lua/keys.toml

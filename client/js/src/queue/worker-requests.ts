@@ -1,11 +1,10 @@
 /** The requests of one worker. They name its topic, and all end when a `stop()` with a time limit gives up. */
 
-import { setMaxListeners } from "node:events";
-
 import type { Answer, Path, Request } from "../common/api";
 import { now } from "../common/clock";
 import { asSimpulError, SimpulError } from "../common/errors";
 import { toJson, withMembers } from "../common/json";
+import { allowManyListeners } from "../common/listeners";
 import type { Logger } from "../common/log";
 import type { SendOptions, Timed, Transport } from "../transport/transport";
 import type { Source } from "./source";
@@ -25,7 +24,7 @@ export class WorkerRequests {
     readonly source: Source,
   ) {
     this.log = transport.log;
-    setMaxListeners(0, this.signal);
+    allowManyListeners(this.signal);
   }
 
   async post<P extends Path>(path: P, fields: Fields<P>, options?: SendOptions): Promise<Answer<P>> {
