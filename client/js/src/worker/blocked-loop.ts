@@ -35,7 +35,8 @@ export class BlockedLoop {
   private checkVisibility(blockedMs: number): void {
     const { visibilityMs } = this.limits;
     if (blockedMs < visibilityMs * (1 - EXTEND_AFTER)) return;
-    const expired = [...this.running.keys()].filter((delivery) => this.leases.hasExpired(delivery));
+    const hasExpired = ({ members }: Delivery) => members.some((member) => this.leases.hasExpired(member));
+    const expired = [...this.running.keys()].filter(hasExpired);
     this.warn(blockedMs, expired, `exceeded the visibility timeout of ${visibilityMs} ms, and may run again`);
   }
 
