@@ -17827,6 +17827,9 @@ components:
           type: boolean
           description: True if earlier requests with this `id` had other messages, or another number of them. Those stay,
             so `ids` may name messages that do not exist. Given only then.
+        warning:
+          type: string
+          description: Given if a message expires before it is due.
       required:
       - batch
       - ids
@@ -17921,6 +17924,9 @@ components:
         needs_beside:
           type: boolean
           description: A child has failed. Send the request again, with `beside` in place of `beside_on_demand`.
+        warning:
+          type: string
+          description: Given if a message expires before it is due.
       required:
       - step
     Step:
@@ -19114,6 +19120,9 @@ components:
         coalesced:
           type: boolean
           description: Whether the message has replaced the content of an undelivered one, whose id this is.
+        warning:
+          type: string
+          description: Given if a message expires before it is due.
       required:
       - ok
       - id
@@ -19151,6 +19160,9 @@ components:
             format: int64
           description: Positions, from 0, of the messages that have replaced the content of an undelivered one. Given only
             if there are any.
+        warning:
+          type: string
+          description: Given if a message expires before it is due.
       required:
       - ok
       - ids
@@ -19334,6 +19346,9 @@ components:
         warning:
           type: string
           description: 'Given if a step of `cron` is larger than its field: `*/90 * * * *` ticks every hour.'
+        resumed:
+          type: boolean
+          description: True if the schedule was paused until this request. Given only then.
       required:
       - topic
       - name
@@ -20090,6 +20105,9 @@ components:
         duplicate:
           type: boolean
           description: Whether the topic already had a message with this id. If so, the new one was not stored.
+        warning:
+          type: string
+          description: Given if the message expires before it is due.
       required:
       - op
       - id

@@ -30,6 +30,12 @@ class Hints:
             _log.warning("%s(): %s", self.operation, text)
 
 
+def log_publish_warning(topic: str, warning: str | None) -> None:
+    """A program would repeat its mistake with each message, so this is logged once for each topic."""
+    if warning:
+        warn_once(topic, "%s", warning)
+
+
 class _Response(msgspec.Struct):
     elsewhere: Elsewhere | None = None
 

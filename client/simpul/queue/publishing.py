@@ -15,6 +15,7 @@ from simpul import api_types
 from simpul.api_types import BODY_BYTES_MAX, PUBLISH_BATCH_MAX, OutgoingMessage, PublishedBatch, PublishRequest
 from simpul.error import SimpulError
 from simpul.errors import BatchTooLarge, BodyTooLarge, FieldUnknown, ScopeMissing, TopicFull
+from simpul.queue.hints import log_publish_warning
 from simpul.transport.call import Call, Flow, Reply, call
 from simpul.transport.earlier_attempts import allow_for_published_part
 from simpul.transport.request_id import new_request_id
@@ -128,11 +129,13 @@ class Batcher(Generic[Waiting]):
     def stored(self, batch: list[Waiting], body: bytes) -> None:
         if len(batch) == 1:
             single = _decode_one(body)
+            log_publish_warning(self._topic, single.warning)
             dead = [single.id] if single.dead else []
             result_type = FinishedDuplicate if single.finished else Published
             batch[0].stored(result_type(single.id, bool(single.duplicate), bool(dead)))
         else:
             response = _decode_batch(body)
+            log_publish_warning(self._topic, response.warning)
             duplicates = set(response.duplicates)
             dead = response.dead or []
             finished = set(response.finished or ())

@@ -48,6 +48,8 @@ class TopicStatus(ExtendedTuple, _TopicStatusFields):
     """Seconds for which the next message has been ready, so without delays and sleeps; None when none is ready."""
     finished: int = 0
     """Finished jobs that are still kept."""
+    expired: int = 0
+    """Messages that were removed because of their `ttl` or the topic's `retention`."""
 
 
 def pause(source: Source, publish: bool | None, consume: bool | None) -> Call:
@@ -82,4 +84,5 @@ def status_of(body: bytes) -> TopicStatus:
     )._replace(
         ready_age=None if ready_ms is None else ready_ms / 1000,
         finished=response.get("finished", 0),
+        expired=response.get("expired", 0),
     )

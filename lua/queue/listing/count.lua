@@ -5,25 +5,29 @@
 --     waiting_consumers, dead and settings
 -- ARGV:
 --   counts_finished=0: 1 = each topic has expiring as its 11th key, and its finished messages are counted
+--   counts_expired=0: 1 = each topic also has flow as its 12th key, which says how many messages have expired
 -- Replies:
 --   OK now_ms topics[ready delayed inflight oldest_age_ms dead waiting waiting_consumers longest_delivery_ms? is_full?
---     ready_after_ms? finished?]: Redis time; then the values described in queue/lib/delivery/count. ready is -1 for a topic that
---     does not exist; is_full = 1 if a publish would be refused for its length. If the next messages are large, or many are in
---     flight, the reply covers only the first topics
+--     ready_after_ms? finished? expired?]: Redis time; then the values described in queue/lib/delivery/count. ready is -1 for a
+--     topic that does not exist; is_full = 1 if a publish would be refused for its length. If the next messages are large, or many
+--     are in flight, the reply covers only the first topics
 -- Complexity: O(n log m) with n topics, at most 10, and m messages delayed or in flight; reads at most 512 KiB
 -- Retry: read-only
 local Clock = require("lib.clock")
 local Count = require("queue.lib.delivery.count")
+local Flow = require("queue.lib.storage.flow")
 
 local counts_finished = ARGV.counts_finished == "1"
-local now_ms, parts, topics_max, bytes_max = Clock.now_ms(), counts_finished and 11 or 10, 10, 262144
+local counts_expired = ARGV.counts_expired == "1"
+local parts = 10 + (counts_finished and 1 or 0) + (counts_expired and 1 or 0)
+local now_ms, topics_max, bytes_max = Clock.now_ms(), 10, 262144
 local no_such_topic = -1 -- in place of the number of ready messages
 local reply, bytes, deliveries, deliveries_max = { OK, now_ms }, 0, 0, 100
 for at = FIRST.part, math.min(#KEYS, topics_max * parts + 1), parts do
   local queue = { messages = KEYS[at], ready = KEYS[at + 1], delayed = KEYS[at + 2], inflight = KEYS[at + 3] }
   queue.urgent, queue.ordering_queue, queue.removed = KEYS[at + 4], KEYS[at + 5], KEYS[at + 6]
   queue.waiting_consumers, queue.dead = KEYS[at + 7], KEYS[at + 8]
-  local settings_key, expiring = KEYS[at + 9], KEYS[at + 10]
+  local settings_key, expiring, flow = KEYS[at + 9], KEYS[at + 10], KEYS[at + 11]
   local counts, read, after_ms = Count.messages(queue, now_ms)
   bytes = bytes + read
   local settings = redis.call("GET", settings_key)
@@ -43,6 +47,7 @@ for at = FIRST.part, math.min(#KEYS, topics_max * parts + 1), parts do
   reply[#reply + 1] = Count.is_full(config, counts) and 1 or 0
   reply[#reply + 1] = after_ms
   reply[#reply + 1] = counts_finished and config.has_jobs and Count.finished(expiring) or 0
+  reply[#reply + 1] = tonumber(counts_expired and redis.call("HGET", flow, Flow.expired_field) or 0)
   if bytes > bytes_max or deliveries >= deliveries_max then
     break
   end

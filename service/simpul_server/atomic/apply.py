@@ -1,5 +1,6 @@
 """Execute a group of operations in one script call, all or none."""
 
+import asyncio
 from collections.abc import Iterator
 from functools import partial
 from typing import NamedTuple
@@ -48,6 +49,7 @@ from simpul_server.limits import INTEGER_MAX
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.delivery import receipt_format
 from simpul_server.queue.delivery.drop_journals import drop_journals
+from simpul_server.queue.publishing import early_expiry
 from simpul_server.queue.records import RESULT_DROPPED
 from simpul_server.queue.refusals import refusal
 from simpul_server.runtime.time_slices import TimeSlice
@@ -142,7 +144,16 @@ async def apply(services: AtomicContext, request: AtomicRequest) -> AtomicDone:
             await drop_journals(queues, queues.topics.get(ack.topic), [receipt_format.parse("receipt", ack.receipt).id])
     named = iter(ids)
     done = zip(request.operations, reply.results, strict=True)
-    return AtomicDone([_result(services, of, item, result, named) for item, result in done])
+    results = [_result(services, of, item, result, named) for item, result in done]
+    if any(map(early_expiry.is_delayed, messages)):
+        published = [result for result in results if isinstance(result, MessagePublished)]
+        await asyncio.gather(*map(partial(_warn_of_early_expiry, queues), messages, published))
+    return AtomicDone(results)
+
+
+async def _warn_of_early_expiry(queues: QueueContext, message: PublishMessage, result: MessagePublished) -> None:
+    if not result.duplicate:
+        result.warning = await early_expiry.warning_for(queues, queues.topics.get(message.topic), [message])
 
 
 async def _drop_results_without_room(queues: QueueContext, plan: Plan, operations: list[GroupOperation]) -> None:

@@ -4,7 +4,7 @@ import heapq
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
-from prometheus_client.core import GaugeMetricFamily, Metric
+from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
 
 from simpul_server.queue.admin.inspect import TopicState
 from simpul_server.queue.context import QueueContext
@@ -86,6 +86,7 @@ class TopicMetrics:
             "simpul_topic_ready_age_seconds", "How long the next message has been ready.", labels=labels
         )
         finished = GaugeMetricFamily("simpul_topic_finished_jobs", "Finished jobs that a topic keeps.", labels=labels)
+        expired = CounterMetricFamily("simpul_topic_expired", "Messages of a topic that have expired.", labels=labels)
         for counted in shown:
             topic, _, subscription = counted.name.decode().partition("\1")
             depth.add_metric([topic, subscription], counted.depth)
@@ -94,7 +95,8 @@ class TopicMetrics:
             longest.add_metric([topic, subscription], max(counted.longest_delivery_ms, 0) / 1000)
             ready_age.add_metric([topic, subscription], max(counted.ready_age_ms, 0) / 1000)
             finished.add_metric([topic, subscription], counted.finished)
-        yield from (depth, age, ready_age, dead, finished, longest)
+            expired.add_metric([topic, subscription], counted.expired)
+        yield from (depth, age, ready_age, dead, finished, expired, longest)
         yield from self._collect_tasks(found)
         yield gauge(
             "simpul_topic_without_worker",

@@ -16,3 +16,19 @@ export function logHints(log: Logger, operation: string, { elsewhere, warning }:
   }
   if (warning) log.warn(`${operation}(): ${warning}`);
 }
+
+/** A program would repeat its mistake with each message, so this is logged once for each topic. */
+export function logPublishWarning(log: Logger, topic: string | undefined, { warning }: Hints): void {
+  if (warning && log.isFirst("publish warning", topic ?? "")) log.warn(warning);
+}
+
+/** The same for a request that the program has made with `call`. */
+export function logCallWarnings(log: Logger, path: string, request: unknown, response: unknown): void {
+  if (path === "/queue/publish" || path === "/queue/batch") {
+    logPublishWarning(log, (request as { topic?: string }).topic, response as Hints);
+  } else if (path === "/atomic") {
+    const { operations } = request as { operations: { topic?: string }[] };
+    const { results = [] } = response as { results?: Hints[] };
+    results.forEach((result, index) => logPublishWarning(log, operations[index]?.topic, result));
+  }
+}

@@ -10,6 +10,7 @@ import { isInStep } from "../common/scope";
 import { withoutNoEffectClaim } from "../transport/earlier-attempts";
 import { noResponse } from "../transport/retry-policy";
 import type { Transport } from "../transport/transport";
+import { logPublishWarning } from "./hints";
 import type { Outgoing, Published } from "./outgoing";
 
 const BATCH_MAX = 1_000;
@@ -177,8 +178,10 @@ class TopicPublisher {
       : "";
     const body = withMembers(fields, `${this.topicMember}${publisher},"request_id":"${newRequestId()}"`);
     const options = { timeoutMs, inStep: batch.some(({ inStep }) => inStep) };
-    const results = resultsOf(await this.transport.postJson("/queue/publish", body, options));
+    const response = await this.transport.postJson("/queue/publish", body, options);
+    const results = resultsOf(response);
     distinct.forEach((entry, index) => entry.resolve(results[index]!));
+    logPublishWarning(this.transport.log, this.topic, response);
     const dead = results.filter((result) => result.dead).map(({ id }) => id);
     for (const { id, resolve } of repeated) resolve(published(id!, true, dead.includes(id!)));
     if (dead.length === 0) return;

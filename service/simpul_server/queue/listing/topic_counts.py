@@ -47,6 +47,7 @@ class Counted(NamedTuple):
     ready_age_ms: int = -1
     """How long the next message has been ready; -1 if there is none."""
     finished: int = 0
+    expired: int = 0
 
     @property
     def depth(self) -> int:
@@ -82,16 +83,20 @@ async def count(
 
 async def _count_in(scripts: Scripts, partition: Partition, names: list[Name]) -> list[Counted]:
     counts_finished = scripts.supports(capabilities.FINISHED_COUNTS)
+    counts_expired = scripts.supports(capabilities.EXPIRED_COUNTS)
     kinds = (
         *(partition.messages, partition.ready, partition.delayed, partition.inflight, partition.urgent),
         *(partition.ordering_queue, partition.removed, partition.waiting_consumers, partition.dead, partition.settings),
         *((partition.expiring,) if counts_finished else ()),
+        *((partition.flow,) if counts_expired else ()),
     )
     found, done = list[Counted](), 0
     while done < len(names):
         batch = names[done : done + COUNTED_MAX]
         keys = [kind + name for name in batch for kind in kinds]
-        reply = await scripts.call(COUNT, partition, keys=keys, counts_finished=int(counts_finished))
+        reply = await scripts.call(
+            COUNT, partition, keys=keys, counts_finished=int(counts_finished), counts_expired=int(counts_expired)
+        )
         # If messages are large, Redis counts only the first topics of a call.
         done += len(reply.topics)
         found += [
@@ -110,6 +115,7 @@ async def _count_in(scripts: Scripts, partition: Partition, names: list[Name]) -
                 is_full=bool(topic.is_full),
                 ready_age_ms=ready_age_of(topic),
                 finished=topic.finished,
+                expired=topic.expired,
             )
             for name, topic in zip(batch, reply.topics, strict=False)
             if topic.ready != _GONE

@@ -35,7 +35,7 @@ from simpul_server.queue.fields import (
     Priority,
     TtlMs,
 )
-from simpul_server.queue.publishing import coalesce, outgoing
+from simpul_server.queue.publishing import coalesce, early_expiry, outgoing
 from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.refusals import refusal
 from simpul_server.queue.steps.saga_waits import address_from_fields
@@ -91,6 +91,8 @@ class Published(msgspec.Struct, kw_only=True, omit_defaults=True):
     """Whether the existing message has ended and is kept. Purge it to use its id again."""
     coalesced: bool = False
     """Whether the message has replaced the content of an undelivered one, whose id this is."""
+    warning: str | UnsetType = UNSET
+    """Given if a message expires before it is due."""
 
 
 class PublishedBatch(msgspec.Struct, kw_only=True):
@@ -108,6 +110,8 @@ class PublishedBatch(msgspec.Struct, kw_only=True):
     coalesced: list[int] | UnsetType = UNSET
     """Positions, from 0, of the messages that have replaced the content of an undelivered one. Given only if there are
     any."""
+    warning: str | UnsetType = UNSET
+    """Given if a message expires before it is due."""
 
 
 @operation(
@@ -138,11 +142,18 @@ async def publish(queues: QueueContext, request: PublishRequest) -> Published | 
         encode_name("id", request.id)
     topic = queues.topics.get(request.topic)
     identity = identity_of("queue.publish", request, request.request_id)
-    store = _coalesce if request.coalesce else _store
     message = OutgoingMessage(*_message_fields(request))
-    (message_id,), (result,) = await store(queues, request, topic, identity, [message])
+    is_delayed = bool(request.delay_ms or request.deliver_at_ms)
+    if request.coalesce:
+        (message_id,), (result,) = await _coalesce(queues, request, topic, identity, [message])
+    else:
+        (message_id,), (result,) = await _store(queues, request, topic, identity, [message], is_delayed=is_delayed)
     queues.rates.published(topic, result == _STORED)
-    return Published(ok=True, id=message_id) if result == _STORED else _published(message_id, result)
+    if result != _STORED:
+        return _published(message_id, result)
+    if is_delayed:
+        return Published(ok=True, id=message_id, warning=await early_expiry.warning_for(queues, topic, [message]))
+    return Published(ok=True, id=message_id)
 
 
 async def _publish_batch(
@@ -157,11 +168,18 @@ async def _publish_batch(
         return PublishedBatch(ok=True, ids=[], duplicates=[])
     topic = queues.topics.get(request.topic)
     identity = identity_of("queue.publish", request, request.request_id)
-    store = _coalesce if any(map(_coalesces, messages)) else _store
-    ids, results = await store(queues, request, topic, identity, messages)
+    is_delayed = any(map(_delay_ms, messages)) or any(map(_deliver_at_ms, messages))
+    if any(map(_coalesces, messages)):
+        ids, results = await _coalesce(queues, request, topic, identity, messages)
+    else:
+        ids, results = await _store(queues, request, topic, identity, messages, is_delayed=is_delayed)
     stored = results.count(_STORED)
     queues.rates.published(topic, stored)
-    return PublishedBatch(ok=True, ids=ids, duplicates=[]) if stored == len(ids) else _published_batch(ids, results)
+    response = PublishedBatch(ok=True, ids=ids, duplicates=[]) if stored == len(ids) else _published_batch(ids, results)
+    if is_delayed:
+        new = (message for message, result in zip(messages, results, strict=True) if result == _STORED)
+        response.warning = await early_expiry.warning_for(queues, topic, new)
+    return response
 
 
 async def _store(
@@ -170,6 +188,8 @@ async def _store(
     topic: Topic,
     identity: RequestIdentity,
     messages: list[OutgoingMessage],
+    *,
+    is_delayed: bool,
 ) -> tuple[list[str], list[int]]:
     """Store messages, and return the id and the result of each. A request with one small message may share its
     script call with other requests."""
@@ -178,11 +198,9 @@ async def _store(
         (message,) = messages
         arguments = outgoing.arguments("" if request.messages is UNSET else _FIRST_IN_MESSAGES, message, ids[0])
         may_share = not topic.subscriptions and len(message.data) <= request_batcher.PAYLOAD_BYTES_MAX
-        is_delayed = arguments["delay_ms"] != 0
     else:
         arguments = await outgoing.batch_arguments(messages, ids)
         may_share = False
-        is_delayed = any(map(_delay_ms, messages)) or any(map(_deliver_at_ms, messages))
     if is_delayed or arguments["options"]:
         queues.require_fields_of(messages)
     copies = len(ids) * (len(topic.subscriptions) or 1)

@@ -20,7 +20,7 @@ from simpul_server.limits import CHILDREN_CHECK_MS_MAX, PUBLISH_BATCH_MAX
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.delivery import receipt_format
 from simpul_server.queue.fields import TOPIC_DEFAULT, Receipt
-from simpul_server.queue.publishing import outgoing
+from simpul_server.queue.publishing import early_expiry, outgoing
 from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.refusals import DELIVERY_ERRORS
 from simpul_server.queue.steps.child_batch import BlockedChild, ChildBatch
@@ -82,6 +82,8 @@ class ChildrenProgress(msgspec.Struct):
     """Given from a minute after the first request on, if a child may be in a deadlock. Log a warning."""
     needs_beside: bool | UnsetType = UNSET
     """A child has failed. Send the request again, with `beside` in place of `beside_on_demand`."""
+    warning: str | UnsetType = UNSET
+    """Given if a message expires before it is due."""
 
 
 _EXAMPLE = Children("scans", "child-6f1c0e52a9d34b7788e0", 1, 1, "")
@@ -114,6 +116,13 @@ async def children(queues: QueueContext, request: ChildrenRequest) -> ChildrenPr
 
     A retry needs no request id. Children that are unfinished when the job is cancelled or gone are cancelled.
     """
+    progress = await _advance(queues, request)
+    topic = queues.topics.get(request.children_topic)
+    progress.warning = await early_expiry.warning_for(queues, topic, request.messages)
+    return progress
+
+
+async def _advance(queues: QueueContext, request: ChildrenRequest) -> ChildrenProgress:
     job_id, beside = receipt_format.parse("receipt", request.receipt).id, encode_names("beside", request.beside)
     messages = await _packed_messages(request, job_id)
     proposed = Children(request.children_topic, new_stem(), request.count, 0, request.digest)

@@ -1,0 +1,67 @@
+"""Messages that expire before their delay is over."""
+
+import time
+
+import pytest
+
+from simpul_server.error_registry import StoreUnavailable
+
+HOUR = 3_600_000
+
+
+async def publish(node, **fields):
+    return await node.ask("/queue/publish", topic="t", data=1, **fields)
+
+
+@pytest.mark.parametrize(
+    ("retention_ms", "ttl_ms", "limit"),
+    [
+        (None, HOUR, "its TTL of 3600 s"),
+        (None, 2 * HOUR, "its TTL of 7200 s"),
+        (HOUR, None, "the topic's retention of 3600 s"),
+        (HOUR, 3 * HOUR, "the topic's retention of 3600 s"),
+        (3 * HOUR, HOUR, "its TTL of 3600 s"),
+    ],
+)
+async def test_delay_beyond_the_lifetime_is_stored_with_a_warning(direct_node, retention_ms, ttl_ms, limit):
+    await direct_node.ask("/queue/settings", topic="t", retention_ms=retention_ms)
+    first = await publish(direct_node, delay_ms=2 * HOUR, ttl_ms=ttl_ms, request_id="request-0123456789")
+    assert limit in first["warning"]
+    assert "kick" in first["warning"]
+    assert await publish(direct_node, delay_ms=2 * HOUR, ttl_ms=ttl_ms, request_id="request-0123456789") == first
+    assert (await direct_node.ask("/queue/find", topic="t", id=first["id"]))["state"] == "delayed"
+
+
+async def test_messages_that_can_be_delivered_and_duplicates_get_no_warning(direct_node):
+    await direct_node.ask("/queue/settings", topic="t", retention_ms=2 * HOUR)
+    for fields in (
+        {"delay_ms": HOUR, "ttl_ms": HOUR + 1, "id": "a"},
+        {"delay_ms": 3 * HOUR, "id": "a"},
+        {"deliver_at_ms": int(time.time() * 1000) + HOUR},
+        {"deliver_at_ms": int(time.time() * 1000) - HOUR, "ttl_ms": HOUR},
+    ):
+        assert "warning" not in await publish(direct_node, **fields)
+
+
+async def test_retention_of_each_subscription_counts_and_not_that_of_their_topic(direct_node):
+    for subscription in ("audit", "mail"):
+        await direct_node.ask("/queue/subscribe", topic="t", subscription=subscription)
+    await direct_node.ask("/queue/settings", topic="t", retention_ms=HOUR)
+    assert "warning" not in await publish(direct_node, delay_ms=2 * HOUR)
+    await direct_node.ask("/queue/settings", topic="t", subscription="mail", retention_ms=HOUR)
+    response = await direct_node.ask_another("/queue/publish", topic="t", data=1, delay_ms=2 * HOUR)
+    assert "subscription 'mail'" in response["warning"]
+
+
+async def test_undelayed_publishes_read_no_retention(direct_node):
+    await publish(direct_node, ttl_ms=HOUR)
+    await direct_node.ask("/queue/publish", topic="t", messages=[{"data": 1}, {"data": 2}])
+    assert set(direct_node.scripts.calls) == {"queue.publish"}
+
+
+async def test_publish_succeeds_and_checks_the_ttl_if_the_retention_cannot_be_read(direct_node):
+    def fail():
+        raise StoreUnavailable(address="redis", reason="the connection was closed")
+
+    direct_node.scripts.before["queue.retention"] = fail
+    assert "its TTL" in (await publish(direct_node, delay_ms=2 * HOUR, ttl_ms=HOUR))["warning"]
