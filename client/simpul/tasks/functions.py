@@ -25,6 +25,7 @@ from simpul.queue.message import Attempt, task_name_of
 from simpul.tasks.argument_loss import first_change, is_plain, losses
 from simpul.tasks.decorators import decorator_reading, with_decorator_advice
 from simpul.tasks.redefinition import is_redefinition
+from simpul.tasks.transformed import transformed_task
 
 
 @pickled_by_former_name
@@ -338,4 +339,9 @@ def _call_in(data: msgspec.Raw) -> _RawCall:
     try:
         return _decode_call(data)
     except (msgspec.DecodeError, RecursionError) as error:
+        if task := transformed_task(data):
+            raise UnknownTask(
+                f"unknown task {task}: the job was enqueued with a transformer, so it needs a TypeScript worker that "
+                "has the same one"
+            ) from None
         raise Reject(f'no job: the data is not of the form {{"task": …, "args": […]}}: {error}') from None

@@ -24,12 +24,13 @@ from simpul.error import JobCancelled, JobFailed, JobPending, SimpulError
 from simpul.errors import FieldUnknown, MessageUnknown, ScriptAbsent
 from simpul.former_modules import pickled_by_former_name
 from simpul.queue import topic_admin
-from simpul.queue.hints import Hints, elsewhere_of
+from simpul.queue.hints import Hints, elsewhere_of, log_publish_warning
 from simpul.queue.message import Source
 from simpul.queue.publishing import Published, in_requests
 from simpul.queue.topic_admin import batch_state, cancel_state
 from simpul.tasks.functions import decode_task_call
 from simpul.tasks.signal_names import queue_name
+from simpul.tasks.transformed import require_plain_result, transformed_task
 from simpul.tasks.worker_check import WorkerCheck
 from simpul.transport.call import Call, Flow, call
 from simpul.transport.earlier_attempts import allow_for_published_part
@@ -132,7 +133,7 @@ def status(source: Source, job_id: str) -> Flow[JobStatus]:
         called = None
     return JobStatus(
         state=state,
-        task=called.task if called else None,
+        task=called.task if called else transformed_task(found.message.data),
         args=called.args if called else [],
         kwargs=called.kwargs if called else {},
         attempts=message.attempts,
@@ -162,7 +163,10 @@ def result(source: Source, job_id: str, wait: float | None, kind: Any, check: Wo
     found = _decode(body)
     job = f"The job {job_id} of {source.name}"
     if found.state == "done" and not found.result_dropped:
-        return None if found.result is msgspec.UNSET else decode(found.result, kind)
+        if found.result is msgspec.UNSET:
+            return None
+        require_plain_result(job, found.message.data, found.result)
+        return decode(found.result, kind)
     if found.state == "cancelled":
         raise JobCancelled(f"{job} is cancelled.")
     if found.state not in _ENDED:
@@ -242,6 +246,7 @@ def create_batch(
             allow_for_published_part(error, len(sent), len(messages), has_ids=id is not None)
             raise
         batch, differs, duplicates = response.batch, differs or bool(response.differs), set(response.duplicates)
+        log_publish_warning(topic, response.warning)
         sent += part
         for position, name in enumerate(response.ids):
             published.append(Published(name, name in duplicates or position < (response.repeated or 0)))
