@@ -25,9 +25,10 @@ from simpul.common.seconds import Seconds, to_seconds
 from simpul.lock.options import LockOptions  # async only
 from simpul.queue import schedules, topic_admin
 from simpul.queue.publish_options import JobOptions, checked, outgoing
+from simpul.queue.schedules import Missed
 from simpul.queue.topic_admin import ListedTopic, ListedWorker, TopicOrder
 from simpul.queue.topic_settings import TopicSettings
-from simpul.tasks.functions import TaskCall, call_by_name
+from simpul.tasks.functions import TaskCall, call_by_name, require_bool
 from simpul.tasks.jobs import require_topic_name
 from simpul.transport import tracing
 
@@ -187,8 +188,9 @@ class AsyncSimpul(AsyncCacheClient):
         differ. If that changes an existing topic, a warning is logged, because all programs that share a topic should
         name the same settings. A module that only names a topic can be imported without a cluster.
         """
-        self._declared.declare(name, subscription, settings)
-        return AsyncTopic(self, name, subscription, type)
+        topic: AsyncTopic[Any] = AsyncTopic(self, name, subscription, type)
+        self._declared.declare(topic, settings)
+        return topic
 
     @overload
     def task(self, topic: Callable[Arguments, Awaitable[Result]], /) -> AsyncTask[Arguments, Result]: ...
@@ -204,6 +206,8 @@ class AsyncSimpul(AsyncCacheClient):
         cron: str | None = None,
         every: Seconds | None = None,
         time_zone: str | tzinfo | None = None,
+        missed: Missed | None = None,
+        coalesce: bool = False,
         eager_timeouts: bool = False,
     ) -> Callable[[Callable[Arguments, Awaitable[Result]]], AsyncTask[Arguments, Result]]: ...
     def task(
@@ -217,6 +221,8 @@ class AsyncSimpul(AsyncCacheClient):
         cron: str | None = None,
         every: Seconds | None = None,
         time_zone: str | tzinfo | None = None,
+        missed: Missed | None = None,
+        coalesce: bool = False,
         eager_timeouts: bool = False,
     ) -> Any:
         """Decorates an async function that workers run as jobs of `topic`. Several tasks may share a topic.
@@ -231,10 +237,12 @@ class AsyncSimpul(AsyncCacheClient):
 
         With `cron` and its `time_zone`, or with `every` so many seconds, the cluster enqueues a job without arguments
         at those times. The workers that run the task declare this schedule when they start, under the task's name.
+        `missed` and `coalesce` are those of `Topic.schedule`.
 
         With `eager_timeouts`, a wait's timeout starts when a sleep would, even if earlier sleeps and waits are open.
         """
-        schedule = schedules.times_of_task(cron, to_seconds(every), time_zone)
+        require_bool("coalesce", coalesce)
+        schedule = schedules.of_task(cron, to_seconds(every), time_zone, missed, coalesce=coalesce)
         target = self._topic_of("tasks" if callable(topic) else topic)
         decorate = task(
             target,

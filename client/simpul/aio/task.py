@@ -13,6 +13,7 @@ from simpul.common import function_checks
 from simpul.common.argument_names import explains_arguments
 from simpul.common.decorator_order import registered_by
 from simpul.common.seconds import Seconds, to_ms, to_seconds
+from simpul.common.warn_once import warn_once
 from simpul.errors import MessageUnknown
 from simpul.queue.hints import warn_of_subscriptions
 from simpul.queue.publish_options import JobOptions, checked, outgoing
@@ -51,7 +52,8 @@ class AsyncJob(Generic[Result]):
         ready and its topic has no worker.
 
         Raises JobFailed, JobCancelled, or JobPending if the job is still pending. Raises MessageNotKept or
-        MessageUnknown if neither the task nor the topic has a `keep`, or that time is over.
+        MessageUnknown if neither the task nor the topic has a `keep`, or that time is over. The result of a job with a
+        TypeScript transformer raises an error with the code `transformer_mismatch`.
         """
         flow = wait_for_result(self._topic, self.id, to_seconds(wait), self._kind)
         result: Result = await self._topic._client._run(flow)
@@ -205,6 +207,9 @@ def task(
 ) -> Callable[[Callable[Arguments, Awaitable[Result]]], AsyncTask[Arguments, Result]]:
     if keep is not None and to_ms(keep) < 0:
         raise ValueError(f"keep: {to_seconds(keep):g} is below 0 seconds")
+    if schedule.get("coalesce") and topic.subscription is not None:
+        text = "coalesce has no effect in %r, which has subscriptions. Give the periodic task a topic without any."
+        warn_once(topic.name, text, topic.name)
 
     def decorate(function: Callable[Arguments, Awaitable[Result]]) -> AsyncTask[Arguments, Result]:
         function_checks.require_async(function)
@@ -212,6 +217,7 @@ def task(
             function, name_of_task(function, name), to_seconds(time_limit), schedule, eager_timeouts=eager_timeouts
         )
         register_task(topic, task_function, concurrency)
+        topic._client._declared.declare_task(topic, task_function.name)
         return registered_by(task.__name__, AsyncTask(topic, task_function, {"keep": keep}))
 
     return decorate
@@ -224,6 +230,7 @@ def fallback_task(
         function_checks.require_async(function)
         task_function = TaskFunction(function, repr(function), to_seconds(time_limit), eager_timeouts=eager_timeouts)
         register_task(topic, task_function, concurrency, is_fallback=True)
+        topic._client._declared.declare_task(topic, "fallback_task")
         return registered_by("fallback_task", function)
 
     return decorate

@@ -24,9 +24,10 @@ from simpul.common.seconds import Seconds, to_seconds
 from simpul.lock.options import LockOptions, OnLost
 from simpul.queue import schedules, topic_admin
 from simpul.queue.publish_options import JobOptions, checked, outgoing
+from simpul.queue.schedules import Missed
 from simpul.queue.topic_admin import ListedTopic, ListedWorker, TopicOrder
 from simpul.queue.topic_settings import TopicSettings
-from simpul.tasks.functions import TaskCall, call_by_name
+from simpul.tasks.functions import TaskCall, call_by_name, require_bool
 from simpul.tasks.jobs import require_topic_name
 from simpul.transport import tracing
 
@@ -182,8 +183,9 @@ class Simpul(CacheClient):
         differ. If that changes an existing topic, a warning is logged, because all programs that share a topic should
         name the same settings. A module that only names a topic can be imported without a cluster.
         """
-        self._declared.declare(name, subscription, settings)
-        return Topic(self, name, subscription, type)
+        topic: Topic[Any] = Topic(self, name, subscription, type)
+        self._declared.declare(topic, settings)
+        return topic
 
     @overload
     def task(self, topic: Callable[Arguments, Result], /) -> Task[Arguments, Result]: ...
@@ -199,6 +201,8 @@ class Simpul(CacheClient):
         cron: str | None = None,
         every: Seconds | None = None,
         time_zone: str | tzinfo | None = None,
+        missed: Missed | None = None,
+        coalesce: bool = False,
         eager_timeouts: bool = False,
     ) -> Callable[[Callable[Arguments, Result]], Task[Arguments, Result]]: ...
     def task(
@@ -212,6 +216,8 @@ class Simpul(CacheClient):
         cron: str | None = None,
         every: Seconds | None = None,
         time_zone: str | tzinfo | None = None,
+        missed: Missed | None = None,
+        coalesce: bool = False,
         eager_timeouts: bool = False,
     ) -> Any:
         """Decorates a function that workers run as jobs of `topic`. Several tasks may share a topic.
@@ -226,10 +232,12 @@ class Simpul(CacheClient):
 
         With `cron` and its `time_zone`, or with `every` so many seconds, the cluster enqueues a job without arguments
         at those times. The workers that run the task declare this schedule when they start, under the task's name.
+        `missed` and `coalesce` are those of `Topic.schedule`.
 
         With `eager_timeouts`, a wait's timeout starts when a sleep would, even if earlier sleeps and waits are open.
         """
-        schedule = schedules.times_of_task(cron, to_seconds(every), time_zone)
+        require_bool("coalesce", coalesce)
+        schedule = schedules.of_task(cron, to_seconds(every), time_zone, missed, coalesce=coalesce)
         target = self._topic_of("tasks" if callable(topic) else topic)
         decorate = task(
             target,

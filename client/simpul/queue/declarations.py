@@ -22,6 +22,7 @@ from simpul.error import NoAnswer, SimpulError
 from simpul.errors import ScopeMissing, TopicInUse
 from simpul.queue import schedules, topic_admin, topic_settings
 from simpul.queue.message import Source
+from simpul.queue.task_settings import TaskSettings
 from simpul.transport.call import Call, Flow
 
 POLL_INTERVAL_S = 2.0
@@ -73,6 +74,7 @@ class Declarations:
     def __init__(self) -> None:
         self._named: dict[_Queue, dict[str, Any]] = {}
         """The settings that were named with topics."""
+        self._task_settings = TaskSettings()
         self.forget_sent()
 
     def forget_sent(self) -> None:
@@ -93,16 +95,23 @@ class Declarations:
         self._due: set[_Declared] = set()
         self._idle_s: dict[_Queue, float] = {}
         """The `idle` of each temporary subscription. Only its worker restores it."""
+        self._paused: set[tuple[str, str]] = set()
+        """The topics and names of the schedules that this program has paused."""
 
     # -- settings
 
-    def declare(self, name: str, subscription: str | None, settings: Mapping[str, Any]) -> None:
+    def declare(self, source: Source, settings: Mapping[str, Any]) -> None:
         """Remember that the program has named a topic. Raises TypeError for an unknown setting."""
-        queue = name, subscription
-        if settings or (subscription is not None and queue not in self._named):
+        queue = source.name, source.subscription
+        if settings or (source.subscription is not None and queue not in self._named):
             fields = topic_settings.as_sent(settings)
             for known in (self._named, self.unsent):
                 known[queue] = known.get(queue, {}) | fields
+            self._task_settings.add_topic(source, fields)
+
+    def declare_task(self, source: Source, task: str) -> None:
+        """Warn if another task has named the same topic with other settings."""
+        self._task_settings.add_task(source, task, self._named.get((source.name, source.subscription), {}))
 
     def value(self, source: Source, setting: str) -> Any:
         """The named value of a setting, in the unit of the HTTP API."""
@@ -192,7 +201,12 @@ class Declarations:
         return purged
 
     def schedule(self, topic: str, request: ScheduleRequest) -> Flow[list[datetime]]:
-        times = yield from schedules.declare(topic, request)
+        may_resume = request.paused is not None or (topic, request.name) in self._paused
+        times = yield from schedules.declare(topic, request, may_resume=may_resume)
+        if request.paused:
+            self._paused.add((topic, request.name))
+        else:
+            self._paused.discard((topic, request.name))
         declared = _Declared(_Kind.SCHEDULE, topic, request.name)
         yield from self._keep(declared, partial(schedules.restore, topic, request))
         return times
@@ -203,6 +217,7 @@ class Declarations:
     def unschedule(self, topic: str, name: str) -> Flow[bool]:
         reply = yield schedules.unschedule(topic, name)
         self._kept.pop(_Declared(_Kind.SCHEDULE, topic, name), None)
+        self._paused.discard((topic, name))
         return schedules.was_there(reply.body)
 
     # -- after Redis was emptied

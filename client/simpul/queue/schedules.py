@@ -6,7 +6,7 @@ import logging
 from collections.abc import Mapping
 from contextlib import suppress
 from datetime import UTC, datetime, tzinfo
-from typing import Any, Literal, NamedTuple
+from typing import Any, Literal, NamedTuple, get_args
 
 import msgspec
 
@@ -57,7 +57,9 @@ def _zone_name(zone: str | tzinfo | None) -> str | None:
     return name
 
 
-def times_of_task(cron: str | None, every: float | None, time_zone: str | tzinfo | None) -> dict[str, Any]:
+def of_task(
+    cron: str | None, every: float | None, time_zone: str | tzinfo | None, missed: Missed | None, *, coalesce: bool
+) -> dict[str, Any]:
     """The arguments of `request` for the schedule of a task; empty if it has none. Nodes check the rest."""
     if cron is not None and every is not None:
         raise TypeError("Give `cron` or `every`, not both")
@@ -69,7 +71,13 @@ def times_of_task(cron: str | None, every: float | None, time_zone: str | tzinfo
             raise TypeError(f"{name}: {text!r} is not a string")
     if every is not None and to_ms(every) <= 0:
         raise ValueError(f"every: {every:g} is not above 0 seconds")
-    given = {"cron": cron, "every": every, "time_zone": time_zone}
+    if missed not in (None, *get_args(Missed)):
+        raise ValueError(f'missed: {missed!r} is not "once", "skip" or "all"')
+    options = {"missed": missed, "coalesce": coalesce or None}
+    for name, option in options.items():
+        if option and cron is None and every is None:
+            raise TypeError(f"`{name}` applies only to the jobs of `cron` or `every`")
+    given = {"cron": cron, "every": every, "time_zone": time_zone, **options}
     return {name: value for name, value in given.items() if value is not None}
 
 
@@ -84,7 +92,7 @@ def request(
     starts_at: datetime | float | None = None,
     ends_at: datetime | float | None = None,
     missed: Missed | None = None,
-    paused: bool = False,
+    paused: bool | None = None,
     key: str | None = None,
     priority: int = 0,
     ttl: float | None = None,
@@ -101,7 +109,7 @@ def request(
         starts_at_ms=_since_1970("starts_at", starts_at),
         ends_at_ms=_since_1970("ends_at", ends_at),
         missed=missed,
-        paused=paused or None,
+        paused=None if paused is None else paused or False,
         key=key,
         priority=priority or None,
         ttl_ms=None if ttl is None else to_ms(ttl),
@@ -111,9 +119,10 @@ def request(
     )
 
 
-def declare(topic: str, schedule: ScheduleRequest) -> Flow[list[datetime]]:
+def declare(topic: str, schedule: ScheduleRequest, *, may_resume: bool = True) -> Flow[list[datetime]]:
     """Creates or changes a schedule, and returns its next times. If no time is left before its end, it is removed
-    instead: programs name their schedules whenever they start, also long after the end.
+    instead: programs name their schedules whenever they start, also long after the end. Without `may_resume`, the
+    end of a pause is logged.
     """
     try:
         reply = yield call(schedule)
@@ -129,6 +138,13 @@ def declare(topic: str, schedule: ScheduleRequest) -> Flow[list[datetime]]:
     if scheduled.warning:
         subject = (schedule.name, topic, scheduled.warning)
         warn_once(subject, "The schedule %s of %s: %s", *subject)
+    if scheduled.resumed and not may_resume:
+        _log.warning(
+            "The schedule %r of %r was paused, and publishes again because this program has declared it. To keep it "
+            "paused, remove the declaration. Or choose with topic.schedule(..., paused=True) or paused=False.",
+            schedule.name,
+            topic,
+        )
     return [_in_utc(time_ms) for time_ms in scheduled.next_ms]
 
 

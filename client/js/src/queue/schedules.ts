@@ -35,6 +35,9 @@ type Declaration = Schemas["ScheduleRequest"] & { topic: string };
 
 /** @internal */
 export class Schedules {
+  /** The keys of the schedules that this program has paused. */
+  private readonly paused = new Set<string>();
+
   constructor(
     private readonly transport: Transport,
     private readonly declarations: Declarations,
@@ -57,6 +60,13 @@ export class Schedules {
     const compare = async (signal?: AbortSignal): Promise<void> => {
       const stored = await this.find(topic, name, { signal, failFast: true });
       if (!stored || this.declarations.get(key)?.compare !== compare) return;
+      const lost = lostOptions(declaration, stored);
+      if (lost.length > 0) {
+        this.transport.log.warnOnce(
+          `The schedule ${name} of ${topic} no longer has the ${lost.join(", ")} that this program has declared. ` +
+            "Another program has replaced it. Give it the same options in both, and restart this program.",
+        );
+      }
       if ((own ??= timesOf(stored)) === timesOf(stored)) return;
       this.transport.log.warnOnce(
         `The schedule ${name} of ${topic} has the times ${timesOf(stored)}, but this program has declared ${own}. ` +
@@ -69,6 +79,7 @@ export class Schedules {
   }
 
   async remove(topic: string, name: string): Promise<boolean> {
+    this.paused.delete(keyOf(topic, name));
     this.declarations.delete(keyOf(topic, name));
     return (await this.transport.post("/queue/unschedule", { topic, name, request_id: newRequestId() })).unscheduled;
   }
@@ -77,13 +88,25 @@ export class Schedules {
   private async send(declaration: Declaration, signal?: AbortSignal): Promise<number[] | undefined> {
     try {
       const request = { ...declaration, request_id: newRequestId() };
-      const { next_ms, warning } = await this.transport.post("/queue/schedule", request, { signal });
+      const { next_ms, warning, resumed } = await this.transport.post("/queue/schedule", request, { signal });
       if (warning) this.transport.log.warnOnce(`The schedule ${request.name} of ${request.topic}: ${warning}`);
+      this.trackPause(declaration, resumed === true);
       return next_ms;
     } catch (error) {
       if (asSimpulError(error).fields.reason === HAS_ENDED) return undefined;
       throw error;
     }
+  }
+
+  /** Warns if a declaration has ended somebody else's pause without asking for that. */
+  private trackPause({ topic, name, paused }: Declaration, resumed: boolean): void {
+    const wasOwnPause = this.paused.delete(keyOf(topic, name));
+    if (paused) this.paused.add(keyOf(topic, name));
+    if (!resumed || wasOwnPause || paused !== undefined) return;
+    this.transport.log.warn(
+      `The schedule ${name} of ${topic} was paused, and publishes again because this program has declared it. ` +
+        "Pass paused: true to keep it paused, or paused: false to resume it without this warning.",
+    );
   }
 
   /** Programs declare their schedules at each start, also long after `endsAt`. That is not an error. */
@@ -114,6 +137,11 @@ export class Schedules {
 
 function timesOf(schedule: Schemas["Schedule"]): string {
   return JSON.stringify(schedule, ["cron", "every_ms", "time_zone", "starts_at_ms", "ends_at_ms"]);
+}
+
+function lostOptions(declared: Declaration, stored: Schemas["Schedule"]): string[] {
+  const options = ["coalesce", "missed", "key", "priority", "ttl_ms"] as const;
+  return options.filter((option) => declared[option] && declared[option] !== stored[option]);
 }
 
 function keyOf(topic: string, name: string): string {

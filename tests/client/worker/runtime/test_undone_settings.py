@@ -1,0 +1,194 @@
+"""Settings that undo each other, or what an operator has chosen, cause one warning."""
+
+import json
+import re
+import time
+from urllib.request import urlopen
+
+import pytest
+from click.testing import CliRunner
+from simpul import Simpul, current_job
+from simpul.cli.main import cli
+from simpul.transport.call import Call
+from simpul.worker import task_schedules
+
+from tests.client.worker import drained
+from tests.client.worker.running import until, workers_of
+from tests.harness.support import wait_until
+
+movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp
+HOUR = 3600
+YEARLY = {"every": 365 * 24 * HOUR}
+
+
+@pytest.fixture(autouse=True)
+def _no_earlier_warnings(monkeypatch):
+    monkeypatch.setattr("simpul.common.warn_once._subjects", {})
+
+
+def noop():
+    pass
+
+
+@pytest.mark.parametrize("setting", ["max_deliveries", "backoff"])
+def test_tasks_that_disagree_on_a_setting_warn_once_with_both_values(sp, caplog, setting):
+    careful, patient = sp.topic("shop", **{setting: 1}), sp.topic("shop", **{setting: 4})
+    sp.task(patient, name="mail")(noop)
+    sp.task(careful, name="charge")(noop).enqueue()
+    sp.task(careful, name="refund")(noop)
+    (warning,) = caplog.messages
+    assert f"'mail' declares {setting}=4 and 'charge' declares {setting}=1" in warning
+    assert f"all get {setting}=4" in warning
+    assert "second topic" in warning
+    assert careful.status().settings[setting] == 4
+
+
+def test_tasks_that_agree_and_overrides_without_a_task_do_not_warn(sp, caplog, monkeypatch):
+    sp.task(sp.topic("shop", max_deliveries=5), name="a")(noop)
+    sp.task(sp.topic("shop", max_deliveries=None, backoff=2), name="b")(noop)
+    sp.topic("shop", max_deliveries=1)
+    sp.task("shop", name="c")(noop)
+    sp.task(sp.topic("shop", subscription="audit", max_deliveries=2), name="d")(noop)
+    monkeypatch.setattr("sys.ps1", ">>> ", raising=False)
+    sp.task(sp.topic("shop", backoff=3), name="b")(noop)
+    assert caplog.messages == []
+
+
+def test_advice_for_a_setting_in_the_decorator_names_a_second_topic(sp):
+    with pytest.raises(TypeError, match="second topic"):
+        sp.task("shop", max_deliveries=1)
+
+
+def in_group(sp, task):
+    with sp.atomic() as group:
+        group.publish(task.topic, 1)
+        group.publish(task.topic, 2, delay=2 * HOUR)
+
+
+def as_child(sp, task):
+    def parent():
+        current_job().child("late", task.call())
+
+    sp.task("parents", name=f"parent {time.monotonic_ns()}")(parent).enqueue()
+    sp.drain()
+
+
+WAYS_TO_PUBLISH = {
+    "enqueue": lambda _, task: task.enqueue(),
+    "at": lambda sp, task: sp.topic(task.topic).publish(1, at=sp.now().timestamp() + 2 * HOUR),
+    "many": lambda sp, task: sp.topic(task.topic).publish_many([1, 2], delay=2 * HOUR),
+    "coalesce": lambda _, task: task.options(key="k", coalesce=True).enqueue(),
+    "batch": lambda sp, task: sp.batch([task.call()], then=task.options(delay=0).call()),
+    "group": in_group,
+    "child": as_child,
+}
+
+
+@pytest.mark.parametrize("way", WAYS_TO_PUBLISH)
+def test_delay_beyond_the_retention_is_logged_once_for_each_topic(sp, caplog, way):
+    for topic in ("{a}", "{b}"):
+        task = sp.task(sp.topic(topic, retention=HOUR))(noop).options(delay=2 * HOUR)
+        for _ in range(2):
+            WAYS_TO_PUBLISH[way](sp, task)
+    assert len(caplog.messages) == 2
+    assert all("expires before it is due" in warning for warning in caplog.messages)
+
+
+def test_status_and_metric_show_an_early_expiry_for_an_hour_after_the_topic_is_empty(sp, movable_url):
+    def status(*flags):
+        return CliRunner().invoke(cli, ["queue", "status", "late", "--url", movable_url, *flags]).stdout
+
+    def has_metric():
+        with urlopen(f"{movable_url}/metrics") as response:  # noqa: S310 - the test's own node
+            return re.search(rb"simpul_topic_expired_total{.*late.*} 1.0", response.read())
+
+    topic = sp.topic("late")
+    late = {"topic": "late", "data": 1, "delay_ms": 600_000, "ttl_ms": 300_000}  # publish() refuses these times
+    sp._call(Call("/queue/publish", json.dumps(late).encode()))
+    sp.advance(900)
+    assert topic.consume() == []
+    assert "expired     1\n" in status()
+    assert json.loads(status("--json"))["expired"] == 1
+    wait_until(has_metric, "the metric")
+    sp.advance(HOUR + 1)
+    wait_until(lambda: not topic.status().exists, "the removal of the empty topic")
+
+
+def test_decorator_with_coalesce_keeps_one_periodic_job(sp):
+    sp.task("checks", every=HOUR, coalesce=True, missed="all")(noop)
+    sp.drain()
+    for _ in range(3):
+        sp.advance(HOUR)
+    topic = sp.topic("checks")
+    assert (topic.status().ready, topic.schedules()[0].missed) == (1, "all")
+
+
+@pytest.mark.parametrize(
+    ("options", "problem"),
+    [
+        ({"coalesce": True}, "`coalesce` applies only"),
+        ({"missed": "skip"}, "`missed` applies only"),
+        ({"every": 60, "missed": "never"}, "missed: 'never' is not"),
+        ({"every": 60, "coalesce": "false"}, "neither True nor False"),
+    ],
+)
+def test_decorator_refuses_invalid_schedule_options(sp, options, problem):
+    with pytest.raises((TypeError, ValueError), match=problem):
+        sp.task("checks", **options)
+
+
+def test_decorator_warns_that_ticks_of_a_subscription_do_not_coalesce(sp, caplog):
+    sp.task(sp.topic("checks", subscription="audit"), every=60, coalesce=True)(noop)
+    assert "coalesce has no effect" in caplog.text
+
+
+async def start_worker(url, **options):
+    with Simpul(url) as client:
+        client.task("checks", **YEARLY, **options)(noop)
+        client.task("checks", name="last", **YEARLY)(noop)
+        async with workers_of(client):
+            await until(lambda: client._declared.has_schedule("checks", "last"), "the schedules")
+
+
+@pytest.mark.parametrize(
+    ("arguments", "options", "expected"),
+    [
+        ([], {"coalesce": True, "missed": "skip"}, "has lost coalesce=True, missed='skip'"),
+        ([7], {"key": "k", "ttl": 5, "headers": {"a": "b"}}, "has lost its headers, its key, its ttl, its data"),
+        ([], {"paused": True}, "was paused"),
+    ],
+)
+async def test_worker_warns_when_it_erases_options_of_a_schedule(
+    sp, movable_url, caplog, *, arguments, options, expected
+):
+    sp.topic("checks").schedule("noop", {"task": "noop", "args": arguments}, **YEARLY, **options)
+    await start_worker(movable_url)
+    (warning,) = caplog.messages
+    assert expected in warning
+
+
+async def test_moving_options_to_the_decorator_and_removing_them_does_not_warn(sp, movable_url, caplog):
+    sp.topic("checks").schedule("noop", {"task": "noop"}, coalesce=True, **YEARLY)
+    await start_worker(movable_url, coalesce=True)
+    await start_worker(movable_url)
+    assert caplog.messages == []
+
+
+async def test_running_worker_warns_when_another_program_erases_its_coalesce(sp, caplog, monkeypatch):
+    monkeypatch.setattr(task_schedules, "_COMPARE_EVERY_S", 0.01)
+    task = sp.task("checks", coalesce=True, **YEARLY)(noop)
+    async with workers_of(sp):
+        await until(sp.topic("checks").schedules, "the schedule")
+        sp.topic("checks").schedule("noop", task.call(), **YEARLY)
+        await until(lambda: "lacks coalesce=True" in caplog.text, "the warning")
+
+
+def test_schedule_warns_only_if_it_implicitly_ends_the_pause_of_another_program(sp, movable_url, caplog):
+    for name in ("own", "explicit", "implicit"):
+        sp.topic("checks").schedule(name, 1, paused=True, **YEARLY)
+    sp.topic("checks").schedule("own", 1, **YEARLY)
+    with Simpul(movable_url) as other:
+        other.topic("checks").schedule("explicit", 1, paused=False, **YEARLY)
+        assert other.topic("checks").schedule("implicit", 1, **YEARLY)
+    (warning,) = caplog.messages
+    assert "'implicit' of 'checks' was paused" in warning
