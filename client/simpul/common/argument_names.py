@@ -63,6 +63,8 @@ def meant_by(name: str, known: Collection[str]) -> str:
     elsewhere = [call for candidate in meant if (call := _use_elsewhere(candidate))]
     # A name that only looks similar comes last: rate_limit does not mean time_limit.
     advice = here or elsewhere[:1] or get_close_matches(bare, known, 1)
+    if advice and advice[0].startswith("topic("):
+        note += ". That applies to all tasks of a topic, so a task that needs its own value needs a second topic"
     return f": use {' or '.join(advice)}{note}" if advice else ""
 
 

@@ -19,6 +19,7 @@ from simpul.common.payload import decode, encode
 from simpul.common.require_list import require_values
 from simpul.error import JobFailed, SimpulError
 from simpul.queue.failure import Reject
+from simpul.queue.hints import log_publish_warning
 from simpul.queue.publishing import in_requests
 from simpul.steps.activities import Activity
 from simpul.steps.entries import is_open
@@ -124,6 +125,7 @@ class ChildCalls:
             progress = yield from self._steps.journal.update(
                 step, request, problem, _decode_progress, lambda got: got.step
             )
+            log_publish_warning(request.children_topic, progress.warning)
             if progress.refused:
                 self._attempt.warn_once(
                     "enqueues the rest of its children %r later, because %s takes no more now: %s.",

@@ -7,19 +7,24 @@ import shlex
 from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
+from typing import TypeVar
 
 from simpul import api_types
-from simpul.common.payload import decode
 from simpul.error import SimpulError
 from simpul.queue import schedules
 from simpul.queue.cron import normalised
 from simpul.tasks.functions import TaskCall, TaskFunction, TaskTable, decode_task_call
+from simpul.tasks.schedule_options import (
+    TASK_MARK,
+    is_declared_by_task,
+    warn_of_erased_options,
+    warn_of_missing_options,
+)
 from simpul.transport.call import Flow
 from simpul.transport.flow_driver import Sleep
 from simpul.worker.registration import RegisteredWorker
 
-_MARK = {"declared-by": "task"}
-"""The header that distinguishes these schedules from those of `Topic.schedule`."""
+_Result = TypeVar("_Result")
 _RETRY_S = 2.0
 _COMPARE_EVERY_S = 30.0
 _log = logging.getLogger("simpul")
@@ -31,12 +36,13 @@ def scheduled_tasks(worker: RegisteredWorker) -> list[TaskFunction]:
 
 
 def maintain(worker: RegisteredWorker) -> Flow[None]:
-    """Declares the schedules of a worker, and then watches their times. No error stops the worker."""
+    """Declares the schedules of a worker, and then watches them. No error stops the worker."""
     topic, tasks = worker.topic.name, scheduled_tasks(worker)
-    known = yield from other_times(worker)
+    stored = yield from _stored_by_name(worker)
+    known = other_times(worker, stored)
     for task in tasks:
         try:
-            yield from _retry(partial(declare, worker, task))
+            yield from _retry(partial(declare, worker, task, stored.get(task.name)))
         except Exception as error:
             is_from_hook = not isinstance(error, SimpulError)
             _log.error("The schedule %r of %r is not declared: %s", task.name, topic, error, exc_info=is_from_hook)
@@ -50,7 +56,11 @@ def maintain(worker: RegisteredWorker) -> Flow[None]:
         _log.debug("The schedules of %r are not checked: %s", topic, error)
     while tasks:  # this only warns, because the workers of two releases would overwrite each other for ever
         yield Sleep(_COMPARE_EVERY_S)
-        logged, known = known, (yield from other_times(worker))
+        stored = yield from _stored_by_name(worker)
+        for task in tasks:
+            if task.name in stored:
+                warn_of_missing_options(stored[task.name], schedules.request(topic, task.name, None, **task.schedule))
+        logged, known = known, other_times(worker, stored)
         for name, times in known.items() - logged.items():
             _log.warning(
                 "The schedule %r of %r publishes at other times: %s, but this worker declares %s. Another program has "
@@ -59,7 +69,7 @@ def maintain(worker: RegisteredWorker) -> Flow[None]:
             )
 
 
-def _retry(flow: Callable[[], Flow[None]]) -> Flow[None]:
+def _retry(flow: Callable[[], Flow[_Result]]) -> Flow[_Result]:
     """Outlasts an outage, because a worker may start before the cluster."""
     while True:
         try:
@@ -70,24 +80,33 @@ def _retry(flow: Callable[[], Flow[None]]) -> Flow[None]:
         yield Sleep(_RETRY_S)
 
 
-def declare(worker: RegisteredWorker, task: TaskFunction) -> Flow[None]:
+def declare(worker: RegisteredWorker, task: TaskFunction, replaced: api_types.Schedule | None = None) -> Flow[None]:
     topic, client = worker.topic.name, worker.client
-    headers = {**(worker.hooks.publish_headers(topic, None) or {}), **_MARK}
+    headers = {**(worker.hooks.publish_headers(topic, None) or {}), **TASK_MARK}
     request = schedules.request(topic, task.name, TaskCall(task.name), headers=headers, **task.schedule)
     yield from client._declared.send(worker.topic)
     yield from client._declared.schedule(topic, request)
+    if replaced is not None:
+        warn_of_erased_options(replaced, request)
 
 
-def other_times(worker: RegisteredWorker) -> Flow[dict[str, tuple[str, str]]]:
-    """The stored and the declared times of each task for which they differ. Empty if they cannot be read."""
+def _stored_by_name(worker: RegisteredWorker) -> Flow[dict[str, api_types.Schedule]]:
+    """Empty if no task has a schedule, or if the worker may not read them."""
+    if scheduled_tasks(worker):
+        with suppress(SimpulError):
+            stored = yield from _retry(partial(schedules.stored, worker.topic.name))
+            return {schedule.name: schedule for schedule in stored}
+    return {}
+
+
+def other_times(worker: RegisteredWorker, stored: dict[str, api_types.Schedule]) -> dict[str, tuple[str, str]]:
+    """The stored and the declared times of each task for which they differ."""
     topic, differing = worker.topic.name, {}
-    tasks = {task.name: task for task in scheduled_tasks(worker)}
-    with suppress(SimpulError):
-        for stored in (yield from schedules.stored(topic)) if tasks else ():
-            if task := tasks.get(stored.name):
-                times = _times(stored), _times(schedules.request(topic, task.name, None, **task.schedule))
-                if len({text.lower().replace(" ", "_") for text in times}) > 1:  # nodes respell a time zone
-                    differing[task.name] = times
+    for task in scheduled_tasks(worker):
+        if task.name in stored:
+            times = _times(stored[task.name]), _times(schedules.request(topic, task.name, None, **task.schedule))
+            if len({text.lower().replace(" ", "_") for text in times}) > 1:  # nodes respell a time zone
+                differing[task.name] = times
     return differing
 
 
@@ -121,7 +140,6 @@ def _problem_of(schedule: api_types.Schedule, table: TaskTable) -> str | None:
     task = table.tasks.get(name)
     if task is None and table.fallback is None:
         return f"this worker has no task {name!r}"
-    headers = decode(schedule.headers) if schedule.headers else {}
-    if _MARK.items() <= headers.items() and not (task and task.schedule):
+    if is_declared_by_task(schedule) and not (task and task.schedule):
         return f"the task {name!r} no longer declares it"
     return None

@@ -24,6 +24,7 @@ import { checkOptions, checkPositiveInteger } from "../common/options";
 import { acquire, type LockNames, type LockOptions, withLock } from "../lock/acquire";
 import type { AcquiredLock, HeldLocks } from "../lock/hold";
 import { WITH_REQUEST_ID } from "../openapi";
+import { logCallWarnings } from "../queue/hints";
 import { listTopics, listWorkers, type TopicsOptions } from "../queue/listings";
 import type { AnyFunctions, Functions, MethodsOf } from "../tasks/functions";
 import type { AroundJob, BeforePublish } from "../tasks/hooks";
@@ -193,7 +194,9 @@ export class Simpul {
     const sendOptions = { ...options, idReusedForMs: fields.request_id ? Infinity : 0 };
     const send = () =>
       this.context.transport.post(encodeURI(path) as P, { ...fields, request_id } as Request<P>, sendOptions);
-    return writesValues(path) ? this.cacheContext.writer.change("any", send) : send();
+    const response = await (writesValues(path) ? this.cacheContext.writer.change("any", send) : send());
+    logCallWarnings(this.context.log, path, fields, response);
+    return response;
   }
 
   /**

@@ -6,6 +6,7 @@ import type { Schemas } from "../common/api";
 import { JobFailed, Reject } from "../common/errors";
 import { toJson } from "../common/json";
 import type { Logger } from "../common/log";
+import { logPublishWarning } from "../queue/hints";
 import { encodeMessage, type EncodingContext } from "../queue/outgoing";
 import { checkCall, type TaskCall } from "../tasks/task-call";
 import { isTransformedJob, type Transformer, unwrap } from "../tasks/transformer";
@@ -53,6 +54,7 @@ export class Children {
       const fields = toJson({ ...request, offset }, this.log, "A call of children").slice(1, -1);
       const members = `${fields},"messages":[${messages.join()}]`;
       progress = await journal.storeChildren(this.name, members, this.returnFailures ? () => [] : beside);
+      logPublishWarning(this.log, topic, progress);
       offset = progress.next_offset;
     } while (offset !== undefined && !this.parent.interruption);
     if (progress.refused)

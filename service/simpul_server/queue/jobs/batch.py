@@ -28,7 +28,7 @@ from simpul_server.limits import BATCH_OPEN_MS_DEFAULT, BATCH_OPEN_MS_MAX, PUBLI
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT
 from simpul_server.queue.jobs.find_batch import FIND_BATCH
-from simpul_server.queue.publishing import outgoing
+from simpul_server.queue.publishing import early_expiry, outgoing
 from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.publishing.publish import check_ids
 from simpul_server.queue.refusals import refusal
@@ -89,6 +89,8 @@ class BatchPublished(msgspec.Struct):
     differs: bool | UnsetType = UNSET
     """True if earlier requests with this `id` had other messages, or another number of them. Those stay, so `ids` may
     name messages that do not exist. Given only then."""
+    warning: str | UnsetType = UNSET
+    """Given if a message expires before it is due."""
 
 
 @operation(
@@ -200,7 +202,10 @@ async def _publish(
     if then_id and not is_repeat:
         stored_count += 1
     queues.rates.published(topic, stored_count)
-    return BatchPublished(reply.name, ids, duplicates, reply.total, then_id, repeated if request.id else UNSET)
+    response = BatchPublished(reply.name, ids, duplicates, reply.total, then_id, repeated if request.id else UNSET)
+    new = (message for message, stored in zip(request.messages, reply.stored, strict=True) if stored == _STORED)
+    response.warning = await early_expiry.warning_for(queues, topic, new)
+    return response
 
 
 def _following(request: BatchRequest, name: str) -> list[OutgoingMessage]:

@@ -73,6 +73,8 @@ SCHEDULE_TIMES = Capability("0.12.0", "queue.next_schedules", "times_only")
 STEP_RUN_TIMES = Capability("0.12.0", "queue.step", "run_ms")
 KEY_HOLD = Capability("0.12.0", "queue.find_blocked_job", "frees_slots")
 
+EXPIRED_COUNTS = Capability("0.13.0", "queue.count", "counts_expired")
+RETENTION_LOOKUP = Capability("0.13.0", "queue.retention")
 RERUN_UNDOES_CHILDREN = Capability("0.13.0", "queue.undo_children")
 PURGE_OF_MOVED_LETTERS = Capability("0.13.0", "queue.undo_children")
 ADMISSION_TIMES = Capability("0.13.0", "cache.rate_limits_with_time")
