@@ -127,6 +127,7 @@ local function is_moved_letter(id)
 end
 
 -- Decides about one given id: "remove", "inflight", "skip", or "undecided" if the read budget is too small to find out.
+-- Without a state, any message is selected. With a state, only dead letters are; the state dead includes those that have moved.
 local function verdict_on(id)
   if state ~= "" and not redis.call("ZSCORE", queue.dead, id) then
     if state ~= "dead" then

@@ -113,7 +113,7 @@ if has_timed_out and not is_awaited then
   return { OK, "late" }
 end
 local signal = JournalEntry.build(JournalEntry.signal_section, name, "sent", now_ms, 0, ARGV.data)
-local refusal = JournalPages.add_entries(journal, JournalEntry.signal_section, { signal })
+local refusal = JournalPages.add_entries(journal, JournalEntry.signal_section, { signal }) -- in memory, until the save below
 if refusal then
   return refusal
 end

@@ -132,7 +132,8 @@ class Restoration:
         if closed or await self._can_learn_more(quarantined):
             await self._close_restore_and_open(closed, quarantined, fence_when_open)
         else:
-            # Only now: a node that is back may end the quarantine, and its releases must be merged before that.
+            # Shortening must not come before the check above. A node that is back may end the quarantine, and its
+            # releases must be merged first.
             await self._shorten(quarantined, fence_when_open)
 
     async def _discover_quarantines(self, fence_when_open: str) -> None:
