@@ -81,8 +81,8 @@ class GenerationControl:
         self._inspector.take_over()
         self._restoration.take_over(is_in_term)
 
-    def record_report(self, report: Report) -> None:
-        self._inspector.record_report(report)
+    def on_report(self, report: Report) -> None:
+        self._inspector.on_report(report)
 
     def check_all_again(self) -> None:
         """Make the next pass check everything."""

@@ -6,7 +6,7 @@ from collections.abc import Awaitable, Callable, Collection
 from typing import Protocol
 
 from simpul_server.decisions.decide import Decisions
-from simpul_server.decisions.generations import recorded_findings
+from simpul_server.decisions.generations import stored_findings
 from simpul_server.decisions.generations.clock_control import ClockControl
 from simpul_server.decisions.generations.core import plan
 from simpul_server.decisions.generations.core.plan import NewGeneration
@@ -113,7 +113,7 @@ class FenceWriter:
         if not delayed.is_loss_certain:
             # Without this record, the next check would report the missing fences as a certain loss.
             current = self._machine.state.generations[-1]
-            await recorded_findings.record(
+            await stored_findings.store(
                 self._scripts, link, dict.fromkeys(serving, 0), current.number, is_loss_certain=current.is_loss_certain
             )
 
@@ -121,9 +121,7 @@ class FenceWriter:
         """Stores what the check has found in each partition. Returns False if a partition was skipped."""
         records = {partition: self._records[partition] for partition in self._primaries.partitions_of(link)}
         found = {partition: record.found for partition, record in records.items() if record.found is not None}
-        return await recorded_findings.record(
-            self._scripts, link, found, new.number, is_loss_certain=new.is_loss_certain
-        )
+        return await stored_findings.store(self._scripts, link, found, new.number, is_loss_certain=new.is_loss_certain)
 
     def on_generation(self, new: NewGeneration, inspected: Connected) -> None:
         """Notes that this leader has begun a generation, so that every partition needs its fence."""

@@ -7,7 +7,7 @@ it proposes a generation, it also stores its findings in Redis, where a later le
 import asyncio
 from collections.abc import Callable, Collection
 
-from simpul_server.decisions.generations import clean_restart, recorded_findings
+from simpul_server.decisions.generations import clean_restart, stored_findings
 from simpul_server.decisions.generations.clock_control import ClockControl
 from simpul_server.decisions.generations.core.cause import cause_of
 from simpul_server.decisions.generations.core.finding import Finding, Found, of_other_fence
@@ -60,9 +60,9 @@ class Inspector:
         self.clocks.take_over()
         self._guard.take_over()
 
-    def record_report(self, report: Report) -> None:
+    def on_report(self, report: Report) -> None:
         self.tokens.learn(report.tokens)
-        self._guard.record_report(report.run_ids)
+        self._guard.on_report(report.run_ids)
 
     def serving_run_ids(self, connected: Connected) -> frozenset[str]:
         """The run ids of the accepted primaries that have partitions."""
@@ -106,7 +106,7 @@ class Inspector:
         may_be_unreached = False
         if fences.unexplained and state.generations:
             found = {partition: finding.generation for partition, finding in fences.unexplained.items()}
-            unchanged = await recorded_findings.matching(link, found, state.generations[-1])
+            unchanged = await stored_findings.matching(link, found, state.generations[-1])
             may_be_unreached = cause_of(state.generations[-1]).has_unreached_partitions
         rolled_back = await self.tokens.find_rollback(link, partitions, state.generation)
         await self.clocks.read(link)

@@ -54,7 +54,7 @@ class PrimaryGuard:
         """Begin a new term. The nodes may have had contact until now."""
         self._note_contact()
 
-    def record_report(self, run_ids: Collection[str]) -> None:
+    def on_report(self, run_ids: Collection[str]) -> None:
         """`run_ids` are those of the servers to which a node is connected."""
         if any(primary.run_id in run_ids for primary in self._machine.state.primaries):
             self._note_contact()

@@ -118,7 +118,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         arrived_at = steady_s()
         has_changed = self.node_statuses.record(report, self._machine.state)
         self._disagreement.record(report)
-        self._generation_control.record_report(report)
+        self._generation_control.on_report(report)
         if report.is_troubled:
             self._generation_control.check_all_again()
             await self._wait_for_fresh_pass()
@@ -237,7 +237,10 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         return bool(mismatch.description)
 
     async def _reconcile(self) -> Mismatch:
-        """Runs the steps of a pass, up to the first that fails."""
+        """Runs the steps of a pass, up to the first that fails.
+
+        An error sets the description, unless Redis has refused the fence. Refusals that were found before it stay.
+        """
         foreign_cluster = ""
         refusal = None
         partial_refusals = self.mismatch.partial_refusals

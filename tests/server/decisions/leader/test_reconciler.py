@@ -70,7 +70,7 @@ class Redis:
         self.terms += 1
         self.restoration.take_over(is_in_term)
 
-    def record_report(self, report: Report) -> None:
+    def on_report(self, report: Report) -> None:
         self.tokens.learn(report.tokens)
 
     def response_fields(self, _: float) -> ResponseFields:

@@ -28,7 +28,7 @@ class Cause(NamedTuple):
     is_only_clock_jump: bool = False
     """Whether the clock has ended leases, but no data was lost. Such a generation begins no quarantine."""
     has_unreached_partitions: bool = False
-    """Whether the leader could not record its findings in all partitions (see recorded_findings.py)."""
+    """Whether the leader could not store its findings in all partitions (see stored_findings.py)."""
 
     @property
     def text(self) -> str:

@@ -1,8 +1,8 @@
 """Distinguishes a fence that was never installed from one that Redis has lost.
 
-A leader may lose its term between committing a generation and installing its fence. So before the proposal it records
-in each partition which fence it found there. The installation deletes that record, and so does a loss of the data. A
-partition that still matches its record has therefore lost nothing since.
+A leader may lose its term between committing a generation and installing its fence. So before the proposal it stores
+in each partition which fence it found there. The installation deletes that finding, and so does a loss of the data. A
+partition that still matches its finding has therefore lost nothing since.
 
 This decides only what is reported. The generation rises and holds are restored in either case.
 """
@@ -29,12 +29,12 @@ def _field(generation: int, found: int, is_loss_certain: bool) -> str:
     return f"{generation} {found} {is_loss_certain:d}"
 
 
-async def record(
+async def store(
     scripts: FenceScripts, link: Link, found: FoundGenerations, generation: int, *, is_loss_certain: bool
 ) -> bool:
     """Returns False if a partition was skipped because its slot is migrating. Raises the other errors of the call."""
 
-    async def record_one(partition: Partition) -> bool:
+    async def store_one(partition: Partition) -> bool:
         finding = _field(generation, found[partition], is_loss_certain)
         try:
             await scripts.run(link, RECORD_FINDING, partition, closed_fence(generation), finding=finding)
@@ -42,11 +42,11 @@ async def record(
             return False
         return True
 
-    return all(await asyncio.gather(*map(record_one, found)))
+    return all(await asyncio.gather(*map(store_one, found)))
 
 
 async def matching(link: Link, found: FoundGenerations, current: Generation) -> set[Partition]:
-    """The partitions that are as they were recorded for the current generation. Raises the store's errors."""
+    """The partitions that match the findings stored for the current generation. Raises the store's errors."""
     replies = await link.execute_all(
         ("HEXISTS", p.findings, _field(current.number, generation, current.is_loss_certain))
         for p, generation in found.items()
