@@ -6,31 +6,28 @@ A receipt is JSON text with the request and the time of its admission. The TypeS
 from __future__ import annotations
 
 import hashlib
-from typing import Any
+import weakref
 
 import msgspec
 
 from simpul import api_types
 
+_receipts: dict[int, str] = {}
+"""By the `id` of a live verdict. Programs serialize verdicts for their users, and a receipt contains the key."""
+
 
 class WithReceipt:
-    """The base of verdicts. Programs unpack them and send them to their users, so the receipt, which contains the key,
-    is in a slot: `astuple`, `asdict` and `vars` leave it out."""
-
-    __slots__ = ("_receipt",)
+    """The base of verdicts. The receipt is no part of their state, so no serializer shows it, and no copy has it."""
 
     @property
     def receipt(self) -> str | None:
         """Text for `correct_rate_limit`, which contains the key. None if the call was refused."""
-        return getattr(self, "_receipt", None)
+        return _receipts.get(id(self)) or vars(self).get("receipt")
 
-    # By default, `copy` and `pickle` assign to the slot, which a frozen dataclass refuses.
-    def __getstate__(self) -> dict[str, Any]:
-        return {**vars(self), "_receipt": self.receipt}
-
-    def __setstate__(self, state: dict[str, Any]) -> None:
-        for name, value in state.items():
-            object.__setattr__(self, name, value)
+    @receipt.setter
+    def receipt(self, value: str | None) -> None:
+        # For a subclass that has its own field of this name.
+        vars(self)["receipt"] = value
 
 
 class _Limit(msgspec.Struct):
@@ -56,7 +53,9 @@ class _Receipt(msgspec.Struct):
 
 def attach_receipt(verdict: WithReceipt, request_body: bytes, admitted_ms: int | None) -> None:
     receipt = msgspec.json.encode({"admitted_ms": admitted_ms or 0, "request": msgspec.Raw(request_body)})
-    object.__setattr__(verdict, "_receipt", receipt.decode())
+    _receipts[id(verdict)] = receipt.decode()
+    cleanup = weakref.finalize(verdict, _receipts.pop, id(verdict))
+    cleanup.atexit = False  # the program's exit handlers may still need the receipt
 
 
 def corrections(receipt: str | None, cost: int, name: str | None) -> list[api_types.CorrectRateLimitRequest]:
@@ -78,7 +77,7 @@ def corrections(receipt: str | None, cost: int, name: str | None) -> list[api_ty
 def _parse(receipt: str | None) -> _Receipt:
     if receipt is None:
         raise ValueError(
-            "receipt is None: the call was refused, or its verdict was stored as JSON. "
+            "receipt is None: the call was refused, or its verdict was copied or stored. "
             "Correct only allowed calls, and let a step return `verdict.receipt` instead of the verdict."
         )
     if not isinstance(receipt, str):

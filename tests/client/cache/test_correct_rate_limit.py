@@ -3,12 +3,12 @@
 import copy
 import dataclasses
 import json
-import pickle
 from uuid import uuid4
 
 import msgspec
 import pytest
 from simpul import RateLimit, RateVerdict
+from simpul.cache import rate_receipt
 from simpul.errors import RequestIdReused
 
 from tests.client.either_client import done
@@ -71,15 +71,23 @@ def test_mistaken_correction_is_explained_and_changes_nothing(sp, name):
     assert remaining(sp, key) == [8, 200, 1200]
 
 
-def test_receipt_is_hidden_from_readers_of_the_whole_verdict_and_survives_copies(sp, name):
+def test_receipt_is_hidden_from_readers_of_the_whole_verdict(sp, name):
     for verdict in (sp.rate_limit(name(), **QUOTA), sp.rate_limits(name(), LIMITS)):
         fields = {"allowed": True, "remaining": verdict.remaining, "retry_after": 0}
         assert dataclasses.asdict(verdict) == vars(verdict) == msgspec.to_builtins(verdict) == fields
         assert verdict == type(verdict)(*dataclasses.astuple(verdict))
         assert verdict.receipt
-        for copied in (copy.deepcopy(verdict), pickle.loads(pickle.dumps(verdict))):  # noqa: S301 - its own data
-            assert (copied, copied.receipt) == (verdict, verdict.receipt)
+        assert copy.copy(verdict).receipt is None
     assert RateVerdict(True, 1, 0).receipt is None
+
+
+def test_receipt_is_freed_with_its_verdict():
+    verdict = RateVerdict(True, 1, 0)
+    rate_receipt.attach_receipt(verdict, b"{}", 1)
+    verdict_id = id(verdict)
+    assert verdict_id in rate_receipt._receipts
+    del verdict
+    assert verdict_id not in rate_receipt._receipts
 
 
 @pytest.mark.slow
