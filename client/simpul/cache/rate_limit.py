@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import math
-import operator
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import KW_ONLY, dataclass
@@ -111,14 +110,15 @@ def rate_limits(
     return result
 
 
-def correct_rate_limit(receipt: str | None, cost: int, name: str | None) -> Flow[int]:
-    if not isinstance(cost, SupportsIndex):
+def correct_rate_limit(receipt: str | None, cost: float, name: str | None) -> Flow[int]:
+    is_whole_float = isinstance(cost, float) and cost.is_integer()
+    if not (isinstance(cost, SupportsIndex) or is_whole_float):
         raise TypeError(f"cost: {cost!r} is not an integer")
     if cost < 0:
         raise ValueError(f"cost: {cost} is negative. Give the real cost, not its difference from the estimate.")
     sent_name = None if name is None else msgspec.to_builtins(_fitted_key(name))
     changes = []
-    for request in corrections(receipt, operator.index(cost), sent_name):
+    for request in corrections(receipt, int(cost), sent_name):
         try:
             with _needing("correct_rate_limit", "0.13.0"):
                 reply = yield call(request).with_reused_id()

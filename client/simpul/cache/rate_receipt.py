@@ -83,7 +83,7 @@ def _parse(receipt: str | None) -> _Receipt:
     if not isinstance(receipt, str):
         raise TypeError(f"receipt: give `verdict.receipt`, not a {type(receipt).__name__}")
     try:
-        return msgspec.json.decode(receipt, type=_Receipt)
+        return msgspec.json.decode(receipt, type=_Receipt, strict=False)  # nodes accept a cost such as 400.0
     except msgspec.DecodeError:
         raise ValueError("receipt: this is no receipt of a rate limit. Give `verdict.receipt` unchanged.") from None
 

@@ -54,6 +54,13 @@ def test_correction_takes_any_key_and_name_that_the_admission_took(sp, name):
         assert sp.correct_rate_limit(verdict.receipt, cost=0, name=key) == -1
 
 
+@pytest.mark.parametrize(("estimate", "real", "change"), [(400.0, 100, -300), (400, 100.0, -300), (None, 3, 2)])
+def test_correction_takes_any_cost_that_the_admission_takes(sp, name, estimate, real, change):
+    single = sp.rate_limit(name(), **QUOTA, cost=estimate)
+    several = sp.rate_limits(name(), [RateLimit(**QUOTA, cost=estimate)])
+    assert [sp.correct_rate_limit(verdict.receipt, cost=real) for verdict in (single, several)] == [change, change]
+
+
 def test_mistaken_correction_is_explained_and_changes_nothing(sp, name):
     key = name()
     _, verdict, refused = (sp.rate_limits(key, LIMITS) for _ in range(3))
