@@ -16142,7 +16142,7 @@ components:
           type: string
           maxLength: 512
           minLength: 1
-          description: Use one id for each cost, so that it is corrected once.
+          description: Required, here or as `Idempotency-Key`. Use one id for each cost, so that it is corrected once.
         name:
           pattern: ^[^\x00-\x1f\x7f-\x9f]+$
           type: string
@@ -16154,7 +16154,6 @@ components:
       - per_ms
       - admitted_ms
       - change
-      - request_id
       additionalProperties: false
     ExpireRequest:
       type: object

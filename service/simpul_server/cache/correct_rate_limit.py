@@ -12,7 +12,7 @@ from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
 from simpul_server.cache.context import CacheContext
 from simpul_server.cache.rate_limit import ADMISSION_BYTES, EXAMPLE_ADMITTED_MS, place_of_count
-from simpul_server.error_registry import RequestIdReused
+from simpul_server.error_registry import FieldMissing, RequestIdReused
 from simpul_server.limits import PER_MS_MAX, RATE_MAX
 from simpul_server.store.scripts.script_call import Script
 
@@ -32,8 +32,8 @@ class CorrectRateLimitRequest(msgspec.Struct, forbid_unknown_fields=True):
     """From the response that allowed the cost; 0 if that had none."""
     change: Annotated[int, Meta(ge=-RATE_MAX, le=RATE_MAX)]
     """The real cost minus the estimated one."""
-    request_id: Name
-    """Use one id for each cost, so that it is corrected once."""
+    request_id: Name | None = None
+    """Required, here or as `Idempotency-Key`. Use one id for each cost, so that it is corrected once."""
     name: Name | None = None
     """The name of a limit in /cache/rate-limits."""
 
@@ -59,6 +59,8 @@ class RateLimitCorrected(msgspec.Struct):
 )
 async def correct_rate_limit(caches: CacheContext, request: CorrectRateLimitRequest) -> RateLimitCorrected:
     """Replace the estimated cost of an allowed request by the real one."""
+    if request.request_id is None:
+        raise FieldMissing(field="request_id")
     name = encode_name("name", request.name) if request.name else b""
     place = place_of_count(caches, request.key, request.per_ms, name)
     identity = identity_of(CORRECT_RATE_LIMIT.name, request, request.request_id)

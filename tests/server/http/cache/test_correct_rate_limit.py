@@ -14,3 +14,14 @@ def test_quota_refuses_further_calls_once_corrected_costs_have_used_it_up(node):
             correction = {"admitted_ms": verdict["admitted_ms"], "change": 2999, "request_id": uuid4().hex}
             assert node.ok("/cache/correct-rate-limit", **count, **correction) == {"applied": 2999}
     assert passed == 4
+
+
+def test_correction_needs_a_request_id_and_takes_it_from_the_idempotency_key_header(node):
+    count = {"key": uuid4().hex, "per_ms": 86_400_000}
+    verdict = node.ok("/cache/rate-limit", **count, limit=100, cost=90)
+    refund = {**count, "admitted_ms": verdict["admitted_ms"], "change": -30}
+    refusal = node.post("/cache/correct-rate-limit", refund).json
+    assert (refusal["code"], refusal["field"]) == ("field_missing", "request_id")
+    for _ in range(2):
+        assert node.post("/cache/correct-rate-limit", refund, Idempotency_Key=count["key"]).json == {"applied": -30}
+    assert node.ok("/cache/rate-limit", **count, limit=100, cost=0)["remaining"] == 40
