@@ -40,7 +40,7 @@ end
 
 -- Keeps a reply for repeats of the request, and returns it. Use this only if the request changed something: a refused request
 -- may be checked again. `caller`: the caller that received the reply, for scripts that need it later (see
--- lock/lib/reply_recipients).
+-- lock/lib/reply_recipients). A rate limit passes the time of its admission instead.
 function Idempotency.keep_outcome(outcome, fingerprint, keep_ms, reply, caller)
   if fingerprint ~= "" then
     redis.call("SET", outcome, cmsgpack.pack({ fingerprint, reply, caller ~= "" and caller or nil }), "PX", keep_ms)
