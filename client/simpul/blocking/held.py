@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import threading
+from contextlib import suppress
 
 from simpul.blocking.base_client import BaseClient
 from simpul.blocking.deadline_event import DeadlineEvent
@@ -120,7 +121,7 @@ class Held(Hold):
             self._renewal_timer = self._timers.at(self._renew_at(), self._start_renewal)
 
     def _stop_if_due(self) -> None:
-        if self._is_released or self._is_of_parent or self.lost.is_set():
+        if self._is_released or self._is_of_parent:
             return
         if steady_s() >= self._stop_at:
             self._lose_by_time()
@@ -136,23 +137,29 @@ class Held(Hold):
 
     def _raise_if_lost(self) -> None:
         if self._lost is not None:
-            self._notify_if_lost()
+            self._notify_from_caller()
             super()._raise_if_lost()
 
-    def _notify_if_lost(self) -> None:
-        if self._lost is None:
-            return
-        has_work_to_stop = not self._is_released  # read first, because `lost` may wake a thread that releases
+    def _notify_from_caller(self) -> None:
+        """Never runs `on_lost` in the caller's thread, which may hold a mutex that `on_lost` needs."""
         self.lost.set()
-        if has_work_to_stop:
-            self._call_on_lost_once(self._lost)
+        if self._pending_on_lost and not self._is_released:
+            with suppress(RuntimeError):  # no thread can start, so a timer or a reader of `lost` will call it
+                start_thread(ON_LOST_THREAD, self._call_on_lost_once, self._lost)
+
+    def _notify_if_lost(self) -> None:
+        if self._lost is None or self._is_released:
+            return
+        self.lost.set()
+        if self._pending_on_lost:
+            try:
+                start_thread(ON_LOST_THREAD, self._call_on_lost_once, self._lost)
+            except RuntimeError:  # no thread can start, as at the exit of Python 3.12
+                self._call_on_lost_once(self._lost)
 
     def _call_on_lost_once(self, loss: LockLost) -> None:
         try:
             on_lost = self._pending_on_lost.pop()
         except IndexError:
             return
-        try:
-            start_thread(ON_LOST_THREAD, on_lost, loss)
-        except RuntimeError:  # no thread can start, as at the exit of Python 3.12
-            on_lost(loss)
+        on_lost(loss)
