@@ -67,7 +67,7 @@ class Held(Hold):
 
     def downgrade(self) -> None:
         """Convert an exclusive hold into a shared one, which lets other readers in."""
-        with lock_calls.releasing(self.names):
+        with lock_calls.releasing(self.names), self._noting_loss():
             self._apply_downgrade(self._client._call(self._downgrade_request()))
 
     def release(self) -> None:
