@@ -109,6 +109,8 @@ class Topic:
     events: list[Event]
     lost: list[Event]
     faults: list[Event] = field(default_factory=list)
+    latency_samples: list[Event] = field(default_factory=list)
+    """The successful publishes of all topics, which show how fast each node was."""
     messages: dict[str, Message] = field(default_factory=dict)
     _of: dict[tuple[str, ...], list[Event]] = field(default_factory=dict)
 
@@ -135,7 +137,8 @@ class Topic:
     def unobserved_deliveries(self, until_ms: float) -> int:
         """Return how many deliveries may have happened without a client receiving them.
 
-        A consumer that disconnected counts only if a fault may have kept its node from requeueing the message.
+        A consumer that disconnected counts only if a fault may have kept its node from requeueing the message, or if
+        that node was too slow to requeue it before the delivery timed out.
         """
         return sum(int(one.values.get("max", 1)) for one in self._unobserved_consumes(until_ms))
 
@@ -152,7 +155,25 @@ class Topic:
 
     def _unobserved_consumes(self, until_ms: float) -> Iterator[Event]:
         unknown = (event for event in self.of("consume") if event.outcome == "unknown" and event.invoked_ms <= until_ms)
-        return (event for event in unknown if event.code != LEFT or self._overlaps_fault(event))
+        for event in unknown:
+            if event.code != LEFT or self._overlaps_fault(event) or self._may_have_timed_out(event, until_ms):
+                yield event
+
+    def _may_have_timed_out(self, consume: Event, until_ms: float) -> bool:
+        """Return whether a disconnected consumer's delivery may have timed out before its node requeued it.
+
+        A requeue takes one call to Redis. So a publish that was in flight on that node at the disconnect must have
+        lasted longer than the visibility timeout.
+        """
+        visibility_ms = consume.values.get("visibility_ms", float("inf"))
+        if until_ms < consume.invoked_ms + visibility_ms:
+            return False
+        return any(
+            request.completed_ms - request.invoked_ms > visibility_ms
+            and request.node == consume.node
+            and request.invoked_ms <= consume.completed_ms <= request.completed_ms
+            for request in self.latency_samples
+        )
 
     def _overlaps_fault(self, one: Event) -> bool:
         return any(
@@ -198,10 +219,11 @@ def _read(history: History) -> Iterator[Topic]:
     operations = ("publish", "consume", "ack", "nack", "bury", "extend", "redrive", "settings", "schedule")
     of_jobs = ("find", "cancel", "heartbeat")
     lost, faults = losses(history), select(history, NEMESIS)
+    latency_samples = select(history, "publish", outcome="ok")
     for name, events in by_target(select(history, *operations, *of_jobs)).items():
         if name.partition("/")[0] in LINKED_TOPICS:
             continue
-        topic = Topic(name, events, lost, faults)
+        topic = Topic(name, events, lost, faults, latency_samples)
         for event in events:
             if "id" in event.values and event.operation not in of_jobs:
                 _note(topic.messages.setdefault(str(event.values["id"]), Message(str(event.values["id"]))), event)

@@ -48,6 +48,14 @@ def test_a_message_whose_ttl_passed_in_flight_expires(run: Runner) -> None:
     assert (run.counts(), run.counted()["expired"]) == ((0, 0, 0), 1)
 
 
+def test_undeliver_after_the_visibility_timeout_leaves_the_attempt_counted(run: Runner) -> None:
+    run.publish("a")
+    receipt = run.receipt(visibility_ms=ONE_SECOND)
+    run.pass_time(ONE_SECOND + 1)
+    assert run.undeliver(receipt) == 0
+    assert [delivery.attempt for delivery in run.consume()] == [2]
+
+
 def test_a_retry_after_undeliver_consumes_again(run: Runner) -> None:
     run.publish("a", "b")
     (lost,) = run.consume(request_id="r1")
