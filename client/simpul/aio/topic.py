@@ -2,32 +2,120 @@
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Callable, Coroutine, Iterable, Mapping
 from datetime import datetime, tzinfo
 from typing import Any, Unpack, overload
 
-from simpul.aio.message import AsyncMessage
+from simpul.aio.atomic import AsyncAtomic
+from simpul.aio.base_client import AsyncBaseClient
 from simpul.aio.topic_admin import AsyncTopicAdmin
 from simpul.api_types import CONSUME_WAIT_S_MAX, Delivery, OutgoingMessage
 from simpul.common.argument_names import explains_arguments
 from simpul.common.decorator_order import registered_by
 from simpul.common.function_checks import require_async, require_handler
 from simpul.common.owner import task_owner
-from simpul.common.payload import Data
+from simpul.common.payload import Data, encode
 from simpul.common.require_list import require_list, require_values
 from simpul.common.seconds import Seconds, require_seconds, seconds_to_wait, to_seconds
-from simpul.errors import TopicFull
+from simpul.errors import AlreadyAcked, TopicFull
 from simpul.queue import schedules, settling, topic_admin
-from simpul.queue.message import fetching
+from simpul.queue.failure import Failure
+from simpul.queue.message import Delivered, cancelled, fetching
 from simpul.queue.publish_options import PublishOptions, checked, outgoing, takes_publish_options
 from simpul.queue.publishing import Published, publish_all
 from simpul.queue.schedules import Missed, Schedule
+from simpul.queue.settling import send, settle
+from simpul.queue.topic_admin import Found, Peeked  # noqa: F401 - were here in 0.12.0
 from simpul.queue.topic_settings import TopicSettings
+from simpul.queue.topic_status import TopicStatus  # noqa: F401 - was here in 0.12.0
 from simpul.worker.duplicate_ids import warn_of_duplicates
 from simpul.worker.family_job import current_family_job
 from simpul.worker.registration import BulkOptions, RegisteredWorker, WorkerOptions, options_of, register
 
-__all__ = ["AsyncMessage", "AsyncTopic"]
+
+@explains_arguments
+class AsyncMessage(Delivered[Data]):
+    """A message that was delivered to this program. Acknowledge it when its work is done; otherwise it is delivered
+    again.
+    """
+
+    def __init__(
+        self, client: AsyncBaseClient, topic: str, subscription: str | None, delivery: Delivery, kind: type[Data] | None
+    ) -> None:
+        super().__init__(topic, subscription, delivery, kind)
+        self._client = client
+
+    async def ack(self, result: Any = None) -> None:
+        """Acknowledge the message: its work is done, and it is not delivered again. If it is kept, so is `result`.
+
+        Raises ReceiptExpired or ReceiptSuperseded if the work took too long. Then the message is or was delivered
+        again.
+        """
+        try:
+            await self._client._run(
+                settle([self], send(settling.ack(self, None if result is None else encode(result))))
+            )
+        except AlreadyAcked as error:
+            if not error.is_repeat:
+                raise
+            self._mark_settled()
+
+    async def nack(
+        self,
+        delay: Seconds | None = None,
+        *,
+        error: str | None = None,
+        count_attempt: bool = True,
+        traceback: str | None = None,
+    ) -> None:
+        """Requeue the message. It is delivered again after `delay` seconds, or after the back-off of its topic.
+
+        `error` describes what went wrong. Up to 2 000 characters are kept with the message, also when it becomes a dead
+        letter. A dead letter keeps the end of the `traceback`, too. With `count_attempt=False`, this delivery does not
+        count towards the topic's `max_deliveries`.
+        """
+        await self._fail(
+            Failure(
+                error or "", traceback, delay=to_seconds(delay), count_attempt=count_attempt, exception=sys.exception()
+            )
+        )
+
+    async def extend(self, visibility: Seconds, *, progress: Any = None) -> None:
+        """Keep the message hidden from other consumers for at least `visibility` seconds from now. Use `nack` to
+        requeue it.
+
+        `progress` is a value that `find` and the console show. Raises JobCancelled if the message is cancelled: stop
+        its work, and call `nack`.
+        """
+        request = settling.extend(self, to_seconds(visibility), None if progress is None else encode(progress))
+        if settling.is_cancelling((await self._client._call(request)).body):
+            raise cancelled(self)
+
+    async def bury(self, reason: str = "buried", *, traceback: str | None = None) -> None:
+        """Make the message a dead letter, with this reason and the end of the `traceback`."""
+        await self._fail(Failure(reason, traceback, is_rejected=True, exception=sys.exception()))
+
+    def finish(self) -> AsyncAtomic:
+        """Acknowledge the message and store the results of its work in one step, or do neither.
+
+            async with message.finish() as done:
+                done.publish("{shop}:mail", {"to": "a@b.c"})
+                done.put("{shop}:state", "paid")
+                done.increment("{shop}:sold", 3)
+
+        The step runs at the end of the block. The names of the topic, of other topics and of keys must have the same
+        part in braces. This does not work for messages of a subscription. Raises OperationRefused if this delivery is
+        no longer valid; then nothing is done.
+        """
+        group = AsyncAtomic(self._client)
+        group.ack(self)
+        return group
+
+    async def _fail(self, failure: Failure) -> None:
+        reply = await self._client._run(settle([self], send(settling.nack(self, failure))))
+        settling.log_if_dead(self, failure, reply.body)
+
 
 Handler = Callable[[AsyncMessage[Data]], Coroutine[Any, Any, Any]]
 """A function that handles messages."""

@@ -148,18 +148,13 @@ class Delivered(Generic[Data]):
         self._kind = kind
         self._data: Any = None
         self._is_decoded = False
-        self._is_settled = False
+        self.is_settled = False
+        """Whether this program has already acknowledged the message or requeued it."""
         self._delivery = delivery
 
-    @property
-    def is_settled(self) -> bool:
-        """Whether this program has already acknowledged the message or requeued it."""
-        return self._is_settled
-
-    @is_settled.setter
-    def is_settled(self, is_settled: bool) -> None:
-        self._is_settled = is_settled
-        if is_settled and (attempt := self._attempt()):
+    def _mark_settled(self) -> None:
+        self.is_settled = True
+        if attempt := self._attempt():
             attempt.report_settled()
 
     @property
@@ -309,7 +304,7 @@ class Attempt:
         """Called when `message` is settled. In a bulk call, it has the receipt of the first member."""
         if self.members:
             self.members[0].ending = self.ending
-            self.members[0].message.is_settled = True
+            self.members[0].message._mark_settled()
 
     def report_wait(self, topic: str | None) -> None:
         """The function waits for a job that is ready in this topic, or no longer does."""
