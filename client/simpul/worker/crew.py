@@ -39,15 +39,18 @@ class Crew(NamedTuple):
 
 
 @asynccontextmanager
-async def running_services(sender: Sender, workers: Sequence[RegisteredWorker]) -> AsyncIterator[None]:
-    """Declares the schedules of the workers' tasks, and runs the outbox relays of the client with which they were
-    registered. `sender` sends the requests.
+async def running_services(crew: Crew) -> AsyncIterator[None]:
+    """Declares the schedules of the workers' tasks, checks the settings of their topics, and runs the outbox relays of
+    the client with which they were registered.
     """
+    sender, workers = crew.client, crew.workers
     topics = sorted({worker.topic.name for worker in workers})
     async with AsyncExitStack() as stack:
         for relay in workers[0].relays if workers else ():
             await stack.enter_async_context(relay.running(sender, topics))
-        flows = (task_schedules.maintain, start_checks.compare_visibility, start_checks.compare_bulk_size)
+        flows = [task_schedules.maintain, start_checks.compare_visibility, start_checks.compare_bulk_size]
+        if crew.processes is None and crew.concurrency is None:
+            flows.append(start_checks.compare_task_concurrencies)
         background = [asyncio.create_task(sender._run(flow(worker))) for flow in flows for worker in workers]
         try:
             yield
@@ -105,7 +108,10 @@ async def run_crews(
     for crew in crews:
         for worker in crew.workers:
             start_checks.warn_of_other_clients(worker)
-            start_checks.compare_concurrency(worker, crew.processes, crew.concurrency)
+            if crew.processes is not None:
+                start_checks.log_overridden_concurrency(worker, "--processes", crew.processes)
+            elif crew.concurrency is not None:
+                start_checks.log_overridden_concurrency(worker, "--concurrency", crew.concurrency)
     with _stopped_by_signal() if stop is None else nullcontext(stop) as stopping:
         _log.info("waiting for messages of %s", ", ".join(topics))
         # In a task of its own, the clean-up is outside of the caller's cancel scopes.
@@ -147,7 +153,7 @@ async def _run(crews: Sequence[Crew], health: Health, stop: asyncio.Event, optio
     async with AsyncExitStack() as stack:
         workers = list[Worker]()
         for crew in crews:
-            await stack.enter_async_context(running_services(crew.client, crew.workers))
+            await stack.enter_async_context(running_services(crew))
             for heartbeat in heartbeats_for(crew.client, crew.workers, health):
                 workers += await _workers_of(crew, heartbeat, health, stop, stack)
         await _run_workers(workers, health, stop, options, stack)

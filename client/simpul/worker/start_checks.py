@@ -66,14 +66,16 @@ def _location(function: object) -> str:
     return f"{os.path.normpath(code.co_filename)}:{code.co_firstlineno}" if code else type(function).__name__
 
 
-def compare_concurrency(worker: RegisteredWorker, processes: int | None, concurrency: int | None) -> None:
-    """Logs each explicit `concurrency` that does not apply. The arguments are the options of `simpul worker`."""
-    topic = worker.topic
-    flag, override = ("--processes", processes) if processes else ("--concurrency", concurrency)
-    slots = worker.options.concurrency
-    at_once = min(slots, worker.client._declared.value(topic, "concurrency") or slots)
-    for function, named in _named_concurrencies(worker).items():
-        if override is None and named < at_once:
+def compare_task_concurrencies(worker: RegisteredWorker) -> Flow[None]:
+    """Warns of each task whose explicit `concurrency` is exceeded, because another task of its topic has more."""
+    topic, slots = worker.topic, worker.options.concurrency
+    concurrencies = _named_concurrencies(worker)
+    if all(named >= slots for named in concurrencies.values()):
+        return
+    limit = yield from _topic_concurrency(worker)
+    at_once = min(slots, limit or slots)
+    for function, named in concurrencies.items():
+        if named < at_once:
             warn_once(
                 (topic.name, function),
                 "%s: %s has concurrency=%d, but up to %d of its jobs run at once, because the tasks of a topic share "
@@ -83,7 +85,13 @@ def compare_concurrency(worker: RegisteredWorker, processes: int | None, concurr
                 named,
                 at_once,
             )
-        elif override is not None and named != override:
+
+
+def log_overridden_concurrency(worker: RegisteredWorker, flag: str, override: int) -> None:
+    """Logs each explicit `concurrency` that an option of `simpul worker` replaces."""
+    topic = worker.topic
+    for function, named in _named_concurrencies(worker).items():
+        if named != override:
             _log.info(
                 "%s: %s has concurrency=%d, but %s %d overrides that. For a limit that always holds, use "
                 "topic(name, concurrency=...).",
@@ -123,12 +131,7 @@ def compare_bulk_size(worker: RegisteredWorker) -> Flow[None]:
     topic, bulk = worker.topic, worker.options.bulk
     if bulk is None:
         return
-    declared = worker.client._declared
-    if declared.is_named(topic, "concurrency"):
-        limit = declared.value(topic, "concurrency")
-    else:
-        settings = yield from _stored_settings(worker)
-        limit = settings.get("concurrency")
+    limit = yield from _topic_concurrency(worker)
     if limit and limit < bulk.max:
         warn_once(
             (topic.name, topic.subscription),
@@ -138,6 +141,16 @@ def compare_bulk_size(worker: RegisteredWorker) -> Flow[None]:
             limit,
             bulk.max,
         )
+
+
+def _topic_concurrency(worker: RegisteredWorker) -> Flow[int | None]:
+    """The topic's limit of messages in flight. A declared value is about to replace the stored one."""
+    declared = worker.client._declared
+    if declared.is_named(worker.topic, "concurrency"):
+        limit: int | None = declared.value(worker.topic, "concurrency")
+        return limit
+    settings = yield from _stored_settings(worker)
+    return settings.get("concurrency")
 
 
 def _stored_settings(worker: RegisteredWorker) -> Flow[TopicSettings]:
