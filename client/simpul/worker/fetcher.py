@@ -55,7 +55,7 @@ class Fetcher:
             await self._client._send_settings(self._topic)
             self._pending = self._pending or _PendingFetch(max_messages, new_request_id(), steady_s())
             wait_s = WAIT_S if self._health.is_ok(self) else _FIRST_WAIT_S
-            fetched = await self._request(self._pending, min(wait_s, self._subscription.longest_wait_s))
+            fetched = await self._request(self._pending, wait_s)
         except SimpulError as error:
             self.error = error
             self._subscription.on_error(error)
@@ -85,7 +85,7 @@ class Fetcher:
         request = message.consuming(
             self._topic, self._consumer, pending.max_messages, wait_s, visibility, request_id=pending.request_id
         )
-        request = request.with_reused_id(visibility)
+        request = self._subscription.limit_wait(request).with_reused_id(visibility)
         try:
             reply = await self._client._call(request if wait_s else request.as_optional())
         except SimpulError as error:

@@ -11,10 +11,13 @@ import math
 from http import HTTPStatus
 from typing import Literal
 
+from msgspec.structs import replace
+
 from simpul.common.clock import steady_s
 from simpul.error import NoAnswer, SimpulError
 from simpul.errors import SubscriptionUnknown
 from simpul.queue.message import Source
+from simpul.transport.call import Call
 from simpul.worker.sender import Sender
 
 _State = Literal["served", "fetching", "expired", "removed"]
@@ -35,10 +38,21 @@ class TemporarySubscription:
     def _idle_s(self) -> float:
         return self._client._declared.idle_of(self._source) or math.inf
 
-    @property
-    def longest_wait_s(self) -> float:
-        """A fetch hides its retries. With a wait well below `idle`, only an outage makes it last that long."""
-        return self._idle_s / 2
+    def limit_wait(self, request: Call) -> Call:
+        """Lets all attempts of a fetch wait for half of `idle` together, so only an outage makes it last for `idle`."""
+        with_wait, idle_s = request.with_wait, self._idle_s
+        if with_wait is None or idle_s == math.inf:
+            return request
+        waits_until = steady_s() + idle_s / 2
+
+        def left_of(wait_s: float) -> float:
+            return max(0, min(wait_s, waits_until - steady_s()))
+
+        def limited(wait_s: float) -> Call:
+            attempt = with_wait(left_of(wait_s))
+            return replace(attempt, with_wait=limited, amended_body=lambda: with_wait(left_of(wait_s)).body)
+
+        return limited(request.waits_s)
 
     async def before_fetch(self) -> None:
         """Raises SimpulError if an expired subscription cannot be restored yet."""

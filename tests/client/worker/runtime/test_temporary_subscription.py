@@ -1,5 +1,6 @@
 """A worker whose temporary subscription ends, in an outage or by an operator's command."""
 
+import re
 from urllib.parse import urlsplit
 
 import pytest
@@ -73,3 +74,35 @@ async def test_unsubscribe_in_a_short_outage_is_never_undone(sp, name, proxy, mo
         for _ in range(3):
             await until(lambda last=fetcher.error: fetcher.error is not last, "another fetch")
         assert not topic.status().subscriptions
+
+
+async def test_retry_after_a_short_outage_does_not_restart_the_wait(sp, name, proxy, monkeypatch):
+    """Otherwise a served fetch could last for `idle`, and an unsubscribe would look like an expiry."""
+    waits_ms = []
+
+    async def record_wait(chunk, rest):
+        if b'"visibility_ms"' in chunk:
+            waits_ms.extend(map(int, re.findall(rb'"wait_ms":(\d+)', chunk)))
+        return chunk
+
+    monkeypatch.setattr(proxy, "edit_request", record_wait)
+    monkeypatch.setattr("simpul.worker.fetcher.WAIT_S", 60)
+    client, _, _ = await subscribed(proxy, sp.topic(name()), idle=120)
+    async with workers_of(client):
+        await until(lambda: max(waits_ms, default=0) > 1000, "a long wait")
+        waits_ms.clear()
+        monkeypatch.setattr("simpul.worker.temporary_subscription.steady_s", lambda: steady_s() + 30)
+        proxy.drop()
+        await until(lambda: waits_ms, "the retry")
+    assert waits_ms[0] <= 30_000
+
+
+async def test_client_forgets_old_temporary_subscriptions_without_a_worker(sp, name, proxy, monkeypatch):
+    monkeypatch.setattr("simpul.queue.declarations._TEMPORARY_MAX", 1)
+    topic = sp.topic(name())
+    client, _, received = await subscribed(proxy, topic, idle=600)
+    async with workers_of(client):
+        await until(lambda: received, "the message")
+        for visitor in "abc":
+            await client.topic(topic.name).subscribe(visitor, idle=600)
+    assert [subscription for _, subscription in client._declared._idle_s] == ["live", "c"]
