@@ -292,6 +292,5 @@ class _RetryPolicy:
             self.due_at.append(clock.steady_s() + pause_s)
 
     def is_raised(self, attempt: Attempt, error: Exception) -> bool:
-        return (
-            not self.retry and error is not attempt.interruption and not isinstance(error, (Retry, Reject, AlreadyDone))
-        )
+        is_intended = error is attempt.interruption or isinstance(error, (Retry, Reject, AlreadyDone))
+        return not self.retry and not is_intended
