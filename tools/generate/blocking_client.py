@@ -66,5 +66,5 @@ def _without_parentheses(text: str) -> str:
 
 FILES = {
     f"client/simpul/blocking/{name}.py": partial(_blocking_module, name)
-    for name in ("atomic", "cache_client", "cached", "client", "lock", "message", "task", "topic", "topic_admin")
+    for name in ("atomic", "cache_client", "cached", "client", "lock", "task", "topic", "topic_admin")
 }

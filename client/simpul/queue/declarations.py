@@ -30,6 +30,8 @@ _LAST_EMPTYING = Call("/cluster/emptied", b"", is_optional=True, is_background=T
 _READINESS = Call("/readyz", b"", is_optional=True, is_background=True)
 _EMPTIED = ("is empty", "was emptied", "lost keys in")
 """How release 0.1.0 describes a data loss that was more than a rollback."""
+_TEMPORARY_MAX = 1000
+"""How many temporary subscriptions are remembered. A server may make one for each connection, and let it expire."""
 _log = logging.getLogger("simpul")
 
 _Queue = tuple[str, str | None]
@@ -97,6 +99,7 @@ class Declarations:
         """The `idle` of each temporary subscription. Only its worker restores it."""
         self._paused: set[tuple[str, str]] = set()
         """The topics and names of the schedules that this program has paused."""
+        self._with_worker: set[_Queue] = set()
 
     # -- settings
 
@@ -169,9 +172,15 @@ class Declarations:
     def subscribe_temporarily(self, topic: str, subscription: str, idle_s: float) -> Flow[None]:
         yield from topic_admin.subscribe(topic, subscription, idle_s)
         self._idle_s[topic, subscription] = idle_s
+        for oldest in list(self._idle_s)[:-_TEMPORARY_MAX]:
+            if oldest not in self._with_worker:
+                self._idle_s.pop(oldest, None)
 
     def idle_of(self, source: Source) -> float | None:
-        return self._idle_s.get((source.name, source.subscription))
+        """The `idle` of a worker's subscription, which is remembered from now on."""
+        queue = source.name, source.subscription
+        self._with_worker.add(queue)
+        return self._idle_s.get(queue)
 
     def resubscribe(self, source: Source) -> Flow[bool]:
         """Restores a temporary subscription and its settings. Returns False if this program has unsubscribed."""

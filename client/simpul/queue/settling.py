@@ -60,7 +60,7 @@ def settle(
             yield from flush_progress(attempt)
     if has_ended(response := (yield from requests)):
         for message in messages:
-            message.is_settled = True
+            message._mark_settled()
     return response
 
 
