@@ -25,6 +25,14 @@ const registry = shared<Registry>("unhandledRejections", () => ({
   isListening: false,
 }));
 
+/** A copy of 0.12.0 adds a listener unless this key exists. Two listeners would leave rejections to each other. */
+const harmlessErrors = shared("unawaitedErrors", () => ({
+  set(error: Error, report: () => void): void {
+    listen();
+    registry.harmless.set(error, report);
+  },
+}));
+
 /** The errors of the steps, waits and children of one run. The job may await a call long after it has failed. */
 export class CallErrors {
   private readonly errors = new Set<unknown>();
@@ -89,8 +97,7 @@ export class CallErrors {
 
 /** Calls `report` if `error` becomes an unhandled rejection, which then ends neither the process nor the attempt. */
 export function reportIfUnawaited(error: Error, report: () => void): void {
-  listen();
-  registry.harmless.set(error, report);
+  harmlessErrors.set(error, report);
 }
 
 /** Lets a job log its name if its code ends the process. A monitor does not change what Node does. */
@@ -105,9 +112,22 @@ export function monitorCrashes(): void {
 function listen(): void {
   if (registry.isListening) return;
   registry.isListening = true;
-  // It comes first, so that it still sees a listener that the program has added with `once`.
+  prependRejectionListener();
+  process.on("rejectionHandled", onRejectionHandled);
+}
+
+/** It comes first, so that it still sees a listener that the program has added with `once`. */
+function prependRejectionListener(): void {
+  if (process.listeners("unhandledRejection").includes(onUnhandledRejection)) return;
   process.prependListener("unhandledRejection", onUnhandledRejection);
-  process.on("rejectionHandled", (promise) => registry.owners.get(promise)?.onHandled(promise));
+}
+
+function onRejectionHandled(promise: Promise<unknown>): void {
+  const owner = registry.owners.get(promise);
+  if (owner) return owner.onHandled(promise);
+  if (process.listenerCount("rejectionHandled") > 1 || process.versions.bun) return;
+  // Node emits this warning only if the event has no listener. Bun does not emit it.
+  process.emitWarning("Promise rejection was handled asynchronously", "PromiseRejectionHandledWarning");
 }
 
 function onUnhandledRejection(reason: unknown, promise: Promise<unknown>): void {
@@ -116,10 +136,14 @@ function onUnhandledRejection(reason: unknown, promise: Promise<unknown>): void 
   const owner = ownerOf(promise, reason);
   if (owner && !programHandlesRejections()) return owner.onUnhandled(promise, reason);
   if (process.listenerCount("unhandledRejection") > 1) return;
-  // Node must treat any other rejection as it would without a listener.
+  // If the listener were removed now, Node would raise the other rejections of this tick before this one.
+  process.nextTick(rejectWithoutListener, reason);
+}
+
+function rejectWithoutListener(reason: unknown): void {
   process.off("unhandledRejection", onUnhandledRejection);
   void Promise.reject(reason as Error);
-  setImmediate(() => process.prependListener("unhandledRejection", onUnhandledRejection));
+  setImmediate(prependRejectionListener);
 }
 
 /** The steps of several jobs may throw the same value, so the promise and its async context decide first. */
