@@ -201,3 +201,31 @@ test("an incomplete or asynchronous transformer is refused", async (t) => {
   const { tasks } = program(t, { serialize: async (value) => value, deserialize: echo });
   await assert.rejects(tasks.enqueue("echo", [1]), /Promise/);
 });
+
+test("an unawaited send has the data of the moment of its call, and close waits for it", async (t) => {
+  const { sp, tasks } = program(t, superjson);
+  const jobs = [await tasks.enqueue("run", []), await program(t).tasks.enqueue("run", [])];
+  const items = [DATE];
+  const sent = [];
+  for (const { topic, id } of jobs) {
+    const sending = sp.job(topic, id).send("items", items);
+    void sending.then((isStored) => sent.push(isStored));
+  }
+  items.length = 0;
+  await sp.close();
+  await new Promise(setImmediate);
+  const sentAtClose = [...sent];
+  tasks.worker({ run: () => currentJob().receive("items") });
+  assert.deepEqual(await Promise.all(jobs.map((job) => job.result())), [[DATE], [DATE.toJSON()]]);
+  assert.deepEqual(sentAtClose, [true, true]);
+});
+
+test("a signal stays readable after a plain producer has coalesced into its job", async (t) => {
+  const { tasks } = program(t, superjson);
+  const options = { key: "order", coalesce: true };
+  const job = await tasks.enqueue("run", ["first"], options);
+  await job.signal("go", { approved: true });
+  await program(t).tasks.enqueue("run", ["second"], options);
+  tasks.worker({ run: async (value) => [value, await currentJob().waitFor("go")] });
+  assert.deepEqual(await job.result(), ["second", { approved: true }]);
+});

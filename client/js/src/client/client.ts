@@ -230,11 +230,11 @@ export class Simpul {
    * or a lock throw `client_closed`. The client can be used again.
    */
   async close(options?: StopOptions): Promise<void> {
-    const { workers, declarations, publishers, transport, log } = this.context;
+    const { workers, declarations, publishers, pendingSignals, transport, log } = this.context;
     const timeoutMs = stopTimeout(options, log);
     await Promise.all([...workers].map((worker) => worker.stop({ timeoutMs })));
     declarations.close();
-    await Promise.all([publishers.flush(), this.cacheContext.drain()]);
+    await Promise.all([publishers.flush(), this.cacheContext.drain(), Promise.allSettled(pendingSignals)]);
     await transport.close();
     this.onClose.forEach((stop) => stop());
   }

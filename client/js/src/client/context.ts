@@ -19,6 +19,8 @@ export class Context {
   readonly hooks = new Hooks();
   /** By topic. */
   readonly transformers = new Map<string, Transformer>();
+  /** With a transformer, a signal takes two requests. `close` waits for both. */
+  readonly pendingSignals = new Set<Promise<unknown>>();
   readonly workers = new Set<{ stop(options: { timeoutMs?: number }): Promise<void> }>();
   readonly dispatchers = new Set<BurstWorker>();
   readonly publishers: Publishers;

@@ -1,9 +1,9 @@
 /** A job: a message whose outcome can be queried. */
 
-import type { Schemas } from "../common/api";
+import type { Answer, Schemas } from "../common/api";
 import { now } from "../common/clock";
 import { asSimpulError, clientClosed, explainOldNodes, JobFailed, SimpulError } from "../common/errors";
-import { isSimple } from "../common/json";
+import { isSimple, toJson } from "../common/json";
 import { newRequestId } from "../common/names";
 import { checkOptions } from "../common/options";
 import { logHints } from "../queue/hints";
@@ -65,9 +65,7 @@ export class Job<Result = unknown> {
    * an earlier signal of this name, its wait has timed out, or it has ended.
    */
   async signal(name: string, data: unknown = null): Promise<boolean> {
-    const stored = this.#transformer ? await this.encodeSignal(data) : data;
-    const request = { topic: this.topic, id: this.id, name, data: stored, request_id: newRequestId() };
-    const response = await this.#context.transport.post("/queue/signal", request);
+    const response = await this.postSignal({ name }, data);
     logHints(this.#context.log, "signal", response);
     return response.outcome === "stored";
   }
@@ -78,15 +76,7 @@ export class Job<Result = unknown> {
    */
   async send(name: string, data: unknown = null): Promise<boolean> {
     noteSend(name);
-    const request = {
-      topic: this.topic,
-      id: this.id,
-      name: queueName(name),
-      data: this.#transformer ? await this.encodeSignal(data) : data,
-      numbered: true,
-      request_id: newRequestId(),
-    };
-    const response = this.#context.transport.post("/queue/signal", request);
+    const response = this.postSignal({ name: queueName(name), numbered: true }, data);
     return (await response.catch(explainOldNodes("Job.send()", "0.11.0"))).outcome === "stored";
   }
 
@@ -94,17 +84,32 @@ export class Job<Result = unknown> {
     return this.#context.transformers.get(this.topic);
   }
 
+  private postSignal(fields: { name: string; numbered?: boolean }, data: unknown): Promise<Answer<"/queue/signal">> {
+    const { transport, pendingSignals } = this.#context;
+    const request = { topic: this.topic, id: this.id, ...fields, request_id: newRequestId() };
+    const post = (stored: unknown) => transport.post("/queue/signal", { ...request, data: stored });
+    if (!this.#transformer) return post(data);
+    const response = this.encodeSignal(data).then(post);
+    pendingSignals.add(response);
+    return response.finally(() => pendingSignals.delete(response));
+  }
+
   /** Only the cluster knows whether the job is plain: even `enqueue` may have returned an older job with its id. */
   private async encodeSignal(data: unknown): Promise<unknown> {
+    // Copied now, because the caller may change its data later.
+    const json = toJson(wrap(this.#transformer, data), this.#context.log, `A signal to a job of ${this.topic}`);
+    const wrapped: unknown = JSON.parse(json);
+    const plain = () => unwrap(this.#transformer, wrapped, this.topic);
+    const isJson = isSimple(data);
     try {
       const { message } = await this.status();
-      if (!isTransformedJob(message.data)) return data;
+      if (!isTransformedJob(message.data)) return plain();
     } catch (error) {
       const { status } = asSimpulError(error);
-      if (status === 403 && isSimple(data)) return data; // the key may only publish, and every job reads plain JSON
+      if (status === 403 && isJson) return plain(); // the key may only publish, and every job reads plain JSON
       if (status !== 404) throw error; // the signal's own response reports a missing job
     }
-    return wrap(this.#transformer, data);
+    return wrapped;
   }
 
   private resultOf({ message, result = null }: JobStatus): unknown {

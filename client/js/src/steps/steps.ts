@@ -184,6 +184,14 @@ export class Steps {
     return isTransformedJob(message.data) ? unwrap(transformer, stored, message.topic) : stored;
   }
 
+  /** A plain job has a wrapped signal if a plain producer has coalesced into it since that signal was sent. */
+  private readSignal(name: string): unknown {
+    const stored = this.journal.signalData(name);
+    const { topic } = this.run.owner.message;
+    const transformer = this.run.settings.transformers.get(topic);
+    return transformer ? unwrap(transformer, stored, topic) : this.unwrap(stored);
+  }
+
   /** A stored value that this worker's transformer cannot read must not undo a saga. */
   private readOrMisfit<Value>(read: () => Value): Value | Promise<never> {
     try {
@@ -292,7 +300,7 @@ export class Steps {
     const { state, signal = name } = await this.joinWait({ name, kind: "wait", signals, duration_ms });
     if (state === "received") {
       if (!isReceive(name)) this.warnIfReceivedBefore(name, signal);
-      return this.readOrMisfit(() => ({ name: signal, data: this.unwrap(this.journal.signalData(signal)) }));
+      return this.readOrMisfit(() => ({ name: signal, data: this.readSignal(signal) }));
     }
     const missed = this.signalQueues.otherForm(this.journal, name, signals);
     if (missed) this.pitfalls.onOtherForm(missed);
