@@ -185,3 +185,27 @@ test("bulkWorker refuses invalid options", (t) => {
     assert.throws(() => topic.bulkWorker(() => {}, options), new RegExp(`^TypeError: ${Object.keys(options)}`));
   }
 });
+
+test("nack takes the error that the function has caught", async (t) => {
+  const { topic, start, reaches } = await backlog(t, 1, { max_deliveries: 1 });
+  start(([message]) => message.nack({ error: new RangeError("too long") }));
+  await reaches({ dead: 1 });
+  assert.match(JSON.stringify(await topic.peek("dead")), /RangeError: too long/);
+});
+
+test("the list of workers has a bulk worker's concurrency in messages", async (t) => {
+  const { sp, topic, start } = await backlog(t, 0);
+  start(undefined, { max: 5, concurrency: 2 });
+  const listed = async () => (await sp.workers(topic.name))[0]?.concurrency;
+  await until(listed);
+  assert.equal(await listed(), 10);
+});
+
+test("a message on its last delivery after a timeout runs alone, and does not linger", async (t) => {
+  const { sp, topic, start, reaches } = await backlog(t, 2, { backoff_ms: 1 });
+  await sp.call("/queue/consume", { topic: topic.name, max: 2, visibility_ms: 100 });
+  const seen = [];
+  start(async ({ length }) => seen.push([length, (await topic.counts()).inflight]), { concurrency: 2 });
+  await reaches({});
+  assert.deepEqual(seen, Array(2).fill([1, 1]));
+});

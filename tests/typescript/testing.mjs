@@ -98,3 +98,18 @@ test("idle with throwOnFailure ignores Retry, cancels and retried steps", async 
   tasks.worker(functions);
   await assert.doesNotReject(server.idle("expected", { throwOnFailure: true }));
 });
+
+test("idle with throwOnFailure throws a bulk worker's error once, and ignores nack and bury", async (t) => {
+  const topic = client(t, { urls: server.url }).sp.topic("bulk");
+  await topic.configure({ max_deliveries: 1 });
+  await topic.publishMany(["bury", "nack", "good", "poison"].map((data) => ({ data })));
+  topic.bulkWorker((messages) => {
+    for (const { data, bury, nack } of messages) {
+      if (data === "bury") bury("invalid");
+      if (data === "nack") nack();
+      if (data === "poison") throw new Error("poison");
+    }
+  });
+  await assert.rejects(server.idle("bulk", { throwOnFailure: true }), /poison/);
+  await server.idle("bulk", { throwOnFailure: true });
+});

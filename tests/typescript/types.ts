@@ -119,3 +119,15 @@ export async function resetRateLimitIsBothBooleanAndVoid(sp: Simpul): Promise<vo
   const found: boolean = await stub.resetRateLimit("login", { perMs: 1000 });
   if (found) return sp.resetRateLimit("login", { perMs: 1000 });
 }
+
+export function bulkMessagesHaveTheTypeOfTheirTopic(sp: Simpul): void {
+  sp.topic<Row>("rows").bulkWorker(([message]) => {
+    same<typeof message.data, Row>(true);
+    try {
+      // @ts-expect-error: a bulk worker has no steps
+      message.step("insert", () => 1);
+    } catch (error) {
+      message.nack({ error });
+    }
+  });
+}

@@ -60,7 +60,7 @@ export interface TestServer extends AsyncDisposable {
   /**
    * Resolves when no message of the topic is ready or running: each has ended, sleeps, or waits. It needs a worker.
    * With `throwOnFailure`, it then throws the first unreported error of this process's workers for the topic.
-   * `Retry`, cancels and retried steps do not count.
+   * `Retry`, `nack`, `bury`, cancels and retried steps do not count.
    */
   idle(topic: string, options?: { subscription?: string; throwOnFailure?: boolean }): Promise<void>;
   /** Stops the node and its Redis, and deletes their data. This also happens when the process ends. */

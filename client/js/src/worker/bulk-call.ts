@@ -1,5 +1,6 @@
 /** One call of a bulk worker's function. It runs as one delivery, but its members are extended and settled singly. */
 
+import { errorSummary } from "../common/error-text";
 import { Reject, Retry } from "../common/errors";
 import { checkOptions } from "../common/options";
 import type { WorkerRequests } from "../queue/worker-requests";
@@ -12,6 +13,8 @@ const NO_LEASE = { flushProgress: () => undefined };
 /** What a function has thrown, which may be any value. */
 export interface Failure {
   error: unknown;
+  /** Whether the function has called `nack` or `bury` instead of throwing. */
+  isDeliberate?: boolean;
 }
 
 /** @internal */
@@ -59,7 +62,7 @@ export class BulkCall extends Delivery {
   private messageOf(member: Delivery): BulkMessage {
     const { topic, id, data, attempt, key, headers, receipt } = member.message;
     const decide = (error: Error) => {
-      if (!this.decisions.has(member)) this.decisions.set(member, { error });
+      if (!this.decisions.has(member)) this.decisions.set(member, { error, isDeliberate: true });
     };
     return {
       topic,
@@ -74,7 +77,8 @@ export class BulkCall extends Delivery {
       nack(options = {}) {
         checkOptions(options, ["delayMs", "countAttempt", "error"]);
         const { error, ...retry } = options;
-        decide(new Retry(error, retry));
+        const reason = error === undefined ? undefined : errorSummary(error);
+        decide(new Retry(reason, retry));
       },
       bury: (reason) => decide(new Reject(reason)),
     };

@@ -38,6 +38,8 @@ const BLOCKED_MS = 100;
 const STALLED_AFTER = 1 / 6;
 /** Fetching pauses while this many finished deliveries are not settled yet. */
 const UNSETTLED_MAX = 2_000;
+/** The most concurrent messages that a heartbeat may report. */
+const CONCURRENCY_MAX = 1_000_000;
 
 export interface DispatcherSettings extends RunSettings {
   name: string;
@@ -96,7 +98,7 @@ export class Dispatcher {
     const { name, concurrency, visibilityMs } = this.settings;
     const finished = new AbortController();
     const cancel = (id: string) => this.leases.cancel(id);
-    const worker = { consumer: name, concurrency };
+    const worker = { consumer: name, concurrency: Math.min(concurrency * this.buffer.callSize, CONCURRENCY_MAX) };
     const heartbeats = sendHeartbeats(this.requests, worker, this.reports, this.health, cancel, finished.signal);
     const ticker = setInterval(() => this.tick(), Math.min(visibilityMs / 20, TICK_MS));
     const running = () => Array.from(this.running.keys(), ({ message }) => message);
@@ -291,7 +293,7 @@ export class Dispatcher {
       const outcome = call.outcomeOf(member, failure);
       if (outcome === "rerun") reruns.push(member);
       else if (outcome === "done") this.settler.complete(member, undefined, false);
-      else void this.settler.fail(member, outcome.error);
+      else void this.settler.fail(member, outcome.error, outcome.isDeliberate);
     }
     if (failure && call.members.length > 1 && !(failure.error instanceof Retry)) {
       this.requests.log.warn(`${call.label} failed, so each unsettled one runs again:`, traceLines(failure.error));

@@ -71,11 +71,11 @@ export class Settler {
     }
   }
 
-  async fail(delivery: Delivery, error: unknown): Promise<void> {
+  async fail(delivery: Delivery, error: unknown, isDeliberate = false): Promise<void> {
     const { log } = this.requests;
     const { label, message } = delivery;
     const failed = `${label} failed on attempt ${message.attempt}`;
-    const isExpected = delivery.isCancelled || error instanceof Retry;
+    const isExpected = isDeliberate || delivery.isCancelled || error instanceof Retry;
     if (!isExpected) this.onError(error);
     try {
       const state = await reportFailure(this.requests, message, error, TIMEOUT_MS);
