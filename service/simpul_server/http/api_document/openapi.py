@@ -119,7 +119,12 @@ _JOB_DATA: Schema = {
     "description": "The `data` of a message that is a job: which task a worker calls, and with which arguments.",
     "properties": {
         "task": {"type": "string", "description": "Name of the task."},
-        "args": {"type": ["array", "null"], "items": {}, "description": "Positional arguments. Null means none."},
+        "args": {
+            "type": ["array", "null"],
+            "items": {},
+            "description": "Positional arguments. Null means none. A TypeScript producer with a transformer stores "
+            'the object `{"$transformed": …}` instead. This schema does not cover such jobs.',
+        },
         "kwargs": {
             "type": ["object", "null"],
             "additionalProperties": True,
