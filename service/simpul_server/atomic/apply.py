@@ -1,6 +1,5 @@
 """Execute a group of operations in one script call, all or none."""
 
-import asyncio
 from collections.abc import Iterator
 from functools import partial
 from typing import NamedTuple
@@ -123,6 +122,8 @@ async def apply(services: AtomicContext, request: AtomicRequest) -> AtomicDone:
     of = plan.partition
     identity = identity_of("atomic", request, request.request_id)
     await _drop_results_without_room(queues, plan, request.operations)
+    delayed_topics = dict.fromkeys(message.topic for message in messages if early_expiry.is_delayed(message))
+    checks = {name: await early_expiry.start_check(queues, queues.topics.get(name)) for name in delayed_topics}
     call = partial(
         queues.scripts.call,
         APPLY,
@@ -145,15 +146,17 @@ async def apply(services: AtomicContext, request: AtomicRequest) -> AtomicDone:
     named = iter(ids)
     done = zip(request.operations, reply.results, strict=True)
     results = [_result(services, of, item, result, named) for item, result in done]
-    if any(map(early_expiry.is_delayed, messages)):
-        published = [result for result in results if isinstance(result, MessagePublished)]
-        await asyncio.gather(*map(partial(_warn_of_early_expiry, queues), messages, published))
+    if checks:
+        _add_warnings(checks, messages, [result for result in results if isinstance(result, MessagePublished)])
     return AtomicDone(results)
 
 
-async def _warn_of_early_expiry(queues: QueueContext, message: PublishMessage, result: MessagePublished) -> None:
-    if not result.duplicate:
-        result.warning = await early_expiry.warning_for(queues, queues.topics.get(message.topic), [message])
+def _add_warnings(
+    checks: dict[str, early_expiry.ExpiryCheck], messages: list[PublishMessage], results: list[MessagePublished]
+) -> None:
+    for message, result in zip(messages, results, strict=True):
+        if message.topic in checks and not result.duplicate:
+            result.warning = checks[message.topic].warning([message])
 
 
 async def _drop_results_without_room(queues: QueueContext, plan: Plan, operations: list[GroupOperation]) -> None:

@@ -181,6 +181,8 @@ async def _publish(
 ) -> BatchPublished:
     """`messages` and `ids` end with the message that follows, if there is one."""
     topic = queues.topics.get(request.topic)
+    is_delayed = any(map(early_expiry.is_delayed, request.messages))
+    check = await early_expiry.start_check(queues, topic) if is_delayed else None
     reply = await queues.topics.call(
         BATCH,
         topic,
@@ -203,8 +205,9 @@ async def _publish(
         stored_count += 1
     queues.rates.published(topic, stored_count)
     response = BatchPublished(reply.name, ids, duplicates, reply.total, then_id, repeated if request.id else UNSET)
-    new = (message for message, stored in zip(request.messages, reply.stored, strict=True) if stored == _STORED)
-    response.warning = await early_expiry.warning_for(queues, topic, new)
+    if check:
+        new = (message for message, stored in zip(request.messages, reply.stored, strict=True) if stored == _STORED)
+        response.warning = check.warning(new)
     return response
 
 

@@ -1,8 +1,11 @@
 """Warn of published messages that expire before they are due.
 
 The retention is read by a separate call, so the scripts that publish, and the outcomes that they keep, need not know.
+That call is pipelined before the write, and is never awaited: Redis replies in order, so its reply arrives first. If it
+does not, only the warning is lost.
 """
 
+import asyncio
 from collections.abc import Iterable
 from typing import NamedTuple
 
@@ -12,10 +15,13 @@ from simpul_server.errors import SimpulError
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.topics import Topic
+from simpul_server.runtime import background
+from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 
-RETENTION = Script("queue.retention")
+RETENTION = Script("queue.retention", rank=Rank.BULK)  # it must not take the room of the write that follows
+_CLIENTS_LOOK_FOR = "expires before it is due"
 
 
 class _Retention(NamedTuple):
@@ -26,29 +32,58 @@ class _Retention(NamedTuple):
     duration_ms: int = 0
     """0 if there is none."""
     subscription: str | None = None
+    among: tuple[str, ...] = ()
+    """The subscriptions that the node knew when it read."""
 
 
 def is_delayed(message: OutgoingMessage) -> bool:
     return bool(message.delay_ms or message.deliver_at_ms)
 
 
-async def warning_for(queues: QueueContext, topic: Topic, stored: Iterable[OutgoingMessage]) -> str | UnsetType:
-    """The warning for the first of the stored messages that expires before it is due."""
-    delayed = list(filter(is_delayed, stored))
-    if not delayed:
+class ExpiryCheck:
+    """Checks one request's messages for one topic. Call `start` before the write, and `warning` after it."""
+
+    def __init__(self, queues: QueueContext, topic: Topic) -> None:
+        self._queues = queues
+        self._topic = topic
+        self._read: asyncio.Task[_Retention] | None = None
+
+    async def start(self) -> None:
+        """Send the read, or share one that is in flight. A busy Redis gets none."""
+        scripts, topic = self._queues.scripts, self._topic
+        if topic.retention_read is None or topic.retention_read.done():
+            if not scripts.supports(capabilities.RETENTION_LOOKUP) or not scripts.takes_calls(topic.partition):
+                return
+            topic.retention_read = background.finite(_read_retention(self._queues, topic), "reading a retention")
+        self._read = topic.retention_read
+        await asyncio.sleep(0)  # the task sends its call
+
+    def warning(self, stored: Iterable[OutgoingMessage]) -> str | UnsetType:
+        """The warning for the first of the stored messages that expires before it is due."""
+        retention = self._retention()
+        for message in filter(is_delayed, stored):
+            delay_ms = message.delay_ms or 0
+            if message.deliver_at_ms and retention.now_ms:
+                delay_ms = message.deliver_at_ms - retention.now_ms
+            if limit := _exceeded_limit(delay_ms, message.ttl_ms or 0, retention):
+                return (
+                    f"A message of {self._topic.name!r} {_CLIENTS_LOOK_FOR}, and is never delivered unless it is "
+                    f"kicked: its delay is {_seconds(delay_ms)}, and {limit} counts from the publish. "
+                    "If that is not intended, make that time longer than the delay."
+                )
         return UNSET
-    retention = await _read_retention(queues, topic)
-    for message in delayed:
-        delay_ms = message.delay_ms or 0
-        if message.deliver_at_ms and retention.now_ms:
-            delay_ms = message.deliver_at_ms - retention.now_ms
-        if limit := _exceeded_limit(delay_ms, message.ttl_ms or 0, retention):
-            return (
-                f"A message of {topic.name!r} expires before it is due, and is never delivered unless it is kicked: "
-                f"its delay is {_seconds(delay_ms)}, and {limit} counts from the publish. "
-                "Make that time longer than the delay."
-            )
-    return UNSET
+
+    def _retention(self) -> _Retention:
+        if self._read is None or not self._read.done():
+            return _Retention()
+        retention = self._read.result()
+        return retention if retention.among == self._topic.subscriptions else _Retention(retention.now_ms)
+
+
+async def start_check(queues: QueueContext, topic: Topic) -> ExpiryCheck:
+    check = ExpiryCheck(queues, topic)
+    await check.start()
+    return check
 
 
 def _exceeded_limit(delay_ms: int, ttl_ms: int, retention: _Retention) -> str | None:
@@ -66,16 +101,15 @@ def _seconds(duration_ms: int) -> str:
 
 
 async def _read_retention(queues: QueueContext, topic: Topic) -> _Retention:
-    if not queues.scripts.supports(capabilities.RETENTION_LOOKUP):
-        return _Retention()
-    targets = [queues.topics.get(topic.name, name) for name in topic.subscriptions] or [topic]
+    subscriptions = topic.subscriptions
+    targets = [queues.topics.get(topic.name, name) for name in subscriptions] or [topic]
     keys = [topic.partition.settings + target.name_in_keys for target in targets]
     try:
         reply = await queues.scripts.call(RETENTION, topic.partition, keys=keys)
     except SimpulError:
-        return _Retention()  # the messages are stored, which an error in the response would deny
+        return _Retention()  # only the write decides whether the request fails
     limited = [
-        _Retention(reply.now_ms, duration_ms, target.subscription)
+        _Retention(reply.now_ms, duration_ms, target.subscription, subscriptions)
         for target, duration_ms in zip(targets, reply.retentions_ms, strict=True)
         if duration_ms
     ]

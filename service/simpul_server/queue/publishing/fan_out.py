@@ -17,6 +17,7 @@ FAN_OUT = Script("queue.fan_out", needs_memory=True, rank=Rank.BEGINNING)
 _ATTEMPTS_MAX = 4
 """Number of attempts when the subscriptions change during a publish. After this many the publish gives up, and nothing
 is stored. The second attempt succeeds as long as one of the subscriptions that the first has found is left."""
+_Hook = Callable[[], Awaitable[None]]
 
 
 class FanOut:
@@ -24,7 +25,9 @@ class FanOut:
         self._scripts = scripts
         self._topics = topics
 
-    async def publish(self, topic: Topic, request: RequestIdentity, arguments: dict[str, Any]) -> Reply:
+    async def publish(
+        self, topic: Topic, request: RequestIdentity, arguments: dict[str, Any], before_retry: _Hook | None = None
+    ) -> Reply:
         """Publish messages. `arguments` come from outgoing.py. Raises store errors."""
         attempts = 0
 
@@ -39,9 +42,11 @@ class FanOut:
             keys = self.queue_keys(topic)
             return self._scripts.call(FAN_OUT, topic, request, keys=keys, is_fresh=1 if is_fresh else b"", **arguments)
 
-        return await self.retry_until_current(topic, send)
+        return await self.retry_until_current(topic, send, before_retry)
 
-    async def retry_until_current(self, topic: Topic, send: Callable[[], Awaitable[Reply]]) -> Reply:
+    async def retry_until_current(
+        self, topic: Topic, send: Callable[[], Awaitable[Reply]], before_retry: _Hook | None = None
+    ) -> Reply:
         """Call `send` until the subscriptions that this node knows are the current ones, and return its last reply.
 
         `send` publishes to the known queues of the topic. If the reply names other subscriptions, they are recorded and
@@ -52,6 +57,8 @@ class FanOut:
             if reply.code != "topic_subscribed":
                 break
             topic.subscriptions = tuple(reply.subscriptions)
+            if before_retry:
+                await before_retry()
         return reply
 
     def queue_keys(self, topic: Topic) -> list[bytes]:

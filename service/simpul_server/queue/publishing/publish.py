@@ -144,15 +144,16 @@ async def publish(queues: QueueContext, request: PublishRequest) -> Published | 
     identity = identity_of("queue.publish", request, request.request_id)
     message = OutgoingMessage(*_message_fields(request))
     is_delayed = bool(request.delay_ms or request.deliver_at_ms)
+    check = await early_expiry.start_check(queues, topic) if is_delayed else None
     if request.coalesce:
         (message_id,), (result,) = await _coalesce(queues, request, topic, identity, [message])
     else:
-        (message_id,), (result,) = await _store(queues, request, topic, identity, [message], is_delayed=is_delayed)
+        (message_id,), (result,) = await _store(queues, request, topic, identity, [message], check=check)
     queues.rates.published(topic, result == _STORED)
     if result != _STORED:
         return _published(message_id, result)
-    if is_delayed:
-        return Published(ok=True, id=message_id, warning=await early_expiry.warning_for(queues, topic, [message]))
+    if check:
+        return Published(ok=True, id=message_id, warning=check.warning([message]))
     return Published(ok=True, id=message_id)
 
 
@@ -169,16 +170,17 @@ async def _publish_batch(
     topic = queues.topics.get(request.topic)
     identity = identity_of("queue.publish", request, request.request_id)
     is_delayed = any(map(_delay_ms, messages)) or any(map(_deliver_at_ms, messages))
+    check = await early_expiry.start_check(queues, topic) if is_delayed else None
     if any(map(_coalesces, messages)):
         ids, results = await _coalesce(queues, request, topic, identity, messages)
     else:
-        ids, results = await _store(queues, request, topic, identity, messages, is_delayed=is_delayed)
+        ids, results = await _store(queues, request, topic, identity, messages, check=check)
     stored = results.count(_STORED)
     queues.rates.published(topic, stored)
     response = PublishedBatch(ok=True, ids=ids, duplicates=[]) if stored == len(ids) else _published_batch(ids, results)
-    if is_delayed:
+    if check:
         new = (message for message, result in zip(messages, results, strict=True) if result == _STORED)
-        response.warning = await early_expiry.warning_for(queues, topic, new)
+        response.warning = check.warning(new)
     return response
 
 
@@ -189,10 +191,11 @@ async def _store(
     identity: RequestIdentity,
     messages: list[OutgoingMessage],
     *,
-    is_delayed: bool,
+    check: early_expiry.ExpiryCheck | None,
 ) -> tuple[list[str], list[int]]:
     """Store messages, and return the id and the result of each. A request with one small message may share its
-    script call with other requests."""
+    script call with other requests. There is a `check` if a message is delayed."""
+    is_delayed = check is not None
     ids = queues.ids_of(messages, request.request_id)
     if len(messages) == 1:
         (message,) = messages
@@ -214,7 +217,7 @@ async def _store(
             return ids, [result]
     if not is_delayed and queues.scripts.takes_calls(topic.partition):
         queues.waiting_consumers.wake_early(topic)
-    reply = await queues.fan_out.publish(topic, identity, arguments | common)
+    reply = await queues.fan_out.publish(topic, identity, arguments | common, check.start if check else None)
     if not reply.is_ok:
         raise refusal(reply, request.topic, "", request.request_id)
     return ids, reply.stored

@@ -116,9 +116,12 @@ async def children(queues: QueueContext, request: ChildrenRequest) -> ChildrenPr
 
     A retry needs no request id. Children that are unfinished when the job is cancelled or gone are cancelled.
     """
+    if not any(map(early_expiry.is_delayed, request.messages)):
+        return await _advance(queues, request)
+    encode_name("children_topic", request.children_topic)
+    check = await early_expiry.start_check(queues, queues.topics.get(request.children_topic))
     progress = await _advance(queues, request)
-    topic = queues.topics.get(request.children_topic)
-    progress.warning = await early_expiry.warning_for(queues, topic, request.messages)
+    progress.warning = check.warning(request.messages)
     return progress
 
 

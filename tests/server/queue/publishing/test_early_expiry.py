@@ -1,12 +1,15 @@
 """Messages that expire before their delay is over."""
 
+import asyncio
 import time
 
 import pytest
 
 from simpul_server.error_registry import StoreUnavailable
+from tests.harness.support import DEADLINE_S
 
 HOUR = 3_600_000
+LATE = {"data": 1, "delay_ms": 2 * HOUR, "ttl_ms": HOUR}
 
 
 async def publish(node, **fields):
@@ -65,3 +68,25 @@ async def test_publish_succeeds_and_checks_the_ttl_if_the_retention_cannot_be_re
 
     direct_node.scripts.before["queue.retention"] = fail
     assert "its TTL" in (await publish(direct_node, delay_ms=2 * HOUR, ttl_ms=HOUR))["warning"]
+
+
+@pytest.mark.parametrize(
+    ("path", "fields"),
+    [
+        ("/queue/publish", {"topic": "t", **LATE}),
+        ("/queue/batch", {"topic": "t", "messages": [LATE]}),
+    ],
+)
+async def test_response_does_not_wait_for_a_retention_read_that_hangs(direct_node, path, fields):
+    released = asyncio.Event()
+    direct_node.scripts.after["queue.retention"] = released.wait
+    response = await asyncio.wait_for(direct_node.ask(path, **fields), DEADLINE_S)
+    released.set()
+    assert "its TTL" in str(response)
+
+
+async def test_concurrent_delayed_publishes_share_one_retention_read(direct_node):
+    await direct_node.ask("/queue/settings", topic="t", retention_ms=HOUR)
+    responses = await asyncio.gather(*(publish(direct_node, delay_ms=2 * HOUR) for _ in range(20)))
+    assert all("retention" in response["warning"] for response in responses)
+    assert direct_node.scripts.calls.count("queue.retention") == 1
