@@ -23,11 +23,6 @@ local Store = {}
 -- max_length.
 local extra_drops_max = 100
 
--- An empty topic without settings is deleted, with its count of expired messages. After a message that expires before it is due,
--- this member of `seen`, which is no id, keeps the topic for a while, so that its status and metrics show the mistake.
-local early_expiry_member = ""
-local early_expiry_shown_ms = 3600000
-
 local data_offset = 2 -- from the id of a message
 
 -- Stores messages without attributes or delay. One command for many is cheaper than one for each. `list` has id, delay_ms and
@@ -161,7 +156,7 @@ end
 
 -- Delays a message, unless its time has come. Nodes send `deliver_at_ms`, a time since 1970, as a negative `delay_ms`. Fractions
 -- of a millisecond keep the order of messages of a batch that become due together.
-local function delay(queue, id, delay_ms, at, expires_at)
+local function delay(queue, id, delay_ms, at)
   local deliver_at_ms = delay_ms + 0 < 0 and -delay_ms
   local due_at = deliver_at_ms or queue.now_ms + delay_ms
   if due_at <= queue.now_ms then
@@ -169,9 +164,6 @@ local function delay(queue, id, delay_ms, at, expires_at)
   end
   redis.call("ZADD", queue.delayed, due_at + at / Scores.due_positions_per_ms, id)
   Due.wake_owner_by(queue, due_at)
-  if expires_at > 0 and expires_at <= due_at then
-    redis.call("ZADD", queue.seen, "GT", expires_at + early_expiry_shown_ms, early_expiry_member)
-  end
   return true
 end
 
@@ -214,7 +206,7 @@ function Store.message(queue, id, delay_ms, data, options, at, is_held)
     Queue.mark_jobs(queue)
     JobRecord.create(queue.messages, id, options)
   end
-  local is_delayed = not is_held and delay_ms ~= "0" and delay(queue, id, delay_ms, at, expires_at)
+  local is_delayed = not is_held and delay_ms ~= "0" and delay(queue, id, delay_ms, at)
   local acquire = options.acquire or Chain.acquire_for_new
   -- The message becomes ready unless it is held, is delayed, or must wait for a slot.
   local length = not (is_held or is_delayed) and acquire(queue, id, options.key) and Message.make_ready(queue, id, options.priority)
