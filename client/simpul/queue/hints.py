@@ -31,8 +31,8 @@ class Hints:
 
 
 def log_publish_warning(topic: str, warning: str | None) -> None:
-    """A program would repeat its mistake with each message, so this is logged once for each topic."""
-    if warning:
+    """Logs an early expiry once for each topic. Other warnings are about a query, which only a gateway adds."""
+    if warning and "expires before it is due" in warning:
         warn_once(topic, "%s", warning)
 
 

@@ -17,9 +17,9 @@ export function logHints(log: Logger, operation: string, { elsewhere, warning }:
   if (warning) log.warn(`${operation}(): ${warning}`);
 }
 
-/** A program would repeat its mistake with each message, so this is logged once for each topic. */
+/** Logs an early expiry once for each topic. Other warnings are about a query, which only a gateway adds. */
 export function logPublishWarning(log: Logger, topic: string | undefined, { warning }: Hints): void {
-  if (warning && log.isFirst("publish warning", topic ?? "")) log.warn(warning);
+  if (warning?.includes("expires before it is due") && log.isFirst("publish warning", topic ?? "")) log.warn(warning);
 }
 
 /** The same for a request that the program has made with `call`. */
