@@ -19345,9 +19345,6 @@ components:
         warning:
           type: string
           description: 'Given if a step of `cron` is larger than its field: `*/90 * * * *` ticks every hour.'
-        resumed:
-          type: boolean
-          description: True if the schedule was paused until this request. Given only then.
       required:
       - topic
       - name

@@ -28,17 +28,6 @@ test("a child whose delay is beyond its TTL causes a warning", async (t) => {
   assert.match(log.warnings[0], /expires before it is due/);
 });
 
-test("a schedule warns only if it implicitly ends the pause of another program", async (t) => {
-  const [operator, program] = [client(t), client(t)];
-  const declare = ({ sp }, name, paused) => sp.topic("paused ticks").schedule(name, 1, { ...YEARLY, paused });
-  for (const name of ["own", "explicit", "implicit"]) await declare(operator, name, true);
-  await declare(operator, "own");
-  await declare(program, "explicit", false);
-  await declare(program, "implicit");
-  assert.deepEqual([operator.log.warnings.length, program.log.warnings.length], [0, 1]);
-  assert.match(program.log.warnings[0], /implicit of paused ticks was paused/);
-});
-
 test("a worker warns when another program erases an option of its schedule", async (t) => {
   shorten(t, "queue/declarations", "CHECK_EVERY_MS", 1);
   const [current, old] = [client(t), client(t)];

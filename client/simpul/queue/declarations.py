@@ -97,8 +97,6 @@ class Declarations:
         self._due: set[_Declared] = set()
         self._idle_s: dict[_Queue, float] = {}
         """The `idle` of each temporary subscription. Only its worker restores it."""
-        self._paused: set[tuple[str, str]] = set()
-        """The topics and names of the schedules that this program has paused."""
         self._with_worker: set[_Queue] = set()
 
     # -- settings
@@ -210,12 +208,7 @@ class Declarations:
         return purged
 
     def schedule(self, topic: str, request: ScheduleRequest) -> Flow[list[datetime]]:
-        may_resume = request.paused is not None or (topic, request.name) in self._paused
-        times = yield from schedules.declare(topic, request, may_resume=may_resume)
-        if request.paused:
-            self._paused.add((topic, request.name))
-        else:
-            self._paused.discard((topic, request.name))
+        times = yield from schedules.declare(topic, request)
         declared = _Declared(_Kind.SCHEDULE, topic, request.name)
         yield from self._keep(declared, partial(schedules.restore, topic, request))
         return times
@@ -226,7 +219,6 @@ class Declarations:
     def unschedule(self, topic: str, name: str) -> Flow[bool]:
         reply = yield schedules.unschedule(topic, name)
         self._kept.pop(_Declared(_Kind.SCHEDULE, topic, name), None)
-        self._paused.discard((topic, name))
         return schedules.was_there(reply.body)
 
     # -- after Redis was emptied

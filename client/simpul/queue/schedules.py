@@ -92,7 +92,7 @@ def request(
     starts_at: datetime | float | None = None,
     ends_at: datetime | float | None = None,
     missed: Missed | None = None,
-    paused: bool | None = None,
+    paused: bool = False,
     key: str | None = None,
     priority: int = 0,
     ttl: float | None = None,
@@ -109,7 +109,7 @@ def request(
         starts_at_ms=_since_1970("starts_at", starts_at),
         ends_at_ms=_since_1970("ends_at", ends_at),
         missed=missed,
-        paused=None if paused is None else paused or False,
+        paused=paused or None,
         key=key,
         priority=priority or None,
         ttl_ms=None if ttl is None else to_ms(ttl),
@@ -119,10 +119,9 @@ def request(
     )
 
 
-def declare(topic: str, schedule: ScheduleRequest, *, may_resume: bool = True) -> Flow[list[datetime]]:
+def declare(topic: str, schedule: ScheduleRequest) -> Flow[list[datetime]]:
     """Creates or changes a schedule, and returns its next times. If no time is left before its end, it is removed
-    instead: programs name their schedules whenever they start, also long after the end. Without `may_resume`, the
-    end of a pause is logged.
+    instead: programs name their schedules whenever they start, also long after the end.
     """
     try:
         reply = yield call(schedule)
@@ -138,13 +137,6 @@ def declare(topic: str, schedule: ScheduleRequest, *, may_resume: bool = True) -
     if scheduled.warning:
         subject = (schedule.name, topic, scheduled.warning)
         warn_once(subject, "The schedule %s of %s: %s", *subject)
-    if scheduled.resumed and not may_resume:
-        _log.warning(
-            "The schedule %r of %r was paused, and publishes again because this program has declared it. To keep it "
-            "paused, remove the declaration. Or choose with topic.schedule(..., paused=True) or paused=False.",
-            schedule.name,
-            topic,
-        )
     return [_in_utc(time_ms) for time_ms in scheduled.next_ms]
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+import shlex
 
 from simpul.api_types import Schedule, ScheduleRequest
 from simpul.common.payload import decode
@@ -19,7 +20,7 @@ def is_declared_by_task(stored: Schedule) -> bool:
 
 
 def warn_of_erased_options(replaced: Schedule, declared: ScheduleRequest) -> None:
-    """What an earlier version of the task has declared is removed on purpose."""
+    """Logs the options that a task has erased, except those that an earlier version of the task has declared."""
     erased = []
     if not is_declared_by_task(replaced):
         erased += _task_options_missing(replaced, declared)
@@ -34,6 +35,19 @@ def warn_of_erased_options(replaced: Schedule, declared: ScheduleRequest) -> Non
             declared.name,
             declared.topic,
             ", ".join(erased),
+        )
+
+
+def warn_of_ended_pause(replaced: Schedule, topic: str) -> None:
+    """Logs that a starting worker has resumed a schedule. A call of `Topic.schedule` may mean to, so it never warns."""
+    if replaced.next_ms is None:
+        _log.warning(
+            "The schedule %r of %r was paused, and publishes again because the task of that name replaces it whenever "
+            "a worker starts. To keep it paused, remove `cron` or `every` from the decorator. Or pause the whole "
+            "topic: simpul queue pause %s",
+            replaced.name,
+            topic,
+            shlex.quote(topic),
         )
 
 

@@ -17,6 +17,7 @@ from simpul.tasks.functions import TaskCall, TaskFunction, TaskTable, decode_tas
 from simpul.tasks.schedule_options import (
     TASK_MARK,
     is_declared_by_task,
+    warn_of_ended_pause,
     warn_of_erased_options,
     warn_of_missing_options,
 )
@@ -88,6 +89,7 @@ def declare(worker: RegisteredWorker, task: TaskFunction, replaced: api_types.Sc
     yield from client._declared.schedule(topic, request)
     if replaced is not None:
         warn_of_erased_options(replaced, request)
+        warn_of_ended_pause(replaced, topic)
 
 
 def _stored_by_name(worker: RegisteredWorker) -> Flow[dict[str, api_types.Schedule]]:

@@ -58,10 +58,10 @@ def test_copy_of_a_running_topic_repeats_no_tick(sp: Simpul, name: Name) -> None
 def test_import_warns_if_older_nodes_skip_ticks(sp: Simpul, name: Name, monkeypatch, caplog) -> None:
     declare = schedules.declare
 
-    def as_older_node(topic, request, **options):
+    def as_older_node(topic, request):
         if request.catch_up_from_ms:
             raise FieldUnknown("Unknown field.", "", {"field": "catch_up_from_ms"})
-        return declare(topic, request, **options)
+        return declare(topic, request)
 
     monkeypatch.setattr(schedules, "declare", as_older_node)
     assert sp.topic(name()).import_from(export_of_three_days_ago(sp.topic(name()))[0]).schedules == 1

@@ -1,4 +1,4 @@
-"""The scripts of 0.12.0, and the outcomes that they keep, work with nodes that warn of expiries and ended pauses."""
+"""The scripts of 0.12.0, and the outcomes that they keep, work with nodes that warn of expiries."""
 
 from pathlib import Path
 
@@ -9,7 +9,6 @@ from tests.harness.support import NodeProcess, RedisServer, running
 
 pytestmark = pytest.mark.release
 LATE = {"topic": "t", "data": 1, "delay_ms": 7_200_000, "ttl_ms": 3_600_000, "request_id": "request-0123456789"}
-SCHEDULE = {"topic": "t", "name": "yearly", "data": 1, "cron": "@yearly"}
 
 
 def test_new_node_replays_a_publish_and_warns_with_the_scripts_of_0_12_0(tmp_path: Path, server: RedisServer) -> None:
@@ -19,10 +18,8 @@ def test_new_node_replays_a_publish_and_warns_with_the_scripts_of_0_12_0(tmp_pat
     )
     with running([founder]):
         first = founder.ok("/queue/publish", **LATE)
-        founder.ok("/queue/schedule", paused=True, **SCHEDULE)
     with running([node]):
         replayed = node.ok("/queue/publish", **LATE)
         assert "its TTL" in replayed.pop("warning")
         assert replayed == first
         assert node.get("/queues").json["topics"][0]["delayed"] == 1
-        assert node.ok("/queue/schedule", **SCHEDULE)["resumed"]

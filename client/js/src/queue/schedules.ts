@@ -35,9 +35,6 @@ type Declaration = Schemas["ScheduleRequest"] & { topic: string };
 
 /** @internal */
 export class Schedules {
-  /** The keys of the schedules that this program has paused. */
-  private readonly paused = new Set<string>();
-
   constructor(
     private readonly transport: Transport,
     private readonly declarations: Declarations,
@@ -79,7 +76,6 @@ export class Schedules {
   }
 
   async remove(topic: string, name: string): Promise<boolean> {
-    this.paused.delete(keyOf(topic, name));
     this.declarations.delete(keyOf(topic, name));
     return (await this.transport.post("/queue/unschedule", { topic, name, request_id: newRequestId() })).unscheduled;
   }
@@ -88,25 +84,13 @@ export class Schedules {
   private async send(declaration: Declaration, signal?: AbortSignal): Promise<number[] | undefined> {
     try {
       const request = { ...declaration, request_id: newRequestId() };
-      const { next_ms, warning, resumed } = await this.transport.post("/queue/schedule", request, { signal });
+      const { next_ms, warning } = await this.transport.post("/queue/schedule", request, { signal });
       if (warning) this.transport.log.warnOnce(`The schedule ${request.name} of ${request.topic}: ${warning}`);
-      this.trackPause(declaration, resumed === true);
       return next_ms;
     } catch (error) {
       if (asSimpulError(error).fields.reason === HAS_ENDED) return undefined;
       throw error;
     }
-  }
-
-  /** Warns if a declaration has ended somebody else's pause without asking for that. */
-  private trackPause({ topic, name, paused }: Declaration, resumed: boolean): void {
-    const wasOwnPause = this.paused.delete(keyOf(topic, name));
-    if (paused) this.paused.add(keyOf(topic, name));
-    if (!resumed || wasOwnPause || paused !== undefined) return;
-    this.transport.log.warn(
-      `The schedule ${name} of ${topic} was paused, and publishes again because this program has declared it. ` +
-        "Pass paused: true to keep it paused, or paused: false to resume it without this warning.",
-    );
   }
 
   /** Programs declare their schedules at each start, also long after `endsAt`. That is not an error. */

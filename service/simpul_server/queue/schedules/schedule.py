@@ -98,8 +98,6 @@ class Scheduled(msgspec.Struct):
     """Always true."""
     warning: str | UnsetType = UNSET
     """Given if a step of `cron` is larger than its field: `*/90 * * * *` ticks every hour."""
-    resumed: bool | UnsetType = UNSET
-    """True if the schedule was paused until this request. Given only then."""
 
 
 _encode = msgspec.json.Encoder().encode
@@ -129,11 +127,10 @@ async def schedule(queues: QueueContext, request: ScheduleRequest) -> Scheduled:
     if spec.coalesce:
         queues.scripts.require(capabilities.COALESCING, "coalesce")
     # Redis decides by its own clock whether a tick is due, so the first tick is computed from that clock.
-    page = await queues.scripts.call(SCHEDULES, partition, topic=request.topic, after=_before(request.name), limit=1)
-    was_paused = any(stored.name == request.name and not stored.next_at for stored in page.schedules)
+    clock = await queues.scripts.call(SCHEDULES, partition, topic="", after="", limit=1)
     if request.cron is not None:
         await queues.cron_throttle.next()
-    first = times.after(min(page.now_ms, request.catch_up_from_ms - 1) if request.catch_up_from_ms else page.now_ms)
+    first = times.after(min(clock.now_ms, request.catch_up_from_ms - 1) if request.catch_up_from_ms else clock.now_ms)
     if first is None and not times.ends_at_ms:
         raise FieldInvalid(field="cron", reason=f"names only times that the clocks of {times.time_zone} skip")
     if first is None:
@@ -151,16 +148,7 @@ async def schedule(queues: QueueContext, request: ScheduleRequest) -> Scheduled:
     coming = [reply.next_at] if reply.next_at else []
     if coming:
         coming += islice(times.following(coming[0]), TICKS_SHOWN - 1)
-    response = Scheduled(request.topic, request.name, coming, warning=step_warning(times.cron) or UNSET)
-    if was_paused and not request.paused:
-        response.resumed = True
-    return response
-
-
-def _before(name: str) -> bytes:
-    """A position directly before this name in the list of schedules. UTF-8 has no byte 0xFF."""
-    encoded = name.encode()
-    return encoded[:-1] + bytes([encoded[-1] - 1, 0xFF])
+    return Scheduled(request.topic, request.name, coming, warning=step_warning(times.cron) or UNSET)
 
 
 def _times(request: ScheduleRequest) -> Times:

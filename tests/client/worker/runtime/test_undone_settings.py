@@ -9,6 +9,7 @@ import pytest
 from click.testing import CliRunner
 from simpul import Simpul, current_job
 from simpul.cli.main import cli
+from simpul.queue.hints import log_publish_warning
 from simpul.transport.call import Call
 from simpul.worker import task_schedules
 
@@ -94,7 +95,8 @@ def test_delay_beyond_the_retention_is_logged_once_for_each_topic(sp, caplog, wa
     assert all("expires before it is due" in warning for warning in caplog.messages)
 
 
-def test_status_and_metric_show_an_early_expiry_for_an_hour_after_the_topic_is_empty(sp, movable_url):
+@pytest.mark.parametrize("elapsed", [400, 900], ids=["still delayed", "also due"])
+def test_status_and_metric_show_an_early_expiry_for_an_hour_after_the_topic_is_empty(sp, movable_url, elapsed):
     def status(*flags):
         return CliRunner().invoke(cli, ["queue", "status", "late", "--url", movable_url, *flags]).stdout
 
@@ -105,7 +107,7 @@ def test_status_and_metric_show_an_early_expiry_for_an_hour_after_the_topic_is_e
     topic = sp.topic("late")
     late = {"topic": "late", "data": 1, "delay_ms": 600_000, "ttl_ms": 300_000}  # publish() refuses these times
     sp._call(Call("/queue/publish", json.dumps(late).encode()))
-    sp.advance(900)
+    sp.advance(elapsed)
     assert topic.consume() == []
     assert "expired     1\n" in status()
     assert json.loads(status("--json"))["expired"] == 1
@@ -183,12 +185,7 @@ async def test_running_worker_warns_when_another_program_erases_its_coalesce(sp,
         await until(lambda: "lacks coalesce=True" in caplog.text, "the warning")
 
 
-def test_schedule_warns_only_if_it_implicitly_ends_the_pause_of_another_program(sp, movable_url, caplog):
-    for name in ("own", "explicit", "implicit"):
-        sp.topic("checks").schedule(name, 1, paused=True, **YEARLY)
-    sp.topic("checks").schedule("own", 1, **YEARLY)
-    with Simpul(movable_url) as other:
-        other.topic("checks").schedule("explicit", 1, paused=False, **YEARLY)
-        assert other.topic("checks").schedule("implicit", 1, **YEARLY)
-    (warning,) = caplog.messages
-    assert "'implicit' of 'checks' was paused" in warning
+def test_api_key_that_a_gateway_appends_to_a_publish_is_not_logged(movable_url, caplog):
+    with urlopen(f"{movable_url}/queue/publish?key=gateway", b'{"data":1}') as response:  # noqa: S310 - the test's node
+        log_publish_warning("default", json.load(response)["warning"])
+    assert caplog.messages == []
