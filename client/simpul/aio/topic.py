@@ -123,16 +123,6 @@ BulkHandler = Callable[[list[AsyncMessage[Data]]], Coroutine[Any, Any, Any]]
 """A function that handles lists of messages."""
 
 
-def _marks_unnamed_pause(schedule: Function) -> Function:
-    """Decorates `schedule`, which then gets `paused=None` unless its caller has chosen a value."""
-
-    @functools.wraps(schedule)
-    async def marked_schedule(*args: Any, paused: bool | None = None, **options: Any) -> Any:
-        return await schedule(*args, paused=paused, **options)
-
-    return cast("Function", marked_schedule)
-
-
 @explains_arguments
 class AsyncTopic(AsyncTopicAdmin[Data]):
     """A queue. Made by `AsyncSimpul.topic`."""
@@ -350,7 +340,6 @@ class AsyncTopic(AsyncTopicAdmin[Data]):
         """
         return await self._client._run(self._client._declared.unsubscribe(self.name, subscription, force))
 
-    @_marks_unnamed_pause
     async def schedule(
         self,
         name: str,

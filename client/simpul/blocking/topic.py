@@ -124,16 +124,6 @@ BulkHandler = Callable[[list[Message[Data]]], Any]
 """A function that handles lists of messages."""
 
 
-def _marks_unnamed_pause(schedule: Function) -> Function:
-    """Decorates `schedule`, which then gets `paused=None` unless its caller has chosen a value."""
-
-    @functools.wraps(schedule)
-    def marked_schedule(*args: Any, paused: bool | None = None, **options: Any) -> Any:
-        return schedule(*args, paused=paused, **options)
-
-    return cast("Function", marked_schedule)
-
-
 @explains_arguments
 class Topic(TopicAdmin[Data]):
     """A queue. Made by `Simpul.topic`."""
@@ -351,7 +341,6 @@ class Topic(TopicAdmin[Data]):
         """
         return self._client._run(self._client._declared.unsubscribe(self.name, subscription, force))
 
-    @_marks_unnamed_pause
     def schedule(
         self,
         name: str,
