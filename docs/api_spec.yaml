@@ -22655,7 +22655,8 @@ components:
           - array
           - 'null'
           items: {}
-          description: Positional arguments. Null means none.
+          description: 'Positional arguments. Null means none. A TypeScript producer with a transformer stores the object
+            `{"$transformed": …}` instead. This schema does not cover such jobs.'
         kwargs:
           type:
           - object

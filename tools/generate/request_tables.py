@@ -48,6 +48,8 @@ def api_page() -> str:
     }
     shown = re.findall(r"<!-- fields of (\w+) -->", (ROOT / _PAGE).read_text(encoding="utf-8"))
     tables = {name: _rows(kinds[name], schemas[name]) for name in shown}
+    for field in tables["OutgoingMessage"]:  # the page links to that table
+        del tables["PublishMessage"][field]
     common = {field: mode(rows[field] for rows in tables.values() if field in rows) for field in _COMMON_FIELDS}
     parts["common fields"] = table(_COLUMNS, common.values())
     for name, rows in tables.items():
