@@ -42,6 +42,7 @@ class Request(Struct, kw_only=True, omit_defaults=True):
 ACK_BATCH_MAX = {limits.ACK_BATCH_MAX}
 BODY_BYTES_MAX = {limits.BODY_BYTES_MAX}
 CACHE_TTL_MS_MAX = {limits.CACHE_TTL_MS_MAX}
+CONCURRENCY_MAX = {limits.CONCURRENCY_MAX}
 CONSUME_BATCH_MAX = {limits.CONSUME_BATCH_MAX}
 CONSUME_WAIT_S_MAX = {limits.CONSUME_WAIT_MS_MAX / 1000}
 DELAY_S_MAX = {limits.DELAY_MS_MAX / 1000}

@@ -9,6 +9,7 @@ from collections.abc import AsyncIterator, Iterator, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager, contextmanager, nullcontext
 from typing import NamedTuple
 
+from simpul.api_types import CONCURRENCY_MAX
 from simpul.common import stop_signals
 from simpul.common.cancellation import shielded
 from simpul.common.decorator_order import warn_of_bypassed_decorators
@@ -69,10 +70,16 @@ async def _workers_of(
         worker.topic.name: Worker(crew.client, worker, crew.pool, name, health, reports=heartbeat.reports)
         for worker in heartbeat.workers
     }
-    concurrency = crew.processes or sum(worker.options.concurrency for worker in heartbeat.workers)
+    concurrency = min(_messages_at_once(heartbeat.workers, crew.processes), CONCURRENCY_MAX)
     running = heartbeat.beating(name, concurrency, lambda topic, ids: workers[topic].leases.check_cancelled(ids), stop)
     await stack.enter_async_context(running)
     return list(workers.values())
+
+
+def _messages_at_once(workers: Sequence[RegisteredWorker], processes: int | None) -> int:
+    if processes:  # the workers share them
+        return processes * max(worker.options.call_size for worker in workers)
+    return sum(worker.options.concurrency * worker.options.call_size for worker in workers)
 
 
 def _is_reimport_by_multiprocessing() -> bool:

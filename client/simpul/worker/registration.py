@@ -58,6 +58,11 @@ class WorkerOptions:
     named_concurrency: int | None = None
     """What the decorator has asked for. The command line may override it. Tasks have theirs in the `TaskTable`."""
 
+    @property
+    def call_size(self) -> int:
+        """The most messages that one call of the function gets."""
+        return 1 if self.bulk is None else self.bulk.max
+
     def __post_init__(self) -> None:
         if not isinstance(self.concurrency, int):
             raise TypeError(f"concurrency: {self.concurrency!r} is not an integer")

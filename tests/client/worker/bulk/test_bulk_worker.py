@@ -259,6 +259,12 @@ async def test_topic_concurrency_below_max_limits_the_lists_and_warns(rows, sp, 
     assert "one message at a time" not in caplog.text
 
 
+async def test_list_of_workers_counts_the_concurrency_in_messages(rows, sp):
+    async with rows.worker(concurrency=2):
+        await until(lambda: sp.workers(rows.topic.name), "the heartbeat")
+        assert [worker.concurrency for worker in sp.workers(rows.topic.name)] == [200]
+
+
 async def test_rate_counts_messages_and_reruns_bypass_it(rows):
     rows.topic.configure(rate=3, per=FOR_EVER_S)
     rows.topic.publish_many([1, 2, "bad", 4])
