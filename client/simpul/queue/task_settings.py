@@ -13,6 +13,8 @@ from simpul.queue.topic_settings import FIELDS
 
 _Fields = Mapping[str, Any]
 """Settings in the form of a request."""
+_of_topic_objects: WeakKeyDictionary[Source, _Fields] = WeakKeyDictionary()
+"""Kept outside the client, which must stay picklable."""
 
 
 class TaskSettings:
@@ -20,15 +22,14 @@ class TaskSettings:
     them, for example in a test."""
 
     def __init__(self) -> None:
-        self._of_topic_objects: WeakKeyDictionary[Source, _Fields] = WeakKeyDictionary()
         self._of_tasks: dict[tuple[str, str | None], dict[str, _Fields]] = {}
         """By topic and subscription, and then by task."""
 
     def add_topic(self, topic: Source, fields: _Fields) -> None:
-        self._of_topic_objects[topic] = fields
+        _of_topic_objects[topic] = fields
 
     def add_task(self, topic: Source, task: str, in_force: _Fields) -> None:
-        fields = self._of_topic_objects.get(topic, {})
+        fields = _of_topic_objects.get(topic, {})
         tasks = self._of_tasks.setdefault((topic.name, topic.subscription), {})
         tasks[task] = fields
         for other_task, other_fields in tasks.items():
