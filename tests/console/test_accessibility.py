@@ -115,7 +115,7 @@ def test_manual_pages_have_no_axe_violations(device: Page, axe: str) -> None:
 
 
 def test_wide_content_and_request_panel_have_no_axe_violations(device: Page, axe: str) -> None:
-    device.goto("/docs/index.md")
+    device.goto("/docs/reference/index.md")
     device.route("**/reference/api.md", lambda route: route.fulfill(body=WIDE_PAGE), times=1)
     device.locator("main a[href$='reference/api.md']").first.click()
     device.get_by_text("Try GET /health").click()

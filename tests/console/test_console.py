@@ -265,7 +265,7 @@ def test_console_asks_for_an_api_key_when_the_node_needs_one(browser: Browser, t
     with redis_server(tmp_path / "redis") as server, cluster(tmp_path, server.url, nodes=1, **closed) as (node,):
         page = browser.new_page(base_url=node.url)
         page.goto("/docs/index.md")
-        expect(page.get_by_role("heading", name="Glossary")).to_be_visible()  # the manual needs no key
+        expect(page.get_by_role("heading", name="Start here")).to_be_visible()  # the manual needs no key
         page.goto("/")
         expect(page.get_by_role("alert").first).to_contain_text("needs an API key")
         page.get_by_label("API key").fill(str(Credential.root(secret)))
