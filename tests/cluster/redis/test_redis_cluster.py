@@ -346,7 +346,9 @@ def test_an_added_primary_is_not_reported_as_a_loss_but_its_restart_is(tmp_path:
         redis.migrate(BUSY, added)
         wait_until(publishes, "the added primary to serve")
         status = ok(node.get("/cluster"))
-        assert status["generations"][0]["why"] == f"the primary at 127.0.0.1:{added.port} was added to Redis Cluster"
+        # The leader may find the new primary while the slot is still migrating at the old one.
+        why = status["generations"][0]["why"].removesuffix("; some partitions could not be reached")
+        assert why == f"the primary at 127.0.0.1:{added.port} was added to Redis Cluster"
         assert b"simpul_recent_generations 0.0" in node.get("/metrics").body
 
         ask(added, "SAVE")
