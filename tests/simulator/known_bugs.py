@@ -362,7 +362,7 @@ def _wasted_generations() -> None:
         return True
 
     replace(execute.FenceWriter, "try_write", accept)
-    replace(execute.FenceWriter, "record_findings", accept)  # its write would show the refusal, too
+    replace(execute.FenceWriter, "store_findings", accept)  # its write would show the refusal, too
     replace(verdict, "_is_expected", lambda *_: False)
     replace(raise_limit.RaiseLimit, "left_s", lambda *_: 0.0)
 

@@ -183,8 +183,8 @@ class GenerationControl:
 
     async def _begin_generation(self, new: NewGeneration, inspection: _Inspection) -> bool:
         """Returns whether the generation has begun."""
-        has_recorded_all = await self._record_findings(inspection.primaries, new)
-        if not (has_recorded_all and inspection.has_all_primaries):
+        has_stored_all = await self._store_findings(inspection.primaries, new)
+        if not (has_stored_all and inspection.has_all_primaries):
             if awaits_first_generation(self._machine.state) or not self._checks.working(inspection.affected):
                 return False
             new = plan.with_unreached_partitions(new)
@@ -194,13 +194,13 @@ class GenerationControl:
         self._writer.on_generation(new, inspection.primaries)
         return True
 
-    async def _record_findings(self, inspected: Connected, new: NewGeneration) -> bool:
-        """Returns whether every partition of these primaries has its findings recorded."""
-        recorded = 0
+    async def _store_findings(self, inspected: Connected, new: NewGeneration) -> bool:
+        """Returns whether every partition of these primaries has its findings stored."""
+        stored = 0
         for link in self._checks.working(inspected):
             with self._checks.isolate(link):
-                recorded += await self._writer.record_findings(link, new)
-        return recorded == len(inspected)
+                stored += await self._writer.store_findings(link, new)
+        return stored == len(inspected)
 
     async def _install_fences(self, inspection: _Inspection) -> None:
         for link, incarnation in self._checks.working(inspection.primaries).items():

@@ -111,13 +111,13 @@ class FenceWriter:
         self._records.on_removing_fences(serving)
         await asyncio.gather(*(self._scripts.run(link, REMOVE, partition, self._open_fence()) for partition in serving))
         if not delayed.is_loss_certain:
-            # Without this record, the next check would report the missing fences as a certain loss.
+            # Without this finding, the next check would report the missing fences as a certain loss.
             current = self._machine.state.generations[-1]
             await stored_findings.store(
                 self._scripts, link, dict.fromkeys(serving, 0), current.number, is_loss_certain=current.is_loss_certain
             )
 
-    async def record_findings(self, link: Link, new: NewGeneration) -> bool:
+    async def store_findings(self, link: Link, new: NewGeneration) -> bool:
         """Stores what the check has found in each partition. Returns False if a partition was skipped."""
         records = {partition: self._records[partition] for partition in self._primaries.partitions_of(link)}
         found = {partition: record.found for partition, record in records.items() if record.found is not None}
