@@ -1,5 +1,5 @@
 // The types that the package exports. test_package.py only compiles this.
-import { currentJob, type JobFailed, type Jsonified, Reject, Retry, type Simpul } from "simpul";
+import { currentJob, type JobFailed, type Jsonified, type RateLimitVerdict, Reject, Retry, type Simpul } from "simpul";
 
 type Same<Left, Right> = (<T>() => T extends Left ? 1 : 2) extends <T>() => T extends Right ? 1 : 2 ? true : false;
 const same = <Left, Right>(isSame: Same<Left, Right> & true) => isSame;
@@ -130,4 +130,12 @@ export function bulkMessagesHaveTheTypeOfTheirTopic(sp: Simpul): void {
       message.nack({ error });
     }
   });
+}
+
+export async function receiptIsNoFieldOfAVerdict(sp: Simpul): Promise<unknown> {
+  const verdict = await sp.rateLimit("model", { limit: 10, perMs: 1000 });
+  const fields: Record<string, number | boolean> = { ...verdict };
+  const labels: Record<keyof RateLimitVerdict, string> = { allowed: "", remaining: "", retryAfterMs: "" };
+  const stub: Pick<Simpul, "rateLimit"> = { rateLimit: async () => ({ allowed: true, remaining: 1, retryAfterMs: 0 }) };
+  return [fields, labels, stub, await sp.correctRateLimit(verdict.receipt, { cost: 2 })];
 }

@@ -7,6 +7,7 @@ export type {
   RateLimitsOptions,
   RateLimitsVerdict,
   RateLimitVerdict,
+  WithReceipt,
 } from "./cache/rate-limit";
 export { Simpul, type SimpulOptions } from "./client/client";
 export type { Job, JobStatus } from "./client/job";

@@ -42,8 +42,6 @@ export interface RateLimitVerdict {
   remaining: number;
   /** 0 if it was allowed. Otherwise the time until its cost fits, unless others take that first. */
   retryAfterMs: number;
-  /** For `correctRateLimit`, if the call was allowed. It contains the key, and is not enumerable. */
-  receipt?: string;
 }
 
 /** One of the limits of `rateLimits`. */
@@ -67,8 +65,13 @@ export interface RateLimitsVerdict {
   remaining: number[];
   /** 0 if it was allowed. Otherwise the time until all its costs fit, unless others take that first. */
   retryAfterMs: number;
-  /** For `correctRateLimit`, if the call was allowed. It contains the key, and is not enumerable. */
-  receipt?: string;
+}
+
+/** Separate from the verdicts, because programs enumerate and spread their fields. */
+export interface WithReceipt {
+  /** A string for `correctRateLimit`, if the call was allowed. It contains the key, and is not enumerable. */
+  // eslint-disable-next-line @typescript-eslint/no-explicit-any -- the compiler assumes that a spread copies it
+  receipt?: any;
 }
 
 interface VerdictResponse<Remaining> {

@@ -15,6 +15,7 @@ import {
   type RateLimitsVerdict,
   type RateLimitVerdict,
   resetRateLimit,
+  type WithReceipt,
 } from "../cache/rate-limit";
 import type { Answer, Path, Request, Schemas } from "../common/api";
 import { hide } from "../common/hide";
@@ -117,12 +118,16 @@ export class Simpul {
   }
 
   /** Counts a call against a limit that all programs share. A refusal is a result, and not an error. */
-  rateLimit(key: string, options: RateLimitOptions): Promise<RateLimitVerdict> {
+  rateLimit(key: string, options: RateLimitOptions): Promise<RateLimitVerdict & WithReceipt> {
     return rateLimit(this.context.transport, key, options);
   }
 
   /** Counts a call against up to 8 limits of one key, at a moment at which all have room, or against none. */
-  rateLimits(key: string, limits: Iterable<RateLimit>, options: RateLimitsOptions = {}): Promise<RateLimitsVerdict> {
+  rateLimits(
+    key: string,
+    limits: Iterable<RateLimit>,
+    options: RateLimitsOptions = {},
+  ): Promise<RateLimitsVerdict & WithReceipt> {
     return rateLimits(this.context.transport, key, limits, options);
   }
 
