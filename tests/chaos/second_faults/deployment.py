@@ -200,8 +200,10 @@ class Deployment:
             return all(ask(server, "CLUSTER", command).count(text) == count for server in self.servers.values())
 
         wait_until(lambda: all_report("INFO", b"cluster_state:ok", 1), "the cluster")
+        primary_id = ask(primary, "CLUSTER", "MYID")
+        wait_until(lambda: all_report("NODES", primary_id, 1), "the end of the handshakes with the primary")
         for name in self.data_servers[1:]:
-            ask(self.servers[name], "CLUSTER", "REPLICATE", ask(primary, "CLUSTER", "MYID"))
+            ask(self.servers[name], "CLUSTER", "REPLICATE", primary_id)
         wait_until(lambda: all_report("NODES", b"slave", self.setup.replicas) and self.sole_primary(), "the replicas")
         return f"redis+cluster://simpul:secret@{','.join(self.servers[name].address for name in shards)}"
 

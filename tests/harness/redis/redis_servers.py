@@ -1,10 +1,9 @@
 """Sentinels, replicas and clusters from real server processes on free ports."""
 
-import math
 import signal
-import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
+from itertools import combinations
 from pathlib import Path
 from typing import Any
 
@@ -169,32 +168,21 @@ class RedisCluster:
         wait_until(self.is_settled, "the cluster to be whole")
 
     def _join(self) -> None:
-        first, *others = self.servers
-        size = str(len(self.servers))
-        introduced_at = -math.inf
+        """Introduce every pair, because gossip is slow with a long timeout."""
+        for server, other in combinations(self.servers, 2):
+            bus = ask(other, "CONFIG", "GET", "cluster-port")[1]
+            ask(server, "CLUSTER", "MEET", "127.0.0.1", other.port, bus)
+        wait_until(self._views_agree, "the nodes to know each other")
 
-        def know_each_other() -> bool:
-            nonlocal introduced_at
-            # A handshake that is not over within the timeout of the nodes is forgotten, and nobody begins it again.
-            if time.monotonic() - introduced_at > NODE_TIMEOUT_MS / 1000:
-                introduced_at = time.monotonic()
-                self._introduce(first, others)
-            return all(_info(one)["cluster_known_nodes"] == size for one in self.servers)
-
-        wait_until(know_each_other, "the nodes to know each other")
-
-    def _introduce(self, first: RedisServer, others: list[RedisServer]) -> None:
-        """Introduce `first` to those of `others` that it does not know yet."""
-        known = ask(first, "CLUSTER", "NODES").decode()
-        for server in others:
-            if self.id_of(server) not in known:
-                bus = ask(server, "CONFIG", "GET", "cluster-port")[1]
-                ask(first, "CLUSTER", "MEET", "127.0.0.1", server.port, bus)
+    def _views_agree(self) -> bool:
+        """A count of known nodes would not do: it includes those in a handshake, whose ids are provisional."""
+        first, *others = map(_primary_ids, self.servers)
+        return all(view == first for view in others)
 
     def is_settled(self) -> bool:
         if any(_info(server)["cluster_state"] != "ok" for server in self.servers):
             return False
-        return all(_is_in_step(replica) for replica in self.replicas)
+        return self._views_agree() and all(_is_in_step(replica) for replica in self.replicas)
 
     def id_of(self, server: RedisServer) -> str:
         return str(ask(server, "CLUSTER", "MYID").decode())
@@ -242,6 +230,12 @@ def _info(server: RedisServer) -> dict[str, str]:
     return dict(line.split(":", 1) for line in lines if line)
 
 
+def _primary_ids(server: RedisServer) -> dict[str, str]:
+    """Map the id of each node that `server` knows to the id of its primary, or to "-"."""
+    nodes = map(str.split, ask(server, "CLUSTER", "NODES").decode().splitlines())
+    return {node_id: primary_id for node_id, _address, _flags, primary_id, *_ in nodes}
+
+
 def _owns(server: RedisServer, slot: int) -> bool:
     lines = ask(server, "CLUSTER", "NODES").decode().splitlines()
     mine = next(line.split() for line in lines if "myself" in line)
@@ -256,8 +250,8 @@ def redis_cluster(folder: Path, flavour: str, **kind: Any) -> Iterator[RedisClus
         for server in made.servers:
             stack.callback(server.kill)
             server.start()
-        made.form()
         with _detecting_from_first_fault(made.servers, made.set_timeout):
+            made.form()
             yield made
 
 
