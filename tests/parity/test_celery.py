@@ -34,6 +34,11 @@ class Broker:
         self.projects.append(Project(self._folders.mktemp("celery"), self._new_url(), **settings))
         return self.projects[-1]
 
+    def another_app(self, project):
+        """One that shares the queues and results of `project`, as in another process."""
+        self.projects.append(Project(project.folder, project.app.conf.broker_url))
+        return self.projects[-1].app
+
     def differs(self, row, *, redis, simpul):
         """The outcome to expect here. The reference must have a row that begins with `row`."""
         differences = (ROOT / "docs/reference/celery.md").read_text().partition("## What differs from Redis")[2]
@@ -99,14 +104,15 @@ def test_a_failure_reaches_the_caller_of_a_chain_or_a_chord(running):
     assert "no" not in running.runs()
 
 
-def test_an_expired_task_is_revoked_and_a_forgotten_result_is_pending(running):
+def test_an_expired_task_is_revoked_and_a_forgotten_result_is_pending(broker, running):
     expired = running.task("noted", "expired").apply_async(expires=datetime.now(UTC) - timedelta(seconds=1))
     with pytest.raises(TaskRevokedError):
         expired.get(WITHIN_S)
     expired.forget()
     assert running.app.AsyncResult(expired.id).state == "PENDING"
+    # Celery's Redis backend can keep a copy of a revocation in the app that waited for it, so another app waits.
     with pytest.raises(ResultTimeout):
-        running.app.AsyncResult(expired.id).get(0.01)
+        broker.another_app(running).AsyncResult(expired.id).get(0.01)
     assert "expired" not in running.runs()
 
 
