@@ -30,7 +30,7 @@ function Headers.has_dead_topic(headers)
   return string.find(headers, '"dead-topic":', 1, true) ~= nil
 end
 
--- A dead letter that another topic sent here has the reason in its headers (simpul_server/queue/dead_letters/dead_letter_moves.py).
+-- A dead letter that another topic sent here has the reason in its headers (simpul_server/queue/dead_letters/letters.py).
 function Headers.was_sent_here(record)
   return string.find(Record.headers_of(record), '"dead-reason":', 1, true) ~= nil
 end

@@ -17,7 +17,7 @@ from simpul_server.queue.admin.inspect import INSPECT
 from simpul_server.queue.admin.peek import PEEK, peek_ids
 from simpul_server.queue.admin.settings import subscriptions_in, unpack
 from simpul_server.queue.context import QueueContext
-from simpul_server.queue.dead_letters.dead_letter_moves import id_after_move, source_topic_of
+from simpul_server.queue.dead_letters.letters import id_after_move, source_topic_of
 from simpul_server.queue.elsewhere import Elsewhere, describe
 from simpul_server.queue.records import job_of, last_delivery, message_of
 from simpul_server.queue.topics import Topic

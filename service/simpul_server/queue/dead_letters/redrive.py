@@ -28,7 +28,7 @@ from simpul_server.queue.admin.whereabouts import Whereabouts
 from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.dead_letters.dead_groups import GroupName, ids_in_group
-from simpul_server.queue.dead_letters.dead_letter_moves import source_topic_of
+from simpul_server.queue.dead_letters.letters import source_topic_of
 from simpul_server.queue.dead_letters.skipped_jobs import SKIPPED_MAX, RedriveNotes, SkippedJob, first_skipped
 from simpul_server.queue.elsewhere import Elsewhere, listed
 from simpul_server.queue.fields import TOPIC_DEFAULT, Ids, MoveMax, checked_ids

@@ -5,14 +5,14 @@ import math
 import pytest
 
 from simpul_server.error_registry import OutcomeUnknown
-from simpul_server.queue.dead_letters import dead_letter_moves
+from simpul_server.queue.dead_letters import redrive_search
 from tests.harness.in_process.direct_jobs import HOUR_MS, bury, deliver, drain, find, send_dead, start
 from tests.harness.in_process.direct_node import DirectNode
 
 
 @pytest.fixture(autouse=True)
 def _no_time_limit(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(dead_letter_moves, "_SEARCH_S", math.inf)
+    monkeypatch.setattr(redrive_search, "_SEARCH_S", math.inf)
 
 
 async def move_letters(node: DirectNode, count: int) -> list[str]:
@@ -44,7 +44,7 @@ async def test_redrive_that_stops_early_counts_waiting_letters(
     assert await direct_node.ask("/queue/redrive", topic="grave", max=2) == {"redriven": 2, "left": 4}
     blocked = await direct_node.ask("/queue/redrive", topic="grave", ids=ids[-1:])
     assert (blocked["redriven"], blocked["left"], "ordering key" in blocked["warning"]) == (0, 4, True)
-    monkeypatch.setattr(dead_letter_moves, "_SEARCH_S", -1)
+    monkeypatch.setattr(redrive_search, "_SEARCH_S", -1)
     assert await direct_node.ask("/queue/redrive", topic="grave") == {"redriven": 1, "left": 3, "more": True}
 
 

@@ -25,7 +25,7 @@ ROUTES = ["in place", "to itself", "by id", "by group", "to another topic", "fro
 
 @pytest.fixture(autouse=True)
 def _unhurried(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("simpul_server.queue.dead_letters.dead_letter_moves._SEARCH_S", 3600)
+    monkeypatch.setattr("simpul_server.queue.dead_letters.redrive_search._SEARCH_S", 3600)
     monkeypatch.setattr("simpul_server.queue.dead_letters.dead_letter_moves.CLAIM_MS", HOUR_MS)
 
 
