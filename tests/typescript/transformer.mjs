@@ -92,6 +92,19 @@ test("a plain job stays plain at a worker with a transformer", async (t) => {
   assert.deepEqual(await sp.job(topic, id).result(), LOOKALIKE);
 });
 
+test("a plain job gets signals that the sender's transformer cannot write", async (t) => {
+  const plain = program(t);
+  const { sp, log } = program(t, superjson);
+  plain.tasks.worker({ run: () => currentJob().waitFor("go") });
+  for (const data of [{ prototype: true }, Buffer.from("a")]) {
+    const job = await plain.tasks.enqueue("run", []);
+    await assert.rejects(sp.job(job.topic, job.id).signal("go", 1n), /no form in JSON/);
+    await sp.job(job.topic, job.id).signal("go", data);
+    assert.deepEqual(await job.result(), JSON.parse(JSON.stringify(data)));
+  }
+  assert.match(log.warnings.join(), /binary data/);
+});
+
 test("without a transformer, a value that looks wrapped is read as it is", async (t) => {
   const { tasks } = program(t);
   tasks.worker({

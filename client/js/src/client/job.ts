@@ -3,7 +3,7 @@
 import type { Answer, Schemas } from "../common/api";
 import { now } from "../common/clock";
 import { asSimpulError, clientClosed, explainOldNodes, JobFailed, SimpulError } from "../common/errors";
-import { isSimple, toJson } from "../common/json";
+import { isSimple, snapshot } from "../common/json";
 import { newRequestId } from "../common/names";
 import { checkOptions } from "../common/options";
 import { logHints } from "../queue/hints";
@@ -97,19 +97,20 @@ export class Job<Result = unknown> {
   /** Only the cluster knows whether the job is plain: even `enqueue` may have returned an older job with its id. */
   private async encodeSignal(data: unknown): Promise<unknown> {
     // Copied now, because the caller may change its data later.
-    const json = toJson(wrap(this.#transformer, data), this.#context.log, `A signal to a job of ${this.topic}`);
-    const wrapped: unknown = JSON.parse(json);
-    const plain = () => unwrap(this.#transformer, wrapped, this.topic);
+    const subject = `A signal to a job of ${this.topic}`;
+    const plain = snapshot(() => data, this.#context.log, subject);
+    const wrapped = snapshot(() => wrap(this.#transformer, data), this.#context.log, subject);
     const isJson = isSimple(data);
-    try {
-      const { message } = await this.status();
-      if (!isTransformedJob(message.data)) return plain();
-    } catch (error) {
-      const { status } = asSimpulError(error);
-      if (status === 403 && isJson) return plain(); // the key may only publish, and every job reads plain JSON
-      if (status !== 404) throw error; // the signal's own response reports a missing job
-    }
-    return wrapped;
+    const isPlain = await this.status().then(
+      ({ message }) => !isTransformedJob(message.data),
+      (error: unknown) => {
+        const { status } = asSimpulError(error);
+        if (status === 403 && isJson) return true; // the key may only publish, and every job reads plain JSON
+        if (status === 404) return false; // the signal's own response reports a missing job
+        throw error;
+      },
+    );
+    return isPlain ? plain() : wrapped();
   }
 
   private resultOf({ message, result = null }: JobStatus): unknown {

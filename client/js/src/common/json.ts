@@ -2,6 +2,8 @@
 
 import type { Logger } from "./log";
 
+type WarningLog = Pick<Logger, "warnOnce">;
+
 /** An escaped backslash, or a lone surrogate: JSON.stringify escapes no others. */
 const ESCAPE = /\\(?:\\|ud[89a-f][0-9a-f]{2})/g;
 /** Built-in objects whose content is not in their own properties. */
@@ -14,10 +16,26 @@ const SIMPLE_DEPTH_MAX = 16;
  * names the whole value in that warning.
  * A lone surrogate, which `slice` may leave, becomes U+FFFD as in all UTF-8 that Node writes. A node would refuse it.
  */
-export function toJson(value: unknown, log: Logger, subject: string): string {
+export function toJson(value: unknown, log: WarningLog, subject: string): string {
   const text = isSimple(value) ? JSON.stringify(value) : stringifyChecked(value, log, subject);
   if (text === undefined) return "null"; // toJSON() returned nothing
   return text.includes("\\ud") ? text.replace(ESCAPE, (escape) => (escape === "\\\\" ? escape : "\ufffd")) : text;
+}
+
+/** Copies the result of `make` as JSON now. Only the returned function reports an error or a warning of that. */
+export function snapshot(make: () => unknown, log: WarningLog, subject: string): () => unknown {
+  const warnings = new Set<string>();
+  try {
+    const json = toJson(make(), { warnOnce: (warning) => warnings.add(warning) }, subject);
+    return () => {
+      for (const warning of warnings) log.warnOnce(warning);
+      return JSON.parse(json) as unknown;
+    };
+  } catch (error) {
+    return () => {
+      throw error;
+    };
+  }
 }
 
 /** Adds encoded members, such as `"a":1`, to the JSON text of an object. */
@@ -40,7 +58,7 @@ export function isSimple(value: unknown, depth = SIMPLE_DEPTH_MAX): boolean {
   return true;
 }
 
-function stringifyChecked(value: unknown, log: Logger, subject: string): string | undefined {
+function stringifyChecked(value: unknown, log: WarningLog, subject: string): string | undefined {
   return JSON.stringify(value, function (this: Record<string, unknown>, key, converted: unknown) {
     if (typeof converted === "string") return converted;
     const original = this[key];
