@@ -77,6 +77,7 @@ class Declarations:
         self._named: dict[_Queue, dict[str, Any]] = {}
         """The settings that were named with topics."""
         self._task_settings = TaskSettings()
+        self._with_worker: set[_Queue] = set()
         self.forget_sent()
 
     def forget_sent(self) -> None:
@@ -97,7 +98,6 @@ class Declarations:
         self._due: set[_Declared] = set()
         self._idle_s: dict[_Queue, float] = {}
         """The `idle` of each temporary subscription. Only its worker restores it."""
-        self._with_worker: set[_Queue] = set()
 
     # -- settings
 
@@ -174,11 +174,12 @@ class Declarations:
             if oldest not in self._with_worker:
                 self._idle_s.pop(oldest, None)
 
+    def declare_worker(self, source: Source) -> None:
+        """A temporary subscription with a worker is remembered beyond _TEMPORARY_MAX."""
+        self._with_worker.add((source.name, source.subscription))
+
     def idle_of(self, source: Source) -> float | None:
-        """The `idle` of a worker's subscription, which is remembered from now on."""
-        queue = source.name, source.subscription
-        self._with_worker.add(queue)
-        return self._idle_s.get(queue)
+        return self._idle_s.get((source.name, source.subscription))
 
     def resubscribe(self, source: Source) -> Flow[bool]:
         """Restores a temporary subscription and its settings. Returns False if this program has unsubscribed."""

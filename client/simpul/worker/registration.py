@@ -217,6 +217,7 @@ def register(worker: RegisteredWorker) -> None:
             "message, give each a subscription: topic(name, subscription=...)"
         )
     worker.client._workers.append(worker)
+    worker.client._declared.declare_worker(topic)
     clients_with_workers.add(worker.client)
 
 

@@ -100,9 +100,8 @@ async def test_retry_after_a_short_outage_does_not_restart_the_wait(sp, name, pr
 async def test_client_forgets_old_temporary_subscriptions_without_a_worker(sp, name, proxy, monkeypatch):
     monkeypatch.setattr("simpul.queue.declarations._TEMPORARY_MAX", 1)
     topic = sp.topic(name())
-    client, _, received = await subscribed(proxy, topic, idle=600)
-    async with workers_of(client):
-        await until(lambda: received, "the message")
+    client, _, _ = await subscribed(proxy, topic, idle=600)
+    async with client:  # its worker has not started yet
         for visitor in "abc":
             await client.topic(topic.name).subscribe(visitor, idle=600)
     assert [subscription for _, subscription in client._declared._idle_s] == ["live", "c"]
