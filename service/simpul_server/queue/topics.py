@@ -52,8 +52,8 @@ class Topic:
         """Whether the latest consumer that was willing to wait found no message at first."""
         self.wakes_early_from = 0.0
         """From when on a publish wakes a consumer early: see `WaitingConsumers.wake_early`."""
-        self.retention_read: asyncio.Task[Any] | None = None
-        """The latest read of its retention: see `early_expiry`."""
+        self.retention_read: tuple[tuple[str, ...], asyncio.Task[Any]] | None = None
+        """The subscriptions and the task of the latest read of its retention: see `early_expiry`."""
         self.ready = self.partition.ready + name
         self.queue_keys: tuple[bytes, ...] = tuple(getattr(self.partition, kind) + name for kind in QUEUE_KEYS)
 

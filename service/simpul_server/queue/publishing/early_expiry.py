@@ -41,21 +41,31 @@ def is_delayed(message: OutgoingMessage) -> bool:
 
 
 class ExpiryCheck:
-    """Checks one request's messages for one topic. Call `start` before the write, and `warning` after it."""
+    """Checks one request's messages for one topic. Call `start` before the write, and `warning` after it.
 
-    def __init__(self, queues: QueueContext, topic: Topic) -> None:
+    A write that does not fan out succeeds only in a topic without subscriptions, whichever ones this node remembers.
+    """
+
+    def __init__(self, queues: QueueContext, topic: Topic, *, fans_out: bool) -> None:
         self._queues = queues
         self._topic = topic
+        self._fans_out = fans_out
         self._read: asyncio.Task[_Retention] | None = None
+
+    @property
+    def _subscriptions(self) -> tuple[str, ...]:
+        return self._topic.subscriptions if self._fans_out else ()
 
     async def start(self) -> None:
         """Send the read, or share one that is in flight. A busy Redis gets none."""
         scripts, topic = self._queues.scripts, self._topic
-        if topic.retention_read is None or topic.retention_read.done():
+        among, read = topic.retention_read or ((), None)
+        if read is None or read.done() or among != self._subscriptions:
             if not scripts.supports(capabilities.RETENTION_LOOKUP) or not scripts.takes_calls(topic.partition):
                 return
-            topic.retention_read = background.finite(_read_retention(self._queues, topic), "reading a retention")
-        self._read = topic.retention_read
+            read = background.finite(_read_retention(self._queues, topic, self._subscriptions), "reading a retention")
+            topic.retention_read = self._subscriptions, read
+        self._read = read
         await asyncio.sleep(0)  # the task sends its call
 
     def warning(self, stored: Iterable[OutgoingMessage]) -> str | UnsetType:
@@ -77,11 +87,11 @@ class ExpiryCheck:
         if self._read is None or not self._read.done():
             return _Retention()
         retention = self._read.result()
-        return retention if retention.among == self._topic.subscriptions else _Retention(retention.now_ms)
+        return retention if retention.among == self._subscriptions else _Retention(retention.now_ms)
 
 
-async def start_check(queues: QueueContext, topic: Topic) -> ExpiryCheck:
-    check = ExpiryCheck(queues, topic)
+async def start_check(queues: QueueContext, topic: Topic, *, fans_out: bool = False) -> ExpiryCheck:
+    check = ExpiryCheck(queues, topic, fans_out=fans_out)
     await check.start()
     return check
 
@@ -100,8 +110,7 @@ def _seconds(duration_ms: int) -> str:
     return f"{duration_ms / 1000:.15g} s"
 
 
-async def _read_retention(queues: QueueContext, topic: Topic) -> _Retention:
-    subscriptions = topic.subscriptions
+async def _read_retention(queues: QueueContext, topic: Topic, subscriptions: tuple[str, ...]) -> _Retention:
     targets = [queues.topics.get(topic.name, name) for name in subscriptions] or [topic]
     keys = [topic.partition.settings + target.name_in_keys for target in targets]
     try:

@@ -144,7 +144,7 @@ async def publish(queues: QueueContext, request: PublishRequest) -> Published | 
     identity = identity_of("queue.publish", request, request.request_id)
     message = OutgoingMessage(*_message_fields(request))
     is_delayed = bool(request.delay_ms or request.deliver_at_ms)
-    check = await early_expiry.start_check(queues, topic) if is_delayed else None
+    check = await early_expiry.start_check(queues, topic, fans_out=not request.coalesce) if is_delayed else None
     if request.coalesce:
         (message_id,), (result,) = await _coalesce(queues, request, topic, identity, [message])
     else:
@@ -170,8 +170,9 @@ async def _publish_batch(
     topic = queues.topics.get(request.topic)
     identity = identity_of("queue.publish", request, request.request_id)
     is_delayed = any(map(_delay_ms, messages)) or any(map(_deliver_at_ms, messages))
-    check = await early_expiry.start_check(queues, topic) if is_delayed else None
-    if any(map(_coalesces, messages)):
+    coalesces = any(map(_coalesces, messages))
+    check = await early_expiry.start_check(queues, topic, fans_out=not coalesces) if is_delayed else None
+    if coalesces:
         ids, results = await _coalesce(queues, request, topic, identity, messages)
     else:
         ids, results = await _store(queues, request, topic, identity, messages, check=check)

@@ -9,7 +9,9 @@ from simpul_server.error_registry import StoreUnavailable
 from tests.harness.support import DEADLINE_S
 
 HOUR = 3_600_000
-LATE = {"data": 1, "delay_ms": 2 * HOUR, "ttl_ms": HOUR}
+DELAYED = {"data": 1, "delay_ms": 2 * HOUR}
+COALESCING = {**DELAYED, "key": "k", "coalesce": True}
+LATE = {**DELAYED, "ttl_ms": HOUR}
 
 
 async def publish(node, **fields):
@@ -54,6 +56,23 @@ async def test_retention_of_each_subscription_counts_and_not_that_of_their_topic
     await direct_node.ask("/queue/settings", topic="t", subscription="mail", retention_ms=HOUR)
     response = await direct_node.ask_another("/queue/publish", topic="t", data=1, delay_ms=2 * HOUR)
     assert "subscription 'mail'" in response["warning"]
+
+
+@pytest.mark.parametrize(
+    ("path", "fields"),
+    [
+        ("/queue/publish", {"topic": "t", **DELAYED}),
+        ("/queue/publish", {"topic": "t", **COALESCING}),
+        ("/queue/publish", {"topic": "t", "messages": [COALESCING]}),
+        ("/queue/batch", {"topic": "t", "messages": [DELAYED]}),
+    ],
+)
+async def test_retention_of_the_topic_counts_after_its_last_unsubscribe(direct_node, path, fields):
+    await direct_node.ask("/queue/subscribe", topic="t", subscription="audit")
+    await publish(direct_node)
+    await direct_node.ask_another("/queue/unsubscribe", topic="t", subscription="audit", force=True)
+    await direct_node.ask("/queue/settings", topic="t", retention_ms=HOUR)
+    assert "the topic's retention" in str(await direct_node.ask(path, **fields))
 
 
 async def test_undelayed_publishes_read_no_retention(direct_node):
