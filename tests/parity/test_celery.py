@@ -110,9 +110,10 @@ def test_an_expired_task_is_revoked_and_a_forgotten_result_is_pending(broker, ru
         expired.get(WITHIN_S)
     expired.forget()
     assert running.app.AsyncResult(expired.id).state == "PENDING"
-    # Celery's Redis backend can keep a copy of a revocation in the app that waited for it, so another app waits.
+    # Celery's Redis backend can keep a copy of a revocation in the app that waited for it.
+    app = broker.another_app(running) if broker.name == "redis" else running.app
     with pytest.raises(ResultTimeout):
-        broker.another_app(running).AsyncResult(expired.id).get(0.01)
+        app.AsyncResult(expired.id).get(0.01)
     assert "expired" not in running.runs()
 
 
