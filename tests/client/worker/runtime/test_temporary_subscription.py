@@ -41,6 +41,12 @@ async def until_acknowledged(sp, topic, received):
     await until(lambda: received and not sp.topic(topic.name, subscription="live").status().inflight, "the ack")
 
 
+def outage_s(client):
+    """How long the worker's fetches have failed. The node counts `idle` from the last use, which is earlier."""
+    (tracker,) = (worker.fetcher._subscription for worker in running if worker.deliveries.client is client)
+    return steady_s() - tracker._fetching_since if tracker._state == "fetching" else 0
+
+
 async def test_worker_subscribes_again_with_its_settings_after_an_outage_outlasts_idle(sp, name, proxy, caplog):
     topic = sp.topic(name())
     client, subscription, received = await subscribed(proxy, topic, idle=3)
@@ -48,6 +54,7 @@ async def test_worker_subscribes_again_with_its_settings_after_an_outage_outlast
         await until_acknowledged(sp, topic, received)
         proxy.refuse()
         await until(lambda: not topic.status().subscriptions, "the subscription to expire")
+        await until(lambda: outage_s(client) >= 3, "the fetches to fail for `idle`")
         proxy.heal()
         await until(lambda: "has subscribed again" in caplog.text, "the new subscription")
         topic.publish("after")
