@@ -1,5 +1,7 @@
 """Bulk workers under `simpul worker`: child processes, bursts, time limits and the stop timeout."""
 
+import signal
+
 import pytest
 
 from tests.client.worker.program.shop import log_at_exit
@@ -7,7 +9,16 @@ from tests.client.worker.program.shop import log_at_exit
 pytestmark = pytest.mark.slow
 
 PROGRAM = """
+import signal
 from simpul import Retry
+from simpul.common import clock
+
+TIME_LIMIT_S = 600
+
+def pass_time_limit(*_):
+    clock.moved_s += TIME_LIMIT_S
+
+signal.signal(signal.SIGUSR2, pass_time_limit)
 
 def begin(messages):
     values = [message.data for message in messages]
@@ -30,7 +41,8 @@ async def store_async(messages):
     await asyncio.sleep(begin(messages))
 
 sp, function = (AsyncSimpul(), store_async) if os.environ["POOL"] == "tasks" else (Simpul(), store)
-sp.topic(TOPIC).bulk_worker(max=3, linger=float(os.environ["LINGER"]), time_limit=float(os.environ["LIMIT"]))(function)
+linger = float(os.environ["LINGER"])
+sp.topic(TOPIC).bulk_worker(max=3, linger=linger, time_limit=TIME_LIMIT_S, visibility=6000)(function)
 """
 POOLS = [
     "threads",
@@ -39,12 +51,12 @@ POOLS = [
 ]
 
 
-def start(shop, values, options, pool="processes", *, attempts=1, linger=3000, time_limit=3000):
+def start(shop, values, options, pool="processes", *, attempts=1, linger=3000):
     shop.topic.configure(max_deliveries=attempts)
     shop.topic.publish_many(values.split())
     if pool == "processes":
         options += " --processes 1"
-    return shop.start(PROGRAM, options, POOL=pool, LINGER=str(linger), LIMIT=str(time_limit))
+    return shop.start(PROGRAM, options, POOL=pool, LINGER=str(linger))
 
 
 def dead(shop):
@@ -66,7 +78,11 @@ def test_burst_awaits_the_linger_and_retry_with_a_delay_applies_to_all(shop):
 
 @pytest.mark.parametrize("pool", POOLS)
 def test_time_limit_of_a_bulk_call_fails_only_the_message_that_hangs(shop, pool):
-    log_at_exit(start(shop, "a hang b", "--burst", pool, time_limit=2))
+    worker = start(shop, "a hang b", "--burst", pool)
+    for hung_call in ("a hang b", "hang"):
+        shop.wait_for(hung_call)
+        worker.send_signal(signal.SIGUSR2)  # moves its clock by the time limit
+    log_at_exit(worker)
     assert shop.ledger() == ["a hang b", "a", "hang", "b"]
     assert dead(shop) == ["hang"]
 
