@@ -1,7 +1,7 @@
 """Restores a worker's temporary subscription after an outage has outlasted its `idle` time.
 
 An operator's unsubscribe gives the same error as an expiry, and must not be undone. So the subscription counts as
-expired only if no fetch has been served for `idle`.
+expired only if fetches have failed for `idle`. The node counts from the last use, which can be earlier.
 """
 
 from __future__ import annotations
