@@ -1,5 +1,14 @@
 // The types that the package exports. test_package.py only compiles this.
-import { currentJob, type JobFailed, type Jsonified, type RateLimitVerdict, Reject, Retry, type Simpul } from "simpul";
+import {
+  currentJob,
+  type JobFailed,
+  type Jsonified,
+  type RateLimitVerdict,
+  Reject,
+  Retry,
+  type Simpul,
+  type WithReceipt,
+} from "simpul";
 
 type Same<Left, Right> = (<T>() => T extends Left ? 1 : 2) extends <T>() => T extends Right ? 1 : 2 ? true : false;
 const same = <Left, Right>(isSame: Same<Left, Right> & true) => isSame;
@@ -137,5 +146,13 @@ export async function receiptIsNoFieldOfAVerdict(sp: Simpul): Promise<unknown> {
   const fields: Record<string, number | boolean> = { ...verdict };
   const labels: Record<keyof RateLimitVerdict, string> = { allowed: "", remaining: "", retryAfterMs: "" };
   const stub: Pick<Simpul, "rateLimit"> = { rateLimit: async () => ({ allowed: true, remaining: 1, retryAfterMs: 0 }) };
-  return [fields, labels, stub, await sp.correctRateLimit(verdict.receipt, { cost: 2 })];
+  const several = await sp.rateLimits("model", [{ limit: 10, perMs: 1000 }]);
+  same<keyof typeof verdict | keyof typeof several, "allowed" | "remaining" | "retryAfterMs">(true);
+  return [fields, labels, stub, several];
+}
+
+export async function annotatedVerdictHasAReceipt(sp: Simpul): Promise<number> {
+  const verdict: RateLimitVerdict & WithReceipt = await sp.rateLimit("model", { limit: 10, perMs: 1000 });
+  same<typeof verdict.receipt, string | undefined>(true);
+  return sp.correctRateLimit(verdict.receipt, { cost: 2 });
 }

@@ -67,11 +67,13 @@ export interface RateLimitsVerdict {
   retryAfterMs: number;
 }
 
-/** Separate from the verdicts, because programs enumerate and spread their fields. */
+/**
+ * To read `receipt`, declare the verdict as `RateLimitVerdict & WithReceipt`. The verdicts' own types omit it, because
+ * programs enumerate and spread their fields.
+ */
 export interface WithReceipt {
-  /** A string for `correctRateLimit`, if the call was allowed. It contains the key, and is not enumerable. */
-  // eslint-disable-next-line @typescript-eslint/no-explicit-any -- the compiler assumes that a spread copies it
-  receipt?: any;
+  /** For `correctRateLimit`, if the call was allowed. It contains the key, and is not enumerable. */
+  receipt?: string;
 }
 
 interface VerdictResponse<Remaining> {

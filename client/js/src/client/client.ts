@@ -15,7 +15,6 @@ import {
   type RateLimitsVerdict,
   type RateLimitVerdict,
   resetRateLimit,
-  type WithReceipt,
 } from "../cache/rate-limit";
 import type { Answer, Path, Request, Schemas } from "../common/api";
 import { hide } from "../common/hide";
@@ -118,16 +117,12 @@ export class Simpul {
   }
 
   /** Counts a call against a limit that all programs share. A refusal is a result, and not an error. */
-  rateLimit(key: string, options: RateLimitOptions): Promise<RateLimitVerdict & WithReceipt> {
+  rateLimit(key: string, options: RateLimitOptions): Promise<RateLimitVerdict> {
     return rateLimit(this.context.transport, key, options);
   }
 
   /** Counts a call against up to 8 limits of one key, at a moment at which all have room, or against none. */
-  rateLimits(
-    key: string,
-    limits: Iterable<RateLimit>,
-    options: RateLimitsOptions = {},
-  ): Promise<RateLimitsVerdict & WithReceipt> {
+  rateLimits(key: string, limits: Iterable<RateLimit>, options: RateLimitsOptions = {}): Promise<RateLimitsVerdict> {
     return rateLimits(this.context.transport, key, limits, options);
   }
 
