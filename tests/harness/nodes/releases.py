@@ -23,6 +23,7 @@ COMMITS = {
     "0.10.0": "db025306",
     "0.11.0": "f4f14a40",
     "0.12.0": "22f8991f",
+    "0.13.0": "33a910f1",
 }
 """The commit of each release, oldest first. No other test file names one."""
 LAYOUT_2_BUILD = "15a6938d"
