@@ -35,6 +35,10 @@ UNPACKED_BYTES_MAX = 4 << 20
 """Maximum size of an unpacked script set. A set that claims to be larger is not one of ours."""
 _TABLES = {"KEYS", "ARGV", "FIRST"}
 _CAPITALS = re.compile(r"\b[A-Z][A-Z_]+\b")
+_FUNCTION = re.compile(r"local function (\w+)")
+_ZLIB_WINDOW = 1 << zlib.MAX_WBITS
+_ZLIB_LEVEL = 7
+"""Level 9 saves 2 kB more, but blocks the leader twice as long."""
 _FENCE_CHECK = """local Fence = require("lib.fence")
 if redis.call("GET", KEYS.fence) ~= ARGV.fence then
   return Fence.refusal(redis.call("GET", KEYS.fence), ARGV.fence)
@@ -173,8 +177,21 @@ def pack(script_set: ScriptSet) -> bytes:
     """The set in the form for the Raft log, with everything that is needed to run and to call it."""
     if _prebuilt is not None and script_set is _prebuilt.script_set:
         return _prebuilt.packed
-    packed = _Packed(script_set.layout, script_set.reads, list(script_set.scripts.values()))
-    return zlib.compress(msgspec.msgpack.encode(packed))
+    packed = _Packed(script_set.layout, script_set.reads, _similar_adjacent(script_set.scripts))
+    return zlib.compress(msgspec.msgpack.encode(packed), _ZLIB_LEVEL)
+
+
+def _similar_adjacent(scripts: dict[str, LuaScript]) -> list[LuaScript]:
+    """Orders scripts so that each begins with functions that the one before ends with, which zlib then stores once."""
+    first = {name: set(_FUNCTION.findall(script.source[:_ZLIB_WINDOW])) for name, script in scripts.items()}
+    ordered, last = list[LuaScript](), set[str]()
+    while first:
+        shared = {name: len(last & functions) for name, functions in first.items()}
+        name = max(shared, key=shared.__getitem__)
+        del first[name]
+        ordered.append(scripts[name])
+        last = set(_FUNCTION.findall(scripts[name].source[-_ZLIB_WINDOW:]))
+    return ordered
 
 
 def unpack(data: bytes) -> ScriptSet:

@@ -38,6 +38,13 @@ def test_shipped_set_is_small_enough_for_nodes_of_0_7_0() -> None:
     assert len(zlib.decompress(packed)) <= min(UNPACKED_BYTES_MAX, 4 << 20)
 
 
+def test_packed_order_is_smaller_than_the_order_of_names() -> None:
+    packed = pack(shipped())
+    layout, reads, scripts = msgspec.msgpack.decode(zlib.decompress(packed))
+    by_name = sorted(scripts, key=lambda script: script["name"])
+    assert len(packed) < len(zlib.compress(msgspec.msgpack.encode([layout, reads, by_name]), 9))
+
+
 @pytest.mark.parametrize("share", [0.0, 0.01, 0.5, 0.99])
 def test_a_set_that_was_cut_short_is_refused(share: float) -> None:
     packed = pack(shipped())
