@@ -21,7 +21,7 @@ from simpul.cache.local_cache import LocalCache
 from simpul.cache.reader import CacheReader
 from simpul.cache.writer import CacheWriter
 from simpul.common.argument_names import explains_arguments
-from simpul.common.process import ProcessLocal, start_thread
+from simpul.common.process import ProcessLocal, is_uwsgi_master, start_thread
 from simpul.common.seconds import Seconds, require_seconds, warn_of_hours
 from simpul.queue import declarations
 from simpul.queue.declarations import Declarations
@@ -219,7 +219,7 @@ class BaseClient:
             else:
                 reply = exchange.on_response(*response)
                 if reply is not None:
-                    if self._nodes.is_refresh_due():
+                    if not is_uwsgi_master() and self._nodes.is_refresh_due():
                         with suppress(RuntimeError):  # no thread starts at exit, but the call has succeeded
                             start_thread("simpul-nodes", self._refresh_nodes)
                     return reply

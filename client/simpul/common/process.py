@@ -63,6 +63,15 @@ def new_mutex() -> threading.Lock:
     return threading.Lock()
 
 
+def is_uwsgi_master() -> bool:
+    """Whether uWSGI forks its workers from this process. One that is forked while a thread runs Python code hangs."""
+    uwsgi = sys.modules.get("uwsgi")
+    if uwsgi is None or not hasattr(uwsgi, "masterpid"):
+        return False
+    # Mules and spoolers have the worker id 0, too. Without --master, the first process forks, and has no master.
+    return uwsgi.worker_id() == 0 and uwsgi.masterpid() in (0, os.getpid())
+
+
 def start_thread(name: str, function: Callable[..., object], *arguments: object) -> threading.Thread:
     """Starts a thread that does not keep the program from ending."""
     if sys.is_finalizing():  # Python 3.11 would wait forever for the start

@@ -70,6 +70,23 @@ def test_uwsgi_master_without_threads_warns_when_the_client_starts_one(urls, nam
     assert log.count(THREAD_WARNING) == 1
 
 
+@pytest.mark.each_value
+@pytest.mark.parametrize("option", ["--master", "--no-master", "--lazy-apps"])
+@pytest.mark.parametrize("uwsgi", [debian_uwsgi, newest_uwsgi])
+def test_read_at_import_starts_no_thread_before_uwsgi_forks(uwsgi, option, urls, name, tmp_path):
+    """A worker hangs if it is forked while that thread runs."""
+    host = uwsgi("--enable-threads", "--module=reads_at_import")
+    if option == "--no-master":
+        host.command = tuple(word for word in host.command if word != "--master")
+    else:
+        host.command += (option,)
+    with host.running(tmp_path, **variables(urls, name())):
+        wait_until(lambda: "spawned uWSGI worker 2" in host.log.read_text(), "the workers")
+        with urlopen(f"http://127.0.0.1:{host.port}/", timeout=DEADLINE_S) as response:
+            at_import, in_request = json.load(response)
+    assert (at_import, in_request) == ((["simpul-nodes"], []) if option == "--lazy-apps" else ([], ["simpul-nodes"]))
+
+
 @pytest.mark.parametrize("uwsgi", [debian_uwsgi, newest_uwsgi])
 def test_every_job_that_a_django_site_under_uwsgi_acknowledges_is_run(uwsgi, sp, urls, name, tmp_path):
     topic = name()
