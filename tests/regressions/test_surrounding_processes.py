@@ -1,11 +1,14 @@
-"""The stop timeout does not take a log filter or an idle fork server for the command of a job."""
+"""The stop timeout does not take a sidecar, a log filter or an idle fork server for the command of a job."""
 
+import gzip
 import sys
 
 import pytest
 
 from tests.client.worker.program.shop import Shop, log_at_exit
 from tests.harness.nodes.releases import Release
+from tests.harness.process_state import is_running
+from tests.harness.support import wait_until
 
 pytestmark = pytest.mark.asyncio_internals
 
@@ -24,6 +27,42 @@ def convert():
 ENTRYPOINT = """
 import os, sys
 os.execlp("bash", "bash", "-c", 'exec > >(cat | sort >&2) 2>&1; exec "$0" -m simpul worker shop', sys.executable)
+"""
+SIDECAR = "sh -c 'echo $$ > pid; until [ -e finish ]; do sleep 0.1; done; touch finished' 2> /dev/null"
+ENTRYPOINT_WITH_SIDECAR = """
+import os, sys
+script = os.environ["SIDECAR"] + ' & until [ -s pid ]; do sleep 0.01; done; exec "$0" -m simpul worker shop'
+os.execlp("bash", "bash", "-c", script, sys.executable)
+"""
+# The compressor begins only when the test lets it, so it has written nothing if it is killed.
+AUDIT_LOG = """
+import logging, logging.handlers, subprocess
+
+COMPRESS = "until [ -e finish ]; do sleep 0.1; done; gzip > audit.gz && touch finished"
+
+def compressor(stdin):
+    process = subprocess.Popen(["sh", "-c", COMPRESS], stdin=stdin, stderr=subprocess.DEVNULL, text=True)
+    Path("pid").write_text(str(process.pid))
+    return process
+
+def on_pipe():
+    return logging.StreamHandler(compressor(subprocess.PIPE).stdin)
+
+def on_named_pipe():
+    os.mkfifo("audit")
+    reader = os.open("audit", os.O_RDONLY | os.O_NONBLOCK)
+    handler = logging.FileHandler("audit")
+    os.set_blocking(reader, True)
+    compressor(reader)
+    os.close(reader)
+    return handler
+
+def behind_buffer():
+    return logging.handlers.MemoryHandler(100, target=on_pipe())
+
+audit = logging.getLogger("audit")
+audit.addHandler({}())
+audit.warning("order 7 is paid")
 """
 JOB_AFTER_POOL = """
 import atexit, multiprocessing
@@ -49,9 +88,28 @@ def _require_stop_timeout(release: Release | None) -> None:
         pytest.skip("this release has no stop timeout")
 
 
+@pytest.fixture(autouse=True)
+def _end_surrounding_process(shop: Shop):
+    yield
+    (shop.folder / "finish").touch()
+    if (shop.folder / "pid").exists():
+        wait_until(lambda: not is_running(surrounding_pid(shop)), "the end of the surrounding process")
+
+
+def surrounding_pid(shop: Shop) -> int:
+    return int((shop.folder / "pid").read_text())
+
+
+def is_spared(shop: Shop) -> bool:
+    """Whether that process can still work. A signal may be pending, so its state alone proves nothing."""
+    (shop.folder / "finish").touch()
+    wait_until(lambda: not is_running(surrounding_pid(shop)), "the end of the surrounding process")
+    return (shop.folder / "finished").exists()
+
+
 def log_of_stopped_worker(shop: Shop, program: str, *command: str) -> str:
     shop.enqueue("convert")
-    worker = shop.python(program, *command, SIMPUL_WORKER_STOP_TIMEOUT="0")
+    worker = shop.python(program, *command, SIMPUL_WORKER_STOP_TIMEOUT="0", SIDECAR=SIDECAR)
     shop.wait_for("begun")
     worker.terminate()
     return log_at_exit(worker)
@@ -60,6 +118,34 @@ def log_of_stopped_worker(shop: Shop, program: str, *command: str) -> str:
 @pytest.mark.skipif(sys.platform != "linux", reason="only /proc shows the input of another process")
 def test_forced_exit_spares_the_log_filter_of_an_entrypoint_script(shop: Shop) -> None:
     assert "requeued without using an attempt" in log_of_stopped_worker(shop, BLOCKING_JOB, "-c", ENTRYPOINT)
+
+
+def test_forced_exit_spares_a_sidecar_that_an_entrypoint_script_has_started(shop: Shop) -> None:
+    log_of_stopped_worker(shop, BLOCKING_JOB, "-c", ENTRYPOINT_WITH_SIDECAR)
+    assert is_spared(shop)
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="only /proc shows the input of another process")
+@pytest.mark.parametrize("handler", ["on_pipe", "on_named_pipe", "behind_buffer"])
+def test_forced_exit_spares_the_compressor_behind_a_log_handler(shop: Shop, handler: str) -> None:
+    program = AUDIT_LOG.format(handler) + BLOCKING_JOB + "if __name__ == '__main__': sp.run_workers(stop_timeout=0)"
+    log_of_stopped_worker(shop, program, "shop.py")
+    assert is_spared(shop)
+    assert gzip.decompress((shop.folder / "audit.gz").read_bytes()) == b"order 7 is paid\n"
+
+
+def test_forced_exit_kills_a_server_that_the_program_has_started_at_import(shop: Shop, release: Release | None) -> None:
+    """Jobs may have passed their work to it."""
+    if release and not (release.tree / "client/simpul/worker/job_processes.py").exists():
+        pytest.skip("this release kills nothing")
+    server = """
+import subprocess
+subprocess.Popen(os.environ["SIDECAR"], shell=True)
+while not (Path("pid").exists() and Path("pid").read_text()):
+    time.sleep(0.01)
+"""
+    log_of_stopped_worker(shop, server + BLOCKING_JOB, "-m", "simpul", "worker", "shop")
+    assert not is_spared(shop)
 
 
 @pytest.mark.release

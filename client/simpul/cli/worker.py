@@ -81,12 +81,15 @@ def worker(
     if concurrency is not None and processes is not None:
         raise click.UsageError("Each process runs one job at a time: give --processes or --concurrency")
     from simpul.worker.health import HealthEndpointError  # noqa: PLC0415
+    from simpul.worker.job_processes import spare_inherited_processes  # noqa: PLC0415
     from simpul.worker.stop_options import StopOptions  # noqa: PLC0415
     from simpul.worker_program.loading import NoWorkers, Program  # noqa: PLC0415
     from simpul.worker_program.program import run_program  # noqa: PLC0415
 
     if url is not None:
         os.environ["SIMPUL_URL"] = url
+    if stop_timeout is not None:
+        spare_inherited_processes()
     sys.path.insert(0, os.getcwd())
     has_default_level = click.get_current_context().get_parameter_source("log_level") == ParameterSource.DEFAULT
     is_terminal = sys.stderr is not None and sys.stderr.isatty()

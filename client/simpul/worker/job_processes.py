@@ -5,11 +5,12 @@ The caller ends with them. Otherwise a job would take the death of its command f
 
 from __future__ import annotations
 
+import logging
 import os
 import signal
 import stat
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import NoReturn
 
@@ -21,16 +22,43 @@ _PROMPT_SWITCH_S = 0.0001
 _NO_SWITCH_S = 60.0
 _STDOUT, _STDERR = 1, 2
 
+_inherited: set[int] = set()
+"""The children that this process had before it became a worker, as after a script's `proxy & exec simpul worker`."""
 
-def exit_with_descendants(exit_code: int) -> NoReturn:
-    """Skips the exit handlers, and spares log filters and the descendants that have called `setsid`."""
+
+def spare_inherited_processes() -> None:
+    """Call this before the program is imported: what the program starts may do the work of its jobs."""
+    if sys.platform != "win32" and hasattr(os, "getsid"):
+        _inherited.update(process.id for process in _others_with_same(os.getsid) if process.parent == os.getpid())
+
+
+def find_log_pipes() -> list[os.stat_result]:
+    """The pipes to which the worker's output and its log handlers write. Call this before the handlers are closed."""
+    descriptors = [_STDOUT, _STDERR]
+    for handler in list(getattr(logging, "_handlerList", ())):  # weak references, also to handlers behind a queue
+        with suppress(Exception):  # it has no stream, or one without a file; no handler may prevent the exit
+            descriptors.append(int(handler().stream.fileno()))
+    pipes = []
+    for descriptor in descriptors:
+        with suppress(OSError):
+            if stat.S_ISFIFO((output := os.fstat(descriptor)).st_mode):
+                pipes.append(output)
+    return pipes
+
+
+def exit_with_descendants(exit_code: int, log_pipes: Sequence[os.stat_result]) -> NoReturn:
+    """Skips the exit handlers. Spares inherited processes, readers of the log, and those that have called `setsid`."""
     try:
         if sys.platform != "win32" and hasattr(os, "getsid"):
             # Each read of the process table releases the GIL, and must get it back from the busy threads.
             sys.setswitchinterval(_PROMPT_SWITCH_S)
             descendants: set[int] = set()
             for _ in range(_SCANS_MAX):
-                candidates = [process for process in _others_with_same(os.getsid) if not _is_log_filter(process.id)]
+                candidates = [
+                    process
+                    for process in _others_with_same(os.getsid)
+                    if process.id not in _inherited and not _reads_from(process.id, log_pipes)
+                ]
                 family = descendants_of([os.getpid()], candidates)
                 found = {process.id for process in family} - descendants
                 if not found:
@@ -65,12 +93,11 @@ def _others_with_same(id_of: Callable[[int], int]) -> list[Process]:
     return [process for process in list_processes(is_member) if not process.is_zombie]
 
 
-def _is_log_filter(pid: int) -> bool:
-    """Whether that process reads the worker's output, as after a script's `exec > >(tee log)`. Only Linux shows it."""
+def _reads_from(pid: int, pipes: Sequence[os.stat_result]) -> bool:
+    """Whether one is that process's input, as after a script's `exec > >(tee log)`. Only Linux shows it."""
     with suppress(OSError):
         stdin = os.stat(f"/proc/{pid}/fd/0")
-        if stat.S_ISFIFO(stdin.st_mode):
-            return any(os.path.samestat(stdin, os.fstat(output)) for output in (_STDOUT, _STDERR))
+        return any(os.path.samestat(stdin, pipe) for pipe in pipes)
     return False
 
 

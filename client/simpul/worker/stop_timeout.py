@@ -20,7 +20,7 @@ from contextlib import suppress
 from typing import NoReturn
 
 from simpul.worker.delivery import Delivery
-from simpul.worker.job_processes import exit_with_descendants
+from simpul.worker.job_processes import exit_with_descendants, find_log_pipes
 from simpul.worker.worker import Worker
 
 UNWIND_S = 2.0
@@ -87,10 +87,12 @@ async def _requeue_and_exit(workers: Sequence[Worker], exit_code: int) -> NoRetu
     _log.warning("The process exits to end the jobs that cannot be stopped. They are due again in %g s.", delay_s)
     # This watchdog also ends a process in which a job holds the GIL.
     faulthandler.dump_traceback_later(exits_within_s, exit=True, file=_STDERR)
+    log_pipes = find_log_pipes()
     try:
         await asyncio.gather(*(worker.abandon(delay_s, REQUEUE_S) for worker in workers))
         logging.shutdown()
         sys.stdout.flush()
         sys.stderr.flush()
     finally:
-        exit_with_descendants(exit_code)  # exit handlers could take any time, during which the threads would continue
+        # Exit handlers could take any time, during which the threads would continue.
+        exit_with_descendants(exit_code, log_pipes)
