@@ -72,22 +72,46 @@ def exit_with_descendants(exit_code: int, log_pipes: Sequence[os.stat_result]) -
         os._exit(exit_code)
 
 
-def kill_own_group_unless_alone() -> None:
-    """For a child of `--processes`. One without other processes in its group lives on, and runs its exit handlers."""
+def exit_unless_alone_in_group(*, has_released_locks: bool) -> None:
+    """Ends a child of `--processes` whose job was stopped, if it has commands or a process pool.
+
+    The parent gives the group some time, and kills it before it requeues the job. But no work may outlast the locks
+    that protected it, so after a release the group is killed at once.
+    """
     if sys.platform != "win32" and hasattr(os, "killpg"):
         others = {process.id for process in _others_with_same(os.getpgid)}
         if others - {_fork_server_pid()}:
-            os.killpg(os.getpgrp(), signal.SIGKILL)
+            if has_released_locks:
+                os.killpg(os.getpgrp(), signal.SIGKILL)
+            sys.exit()
+
+
+def is_group_alive(leader: int) -> bool:
+    """Whether a child of `--processes` still runs, or any process of its group."""
+    if sys.platform != "win32" and hasattr(os, "getpgid"):
+        return bool(_members(os.getpgid, leader))
+    return False
+
+
+def outside_of_group(leader: int) -> list[Process]:
+    """What a child of `--processes` has started in another group of its session. The kill of its group misses these."""
+    if sys.platform != "win32" and hasattr(os, "getsid"):
+        return [process for process in _members(os.getsid, leader) if process.group != leader]
+    return []
 
 
 def _others_with_same(id_of: Callable[[int], int]) -> list[Process]:
-    """The live processes that share this one's session or group, as `id_of` returns it."""
-    own_id = id_of(0)
+    """The live processes that share this one's session or group."""
     excluded = {os.getpid(), _resource_tracker_pid()}
+    return [process for process in _members(id_of, id_of(0)) if process.id not in excluded]
+
+
+def _members(id_of: Callable[[int], int], wanted_id: int) -> list[Process]:
+    """The live processes of a session or group, as `id_of` returns it."""
 
     def is_member(pid: int) -> bool:
         with suppress(OSError):  # it has ended
-            return pid not in excluded and id_of(pid) == own_id
+            return id_of(pid) == wanted_id
         return False
 
     return [process for process in list_processes(is_member) if not process.is_zombie]

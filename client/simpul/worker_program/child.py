@@ -18,9 +18,10 @@ from weakref import ref
 import msgspec
 
 from simpul.common import stop_signals
+from simpul.lock import lock_calls
 from simpul.queue import settling
 from simpul.queue.failure import Failure
-from simpul.queue.message import Attempt, Delivered, Interruption, WorkerStopped, cancelled
+from simpul.queue.message import Attempt, Delivered, Interruption, WorkerStopped, cancelled, in_job_context
 from simpul.worker.busy_pools import until_pools_are_idle
 from simpul.worker.execution import (
     Outcome,
@@ -32,7 +33,7 @@ from simpul.worker.execution import (
     run,
     start_async,
 )
-from simpul.worker.job_processes import kill_own_group_unless_alone
+from simpul.worker.job_processes import exit_unless_alone_in_group
 from simpul.worker.registration import RegisteredWorker
 from simpul.worker_program import frames
 from simpul.worker_program.event_loop import program_runner
@@ -179,7 +180,7 @@ def _handle(
             raise
         if is_stopped(attempt, error) and not attempt.message.is_settled:
             _flush_output()
-            kill_own_group_unless_alone()  # the parent then requeues the job
+            exit_unless_alone_in_group(has_released_locks=_may_have_used_locks(attempt))
         outcome = logged_failure(attempt, error)
     attempt.end()
     _flush_output()
@@ -193,6 +194,11 @@ def _handle(
     ended = Ended.of(attempt, outcome)
     release(attempt, outcome)
     return ended
+
+
+def _may_have_used_locks(attempt: Attempt) -> bool:
+    calls = in_job_context(attempt.message, lock_calls.of_current_job.get)
+    return calls is None or calls.is_used
 
 
 def _flush_output() -> None:

@@ -20,6 +20,7 @@ from simpul.common.clock import steady_s
 from simpul.error import JobCancelled
 from simpul.queue.failure import Failure
 from simpul.queue.message import WorkerStopped
+from simpul.worker import job_processes, stop_timeout
 from simpul.worker.delivery import Delivery
 from simpul.worker.dispatcher import STUCK_S
 from simpul.worker.execution import Outcome, log_failed, logged_stop
@@ -51,6 +52,8 @@ _EXIT_TIMEOUT_S = 5.0
 """How long a child that is no longer needed has to run its exit handlers."""
 _CRASH_EXIT_TIMEOUT_S = 1.0
 _POLL_S = 0.01
+_GROUP_POLL_S = 0.05
+"""Each poll reads the process table."""
 _PAUSE_S = 1.0
 """The pause after a child that could not start."""
 _START_ATTEMPTS = 4
@@ -84,6 +87,8 @@ class _Child(asyncio.BufferedProtocol):
         """Set when it takes no more messages."""
         self._pool = pool
         self._jobs = 0
+        self._group_ends_at: float | None = None
+        """After the stop timeout: when its process group is killed."""
         self._reader = Reader()
         self._buffer = memoryview(bytearray(READ_BYTES))
         """A plain protocol would allocate 256 KiB for each frame."""
@@ -151,6 +156,7 @@ class _Child(asyncio.BufferedProtocol):
             self._transport.write(Cancel().encoded())
             asyncio.get_running_loop().call_later(CANCELLED_WITHIN_S, self.kill_for, attempt)
         elif isinstance(attempt.interruption, WorkerStopped):
+            self._group_ends_at = steady_s() + stop_timeout.UNWIND_S
             self._transport.write(Stop().encoded())
         else:
             self.kill_for(attempt)
@@ -171,9 +177,13 @@ class _Child(asyncio.BufferedProtocol):
         """Waits for the end of the process, and returns its exit code. After any but an orderly end, the programs that
         it has started are killed, because another attempt of its job may begin soon.
         """
-        ends_at = steady_s() + (_EXIT_TIMEOUT_S if self.is_dismissed else _CRASH_EXIT_TIMEOUT_S)
-        while self.process.poll() is None and steady_s() < ends_at:  # noqa: ASYNC110 - only a thread could wait for it
-            await asyncio.sleep(_POLL_S)
+        if self.job is not None and self._group_ends_at is not None:
+            while steady_s() < self._group_ends_at and job_processes.is_group_alive(self.process.pid):  # noqa: ASYNC110
+                await asyncio.sleep(_GROUP_POLL_S)
+        else:
+            ends_at = steady_s() + (_EXIT_TIMEOUT_S if self.is_dismissed else _CRASH_EXIT_TIMEOUT_S)
+            while self.process.poll() is None and steady_s() < ends_at:  # noqa: ASYNC110 - only a thread could wait
+                await asyncio.sleep(_POLL_S)
         if not self.is_dismissed or self.process.poll() is None:
             guardian.kill(self.process.pid)
         while (code := self.process.poll()) is None:  # noqa: ASYNC110
@@ -347,6 +357,7 @@ class Processes:
                     process.wait()
                 self._notify_guardian(-process.pid)
         if child.job is not None:
+            _warn_of_survivors(child.job.attempt, process.pid)
             child.job.attempt.message.is_settled = False  # its report may not have been sent
             child.job.share.ended(child.job.attempt, _failure_of(child.job.attempt, code))
         elif not child.is_dismissed:
@@ -400,6 +411,17 @@ def serve_if_rerun() -> None:
         sys.argv.append(descriptor)
         run_child()
         sys.exit()
+
+
+def _warn_of_survivors(attempt: Delivery, child_pid: int) -> None:
+    if survivors := job_processes.outside_of_group(child_pid):
+        _log.warning(
+            "%s has lost its process, but these processes survive in another process group, and may run beside its "
+            "next attempt: %s. Keep a command in the job's group, as with `timeout --foreground`, or start one that "
+            "must outlive the job with `setsid`.",
+            attempt,
+            ", ".join(f"{process.name} (pid {process.id})" for process in survivors),
+        )
 
 
 def _failure_of(attempt: Delivery, code: int) -> Failure:

@@ -1,0 +1,141 @@
+"""At the stop timeout, a child of `--processes` and its commands get the time to end by themselves."""
+
+import pytest
+
+from tests.client.worker.program.shop import Shop, log_at_exit
+from tests.harness.nodes.releases import Release
+from tests.harness.process_state import is_running
+from tests.harness.support import wait_until
+
+pytestmark = pytest.mark.asyncio_internals
+
+PROGRAM = """
+import atexit, subprocess
+from concurrent.futures import ProcessPoolExecutor
+from simpul.worker import stop_timeout
+
+stop_timeout.UNWIND_S = float(os.environ["UNWIND_S"])
+CHECKPOINT = "echo terminated >> ledger; until [ -e finish ]; do sleep 0.1; done; echo checkpoint >> ledger; exit"
+SCRIPT = f"trap '{CHECKPOINT}' TERM; echo $$ > pid; echo begun >> ledger; while :; do sleep 0.1; done"
+
+def start_command():
+    return subprocess.Popen(["sh", "-c", SCRIPT], stderr=subprocess.DEVNULL)
+
+def until_stopped():
+    while True:
+        current_job().check()
+        time.sleep(0.01)
+"""
+BLOCKING_FINALLY = """
+sp = Simpul(timeout=60)
+
+@sp.task(TOPIC)
+def convert():
+    command = start_command()
+    try:
+        until_stopped()
+    finally:
+        command.terminate()
+"""
+ASYNC_FINALLY = """
+sp = AsyncSimpul(timeout=60)
+
+@sp.task(TOPIC)
+async def convert():
+    command = start_command()
+    try:
+        await asyncio.sleep(600)
+    finally:
+        command.terminate()
+"""
+EXIT_HANDLER = """
+sp = Simpul(timeout=60)
+
+@sp.task(TOPIC)
+def convert():
+    atexit.register(start_command().terminate)
+    until_stopped()
+"""
+IDLE_POOL = """
+sp = AsyncSimpul(timeout=60)
+pool = ProcessPoolExecutor(1)
+
+@sp.task(TOPIC)
+async def convert():
+    atexit.register(note, "exit handler")
+    await asyncio.get_running_loop().run_in_executor(pool, os.getpid)
+    note("begun")
+    await asyncio.sleep(600)
+"""
+LOCK_IN_HOOK = """
+@sp.around_job
+def locked(job):
+    return sp.lock(TOPIC)
+"""
+
+
+@pytest.fixture(autouse=True)
+def _require_stop_timeout(release: Release | None, shop: Shop):
+    if release and not (release.tree / "client/simpul/worker/stop_timeout.py").exists():
+        pytest.skip("this release has no stop timeout")
+    yield
+    (shop.folder / "finish").touch()
+
+
+@pytest.fixture
+def _require_kill(release: Release | None) -> None:
+    if release and not (release.tree / "client/simpul/worker/job_processes.py").exists():
+        pytest.skip("this release does not kill the commands of a job that has ended")
+
+
+def stop_during_job(shop: Shop, job_source: str, unwind_s: int = 600):
+    job = shop.enqueue("convert")
+    worker = shop.start(PROGRAM + job_source, "--processes=1 --stop-timeout=0", UNWIND_S=str(unwind_s))
+    shop.wait_for("begun")
+    worker.terminate()
+    return job, worker
+
+
+def is_command_running(shop: Shop) -> bool:
+    return is_running(int((shop.folder / "pid").read_text()))
+
+
+def wait_for_checkpoint_or_kill(shop: Shop) -> None:
+    wait_until(lambda: "terminated" in shop.ledger() or not is_command_running(shop), "a signal to the command")
+
+
+@pytest.mark.parametrize(
+    "job_source", [BLOCKING_FINALLY, ASYNC_FINALLY, EXIT_HANDLER], ids=["finally", "async finally", "atexit"]
+)
+def test_terminated_command_of_a_stopped_job_writes_its_checkpoint(shop: Shop, job_source: str) -> None:
+    job, worker = stop_during_job(shop, job_source)
+    wait_for_checkpoint_or_kill(shop)
+    (shop.folder / "finish").touch()
+    log_at_exit(worker)
+    wait_until(lambda: not is_command_running(shop), "the end of the command")
+    assert shop.ledger() == ["begun", "terminated", "checkpoint"]
+    assert (job.status().state, job.status().attempts) == ("ready", 0)
+
+
+def test_child_process_with_an_idle_pool_runs_its_exit_handlers(shop: Shop) -> None:
+    _, worker = stop_during_job(shop, IDLE_POOL)
+    log_at_exit(worker)
+    assert "exit handler" in shop.ledger()
+
+
+@pytest.mark.usefixtures("_require_kill")
+def test_command_that_does_not_end_in_time_is_killed_before_the_requeue(shop: Shop) -> None:
+    job, worker = stop_during_job(shop, BLOCKING_FINALLY, unwind_s=1)
+    wait_until(lambda: job.status().state != "inflight", "the requeue")
+    (shop.folder / "finish").touch()
+    wait_until(lambda: not is_command_running(shop), "the end of the command")
+    assert "checkpoint" not in shop.ledger()
+    assert log_at_exit(worker).count("requeued without using an attempt") == 1
+
+
+@pytest.mark.usefixtures("_require_kill")
+def test_command_is_killed_at_once_if_a_hook_has_released_a_lock(shop: Shop) -> None:
+    _, worker = stop_during_job(shop, BLOCKING_FINALLY + LOCK_IN_HOOK)
+    log_at_exit(worker)
+    wait_until(lambda: not is_command_running(shop), "the end of the command")
+    assert "checkpoint" not in shop.ledger()
