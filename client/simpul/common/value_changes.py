@@ -79,6 +79,30 @@ def warn_of_change(function: str, value: Any, raw: bytes | msgspec.Raw, kind: An
     return bool(change)
 
 
+def warn_of_lost_record(function: str, value: Any, plain: Any) -> bool:
+    """Logs and returns whether a function without a return type has returned a record, which `plain` has as a dict."""
+    if isinstance(value, _SCALARS) or is_equal(value, plain):
+        return False
+    change = next(_lost_records(value, plain, "the result"), None)
+    if change:
+        advice = f"{_ANNOTATE}. In place of a lambda, pass an annotated function and its arguments"
+        _log.warning("%s(): %s. %s. This is logged once.", function, change, advice)
+    return bool(change)
+
+
+def _lost_records(value: Any, plain: Any, path: str) -> Iterator[str]:
+    if isinstance(value, _SCALARS):
+        return
+    if isinstance(value, dict) and isinstance(plain, dict):
+        for (key, part), plain_part in zip(value.items(), plain.values(), strict=False):
+            yield from _lost_records(part, plain_part, f"{path}[{key!r}]")
+    elif isinstance(value, (list, tuple, set, frozenset)) and isinstance(plain, list):
+        for index, (part, plain_part) in enumerate(zip(value, plain, strict=False)):
+            yield from _lost_records(part, plain_part, f"{path}[{index}]")
+    elif is_record(value):
+        yield f"{path} would arrive as {type(plain).__name__} instead of {type(value).__name__}"
+
+
 def change_of_result(value: Any, raw: bytes | msgspec.Raw, kind: Any, advice: str) -> str | None:
     """Without a type, all readers get plain JSON. Then only changed keys count, because lookups miss them silently.
     With the type `object`, every change counts.

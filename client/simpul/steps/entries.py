@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Coroutine
+from contextlib import suppress
 from types import FunctionType
 from typing import Any, Self, get_args, get_origin
 from weakref import WeakKeyDictionary
@@ -11,9 +12,11 @@ import msgspec
 
 from simpul.api_types import Step, StepFailure
 from simpul.common.payload import decode
-from simpul.common.value_changes import warn_of_change
+from simpul.common.payload.sdk_models import has_sdk_model, is_sdk_model
+from simpul.common.value_changes import is_equal, warn_of_change, warn_of_lost_record
 from simpul.error import StepFailed
 from simpul.queue.failure import Reject
+from simpul.steps import sdk_results
 from simpul.steps.activities import CHILDREN, WAIT_FOR_ANY
 from simpul.tasks.functions import TaskFunction
 
@@ -25,7 +28,7 @@ _KIND_OF_STATE = {
 _PLAIN_TYPES = (bool, int, str)
 """JSON keeps their values as they are."""
 _result_types: WeakKeyDictionary[FunctionType, Any] = WeakKeyDictionary()
-_changed_results: set[tuple[str | None, str]] = set()
+_changed_results: set[tuple[str | None, str, int | None]] = set()
 
 
 def kind_of(step: Step) -> str:
@@ -53,24 +56,62 @@ def failure_of_step(step: Step, failure: StepFailure) -> StepFailed:
     return StepFailed(detail, "", fields)
 
 
-def result_of(step: Step, function: Callable[..., Any], returned: Any = msgspec.UNSET) -> Any:
+def stored_form(function: Callable[..., Any], result: Any) -> Any:
+    """What is encoded for the journal in place of a function's result."""
+    if result is None or type(result) in _PLAIN_TYPES:
+        return result
+    with suppress(Exception):  # storing and reading the ordinary form reports the error
+        if has_sdk_model(kind := _return_type(function)):
+            return sdk_results.stored_form(result, kind)
+    return result
+
+
+def result_of(
+    step: Step, function: Callable[..., Any], returned: Any = msgspec.UNSET, *, was_invalid: bool = False
+) -> Any:
     """The stored result as a value of the function's return type. So every run of a job gets the same form.
 
     Logs if it differs from what the function has `returned`: once for each function, as step names may contain ids.
+    `was_invalid`: the run that stored the result has refused it, so this one must, too.
     """
     if step.failure is not None:
         raise failure_of_step(step, step.failure)
     raw = b"null" if step.result is msgspec.UNSET else step.result
+    kind = None
     try:
-        value = decode(raw, kind := _return_type(function))
+        kind = _return_type(function)
+        value = _decoded(raw, kind, returned, may_construct=not was_invalid)
     except (TypeError, ValueError) as error:
-        raise Reject(f"stored result of step {step.name} does not fit its function's return type: {error}") from None
+        # The advice comes first, because a dead letter keeps only the beginning of a long reason.
+        advice = f" ({sdk_results.MISMATCH_ADVICE})" if has_sdk_model(kind) else ""
+        problem = f"stored result of step {step.name} does not fit its function's return type{advice}"
+        raise Reject(f"{problem}: {error}") from None
     if returned is not msgspec.UNSET and not (type(returned) is kind and kind in _PLAIN_TYPES):
-        name = getattr(function, "__qualname__", type(function).__qualname__)
-        key = getattr(function, "__module__", None), name
-        if key not in _changed_results and warn_of_change(name, returned, raw, kind):
-            _changed_results.add(key)
+        _warn_once_of_change(function, returned, value, raw, kind)
     return value
+
+
+def _decoded(raw: bytes | msgspec.Raw, kind: Any, returned: Any, *, may_construct: bool) -> Any:
+    try:
+        return decode(raw, kind)
+    except ValueError:
+        if may_construct and has_sdk_model(kind):
+            with suppress(TypeError, ValueError):  # the error of the validation says more
+                return sdk_results.constructed(raw, kind, returned)
+        raise
+
+
+def _warn_once_of_change(
+    function: Callable[..., Any], returned: Any, value: Any, raw: bytes | msgspec.Raw, kind: Any
+) -> None:
+    name = getattr(function, "__qualname__", type(function).__qualname__)
+    line = getattr(getattr(function, "__code__", None), "co_firstlineno", None)  # the lambdas of a job have one name
+    key = getattr(function, "__module__", None), name, line
+    if key in _changed_results or (is_sdk_model(type(returned)) and is_equal(returned, value)):
+        return
+    has_lost_record = kind in (None, Any) and warn_of_lost_record(name, returned, value)
+    if has_lost_record or warn_of_change(name, returned, raw, kind):
+        _changed_results.add(key)
 
 
 def _return_type(function: Callable[..., Any]) -> Any:

@@ -16,7 +16,7 @@ from simpul.queue.failure import stored_failure_in
 from simpul.steps.activities import Activity, enclosing_steps
 from simpul.steps.backlog import Backlog
 from simpul.steps.busy_locks import BusyLocks
-from simpul.steps.entries import is_open_pause, result_of
+from simpul.steps.entries import is_open_pause, result_of, stored_form
 from simpul.steps.idleness import Idleness
 from simpul.steps.journal import Journal, Signal
 from simpul.steps.late_signals import LateSignalCheck
@@ -125,7 +125,7 @@ class Steps:
     def replay(self, step: Activity, stored: Step, function: Callable[..., Any]) -> Any:
         """The result of a step that `begin` has returned. Raises its stored failure."""
         try:
-            return result_of(stored, function)
+            return result_of(stored, function, was_invalid=invalid_result_marker(step) in self.journal.earlier_steps)
         except Exception as error:
             if stored.failure is None:
                 self.misfits.on_replay_error(step, error)
@@ -163,7 +163,7 @@ class Steps:
         Raises Reject for a result that cannot be stored: the work is done, and a retry would only repeat it.
         """
         try:
-            stored = yield from self.journal.store(step, result)
+            stored = yield from self.journal.store(step, stored_form(function, result))
             return (yield from self._first_outcome(step, lambda: result_of(stored, function, result)))
         finally:
             self.run.steps.end(step)

@@ -17,6 +17,7 @@ from tests.harness.support import DEADLINE_S
 
 _API_KEY = "dummy"
 _JSON = "Content-Type: application/json"
+_REQUEST_ID = "X-Request-Id: req-1"
 _ENVELOPE = {"id": "chatcmpl-1", "created": 1_800_000_000, "model": "imitation"}
 
 
@@ -44,7 +45,9 @@ def completion(content: str | None = None, tool_calls: Iterable[dict[str, Any]] 
         message["tool_calls"] = calls
     choices = [{"index": 0, "message": message, "finish_reason": "tool_calls" if calls else "stop"} | choice]
     usage = {"prompt_tokens": 5, "completion_tokens": 2, "total_tokens": 7}
-    return json_response(_ENVELOPE | {"object": "chat.completion", "choices": choices, "usage": usage}, _JSON)
+    return json_response(
+        _ENVELOPE | {"object": "chat.completion", "choices": choices, "usage": usage}, _JSON, _REQUEST_ID
+    )
 
 
 def stream(request: Request, tokens: Iterable[str] = (), tool_calls: Iterable[dict[str, Any]] = ()) -> bytes:
