@@ -369,12 +369,14 @@ class TopicMachine(World):
         """Move one letter back to its source. Returns the refusal, if any."""
         topic, own = self.topic, f"{letter.name}~back"
         reply = self.move_home(own, Message(letter.id, letter.data))
-        if refusal := topic.refusal([own]):
+        refusal = topic.refusal([own])
+        if not refusal and topic.excess([own]):
+            refusal = ["topic_full", topic.length()]
+        if refusal:
             assert [reply.code, *reply.fields] == refusal
             return refusal
         assert reply == ("ok", [1])
         name = letter.id if self.is_free(letter.id) else own
-        topic.drop(topic.excess([own]))
         topic.seen.pop(name, None)
         assert topic.store(StoredMessage(name, letter.data, 0, "", None), 0, tick)
         if own in topic.seen:

@@ -2,7 +2,7 @@
 -- Promises: either all messages are stored or none. Each is stored once, however often the move is repeated within an hour.
 --   None is stored after their claim has ended, because another caller may have claimed them by then. A move skips
 --   deduplication by message id: a message gets the requested name if that is free in the topic, else the id that was made for
---   this move.
+--   this move. A message with a name returns to its own topic, and drops no other message there.
 -- KEYS: fence topic_settings shared due sessions part+
 -- ARGV:
 --   subscription?: the only subscription that gets them, empty = all queues that get published messages
@@ -88,6 +88,15 @@ local refusal, excess = FanOut.admit_to_all(queues, config, #new, function(numbe
 end, present)
 if refusal then
   return refusal
+end
+local has_returning = false
+for _, at in ipairs(new) do
+  has_returning = has_returning or ARGV[at + 1] ~= ""
+end
+for number, queue in ipairs(queues) do
+  if has_returning and excess[number] > 0 then
+    return { TOPIC_FULL, Queue.length(queue) }
+  end
 end
 FanOut.make_room(queues, excess)
 

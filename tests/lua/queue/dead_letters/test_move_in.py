@@ -54,11 +54,12 @@ def test_a_paused_or_full_topic_refuses_the_whole_move_without_changes(run: Runn
     assert run.snapshot() == before
 
 
-def test_a_full_topic_that_drops_makes_room(run: Runner) -> None:
+def test_full_topic_that_drops_makes_room_except_for_a_returning_letter(run: Runner) -> None:
     run.configure(max_length=1, overflow="drop_oldest")
     run.publish("there")
-    assert run.move_in(("m~1", M)) == ("ok", [1])
-    assert contents(run) == {"m": b"moved"}
+    assert run.move_in(("m~1", M)) == ("topic_full", [1])
+    assert run.move_in(("m~1", M._replace(id=""))) == ("ok", [1])
+    assert contents(run) == {"m~1": b"moved"}
 
 
 def test_all_subscriptions_get_what_moves_to_their_topic(run: Runner) -> None:
