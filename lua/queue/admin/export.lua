@@ -6,6 +6,7 @@
 --   part: inflight, delayed, waiting, urgent, ready, dead or finished
 --   member?: the last member of the previous page, empty = from the first
 --   place=0: its score; in the list of ready messages, its position from 1
+--   only_cleanups?: 1 = examine up to 1000 messages, and show only the cleanups among them
 -- Replies:
 --   OK more member:bytes place:text now_ms? messages[id:text score:text record:bytes expires_at:digits delivered:bytes reason:text
 --     has_turn follows_batch job:bytes result:bytes progress:bytes traceback:text journal?:bytes wind_down?:bytes]:
@@ -20,12 +21,15 @@ local Clock = require("lib.clock")
 local Chain = require("queue.lib.jobs.chain")
 local Job = require("queue.lib.jobs.job")
 local Journal = require("queue.lib.steps.journal")
+local JobRecord = require("queue.lib.storage.job_record")
 local Record = require("queue.lib.storage.record")
 local Scores = require("queue.lib.storage.scores")
 local SharedPayloads = require("queue.lib.storage.shared_payloads")
 
 local part, last, place = ARGV.part, ARGV.member, ARGV.place
-local page_max, scan_max, bytes_max = 100, 1000, 1048576
+local only_cleanups = ARGV.only_cleanups == "1"
+local scan_max, bytes_max = 1000, 1048576
+local page_max = only_cleanups and scan_max or 100
 local sets = {
   inflight = KEYS.inflight,
   delayed = KEYS.delayed,
@@ -108,10 +112,11 @@ for at = 1, #found, 2 do
   end
   reply[member_at], reply[place_at] = member, score
   local id = part == "waiting" and Record.ordering_member_id(member) or member
-  local record, delivered, reason, job, result, progress, traceback = unpack(redis.call(
+  local is_wanted = not only_cleanups or JobRecord.read(KEYS.messages, id).cleanup_of
+  local record, delivered, reason, job, result, progress, traceback = unpack(is_wanted and redis.call(
     "HMGET", KEYS.messages, id, Record.delivery_field .. id, Record.reason_field .. id, Record.job_field .. id,
     Record.result_field .. id, Record.progress_field .. id, Record.traceback_field .. id
-  ))
+  ) or {})
   if record and not is_elsewhere(id) then
     local _, expires_at = Record.attributes_of(record)
     local journal = Journal.read(KEYS.messages, id)

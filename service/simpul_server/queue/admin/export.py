@@ -26,16 +26,16 @@ from simpul_server.queue.steps.journal import Journal, decode_for_export
 from simpul_server.queue.steps.outcomes import is_child_id
 from simpul_server.queue.topics import Topic
 from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Record
 
 EXPORT = Script("queue.export", rank=Rank.BEGINNING)
 
+_StoredPart = Literal["inflight", "delayed", "waiting", "urgent", "ready", "dead", "finished"]
 Part = Literal["inflight", "delayed", "waiting", "urgent", "ready", "released", "dead", "finished"]
 """In the order of reading. While deliveries are paused, messages move only to later parts, so none is missed.
-`released` are the waiting cleanups of the jobs that have failed since the first page."""
-_FIRST_CLEANUP = b"\xff"
-"""Cleanups come last among the waiting messages (`chain_field` in lua/queue/lib/storage/record.lua)."""
+`released` are the cleanups of the jobs that have failed since the first page. They may be in a part that was read."""
 _PARTS: tuple[Part, ...] = get_args(Part)
 _TIME_MS_MAX = 10**13 - 1
 """The record of a delivery has 13 digits for its time."""
@@ -122,6 +122,8 @@ class _Cursor(msgspec.Struct, array_like=True):
     place: Annotated[float, Meta(ge=0, le=2**53)] = 0
     began_ms: int = 0
     """Redis time of the first page. 0 with older scripts, which have no cleanups."""
+    released_in: Literal["waiting", "urgent"] = "waiting"
+    """Which part is read again for `released`. Nodes before 0.14.0 ignore it."""
 
     def encode(self) -> str:
         return urlsafe_b64encode(msgspec.msgpack.encode(self)).decode()
@@ -161,23 +163,40 @@ async def export(queues: QueueContext, request: ExportRequest) -> ExportedPage:
 
 async def _page_at(queues: QueueContext, topic: Topic, cursor: _Cursor) -> ExportedPage:
     """Empty parts are skipped."""
-    began_ms = cursor.began_ms
-    for part in _PARTS[_PARTS.index(cursor.part) :]:
-        cursor = cursor if part == cursor.part else _Cursor(part)
+    while True:
+        is_second_read = cursor.part == "released"
+        part = cursor.released_in if cursor.part == "released" else cursor.part
         place = str(int(cursor.place)) if part == "ready" else repr(cursor.place)
-        source, first = ("waiting", _FIRST_CLEANUP) if part == "released" else (part, b"")
-        page = await queues.scripts.call(EXPORT, topic, part=source, member=cursor.member or first, place=place)
-        began_ms = began_ms or page.now_ms
+        only_cleanups = 1 if is_second_read and queues.scripts.supports(capabilities.CLEANUP_EXPORT) else b""
+        page = await queues.scripts.call(
+            EXPORT, topic, part=part, member=cursor.member, place=place, only_cleanups=only_cleanups
+        )
+        cursor.began_ms = cursor.began_ms or page.now_ms
         messages = [_exported(topic, part, stored) for stored in page.messages]
-        if part == "released":
-            messages = [message for message in messages if message.published_ms >= began_ms]
+        if is_second_read:
+            messages = [message for message in messages if _is_cleanup_since(message, cursor.began_ms)]
         if page.more:
-            return ExportedPage(messages, _Cursor(part, page.member, float(page.place), began_ms).encode())
-        if messages and part != _PARTS[-1]:
-            # The next page may come from an older node, which refuses a cursor with `released`.
-            following = next(later for later in _PARTS[_PARTS.index(part) + 1 :] if began_ms or later != "released")
-            return ExportedPage(messages, _Cursor(following, began_ms=began_ms).encode())
-    return ExportedPage(messages, None)
+            cursor.member, cursor.place = page.member, float(page.place)
+            return ExportedPage(messages, cursor.encode())
+        if cursor.part == _PARTS[-1]:
+            return ExportedPage(messages, None)
+        cursor = _following(cursor)
+        if messages:
+            return ExportedPage(messages, cursor.encode())
+
+
+def _is_cleanup_since(message: ExportedMessage, began_ms: int) -> bool:
+    return message.published_ms >= began_ms and "cleanup-of" in (message.headers or ())
+
+
+def _following(cursor: _Cursor) -> _Cursor:
+    """The beginning of the next part."""
+    if cursor.part == "released" and cursor.released_in == "waiting":
+        return _Cursor("released", began_ms=cursor.began_ms, released_in="urgent")
+    # The next page may come from an older node, which refuses a cursor with `released`.
+    later_parts = _PARTS[_PARTS.index(cursor.part) + 1 :]
+    part = next(part for part in later_parts if cursor.began_ms or part != "released")
+    return _Cursor(part, began_ms=cursor.began_ms)
 
 
 def _cursor_in(text: str) -> _Cursor:
@@ -187,11 +206,10 @@ def _cursor_in(text: str) -> _Cursor:
         raise FieldInvalid(field="cursor", reason="is not the `cursor` of a previous page") from None
 
 
-def _exported(topic: Topic, part: Part, stored: Record) -> ExportedMessage:
+def _exported(topic: Topic, part: _StoredPart, stored: Record) -> ExportedMessage:
     message, last = message_of(stored.record), last_delivery(stored.delivered)
     job = _decode_job(stored.job) if stored.job else _Job()
     journal = decode_for_export(stored.journal) if stored.journal else UNSET
-    part = "waiting" if part == "released" else part
     # A message that is held back by a rate, or claimed for a move, returns to the head of the ready ones.
     state: MessageState = "ready" if part == "urgent" or (part == "delayed" and stored.has_turn) else part
     ended_id = stored.id

@@ -78,3 +78,5 @@ RETENTION_LOOKUP = Capability("0.13.0", "queue.retention")
 RERUN_UNDOES_CHILDREN = Capability("0.13.0", "queue.undo_children")
 PURGE_OF_MOVED_LETTERS = Capability("0.13.0", "queue.undo_children")
 ADMISSION_TIMES = Capability("0.13.0", "cache.rate_limits_with_time")
+
+CLEANUP_EXPORT = Capability("0.14.0", "queue.export", "only_cleanups")

@@ -267,6 +267,22 @@ async def test_job_that_fails_during_an_export_is_imported_as_failed_with_all_cl
     assert (await direct_node.ask("/queue/find", topic="copy", id="j"))["state"] == (await find(direct_node))["state"]
 
 
+@pytest.mark.parametrize("cleanup", [{}, {"priority": 7}, {"key": "busy"}], ids=str)
+@pytest.mark.parametrize("priority", [0, 3])
+async def test_export_has_the_cleanup_of_a_job_that_is_cancelled_between_two_pages(
+    direct_node: DirectNode, priority: int, cleanup: dict[str, Any]
+) -> None:
+    delivery = await start(direct_node, priority=priority)
+    (cleanup_id,) = await hold(direct_node, delivery, "a", **cleanup)
+    await direct_node.ask("/queue/publish", topic="t", data="holder", key="busy", priority=5)
+    await direct_node.ask("/queue/publish", topic="t", messages=[{"data": 0, "priority": 5}] * 100)
+    await undeliver(direct_node, delivery)
+    first = await direct_node.ask("/queue/export", topic="t")
+    await cancel(direct_node, delivery)
+    ids = [message["id"] for message in await export(direct_node, first)]
+    assert ("j" in ids, cleanup_id in ids, len(set(ids))) == (False, True, 102)
+
+
 async def test_job_that_expired_before_its_import_releases_its_cleanups(direct_node: DirectNode) -> None:
     await hold(direct_node, await start(direct_node), "ab")
     (job,) = await export(direct_node)
