@@ -17866,6 +17866,14 @@ components:
         elsewhere:
           $ref: '#/components/schemas/Elsewhere'
           description: Given if the request may have missed messages that are in another queue.
+        child_topics:
+          type: array
+          items:
+            type: string
+          description: 'For a dead parent: the topics in which a redrive would still run its dead children.'
+        warning:
+          type: string
+          description: Explains `child_topics`, for people.
       required:
       - cancelled
       - state
@@ -17895,6 +17903,12 @@ components:
           items:
             type: string
           description: Topics whose dead letters are among the first ready messages of this one.
+        withheld:
+          type: array
+          items:
+            type: string
+          description: Those of the fields above that leave out names, because the API key may neither read nor manage that
+            topic.
       required:
       - detail
     ChildrenProgress:
@@ -18840,7 +18854,8 @@ components:
           description: All settings, including those that were not changed.
         elsewhere:
           $ref: '#/components/schemas/Elsewhere'
-          description: Given by a pause of deliveries if the topic has subscriptions, which it does not pause.
+          description: Given by a pause of deliveries if the topic has subscriptions, which it does not pause. Given by their
+            resumption if subscriptions are still paused.
       required:
       - topic
       - settings
@@ -19222,10 +19237,20 @@ components:
           description: 'After a restart: the topics in which a redrive would still run dead children of the earlier runs.'
         warning:
           type: string
-          description: Explains `child_topics`, or that letters wait for their ordering keys, for people.
+          description: Explains `child_topics`, `refused` and `blocked`, for people.
         elsewhere:
           $ref: '#/components/schemas/Elsewhere'
           description: Given if the request may have missed messages that are in another queue.
+        refused:
+          type: integer
+          format: int64
+          description: Number of dead letters that stay because their destination has refused them, as a paused or full topic
+            does. Given only if there are any.
+        blocked:
+          type: integer
+          format: int64
+          description: Number of dead letters that wait behind an earlier message of their ordering key. Without `ids` it
+            may be too high, like `left`. Given only if there are any.
       required:
       - redriven
       - left
@@ -20770,6 +20795,11 @@ components:
           - type: 'null'
           description: 'Whether a node is about to check child jobs, which may make a parent or a cleanup ready. `soon`: a
             check is running, or follows within 10 s. null until the scripts of 0.12.0 are active.'
+        explicit_defaults:
+          type: array
+          items:
+            type: string
+          description: The `settings` that somebody has set to the value of their default. Given only if there are any.
       required:
       - topic
       - ready

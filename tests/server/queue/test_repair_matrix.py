@@ -1,17 +1,23 @@
 """Each repair command, on a job in each state, in each kind of topic: the response agrees with what is delivered later.
 
 A cell prepares the job `j`, sends one command to its topic, and drains all queues before and after a redrive.
+Each command is also judged under the CONDITIONS, which involve other topics and other jobs.
 """
 
 import itertools
+import re
 from collections.abc import Callable
+from functools import partial
 from typing import Any, NamedTuple, get_args, get_type_hints
 
 import pytest
 
+from simpul_server.api.caller import Caller
 from simpul_server.api.operation import operations_in
-from simpul_server.api.scope import Need
-from simpul_server.error_registry import MessageUnknown
+from simpul_server.api.scope import Access, Need, Scope
+from simpul_server.duties.queues import ProcessDueQueues
+from simpul_server.duties.scheduler import DutyAssignment
+from simpul_server.error_registry import MessageUnknown, ScopeMissing, TopicFull, TopicPaused
 from simpul_server.queue.jobs.find import Found
 from tests.harness.in_process.direct_jobs import HOUR_MS
 from tests.harness.in_process.direct_node import DirectNode
@@ -87,6 +93,9 @@ COMMANDS = {
     ),
     "pause": Command(
         "pause", {"consume": True}, lambda response: response["settings"]["paused_out"], tuple(STATES), NEVER
+    ),
+    "resume": Command(
+        "pause", {"consume": False}, lambda response: not response["settings"]["paused_out"], tuple(STATES)
     ),
     "kick": Command("kick", {"ids": ["j"]}, lambda response: response["kicked"], DELAYED),
     "purge by id": purge(RESTING, ids=["j"]),
@@ -186,18 +195,236 @@ async def test_response_of_repair_agrees_with_later_deliveries(direct_node: Dire
         await cell.prepare()
         is_reported, elsewhere = await cell.send(command)
         fate = await cell.fate()
-        if cell.subscription:
+        if cell.subscription and name == "resume":
+            assert (elsewhere, fate) == ({}, untouched), cell.topic
+        elif cell.subscription:
             assert (elsewhere.get("subscriptions"), fate) == (["s"], untouched), cell.topic
-        elif cell.grave and state == "dead" and name != "pause":
+        elif cell.grave and state == "dead" and command.operation != "pause":
             assert fate == DEAD
             if is_reported or state in command.applies_to:
                 assert elsewhere.get("dead_letter_topic") == cell.grave
         else:
-            is_gone = state in ENDED and KINDS[kind] != KEPT and name != "pause"
+            is_gone = state in ENDED and KINDS[kind] != KEPT and command.operation != "pause"
             assert is_reported == (state in command.applies_to and not is_gone), cell.topic
             assert fate == (command.fate if is_reported and command.fate else untouched), cell.topic
             if not cell.grave or (is_reported and name != "search by key"):
                 assert not elsewhere, cell.topic
+
+
+class ShopKey(Caller):
+    access = Access("shop", [Scope(f"queue:{verb}", "shop/") for verb in ("read", "publish", "manage")])
+
+
+class Scene:
+    """The topic shop/t with the job `j`, beside the topics of the team hr/. Requests of the set-up may do anything."""
+
+    def __init__(self, node: DirectNode) -> None:
+        self.node = node
+
+    async def ask(self, operation: str, topic: str = "shop/t", **fields: Any) -> Any:
+        return await self.node.ask(f"/queue/{operation}", topic=topic, **fields)
+
+    async def start(self, topic: str = "shop/t", job_id: str = "j", **queue: Any) -> dict[str, Any]:
+        await self.ask("publish", topic, id=job_id, key="k" if job_id == "j" else None, data="target", **KEPT)
+        taken = await self.ask("consume", topic, visibility_ms=HOUR_MS, **queue)
+        delivery = {"topic": topic, "receipt": taken["receipt"], **queue}
+        await self.ask("step", **delivery, name="price", result=1)
+        return delivery
+
+    async def die_into(self, grave: str, topic: str = "shop/t", job_id: str = "j", **queue: Any) -> str:
+        """Returns the id of the letter."""
+        await self.ask("settings", topic, dead_letter_topic=grave, **queue)
+        await self.ask("bury", **await self.start(topic, job_id, **queue))
+        await self.node.queues.moves.send_dead(self.node.queues.topics.get(topic, **queue), grave)
+        return str((await self.ask("find", topic, id=job_id, **queue))["elsewhere"]["moved_ids"][job_id])
+
+    async def die_of_child(self) -> None:
+        delivery = await self.start()
+        step = {**delivery, "name": "charge", "children_topic": "hr/c", "count": 1, "messages": [{"data": 1}]}
+        await self.ask("children", **step)
+        await self.ask("bury", "hr/c", receipt=(await self.ask("consume", "hr/c"))["receipt"])
+        await self.ask("children", **step)
+        await self.ask("bury", **delivery)
+
+    async def send(
+        self, command: Command, topic: str = "shop/t", job_id: str = "j", caller: Caller | None = None
+    ) -> Any:
+        """The response, or the fields of a refusal with its `code`."""
+        named = {"id": job_id, "ids": [job_id]}
+        fields = {name: named.get(name, value) for name, value in command.fields.items()}
+        try:
+            return await self.node.ask(f"/queue/{command.operation}", caller or Caller(), topic=topic, **fields)
+        except (MessageUnknown, ScopeMissing, TopicFull, TopicPaused) as error:
+            return {"code": error.code, "detail": error.detail, **error.fields}
+
+    async def ids(self, topic: str = "shop/t", state: str = "ready", **queue: Any) -> list[str]:
+        return [message["id"] for message in (await self.ask("peek", topic, state=state, **queue))["messages"]]
+
+    async def run_owners(self) -> None:
+        queues = self.node.queues
+        duty = ProcessDueQueues(self.node.scripts, queues.topics, queues.moves)
+        for topic in ("shop/t", "hr/c") * 3:
+            await duty.work(queues.topics.get(topic).partition, DutyAssignment(1, "n1"))
+
+
+def reports_job(command: Command, response: Any) -> bool:
+    return "code" not in response and bool(command.reports_job(response))
+
+
+async def shared_dead_letter_topic(scene: Scene, command: Command) -> None:
+    """A request to the own topic leaves all letters, and its hint has the own letter or warns of the others."""
+    letters = [await scene.die_into("grave", "hr/t", "theirs"), await scene.die_into("grave")]
+    hint = (await scene.send(command)).get("elsewhere")
+    assert await scene.ids("grave") == letters
+    if hint:
+        assert hint.get("moved_ids") == {"j": letters[1]} or "letters of other topics" in hint["detail"]
+    if command.fields.keys() & {"id", "ids"}:
+        await scene.send(command, "grave", letters[1])
+        assert letters[0] in await scene.ids("grave")
+
+
+async def refusing_target(scene: Scene, command: Command, code: str) -> None:
+    """No letter enters the target, no live message leaves it, and a redrive says why."""
+    letter = await scene.die_into("grave")
+    await scene.ask("publish", id="live", data=0)
+    if code == "topic_paused":
+        await scene.ask("pause", publish=True)
+    else:
+        await scene.ask("settings", max_length=1, overflow="drop_oldest")
+    await scene.die_into("grave", "hr/t", "theirs")
+    response = await scene.send(command, "grave", letter)
+    assert await scene.ids() == ["live"]
+    if command.operation == "redrive":
+        assert letter in await scene.ids("grave")
+        assert response.get("code") == code or (response["redriven"], response["refused"]) == (1, 1)
+
+
+async def dead_parent(scene: Scene, command: Command) -> None:
+    """A redriven child runs unless its parent was cancelled or rerun. A cancel and a restart name its topic."""
+    await scene.die_of_child()
+    await scene.run_owners()
+    await scene.ask("redrive", "hr/c")
+    response = await scene.send(command)
+    await scene.run_owners()
+    is_stopped = command.operation == "cancel" or command == COMMANDS["rerun"]
+    assert len(await scene.ids("hr/c")) == (0 if is_stopped else 1)
+    names_topic = command.operation == "cancel" or "restart" in command.fields
+    assert response.get("child_topics") == (["hr/c"] if names_topic else None)
+
+
+async def sleeping_job(scene: Scene, command: Command) -> None:
+    """Only a rerun ends the sleep of a job that stays."""
+    nap = {"name": "nap", "kind": "sleep", "duration_ms": HOUR_MS}
+    await scene.ask("suspend", **await scene.start(), **nap)
+    response = await scene.send(command)
+    assert reports_job(command, response) == ("sleeping" in command.applies_to)
+    receipt = (await scene.ask("consume")).get("receipt")
+    assert bool(receipt) == (command in (COMMANDS["kick"], COMMANDS["rerun"]))
+    if receipt:
+        steps = (await scene.ask("steps", receipt=receipt))["steps"]
+        assert [step["state"] for step in steps] == (["done", "sleeping"] if command.operation == "kick" else [])
+        assert (await scene.ask("suspend", receipt=receipt, **nap))["suspended"]
+
+
+async def paused_subscriptions(scene: Scene, command: Command) -> None:
+    """A request to the topic changes no subscription, and names those that it has left."""
+    for subscription in ("paused", "running"):
+        await scene.ask("subscribe", subscription=subscription)
+    await scene.ask("publish", id="j", key="k", data="target")
+    await scene.ask("pause", subscription="paused", consume=True)
+    response = await scene.send(command)
+    assert response["elsewhere"]["subscriptions"] == ["paused"] + ["running"] * (command != COMMANDS["resume"])
+    assert await scene.ids(subscription="paused") == await scene.ids(subscription="running") == ["j"]
+    assert not (await scene.ask("consume", subscription="paused"))["message"]
+
+
+async def narrow_key(scene: Scene, command: Command, place: str) -> None:
+    """The key gets a hint wherever a key for all topics gets one, and no name or id from hr/."""
+    responses = []
+    for caller in (Caller(), ShopKey()):
+        node = await DirectNode(scene.node.link).begin()
+        try:
+            responses.append(await _send_beside_hr(Scene(node), command, place, caller))
+        finally:
+            node.subscriber.close()
+    wide, narrow = ({name: response.get(name) for name in HINT_FIELDS} for response in responses)
+    assert not re.search("hr/|j~", str(narrow))
+    for name in ("elsewhere", "warning"):
+        assert narrow[name] or not wide[name], name
+
+
+async def _send_beside_hr(scene: Scene, command: Command, place: str, caller: Caller) -> Any:
+    if place == "dead-letter topic":
+        await scene.die_into("hr/grave")
+    elif place == "children":
+        await scene.die_of_child()
+        await scene.ask("settings", "hr/c", dead_letter_topic="hr/grave")
+        await scene.node.queues.moves.send_dead(scene.node.queues.topics.get("hr/c"), "hr/grave")
+    else:
+        await scene.ask("subscribe", "hr/t", subscription="hr/s")
+        await scene.die_into("shop/t", "hr/t", "theirs", subscription="hr/s")
+        await scene.ask("pause", "hr/t", publish=True)
+        await scene.die_into("shop/t", "shop/other", "ours")
+    return await scene.send(command, caller=caller)
+
+
+HINT_FIELDS = ("elsewhere", "warning", "child_topics")
+CONDITIONS = {
+    "shared dead-letter topic": shared_dead_letter_topic,
+    "paused target": partial(refusing_target, code="topic_paused"),
+    "full target": partial(refusing_target, code="topic_full"),
+    "dead parent": dead_parent,
+    "sleeping job": sleeping_job,
+    "subscriptions": paused_subscriptions,
+    "narrow key, foreign dead-letter topic": partial(narrow_key, place="dead-letter topic"),
+    "narrow key, foreign children": partial(narrow_key, place="children"),
+    "narrow key, foreign letters": partial(narrow_key, place="letters"),
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", COMMANDS)
+@pytest.mark.parametrize("condition", CONDITIONS)
+async def test_repair_is_truthful_under_condition(direct_node: DirectNode, condition: str, name: str) -> None:
+    await CONDITIONS[condition](Scene(direct_node), COMMANDS[name])
+
+
+@pytest.mark.parametrize("exit_by", ["purge", "cancel", "redrive", "consume"])
+@pytest.mark.parametrize("others", [0, 1])
+async def test_find_says_that_a_moved_letter_has_left_the_dead_letter_topic(
+    direct_node: DirectNode, exit_by: str, others: int
+) -> None:
+    scene = Scene(direct_node)
+    await scene.ask("settings", "grave", **KEPT)
+    letter = await scene.die_into("grave")
+    for _ in range(others):
+        await scene.die_into("grave", "hr/t", "theirs")
+    if exit_by == "consume":
+        await scene.ask("ack", "grave", receipt=(await scene.ask("consume", "grave"))["receipt"])
+    else:
+        fields = {"purge": {"ids": [letter]}, "cancel": {"id": letter}, "redrive": {"ids": [letter], "to": "other"}}
+        await scene.ask(exit_by, "grave", **fields[exit_by])
+    found = await scene.ask("find", id="j")
+    assert (found["state"], list(found["elsewhere"])) == ("dead", ["detail"])
+    assert "no longer in its dead-letter topic" in found["elsewhere"]["detail"]
+
+
+async def test_find_does_not_call_a_letter_gone_that_is_in_a_subscription(direct_node: DirectNode) -> None:
+    scene = Scene(direct_node)
+    await scene.ask("subscribe", "grave", subscription="s")
+    await scene.ask("settings", dead_letter_topic="grave")
+    await scene.ask("bury", **await scene.start())
+    await direct_node.queues.moves.send_dead(direct_node.queues.topics.get("shop/t"), "grave")
+    assert (await scene.ask("find", id="j"))["elsewhere"]["dead_letter_topic"] == "grave"
+
+
+async def test_signal_of_a_publisher_withholds_the_names_of_subscriptions(direct_node: DirectNode) -> None:
+    class Publisher(Caller):
+        access = Access("publisher", [Scope("queue:publish", "hr/")])
+
+    await direct_node.ask("/queue/subscribe", topic="hr/t", subscription="payroll")
+    error = await direct_node.refusal("/queue/signal", Publisher(), topic="hr/t", id="j", name="go")
+    assert (error.fields["elsewhere"]["withheld"], "payroll" in f"{error} {error.fields}") == (["subscriptions"], False)
 
 
 def test_matrix_has_every_managing_operation_and_every_state() -> None:

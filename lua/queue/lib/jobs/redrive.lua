@@ -59,12 +59,8 @@ local function is_saga_run(job, journal)
   return JobRecord.is_in_saga(job) or CleanupEntry.has_cleanup(journal, "released")
 end
 
--- Adds to `topics` those in which a restart of this job may leave dead children that a redrive would run. `topics` is a list of at
--- most 100 names, and also their set.
-function Redrive.add_child_topics(queue, job, journal, topics)
-  if not job.children or is_saga_run(job, journal) then
-    return
-  end
+-- Adds to `topics` those with children that have failed or may yet fail. `topics` is a list of at most 100 names, and also their set.
+local function add_topics_of_failed_children(queue, journal, topics)
   local topics_max = 100
   for _, entry in ipairs(JournalEntry.entries_in(journal, JournalEntry.step_section)) do
     ReadBudget.count_work(queue, ReadBudget.journal_entry_cost)
@@ -77,6 +73,29 @@ function Redrive.add_child_topics(queue, job, journal, topics)
       end
     end
   end
+end
+
+-- Adds to `topics` those in which a restart of this job may leave dead children that a redrive would run.
+function Redrive.add_child_topics(queue, job, journal, topics)
+  if job.children and not is_saga_run(job, journal) then
+    add_topics_of_failed_children(queue, journal, topics)
+  end
+end
+
+-- Call this before a dead parent is cancelled. Its failed children may have been redriven since it read their outcomes, and no
+-- check covers those. Returns the topics in which a redrive would still run its dead children.
+function Redrive.abandon_children(queue, id, job)
+  local journal, topics = ReadBudget.count_read(queue, (Journal.read(queue.messages, id))), {}
+  local is_undone = job.is_undone or job.is_superseded or CleanupEntry.has_cleanup(journal, "released")
+  if not is_undone then
+    add_topics_of_failed_children(queue, journal, topics)
+  end
+  -- A job in a saga winds down at each of its ends. This wind-down is named like that of a rerun, and marks no child.
+  local groups = topics[1] and not JobRecord.is_in_saga(job) and WindDown.groups_in(queue, journal) or {}
+  if groups[1] then
+    WindDown.begin(queue, groups[1].stem, groups)
+  end
+  return topics
 end
 
 -- Keeps the dead letters of a saga's run from being redriven after a new run.

@@ -1,7 +1,8 @@
 --- queue.stop_children: cancel a page of the children of a job that winds down, and find whether they have settled.
 -- Promises: a missing child has ended, and is not published afterwards. The last child goes first, because cancelling an earlier
 --   one of an ordering key would start the next. A child that is marked as undone passes that on to its own children before it
---   settles. The wind-down of a rerun awaits no child, and leaves those that a copy of the parent shares.
+--   settles. The wind-down of a rerun, or of a dead parent's cancel, awaits no child, and leaves those that a copy of the
+--   parent shares.
 -- KEYS: fence queue
 -- ARGV:
 --   stem: of the children's ids
@@ -38,7 +39,9 @@ local stem, count = ARGV.stem, tonumber(ARGV.count)
 local undoes, supersedes = ARGV.undoes == "1", ARGV.supersedes == "1"
 local parent_queue, parent_id = Children.parse_parent(ARGV.parent)
 local is_rerun = parent_id and WindDown.is_unawaited(parent_id)
-if is_rerun and Children.are_shared(queue, stem, parent_queue) then
+-- A cancelled parent may have moved to a dead-letter topic. It looks like a copy then, but no parent waits for released children.
+local may_be_shared = is_rerun and (undoes or Children.read(queue, stem, 0).check)
+if may_be_shared and Children.are_shared(queue, stem, parent_queue) then
   local skipped = count - ARGV.offset
   return { OK, skipped, skipped, 0, "", "" }
 end

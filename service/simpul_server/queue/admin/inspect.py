@@ -4,14 +4,20 @@ import asyncio
 from typing import Annotated, Literal
 
 import msgspec
-from msgspec import Meta
+from msgspec import UNSET, Meta, UnsetType
 
 from simpul_server.api.names import Name
 from simpul_server.api.read import read
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import SubscriptionUnknown
 from simpul_server.limits import NAME_BYTES_MAX
-from simpul_server.queue.admin.settings import TopicSettings, is_subscription, subscriptions_in, unpack
+from simpul_server.queue.admin.settings import (
+    TopicSettings,
+    explicit_defaults_in,
+    is_subscription,
+    subscriptions_in,
+    unpack,
+)
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.listing.topic_counts import ready_age_of
 from simpul_server.queue.records import last_delivery
@@ -108,6 +114,8 @@ class TopicState(msgspec.Struct):
     child_check: ChildCheck | None = None
     """Whether a node is about to check child jobs, which may make a parent or a cleanup ready. `soon`: a check is
     running, or follows within 10 s. null until the scripts of 0.12.0 are active."""
+    explicit_defaults: list[str] | UnsetType = UNSET
+    """The `settings` that somebody has set to the value of their default. Given only if there are any."""
 
 
 @read(
@@ -198,6 +206,7 @@ async def _read_state(queues: QueueContext, topic: Topic) -> tuple[TopicState, b
         expired=reply.expired,
         dropped=reply.dropped,
         settings=unpack(reply.settings),
+        explicit_defaults=explicit_defaults_in(reply.settings) or UNSET,
         subscription=topic.subscription,
         errors=[
             TopicError(message_id, at_ms, last_delivery(delivery.encode()).consumer, text)

@@ -3,6 +3,7 @@
 import msgspec
 from msgspec import UNSET, UnsetType
 
+from simpul_server.api.caller import Caller
 from simpul_server.api.memory_classes import BEGUN
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
@@ -54,13 +55,13 @@ class Kicked(msgspec.Struct):
     errors=(SubscriptionUnknown,),
     examples=(Example({"topic": "t", "max": 10}, Kicked(kicked=1, left=0)),),
 )
-async def kick(queues: QueueContext, request: KickRequest) -> Kicked:
+async def kick(queues: QueueContext, request: KickRequest, caller: Caller) -> Kicked:
     """Make delayed messages ready now."""
     if request.ids == []:
         return Kicked(0, (await state_of(queues, request.topic, request.subscription)).delayed)
     identities = CallIdentities("queue.kick", request, request.request_id)
     ids = checked_ids(request.ids)
-    whereabouts = Whereabouts(queues, request.topic, request.subscription)
+    whereabouts = Whereabouts(queues, request.topic, request.subscription, caller.access)
     response = await make_ready(queues, request, identities, ids, request.max, notes=RedriveNotes(), state="delayed")
     if not ids:
         response.elsewhere = await whereabouts.of_topic(with_dead_letters=False)

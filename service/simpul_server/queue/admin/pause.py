@@ -5,6 +5,7 @@ from typing import Any
 import msgspec
 from msgspec import UNSET, UnsetType
 
+from simpul_server.api.caller import Caller
 from simpul_server.api.memory_classes import ADMINISTRATION
 from simpul_server.api.missing_choice import ChoiceMissing
 from simpul_server.api.names import Name, RequestId
@@ -38,7 +39,7 @@ class PauseRequest(msgspec.Struct, forbid_unknown_fields=True):
     errors=(SubscriptionUnknown,),
     examples=(Example({"topic": "t", "consume": True}, Configured("t", TopicSettings(paused_out=True))),),
 )
-async def pause(queues: QueueContext, request: PauseRequest) -> Configured:
+async def pause(queues: QueueContext, request: PauseRequest, caller: Caller) -> Configured:
     """Pause or resume publishing to a topic and consuming from it."""
     changes: dict[str, Any] = {}
     for name, paused in (("paused_in", request.publish), ("paused_out", request.consume)):
@@ -48,6 +49,10 @@ async def pause(queues: QueueContext, request: PauseRequest) -> Configured:
         hint = "Set consume to true to stop deliveries, or publish to true to refuse new messages. false resumes them."
         raise ChoiceMissing("publish", "consume", hint=hint)
     response = await change(queues, request, changes)
-    if request.consume is True and request.subscription is None:
-        response.elsewhere = await Whereabouts(queues, request.topic, None).of_topic(with_dead_letters=False)
+    if request.subscription is None:
+        whereabouts = Whereabouts(queues, request.topic, None, caller.access)
+        if request.consume is True:
+            response.elsewhere = await whereabouts.of_topic(with_dead_letters=False)
+        elif request.consume is False:
+            response.elsewhere = await whereabouts.of_paused_subscriptions()
     return response

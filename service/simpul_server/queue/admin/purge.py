@@ -5,6 +5,7 @@ from typing import Literal
 import msgspec
 from msgspec import UNSET, UnsetType
 
+from simpul_server.api.caller import Caller
 from simpul_server.api.memory_classes import ENDING
 from simpul_server.api.missing_choice import ChoiceMissing
 from simpul_server.api.names import Name, RequestId
@@ -62,22 +63,22 @@ class Purged(msgspec.Struct):
     errors=(SubscriptionUnknown,),
     examples=(Example({"topic": "t", "state": "dead"}, Purged(purged=1, more=False)),),
 )
-async def purge(queues: QueueContext, request: PurgeRequest) -> Purged:
+async def purge(queues: QueueContext, request: PurgeRequest, caller: Caller) -> Purged:
     """Remove messages permanently."""
     if isinstance(request.group, str):
-        return await _purge_group(queues, request, request.group)
+        return await _purge_group(queues, request, request.group, caller)
     if request.ids is not None:
-        return await _purge_ids(queues, request)
+        return await _purge_ids(queues, request, caller)
     if request.state is None:
         raise ChoiceMissing("state", "ids", "group")
     if request.state == "finished":
         queues.scripts.require(capabilities.JOBS, "finished")
-    elsewhere = await Whereabouts(queues, request.topic, request.subscription).of_state(request.state)
+    elsewhere = await Whereabouts(queues, request.topic, request.subscription, caller.access).of_state(request.state)
     reply = await queues.call(PURGE, request, items=[], state=request.state)
     return Purged(reply.removed, reply.more == 1, elsewhere=elsewhere)
 
 
-async def _purge_ids(queues: QueueContext, request: PurgeRequest) -> Purged:
+async def _purge_ids(queues: QueueContext, request: PurgeRequest, caller: Caller) -> Purged:
     if request.state not in (None, "dead"):  # scripts before 0.13.0 would ignore the ids
         raise FieldInvalid(field="ids", reason="cannot be combined with a state other than dead")
     ids = checked_ids(request.ids)
@@ -85,7 +86,7 @@ async def _purge_ids(queues: QueueContext, request: PurgeRequest) -> Purged:
     if state:
         _require_narrowing(queues)
     # The purge removes the records from which the ids of moved jobs are derived.
-    elsewhere = await Whereabouts(queues, request.topic, request.subscription).of_ids(ids)
+    elsewhere = await Whereabouts(queues, request.topic, request.subscription, caller.access).of_ids(ids)
     reply = await queues.call(PURGE, request, items=ids, state=state or b"")
     inflight = [message_id.decode() for message_id in reply.inflight or ()]
     return Purged(reply.removed, reply.more == 1, inflight or UNSET, elsewhere)
@@ -100,7 +101,7 @@ def _require_narrowing(queues: QueueContext) -> None:
         raise FieldInvalid(field="ids", reason=reason) from None
 
 
-async def _purge_group(queues: QueueContext, request: PurgeRequest, group: str) -> Purged:
+async def _purge_group(queues: QueueContext, request: PurgeRequest, group: str, caller: Caller) -> Purged:
     if request.ids is not None or request.state not in (None, "dead"):
         raise FieldInvalid(field="group", reason="cannot be combined with ids, or with a state other than dead")
     topic = queues.topics.get(request.topic, request.subscription)
@@ -108,5 +109,5 @@ async def _purge_group(queues: QueueContext, request: PurgeRequest, group: str) 
     reply = await queues.call(PURGE, request, items=ids, state="dead")
     is_full_page = QUEUE_MOVE_MAX in (len(ids), reply.removed)
     more = reply.more == 1 or is_full_page
-    elsewhere = await Whereabouts(queues, request.topic, request.subscription).of_topic(with_dead_letters=True)
-    return Purged(reply.removed, more, elsewhere=elsewhere)
+    whereabouts = Whereabouts(queues, request.topic, request.subscription, caller.access)
+    return Purged(reply.removed, more, elsewhere=await whereabouts.of_topic(with_dead_letters=True))

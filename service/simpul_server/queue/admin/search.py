@@ -9,6 +9,7 @@ from typing import Annotated, Literal, cast
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
+from simpul_server.api.caller import Caller
 from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.missing_choice import ChoiceMissing
 from simpul_server.api.names import Name, encode_name
@@ -101,7 +102,7 @@ _MATCH = SearchMatch(
     errors=(SubscriptionUnknown,),
     examples=(Example({"topic": "t", "text": "4711"}, SearchPage([_MATCH], None, 1, 1, 1_763_890_400_000)),),
 )
-async def search(queues: QueueContext, request: SearchRequest) -> SearchPage:
+async def search(queues: QueueContext, request: SearchRequest, caller: Caller) -> SearchPage:
     """Find the messages that contain a text or have an ordering key, in all states, page by page.
 
     A message that exists during the whole scan is found even if its state changes, unless Redis restarts or fails over.
@@ -135,7 +136,7 @@ async def search(queues: QueueContext, request: SearchRequest) -> SearchPage:
     next_cursor = None if cursor == _Cursor() else urlsafe_b64encode(msgspec.msgpack.encode(cursor)).decode()
     response = SearchPage(matches, next_cursor, scanned, page.total, now_ms)
     if next_cursor is None:
-        whereabouts = Whereabouts(queues, request.topic, request.subscription)
+        whereabouts = Whereabouts(queues, request.topic, request.subscription, caller.access)
         response.elsewhere = await whereabouts.of_topic(with_dead_letters=request.state in (None, "dead"))
     return response
 

@@ -3,6 +3,7 @@
 The result is only a hint. A store error shortens it, and never changes the outcome of the request.
 """
 
+import asyncio
 from collections.abc import Iterable
 from contextlib import suppress
 from typing import NamedTuple
@@ -10,6 +11,7 @@ from typing import NamedTuple
 import msgspec
 from msgspec import UNSET, UnsetType
 
+from simpul_server.api.scope import Access
 from simpul_server.error_registry import MessageUnknown
 from simpul_server.errors import SimpulError
 from simpul_server.limits import PEEK_MAX, QUEUE_MOVE_MAX
@@ -18,13 +20,18 @@ from simpul_server.queue.admin.peek import PEEK, peek_ids
 from simpul_server.queue.admin.settings import subscriptions_in, unpack
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.dead_letters.letters import id_after_move, source_topic_of
-from simpul_server.queue.elsewhere import Elsewhere, describe
+from simpul_server.queue.elsewhere import Elsewhere, described, listed, may_see
 from simpul_server.queue.records import job_of, last_delivery, message_of
 from simpul_server.queue.topics import Topic
 from simpul_server.store.scripts.script_reply import Record, Reply
 
 _PAGES_MAX = QUEUE_MOVE_MAX // PEEK_MAX
 _READY_EXAMINED = 20
+_LETTER_GONE = (
+    "The dead letter has left {topic!r}, and is no longer in its dead-letter topic: "
+    "it was purged, cancelled, consumed or sent to another topic."
+)
+_LETTER_SENT_AWAY = "The dead letter is no longer in {topic!r}: it was sent to another topic."
 
 
 class Located(NamedTuple):
@@ -32,6 +39,9 @@ class Located(NamedTuple):
     """Whether it is a dead letter of this topic, here or moved away."""
     moved_id: str
     """The id that a move gives to a dead letter."""
+    is_finished: bool
+    is_blocked_letter: bool
+    """Whether another topic has sent it here as a dead letter, and it waits for its ordering key."""
 
 
 class _MessageElsewhere(MessageUnknown):
@@ -45,8 +55,9 @@ class _MessageElsewhere(MessageUnknown):
 class Whereabouts:
     """Makes the field `elsewhere` for a request to one topic or subscription."""
 
-    def __init__(self, queues: QueueContext, topic: str, subscription: str | None) -> None:
+    def __init__(self, queues: QueueContext, topic: str, subscription: str | None, access: Access) -> None:
         self._queues = queues
+        self._access = access
         self._topic = queues.topics.get(topic, subscription)
 
     async def of_topic(self, *, with_dead_letters: bool) -> Elsewhere | UnsetType:
@@ -58,7 +69,7 @@ class Whereabouts:
 
     async def of_state(self, state: str) -> Elsewhere | UnsetType:
         """For a request about all messages in one state."""
-        found = await self._from_settings()
+        found, is_about_letters = await self._from_settings(), state == "dead"
         with suppress(SimpulError):
             if state == "dead":
                 ready = await self._first("ready", _READY_EXAMINED)
@@ -67,37 +78,62 @@ class Whereabouts:
             elif state == "finished" and found.dead_letter_topic:
                 finished = await self._first(state, PEEK_MAX)
                 located = {stored.id: _located(self._topic, stored, b"finished") for stored in finished}
-                found.moved_ids = await self._moved_ids(located, found.dead_letter_topic)
-        if state != "dead" and not found.moved_ids:
+                found.moved_ids = await self._moved_ids(located, found.dead_letter_topic) or {}
+                is_hidden = not may_see(self._access, found.dead_letter_topic)
+                is_about_letters = bool(found.moved_ids) or (is_hidden and any(job.is_dead for job in located.values()))
+        if not is_about_letters:
             found.dead_letter_topic = ""
         return self._described(found)
 
-    async def of_ids(self, ids: list[str]) -> Elsewhere | UnsetType:
-        """For a request that names its messages. There is no hint if all of them are here."""
-        found = await self._from_settings()
-        if not found.subscriptions and not found.dead_letter_topic:
+    async def of_ids(self, ids: list[str], *, reports_gone: bool = False) -> Elsewhere | UnsetType:
+        """For a request that names its messages. There is no hint if all of them are here.
+
+        `reports_gone`: say that a moved letter is gone even if nothing at all is elsewhere.
+        """
+        found = await self._from_settings(only_with_letters=not reports_gone)
+        if not found.subscriptions and not found.dead_letter_topic and not reports_gone:
             return UNSET
         located = await locate(self._queues, self._topic, ids)
-        if found.dead_letter_topic:
-            found.moved_ids = await self._moved_ids(located, found.dead_letter_topic)
+        moved_ids = await self._moved_ids(located, found.dead_letter_topic) if found.dead_letter_topic else {}
+        found.moved_ids = moved_ids or {}
         if len(located) == len(ids):
             found.subscriptions = []
-            if not any(message.is_dead for message in located.values()):
+            dead = [message for message in located.values() if message.is_dead]
+            if not dead:
                 return UNSET
+            if moved_ids == {} and all(message.is_finished for message in dead):
+                text = _LETTER_GONE if found.dead_letter_topic else _LETTER_SENT_AWAY
+                return Elsewhere(text.format(topic=self._topic.name))
         return self._described(found)
+
+    async def of_paused_subscriptions(self) -> Elsewhere | UnsetType:
+        """For a request that resumes the topic itself, and may therefore manage it."""
+        state = await self._inspect(self._topic)
+        names = subscriptions_in(state.settings) if state else []
+        are_paused = await asyncio.gather(*map(self._is_paused, names))
+        paused = [name for name, is_paused in zip(names, are_paused, strict=True) if is_paused]
+        if not paused:
+            return UNSET
+        return Elsewhere(f"These subscriptions of {self._topic.name!r} are still paused: {listed(paused)}.", paused)
 
     async def unknown(self, message_id: str) -> MessageUnknown:
         """The error for a message that is not here."""
         state = await self._inspect(self._topic)
-        return unknown_message(self._topic, message_id, state.settings if state else b"")
+        return unknown_message(self._topic, message_id, state.settings if state else b"", self._access)
 
-    async def _from_settings(self) -> Elsewhere:
-        """Names the dead-letter topic only if letters may be there, or are about to move there."""
+    async def _is_paused(self, subscription: str) -> bool:
+        state = await self._inspect(self._queues.topics.get(self._topic.name, subscription))
+        settings = unpack(state.settings if state else b"")
+        return settings.paused_in or settings.paused_out
+
+    async def _from_settings(self, *, only_with_letters: bool = True) -> Elsewhere:
+        """By default, names the dead-letter topic only if letters may be there, or are about to move there."""
         state = await self._inspect(self._topic)
         if state is None:
             return Elsewhere("")
         found = _queues_in(state.settings)
-        if found.dead_letter_topic and not state.dead and await self._is_empty(found.dead_letter_topic):
+        may_be_unused = only_with_letters and found.dead_letter_topic and not state.dead
+        if may_be_unused and await self._is_empty(found.dead_letter_topic):
             found.dead_letter_topic = ""
         return found
 
@@ -122,22 +158,34 @@ class Whereabouts:
         page = await self._queues.scripts.call(PEEK, self._topic, state=state, offset=0, limit=limit)
         return list(page.messages)
 
-    async def _moved_ids(self, located: dict[str, Located], dead_letter_topic: str) -> dict[str, str]:
-        """The other topic is asked, because a letter may have left it, or may have moved to a third one."""
+    async def _moved_ids(self, located: dict[str, Located], dead_letter_topic: str) -> dict[str, str] | None:
+        """The other topic is asked, because a letter may have left it, or may have moved to a third one.
+
+        An empty result means that no letter is there. None means that this is not known.
+        """
         original_ids = {message.moved_id: message_id for message_id, message in located.items() if message.is_dead}
+        if not original_ids or not may_see(self._access, dead_letter_topic):
+            return None
         destination = self._queues.topics.get(dead_letter_topic)
-        arrived = await locate(self._queues, destination, list(original_ids)[:PEEK_MAX])
-        return {original_ids[moved_id]: moved_id for moved_id in arrived}
+        try:
+            arrived = await _read_located(self._queues, destination, list(original_ids)[:PEEK_MAX])
+        except SimpulError:
+            return None
+        moved_ids = {original_ids[moved_id]: moved_id for moved_id, letter in arrived.items() if not letter.is_finished}
+        if moved_ids:
+            return moved_ids
+        state = await self._inspect(destination)
+        has_examined_all = len(original_ids) <= PEEK_MAX and state is not None and not subscriptions_in(state.settings)
+        return {} if has_examined_all else None
 
     def _described(self, found: Elsewhere) -> Elsewhere | UnsetType:
-        found.detail = describe(found, self._topic.name)
-        return found if found.detail else UNSET
+        shown = described(found, self._topic.name, self._access)
+        return shown if shown.detail else UNSET
 
 
-def unknown_message(topic: Topic, message_id: str, settings: bytes) -> MessageUnknown:
+def unknown_message(topic: Topic, message_id: str, settings: bytes, access: Access) -> MessageUnknown:
     """The error for a message that is not in a topic with these stored settings."""
-    found = _queues_in(settings)
-    found.detail = describe(found, topic.name)
+    found = described(_queues_in(settings), topic.name, access)
     if not found.detail:
         return MessageUnknown(topic=topic.name, id=message_id)
     return _MessageElsewhere(topic=topic.name, id=message_id, elsewhere=msgspec.to_builtins(found))
@@ -148,21 +196,31 @@ def _queues_in(settings: bytes) -> Elsewhere:
 
 
 async def locate(queues: QueueContext, topic: Topic, ids: list[str]) -> dict[str, Located]:
-    """Those of the messages that a bounded number of reads finds."""
+    """Those of the messages that a bounded number of reads finds; none after a store error."""
+    try:
+        return await _read_located(queues, topic, ids)
+    except SimpulError:
+        return {}
+
+
+async def _read_located(queues: QueueContext, topic: Topic, ids: list[str]) -> dict[str, Located]:
     located = {}
-    with suppress(SimpulError):
-        for _ in range(_PAGES_MAX):
-            if not ids:
-                break
-            page = await peek_ids(queues, topic, ids[:PEEK_MAX])
-            for stored, state in zip(page.messages, page.states, strict=True):
-                located[stored.id] = _located(topic, stored, state)
-            ids = ids[page.next :] if page.next >= 0 else []
+    for _ in range(_PAGES_MAX):
+        if not ids:
+            break
+        page = await peek_ids(queues, topic, ids[:PEEK_MAX])
+        for stored, state in zip(page.messages, page.states, strict=True):
+            located[stored.id] = _located(topic, stored, state)
+        ids = ids[page.next :] if page.next >= 0 else ids[PEEK_MAX:]
     return located
 
 
 def _located(topic: Topic, stored: Record, state: bytes) -> Located:
-    if state != b"dead" and job_of(stored.job).state != "dead":
-        return Located(is_dead=False, moved_id="")
-    moved_id = id_after_move(topic, stored.id, message_of(stored.record), last_delivery(stored.delivered).time)
-    return Located(is_dead=True, moved_id=moved_id)
+    is_dead = state == b"dead" or job_of(stored.job).state == "dead"
+    delivered = last_delivery(stored.delivered).time
+    return Located(
+        is_dead=is_dead,
+        moved_id=id_after_move(topic, stored.id, message_of(stored.record), delivered) if is_dead else "",
+        is_finished=state == b"finished",
+        is_blocked_letter=state == b"waiting" and source_topic_of(stored.record) is not None,
+    )

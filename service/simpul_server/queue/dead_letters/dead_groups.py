@@ -8,6 +8,7 @@ from typing import Annotated
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
+from simpul_server.api.caller import Caller
 from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.names import Name
 from simpul_server.api.operation import Example, operation
@@ -88,7 +89,7 @@ _GROUP = DeadGroup(
     errors=(SubscriptionUnknown,),
     examples=(Example({"topic": "t"}, DeadGroups([_GROUP], 0, 1, 1)),),
 )
-async def dead_groups(queues: QueueContext, request: DeadGroupsRequest) -> DeadGroups:
+async def dead_groups(queues: QueueContext, request: DeadGroupsRequest, caller: Caller) -> DeadGroups:
     """Group the dead letters of a topic by their error."""
     groups: dict[str, DeadGroup] = {}
     async for page in _pages(queues, queues.topics.get(request.topic, request.subscription)):
@@ -101,7 +102,7 @@ async def dead_groups(queues: QueueContext, request: DeadGroupsRequest) -> DeadG
                 group.count += len(ids)
                 group.ids = [*reversed(ids), *group.ids][:_IDS_SHOWN]
     largest = nlargest(DEAD_GROUPS_MAX, groups.values(), key=lambda group: group.count)
-    elsewhere = await Whereabouts(queues, request.topic, request.subscription).of_state("dead")
+    elsewhere = await Whereabouts(queues, request.topic, request.subscription, caller.access).of_state("dead")
     return DeadGroups(largest, page.next - sum(group.count for group in largest), page.total, page.next, elsewhere)
 
 

@@ -134,7 +134,7 @@ class DeadLetterMoves:
                     )
                     notes.skipped.update(claim.skip_reasons())
                     staying = await self._move_each(
-                        source, claim, to, errors, access, arrived_by_ms=search.arrived_by_ms
+                        source, claim, to, errors, access, notes=notes, arrived_by_ms=search.arrived_by_ms
                     )
                     if staying:
                         cleanup.push_async_callback(self._release, source, claim, staying)
@@ -154,6 +154,7 @@ class DeadLetterMoves:
         errors: dict[Topic, SimpulError],
         access: Access,
         *,
+        notes: RedriveNotes,
         arrived_by_ms: float,
     ) -> list[Letter]:
         """Move each claimed letter to its destination and return those to release. Refusals are added to `errors`. A
@@ -176,7 +177,9 @@ class DeadLetterMoves:
                 errors[destination] = refused.error
                 # If a letter may still be stored, it stays claimed until that is impossible.
                 if promises_no_change(refused.error):
-                    staying.update(move.letter.id for move in refused.moves)
+                    refused_ids = [move.letter.id for move in refused.moves]
+                    staying.update(refused_ids)
+                    notes.refused.add(refused_ids, destination, refused.error)
         return [letter for letter in claim.letters if letter.id in staying]
 
     def _destinations(self, source: Topic, letters: list[Letter], to: str | None) -> dict[Topic, list[_Move]]:

@@ -24,13 +24,13 @@ from simpul_server.error_registry import (
 from simpul_server.limits import PEEK_MAX, QUEUE_MOVE_MAX
 from simpul_server.queue.admin.inspect import state_of
 from simpul_server.queue.admin.kick import make_ready
-from simpul_server.queue.admin.whereabouts import Whereabouts
+from simpul_server.queue.admin.whereabouts import Whereabouts, locate
 from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.dead_letters.dead_groups import GroupName, ids_in_group
 from simpul_server.queue.dead_letters.letters import source_topic_of
 from simpul_server.queue.dead_letters.skipped_jobs import SKIPPED_MAX, RedriveNotes, SkippedJob, first_skipped
-from simpul_server.queue.elsewhere import Elsewhere, listed
+from simpul_server.queue.elsewhere import Elsewhere, listed_topics, visible
 from simpul_server.queue.fields import TOPIC_DEFAULT, Ids, MoveMax, checked_ids
 from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.multi_call_requests import Changes
@@ -77,9 +77,15 @@ class Redriven(msgspec.Struct):
     child_topics: list[str] | UnsetType = UNSET
     """After a restart: the topics in which a redrive would still run dead children of the earlier runs."""
     warning: str | UnsetType = UNSET
-    """Explains `child_topics`, or that letters wait for their ordering keys, for people."""
+    """Explains `child_topics`, `refused` and `blocked`, for people."""
     elsewhere: Elsewhere | UnsetType = UNSET
     """Given if the request may have missed messages that are in another queue."""
+    refused: int | UnsetType = UNSET
+    """Number of dead letters that stay because their destination has refused them, as a paused or full topic does.
+    Given only if there are any."""
+    blocked: int | UnsetType = UNSET
+    """Number of dead letters that wait behind an earlier message of their ordering key. Without `ids` it may be too
+    high, like `left`. Given only if there are any."""
 
 
 @operation(
@@ -107,12 +113,13 @@ async def redrive(queues: QueueContext, request: RedriveRequest, caller: Caller)
     skipped = run.notes.skipped
     if skipped:
         response.skipped, response.skipped_jobs = len(skipped), first_skipped(skipped)
-    response.child_topics = sorted(run.notes.child_topics) or UNSET
+    response.child_topics = visible(caller.access, run.notes.child_topics) or UNSET
+    response.refused, response.blocked = len(run.notes.refused) or UNSET, run.blocked or UNSET
     response.warning = " ".join(run.warnings()) or UNSET
-    whereabouts = Whereabouts(queues, request.topic, request.subscription)
+    whereabouts = Whereabouts(queues, request.topic, request.subscription, caller.access)
     if request.ids is None:
         response.elsewhere = await whereabouts.of_topic(with_dead_letters=True)
-    elif response.redriven + len(skipped) < len(ids):
+    elif response.redriven + len(skipped) + len(run.notes.refused) + run.blocked < len(ids):
         response.elsewhere = await whereabouts.of_ids(ids)
     return response
 
@@ -122,23 +129,29 @@ class _Redrive:
 
     def __init__(self, queues: QueueContext, request: RedriveRequest, caller: Caller) -> None:
         self.notes = RedriveNotes()
+        self.blocked = 0
         self._queues = queues
         self._request = request
         self._caller = caller
         self._topic = queues.topics.get(request.topic, request.subscription)
         self._identities = CallIdentities("queue.redrive", request, request.request_id)
         self._redriven = 0
-        self._has_blocked_letters = False
 
     def warnings(self) -> Iterator[str]:
         if self.notes.child_topics:
-            topics = listed(sorted(self.notes.child_topics))
+            topics = listed_topics(self._caller.access, self.notes.child_topics)
             yield (
                 f"Dead children of the earlier run can still run, if you redrive {topics} "
                 "or a dead-letter topic to which they have moved. Purge those whose work the new run repeats."
             )
-        if self._has_blocked_letters and self._request.group is UNSET:
-            yield "Some dead letters wait behind an earlier message of their ordering key. Redrive or purge that first."
+        yield from self.notes.refused.warnings(self._caller.access)
+        if self.notes.refused and self._request.to is not None:
+            yield "The redrive has stopped at that refusal, so more may be left."
+        if self.blocked:
+            yield (
+                f"{'Up to ' if self._request.ids is None else ''}{self.blocked} dead letter(s) wait behind an earlier "
+                "message of their ordering key. Redrive or purge that first."
+            )
 
     async def redrive_group(self, group: str) -> Redriven:
         """Each further round takes other letters of the group in place of those that were skipped."""
@@ -194,8 +207,13 @@ class _Redrive:
             state = await state_of(queues, request.topic, request.subscription)
             waiting = await self._waiting_letters(state.waiting) if state.waiting else 0
         ready = state.ready if moved.may_be_ready else moved.refused
-        self._has_blocked_letters = waiting > 0 and moved.redriven < limit and not moved.is_out_of_time
+        if waiting and moved.redriven < limit and not moved.is_out_of_time and request.group is UNSET:
+            self.blocked = await self._blocked_among(ids) if ids else waiting
         return Redriven(moved.redriven, state.dead + ready + waiting, more=moved.is_out_of_time or UNSET)
+
+    async def _blocked_among(self, ids: list[str]) -> int:
+        located = await locate(self._queues, self._topic, ids)
+        return sum(message.is_blocked_letter for message in located.values())
 
     async def _waiting_letters(self, total: int) -> int:
         """How many of the waiting messages other topics have sent. If the first page has any, all later ones count."""

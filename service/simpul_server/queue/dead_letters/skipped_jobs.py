@@ -2,6 +2,8 @@
 
 import msgspec
 
+from simpul_server.queue.dead_letters.refused_letters import RefusedLetters
+
 SKIPPED_MAX = 10_000
 """A request stops searching for other dead letters when it has skipped this many."""
 _SHOWN_MAX = 100
@@ -39,13 +41,14 @@ class SkippedJob(msgspec.Struct):
 
 
 class RedriveNotes:
-    """What the calls of one redrive have found out about durable jobs."""
+    """What the calls of one redrive have found out about the letters that stay, and about durable jobs."""
 
     def __init__(self) -> None:
         self.skipped: dict[str, str] = {}
         """The reason for each job that cannot resume."""
         self.child_topics: set[str] = set()
         """The topics in which old children of restarted jobs can still be redriven."""
+        self.refused = RefusedLetters()
 
     def add_child_topics(self, names: str) -> None:
         """`names`: as scripts reply with them."""

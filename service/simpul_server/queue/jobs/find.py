@@ -111,7 +111,7 @@ async def find(queues: QueueContext, request: FindRequest, caller: Caller = PRES
         encode_name("id", request.id)
         waiter = address_from_fields("waiter", request.waiter_topic, request.waiter_id)
         await check_result_wait(queues.sagas, waiter, address_in(topic, request.id))
-    read = partial(_read, queues, topic, request)
+    read = partial(_read, queues, topic, request, caller)
     if request.wait_ms:
         queues.scripts.require(capabilities.JOBS, "wait_ms")
         subjects = [ended(topic, encode_name("id", request.id))]
@@ -123,7 +123,8 @@ async def find(queues: QueueContext, request: FindRequest, caller: Caller = PRES
     is_dropped = reply.result == RESULT_DROPPED
     elsewhere: Elsewhere | UnsetType = UNSET
     if fields["state"] == "dead":
-        elsewhere = await Whereabouts(queues, request.topic, request.subscription).of_ids([request.id])
+        whereabouts = Whereabouts(queues, request.topic, request.subscription, caller.access)
+        elsewhere = await whereabouts.of_ids([request.id], reports_gone=True)
     return Found(
         **fields | {"state": fields["state"] or reply.state},
         ahead=reply.ahead if reply.ahead >= 0 else None,
@@ -138,11 +139,11 @@ async def find(queues: QueueContext, request: FindRequest, caller: Caller = PRES
     )
 
 
-async def _read(queues: QueueContext, topic: Topic, request: FindRequest) -> Reply:
+async def _read(queues: QueueContext, topic: Topic, request: FindRequest, caller: Caller) -> Reply:
     reply: Reply = await queues.scripts.call(FIND, topic, id=encode_name("id", request.id))
     if not reply.is_ok:
         await check_known(queues, topic)
-        raise unknown_message(topic, request.id, reply.settings)
+        raise unknown_message(topic, request.id, reply.settings, caller.access)
     if request.wait_ms and not reply.is_kept and reply.state not in _ENDED:
         raise MessageNotKept(topic=request.topic, id=request.id)
     return reply

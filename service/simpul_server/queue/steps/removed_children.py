@@ -6,13 +6,15 @@ the response would often be faster than the wind-down.
 
 from collections import Counter, deque
 from collections.abc import Iterator
+from functools import partial
 from itertools import dropwhile
 
 import msgspec
 
+from simpul_server.api.scope import Access
 from simpul_server.errors import SimpulError
 from simpul_server.queue.context import QueueContext
-from simpul_server.queue.elsewhere import listed
+from simpul_server.queue.elsewhere import listed_topics, visible
 from simpul_server.queue.jobs.find import FIND
 from simpul_server.queue.jobs.wind_down import Group
 from simpul_server.queue.steps.journal import decode_journal
@@ -28,7 +30,8 @@ _groups_of = msgspec.msgpack.Decoder(list[Group]).decode
 class RemovedChildren:
     """Serves one request."""
 
-    def __init__(self, queues: QueueContext, topic: Topic) -> None:
+    def __init__(self, queues: QueueContext, topic: Topic, access: Access) -> None:
+        self._access = access
         self._queues = queues
         self._topic = topic
         self._direct_stems = set[str]()
@@ -82,16 +85,18 @@ class RemovedChildren:
                 self._moved[page.dead_letter_topic or group.topic] += page.moved
 
     def unmarked_topics(self) -> list[str]:
-        return sorted({group.topic for group in self._pending}.union(self._moved, self._shared, self._unsupported))
+        pending = {group.topic for group in self._pending}
+        return visible(self._access, pending.union(self._moved, self._shared, self._unsupported))
 
     def warnings(self) -> Iterator[str]:
+        listed = partial(listed_topics, self._access)
         if self._moved:
             yield (
                 f"{self._moved.total()} dead child job(s) of the removed steps have left their topic, so a redrive "
-                f"would still run them. See {listed(sorted(self._moved))}, and purge them where they are now."
+                f"would still run them. See {listed(self._moved)}, and purge them where they are now."
             )
         if self._pending:
-            topics = sorted({group.topic for group in self._pending})
+            topics = {group.topic for group in self._pending}
             yield (
                 f"Old children in {listed(topics)} are still being marked as undone, so a redrive may run them or "
                 "their descendants. Wait until `child_check` is `none` in the topics of the family, and purge any "
@@ -99,11 +104,11 @@ class RemovedChildren:
             )
         if self._shared:
             yield (
-                f"A copy of the job in another topic shares its old children in {listed(sorted(self._shared))}, so "
+                f"A copy of the job in another topic shares its old children in {listed(self._shared)}, so "
                 "they can still run. Cancel them if that copy does not need them."
             )
         if self._unsupported:
             yield (
-                f"A redrive of {listed(sorted(self._unsupported))} would still run dead children of the removed steps, "
+                f"A redrive of {listed(self._unsupported)} would still run dead children of the removed steps, "
                 "because the scripts of 0.13.0 are not active. Purge those children."
             )

@@ -6,6 +6,7 @@ from typing import Annotated
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
+from simpul_server.api.caller import Caller
 from simpul_server.api.memory_classes import NEW_WORK
 from simpul_server.api.names import Name, RequestId, encode_name, encode_names
 from simpul_server.api.operation import Example, operation
@@ -122,7 +123,7 @@ class Rerun(msgspec.Struct):
         ),
     ),
 )
-async def rerun(queues: QueueContext, request: RerunRequest) -> Rerun:
+async def rerun(queues: QueueContext, request: RerunRequest, caller: Caller) -> Rerun:
     """Remove a step and all later ones from durable jobs, and let the jobs continue there.
 
     Each job is changed atomically, or skipped with a reason.
@@ -138,7 +139,7 @@ async def rerun(queues: QueueContext, request: RerunRequest) -> Rerun:
     }
     identities = CallIdentities("queue.rerun", request, request.request_id)
     jobs: list[RerunJob] = []
-    children = RemovedChildren(queues, queues.topics.get(request.topic, request.subscription))
+    children = RemovedChildren(queues, queues.topics.get(request.topic, request.subscription), caller.access)
     with Changes() as changes:
         for job_id in dict.fromkeys(request.ids):
             unmarked = await children.topics_without_marks(job_id, request.step)
@@ -153,11 +154,11 @@ async def rerun(queues: QueueContext, request: RerunRequest) -> Rerun:
     await children.mark()
     warning = " ".join(children.warnings())
     response = Rerun(jobs, child_topics=children.unmarked_topics() or UNSET, warning=warning or UNSET)
-    await _explain_skipped(queues, request, response)
+    await _explain_skipped(queues, request, response, caller)
     return response
 
 
-async def _explain_skipped(queues: QueueContext, request: RerunRequest, response: Rerun) -> None:
+async def _explain_skipped(queues: QueueContext, request: RerunRequest, response: Rerun, caller: Caller) -> None:
     """Add to the response which jobs stay dead, and where the missing ones are."""
     skipped = {job.id: job for job in response.jobs if job.reason}
     located = await locate(queues, queues.topics.get(request.topic, request.subscription), list(skipped))
@@ -167,11 +168,11 @@ async def _explain_skipped(queues: QueueContext, request: RerunRequest, response
     for job_id in dead:
         if skipped[job_id].reason == "step_missing":
             skipped[job_id].detail = _DEAD_WITHOUT_STEP
-    whereabouts = Whereabouts(queues, request.topic, request.subscription)
+    whereabouts = Whereabouts(queues, request.topic, request.subscription, caller.access)
     if moved - dead:  # this is their dead-letter topic
         response.elsewhere = await whereabouts.of_state("dead")
     elif missing := [job.id for job in skipped.values() if job.reason in ("unknown", "moved")]:
-        response.elsewhere = await whereabouts.of_ids(missing)
+        response.elsewhere = await whereabouts.of_ids(missing, reports_gone=bool(moved))
 
 
 def _pack_signal_choices(request: RerunRequest) -> bytes:

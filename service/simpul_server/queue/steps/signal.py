@@ -5,6 +5,7 @@ from typing import Literal
 import msgspec
 from msgspec import UNSET, UnsetType
 
+from simpul_server.api.caller import Caller
 from simpul_server.api.memory_classes import FOLLOW_UP
 from simpul_server.api.names import Name, RequestId, encode_name
 from simpul_server.api.operation import Example, operation
@@ -72,7 +73,7 @@ class Signalled(msgspec.Struct):
         Example({"topic": "t", "id": "order-18", "name": "approved", "data": {"by": "ops"}}, Signalled("stored")),
     ),
 )
-async def signal(queues: QueueContext, request: SignalRequest) -> Signalled:
+async def signal(queues: QueueContext, request: SignalRequest, caller: Caller) -> Signalled:
     """Send a signal to a job, before or while it waits for it."""
     encode_name("id", request.id)
     data = check_payload("data", request.data, STEP_BYTES_MAX) if isinstance(request.data, msgspec.Raw) else b"null"
@@ -81,11 +82,12 @@ async def signal(queues: QueueContext, request: SignalRequest) -> Signalled:
         reason = f"has {len(name)} bytes, the name of a numbered signal has at most {_NUMBERED_NAME_BYTES_MAX}"
         raise FieldInvalid(field="name", reason=reason)
     numbered = b"1" if request.numbered else b""
+    whereabouts = Whereabouts(queues, request.topic, request.subscription, caller.access)
     try:
         reply = await queues.call(SIGNAL, request, id=request.id, name=name, data=data, numbered=numbered)
     except MessageUnknown:
-        raise await Whereabouts(queues, request.topic, request.subscription).unknown(request.id) from None
+        raise await whereabouts.unknown(request.id) from None
     response = Signalled(reply.outcome)
     if reply.outcome == "ended":
-        response.elsewhere = await Whereabouts(queues, request.topic, request.subscription).of_ids([request.id])
+        response.elsewhere = await whereabouts.of_ids([request.id])
     return response

@@ -155,7 +155,9 @@ def test_redrive_skips_dead_letters_whose_topic_refuses_them(node: NodeProcess, 
     let_die(node, other, graveyard, 2)
     wait_for(node, graveyard, COPIED_AT_ONCE_MAX + 3)
     node.ok("/queue/pause", topic=paused, publish=True)
-    assert node.ok("/queue/redrive", topic=graveyard) == {"redriven": 2, "left": COPIED_AT_ONCE_MAX + 1}
+    response = node.ok("/queue/redrive", topic=graveyard)
+    assert (response["redriven"], response["left"]) == (2, COPIED_AT_ONCE_MAX + 1)
+    assert response["refused"] == response["left"]
     assert data(take(node, other)) == [0, 1]
     letters = [one["message"]["data"] for one in take(node, graveyard)]
     assert letters == list(range(COPIED_AT_ONCE_MAX + 1)), "the others were redriven in their order"

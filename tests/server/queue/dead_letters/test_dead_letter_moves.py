@@ -277,7 +277,8 @@ async def test_a_redrive_passes_over_the_letters_of_a_topic_that_takes_none(
     await two_homes(direct_node)
     monkeypatch.setattr(dead_letter_moves, "COPIED_AT_ONCE_MAX", 1)
     await direct_node.ask("/queue/pause", topic="one", publish=True)
-    assert await direct_node.ask("/queue/redrive", topic=GRAVE) == {"redriven": 1, "left": 2}
+    response = await direct_node.ask("/queue/redrive", topic=GRAVE)
+    assert (response["redriven"], response["left"], response["refused"]) == (1, 2, 2)
     assert (await found(direct_node, GRAVE), await found(direct_node, "two")) == (["a", "b"], ["c"])
     refused = await direct_node.refusal("/queue/redrive", topic=GRAVE)
     assert refused.code == "topic_paused"
@@ -285,7 +286,8 @@ async def test_a_redrive_passes_over_the_letters_of_a_topic_that_takes_none(
 
 async def test_redrive_moves_only_letters_of_topics_that_the_caller_may_publish_to(direct_node: DirectNode) -> None:
     await two_homes(direct_node)
-    assert await direct_node.ask("/queue/redrive", MayPublishToOne(), topic=GRAVE) == {"redriven": 2, "left": 1}
+    response = await direct_node.ask("/queue/redrive", MayPublishToOne(), topic=GRAVE)
+    assert (response["redriven"], response["left"], response["refused"]) == (2, 1, 1)
     assert (await direct_node.refusal("/queue/redrive", MayPublishToOne(), topic=GRAVE)).code == "scope_missing"
     assert await found(direct_node, GRAVE) == ["c"]
 
