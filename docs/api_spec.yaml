@@ -2344,6 +2344,134 @@ paths:
                 $ref: '#/components/schemas/Problem'
       tags:
       - Queues
+  /queue/emit:
+    post:
+      operationId: emitItems
+      summary: Append items to the stream of a job.
+      description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
+
+
+        Needs the scope `queue:consume` for `topic`.'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EmitRequest'
+            examples:
+              '1':
+                value:
+                  topic: t
+                  receipt: 1.1.1763890000123.order-17
+                  number: 1
+                  items:
+                  - value: Hello
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Emitted'
+              examples:
+                '1':
+                  value:
+                    dropped: false
+        '400':
+          description: 'Refused: `request_malformed`, `body_not_json`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '401':
+          description: 'Refused: `key_missing`, `key_unknown`, `key_expired`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '403':
+          description: 'Refused: `origin_foreign`, `scope_missing`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '404':
+          description: 'Refused: `subscription_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '408':
+          description: 'Refused: `request_timeout`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '409':
+          description: 'Refused: `receipt_expired`, `receipt_superseded`, `already_acked`, `message_not_kept`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '413':
+          description: 'Refused: `payload_too_large`, `body_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '415':
+          description: 'Refused: `encoding_unsupported`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '421':
+          description: 'Refused: `host_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '422':
+          description: 'Refused: `field_invalid`, `field_missing`, `field_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '429':
+          description: 'Refused: `quota_exceeded`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '431':
+          description: 'Refused: `head_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '500':
+          description: 'Refused: `internal_error`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '503':
+          description: 'Refused: `connections_full`, `buffers_full`, `keys_unconfirmed`, `store_unavailable`, `store_busy`,
+            `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`, `store_disk_failed`, `store_unsettled`,
+            `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`, `script_absent`,
+            `clock_ahead`, `fence_missing`, `fence_stale`, `generation_delayed`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '504':
+          description: 'Refused: `outcome_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      tags:
+      - Queues
   /queue/export:
     post:
       operationId: exportMessages
@@ -4354,6 +4482,133 @@ paths:
           minLength: 1
           maxLength: 512
           pattern: ^[!-~]+$
+      tags:
+      - Queues
+  /queue/read-stream:
+    post:
+      operationId: readStream
+      summary: Read what a job has emitted, or wait for more.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
+
+
+        Needs the scope `queue:read` for `topic`.'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ReadStreamRequest'
+            examples:
+              '1':
+                value:
+                  topic: t
+                  id: order-17
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/StreamPage'
+              examples:
+                '1':
+                  value:
+                    items: []
+                    end: done
+                    more: false
+        '400':
+          description: 'Refused: `request_malformed`, `body_not_json`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '401':
+          description: 'Refused: `key_missing`, `key_unknown`, `key_expired`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '403':
+          description: 'Refused: `origin_foreign`, `scope_missing`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '404':
+          description: 'Refused: `message_unknown`, `subscription_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '408':
+          description: 'Refused: `request_timeout`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '409':
+          description: 'Refused: `message_not_kept`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '413':
+          description: 'Refused: `body_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '415':
+          description: 'Refused: `encoding_unsupported`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '421':
+          description: 'Refused: `host_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '422':
+          description: 'Refused: `field_invalid`, `field_missing`, `field_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '429':
+          description: 'Refused: `consumers_full`, `quota_exceeded`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '431':
+          description: 'Refused: `head_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '500':
+          description: 'Refused: `internal_error`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '503':
+          description: 'Refused: `connections_full`, `buffers_full`, `keys_unconfirmed`, `store_unavailable`, `store_busy`,
+            `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`, `store_disk_failed`, `store_unsettled`,
+            `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`, `script_absent`,
+            `clock_ahead`, `fence_missing`, `fence_stale`, `generation_delayed`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '504':
+          description: 'Refused: `outcome_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
       tags:
       - Queues
   /queue/redrive:
@@ -13890,6 +14145,70 @@ components:
       required:
       - topic
       additionalProperties: false
+    EmitRequest:
+      type: object
+      description: Which items to append.
+      properties:
+        receipt:
+          type: string
+          maxLength: 600
+          minLength: 1
+          description: Identifies one delivery. Each delivery has a receipt of its own.
+        number:
+          type: integer
+          minimum: 1
+          maximum: 2147483648
+          format: int64
+          description: 'Counts the requests of this delivery. Send one at a time: a repeated number is a retry, a skipped
+            one a gap.'
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/EmittedItem'
+          maxItems: 1000
+          description: The items in order, each with `kind`, `step` and `value`; up to 64 KiB together.
+        topic:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'Name of the topic. Default: `"default"`.'
+        subscription:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'Subscription of the topic. Without it: the topic''s own queue.'
+        more:
+          type: boolean
+          description: 'Whether a further request follows. If the job is done without one, its stream ends with a gap. Default:
+            `false`.'
+        request_id:
+          type: string
+          minLength: 1
+          maxLength: 512
+          description: Ignored, because a repeat of this request is harmless.
+      required:
+      - receipt
+      - number
+      - items
+      additionalProperties: false
+    EmittedItem:
+      type: object
+      description: An item to append.
+      properties:
+        kind:
+          $ref: '#/components/schemas/ItemKind'
+          description: '`begin`: the earlier values of `step` are void. `gap`: items were dropped here. Default: `"value"`.'
+        step:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: The step that emits it; null outside of steps.
+        value:
+          description: Any JSON, up to 16 KiB. At most 1048576 bytes.
+      additionalProperties: false
     ExportRequest:
       type: object
       description: Which page of the messages to export.
@@ -14023,6 +14342,9 @@ components:
           maximum: 31622400000
           format: int64
           description: How long the attempt ran, in milliseconds. It is stored if the failure is final.
+        stream_gap:
+          type: boolean
+          description: As in /queue/step.
         request_id:
           type: string
           minLength: 1
@@ -15222,6 +15544,47 @@ components:
           minLength: 1
           description: Makes it safe to repeat the request. A repeat with the same id gets the result of the first request.
       additionalProperties: false
+    ReadStreamRequest:
+      type: object
+      description: Which stream to read.
+      properties:
+        id:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Id of the job.
+        topic:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'Name of the topic. Default: `"default"`.'
+        subscription:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'Subscription of the topic. Without it: the topic''s own queue.'
+        after:
+          type: string
+          maxLength: 512
+          description: The `id` of the last item that the reader has. If that is unknown, a `gap` comes, and then all that
+            is left.
+        wait_ms:
+          type: integer
+          minimum: 0
+          maximum: 60000
+          format: int64
+          description: 'Milliseconds to wait for an item or the job''s end. Default: `0`.'
+        request_id:
+          type: string
+          minLength: 1
+          maxLength: 512
+          description: Ignored, because a repeat of this request is harmless.
+      required:
+      - id
+      additionalProperties: false
     RedriveRequest:
       type: object
       description: 'Which dead letters to redrive: those in `ids`, or the first `max`.'
@@ -15811,6 +16174,9 @@ components:
           maximum: 31622400000
           format: int64
           description: How long the step ran, in milliseconds. The console draws it on the job's timeline.
+        stream_gap:
+          type: boolean
+          description: Whether items of /queue/emit may be missing so far. The stream then gets a gap first.
         request_id:
           type: string
           minLength: 1
@@ -17365,6 +17731,12 @@ components:
       - semaphore
       - shared
       description: '`exclusive` for one holder, `shared` for many readers, `semaphore` for a number of permits.'
+    ItemKind:
+      type: string
+      enum:
+      - begin
+      - gap
+      - value
     MissedTicks:
       type: string
       enum:
@@ -18232,6 +18604,28 @@ components:
       required:
       - deleted
       - purged
+    Emitted:
+      type: object
+      description: Whether the items were stored.
+      properties:
+        dropped:
+          type: boolean
+          description: Whether readers get a `gap` in place of these items.
+        reason:
+          type: string
+          enum:
+          - memory
+          - script_absent
+          description: 'Why they were dropped: Redis is nearly full, or the scripts of an earlier release are active.'
+        stale_steps:
+          type: array
+          items:
+            type:
+            - string
+            - 'null'
+          description: As in /queue/steps, for the first request of a job without a journal.
+      required:
+      - dropped
     ExportedPage:
       type: object
       description: One page of the messages.
@@ -19204,6 +19598,55 @@ components:
       required:
       - purged
       - more
+    StreamPage:
+      type: object
+      description: The next items.
+      properties:
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/StreamItem'
+          description: The items, in order.
+        end:
+          type:
+          - string
+          - 'null'
+          enum:
+          - cancelled
+          - dead
+          - done
+          - expired
+          description: How the job has ended; null if more items may come.
+        more:
+          type: boolean
+          description: Whether further items may be stored already.
+      required:
+      - items
+      - end
+      - more
+    StreamItem:
+      type: object
+      description: An item of a stream.
+      properties:
+        id:
+          type: string
+          description: Its position, for `after`.
+        kind:
+          $ref: '#/components/schemas/ItemKind'
+          description: '`begin`: the earlier values of `step` are void. `gap`: items may be missing, so all earlier values
+            are void.'
+        step:
+          type:
+          - string
+          - 'null'
+          description: The step that emitted it; null outside of steps.
+        value:
+          description: The value, byte for byte; null for the other kinds.
+      required:
+      - id
+      - kind
+      - step
+      - value
     Redriven:
       type: object
       description: Number of dead letters that were redriven and that are left.
@@ -19651,6 +20094,17 @@ components:
         in_saga:
           type: boolean
           description: True if the job holds a cleanup, or if its parent was in a saga when it called the job.
+        has_stream:
+          type: boolean
+          description: True if the job has emitted. Then emit `begin` for each step that runs.
+        stale_steps:
+          type: array
+          items:
+            type:
+            - string
+            - 'null'
+          description: Steps that are not done, but have values in the stream; null for those outside of steps. Emit `begin`
+            for each that this run has not begun.
         backlog:
           $ref: '#/components/schemas/Backlog'
           description: 'Given if the job awaits several calls at once: when their events came.'

@@ -83,6 +83,7 @@ class Partition:
         self.flow = prefix + b"flow:"
         self.shared = prefix + b"shared:"
         self.admitted = prefix + b"admitted:"
+        self.job_stream = prefix + b"job_stream:"
         self.reserving = prefix + b"reserving"
         self.cache = prefix + b"cache:"
         self.names = prefix + b"names"

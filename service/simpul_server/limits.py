@@ -138,6 +138,13 @@ SMALL_REQUEST_BYTES_MAX = 4 * 1024
 TINY_TEXT_BYTES_MAX = 64
 """A `result` up to this size is always stored. When memory is short, an `error` is cut to it."""
 PROGRESS_BYTES_MAX = 16 * 1024
+STREAM_VALUE_BYTES_MAX = 16 * 1024
+STREAM_BATCH_BYTES_MAX = 64 * 1024
+"""The items of one request to a job's stream."""
+STREAM_BYTES_MAX = 1024 * 1024
+"""A job's stream, and its buffer in the worker, keep about this many of the newest bytes."""
+STREAM_KEEP_MS_MIN = 3_600_000
+"""A stream lasts at least this long after its last item."""
 STEPS_MAX = 1_000
 """Steps of one job, including its sleeps and waits."""
 OPEN_CALLS_MAX = 1_000

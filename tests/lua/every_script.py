@@ -110,6 +110,7 @@ READS: dict[str, Callable[[Runner], Reply]] = {
     "queue.count": lambda run: run.count("topic", "none"),
     "queue.retention": lambda run: run.retention("topic"),
     "queue.reports": lambda run: run.call("queue.reports", "n1"),
+    "queue.read_stream": lambda run: run.call("queue.read_stream", "topic", id="m1"),
     "queue.peek": lambda run: run.call("queue.peek", "topic", state="ready", offset=0, limit=10),
     "queue.export": lambda run: run.call("queue.export", "topic", part="ready", member="", place=0),
     "queue.search": lambda run: run.call("queue.search", "topic", cursor=0),
@@ -163,6 +164,8 @@ LINES: dict[str, Callable[[Runner], Reply]] = {
     "queue.publish_each": lambda run: run.publish_each("new", "newer", ids="ab"),
     "queue.consume_each": lambda run: run.consume_each("c1", "c2", ids="ab"),
     "queue.ack_each": lambda run: run.ack_each("m1", "m2", ids="ab"),
+    "queue.emit": lambda run: run.call("queue.emit", "topic", number=1, batch="[]", **bare("m1")),
+    "queue.drop_streams": lambda run: run.call("queue.drop_streams", "topic", items=[{"id": "gone"}]),
     "queue.steps": lambda run: run.call("queue.steps", "topic", **bare("m1")),
     "queue.on_failure": lambda run: run.call(
         "queue.on_failure", "topic", name="c", cleanup_id="c1", message='0\2\2{"a":"b"}\2null', **bare("m1")
@@ -263,6 +266,8 @@ def prepare(run: Runner, name: str = "", ordering_key: str = "") -> None:
     run.publish(*(Message(id_, key=ordering_key) for id_ in ("m1", "m2", "m3")), Message("m4", delay_ms=60_000))
     run.consume(1)
     run.put("k")
+    if name == "queue.emit":
+        run.configure(keep_finished_ms=60_000)
     if name == "queue.rerun":
         MUTATIONS["queue.suspend"](run, "")
     if name in ("queue.fan_out", "queue.unsubscribe", "queue.expire_subscription"):

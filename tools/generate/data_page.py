@@ -15,6 +15,7 @@ _SUFFIXES = {
     "outcome": "<request id>",
     "shared": "<topic>",
     "reporter": r"<queue>\x00<reporter>",
+    "job_stream": r"<queue>\x00<id>",
     "report": "<node>",
     "entry": "<key>",
     "rate_window": "<per_ms>:<name>",

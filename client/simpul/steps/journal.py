@@ -44,6 +44,7 @@ class Journal:
         self.cleanups: dict[str, api_types.Cleanup] = {}
         self.writer = StepWriter(run, self.positions)
         self._failures = FailureWriter(self.writer, run.steps)
+        self._run = run
         self._redis_ahead_s = 0.0
         """The time of Redis minus `steady_s`."""
 
@@ -57,6 +58,8 @@ class Journal:
         self.positions.update((name, position) for position, name in enumerate(ended))
         self.signals = {signal.name: signal.data for signal in stored.signals}
         self.cleanups = {cleanup.name: cleanup for cleanup in stored.cleanups or ()}
+        if stored.has_stream:
+            self._run.open_stream().void_stale(stored.stale_steps or ())
         self._redis_ahead_s = (stored.now_ms or 0) / 1000 - steady_s()
         return stored
 

@@ -25,6 +25,7 @@ from simpul.steps.activities import Activity
 from simpul.steps.delivery import is_lack_of_memory
 from simpul.steps.entries import failure_of_step, is_open, result_of
 from simpul.steps.run import Run
+from simpul.steps.step_output import StepOutput
 from simpul.steps.steps import Steps
 from simpul.transport.call import Flow
 
@@ -150,7 +151,8 @@ def run_with_retries(steps: Steps, step: Activity, policy: RetryPolicy, step_cal
             yield from steps.open_calls.await_earlier_events(step)
         while True:
             step.started_s = steady_s()
-            result, error = cast(tuple[Any, Exception | None], (yield effect))
+            with StepOutput(steps.run, step.name):
+                result, error = cast(tuple[Any, Exception | None], (yield effect))
             if error is None:
                 break
             if policy.timeout is not None:
@@ -159,8 +161,7 @@ def run_with_retries(steps: Steps, step: Activity, policy: RetryPolicy, step_cal
             if _concerns_the_job(steps.run, error):
                 raise error
             attempt = 1 if stored is None else (stored.failed_attempts or 0) + 1
-            if (delay_s := policy.delay_after(attempt, error)) is not None:
-                delay_s = steps.run.attempt.step_backoff_s(delay_s)
+            delay_s = _backoff_after_failure(steps.run, step, policy.delay_after(attempt, error))
             request = _failure_request(steps, step, attempt, error, delay_s)
             _log.warning(
                 "%s: step %r failed on attempt %d of %d: %s: %s",
@@ -178,6 +179,14 @@ def run_with_retries(steps: Steps, step: Activity, policy: RetryPolicy, step_cal
     if error is None or stored is None:
         return (yield from steps.store(step, step_call.function, result))
     return (yield from steps.conclude(step, lambda: _outcome_after(error, stored, step_call)))
+
+
+def _backoff_after_failure(run: Run, step: Activity, delay_s: float | None) -> float | None:
+    """Without a delay the failure is final, and the step's output is void."""
+    if delay_s is None:
+        run.void_output(step)
+        return None
+    return run.attempt.step_backoff_s(delay_s)
 
 
 def _outcome_after(error: Exception, stored: Step, step_call: StepCall) -> Any:

@@ -11,15 +11,16 @@ from typing import Any
 from weakref import ref
 
 from simpul.common.clock import steady_s
-from simpul.error import SimpulError
+from simpul.error import AlreadyDone, JobCancelled, SimpulError
 from simpul.lock.lock_calls import LockCalls
 from simpul.queue.failure import Reject
 from simpul.queue.message import Attempt, WorkerStopped
 from simpul.steps.activities import CHILDREN, Activity, RunningSteps, resumed_scope
 from simpul.steps.delivery import DeliveryState
 from simpul.steps.effects import Waiters
+from simpul.steps.emitter import Emitter
 from simpul.steps.pitfalls import Pitfalls
-from simpul.steps.run_states import Misfit, Phase, RunEnded, Status, after, retrieve_unwinding
+from simpul.steps.run_states import Misfit, Phase, RunEnded, Status, Suspended, after, retrieve_unwinding
 from simpul.tasks.runtime_client import RuntimeClient
 from simpul.transport.call import Flow
 from simpul.transport.flow_driver import run_flow, run_flow_async
@@ -46,6 +47,8 @@ class Run:
     is_visible = False
     """Whether the function has asked for its job, and so may have created tasks for steps."""
     function_error: type[BaseException] | None = None
+    emitter: Emitter | None = None
+    """Only if the job has emitted, in this run or an earlier one."""
     _has_extended_time_limit = False
 
     def __init__(
@@ -57,6 +60,7 @@ class Run:
         self.patience_s = patience_s(visibility_s)
         self.pitfalls = Pitfalls(attempt)
         self.lock_calls = LockCalls()
+        self._loop = asyncio._get_running_loop()
         self._began_at = steady_s()
         self._lock = threading.Lock()
         self.waiters = Waiters()
@@ -103,6 +107,8 @@ class Run:
             self.pitfalls.on_step_error(step.name, error, is_async=step.task is not None)
         if self.phase is Phase.RUNNING and isinstance(error, asyncio.CancelledError) and not self.is_stopping:
             self.pitfalls.on_step_cancelled(step)
+        if not isinstance(error, (Suspended, GeneratorExit)):
+            self.void_output(step)
         self.steps.end(step)
 
     def delay_refusal(self, task: asyncio.Task[Any] | None) -> Flow[None]:
@@ -156,6 +162,24 @@ class Run:
         if self.phase is not Phase.RUNNING:
             self.delivery.rejection = reason
         return Reject(reason)
+
+    # -- the stream
+
+    def open_stream(self) -> Emitter:
+        """`setdefault` gives racing threads the same emitter."""
+        return self.emitter or vars(self).setdefault("emitter", Emitter(self.attempt, self.client, self._loop))
+
+    def void_output(self, step: Activity) -> None:
+        """The step has failed for good. A cancelled job keeps what it has emitted so far."""
+        if self.emitter is not None and step.kind == "step" and not isinstance(self.attempt.interruption, JobCancelled):
+            self.emitter.void(step.name)
+
+    def flush_stream(self) -> Flow[bool]:
+        """Returns False if items may be missing without a gap. The wait never makes the job exceed its time limit."""
+        if self.emitter is None:
+            return True
+        left_s, margin_s = self._time_left()
+        return (yield from self.emitter.flush(min(self.brief_wait_s, left_s - margin_s / 2)))
 
     # -- waiting for the running steps
 
@@ -222,17 +246,21 @@ class Run:
             if error is not None and self.phase is Phase.RUNNING:
                 self.function_error = type(error)
             self.phase = after(self.phase, "leave")
-            is_active = bool(self.steps or self._tasks or self.delivery.status is Status.DECIDING)
+            is_active = bool(self.steps or self._tasks or self.emitter or self.delivery.status is Status.DECIDING)
         self.waiters.notify()
         return is_active and not isinstance(error, (KeyboardInterrupt, GeneratorExit))
 
-    def _await_end(self) -> Flow[None]:
+    def _await_end(self, error: BaseException | None) -> Flow[None]:
         if self.attempt.interruption is not None:
             self.steps.interrupt()
         yield from self.drain()
         if self._is_out_of_time:
             self.steps.interrupt()
         yield from self.delivery.until_decided()
+        if self.emitter is not None and self.delivery.status is not Status.SUSPENDED:
+            if error is None or isinstance(error, AlreadyDone):
+                self.emitter.complete()
+            yield from self.flush_stream()
 
     def _finish_ending(self, error: BaseException | None) -> None:
         self.pitfalls.on_end(error)
@@ -242,6 +270,8 @@ class Run:
             resumed_scope.set(self._scopes[-1])
         else:
             self.delivery.store_error = None  # it refers to the function's frames, which refer to this run
+            if self.emitter is not None:
+                self.emitter.end()
         self.delivery.override_outcome(error)
 
     def __enter__(self) -> None:
@@ -252,7 +282,7 @@ class Run:
     ) -> None:
         try:
             if self._begin_ending(error):
-                run_flow(self.client, self._await_end())
+                run_flow(self.client, self._await_end(error))
         finally:
             self._finish_ending(error)
 
@@ -282,7 +312,7 @@ class Run:
                 self._begin_ending(error)
         if not self._begin_ending(error):
             return
-        await run_flow_async(self.client, self._await_end())
+        await run_flow_async(self.client, self._await_end(error))
         loop = asyncio.get_running_loop()
         hung = set() if self._is_out_of_time else {step.task for step in self.steps.copy()}
         pending = [task for weak in self._tasks.copy() if (task := weak()) and not task.done()]

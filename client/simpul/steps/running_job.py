@@ -27,6 +27,7 @@ from simpul.steps.retrying import RetryPolicy, StepCall, run_with_retries
 from simpul.steps.run import Run
 from simpul.steps.run_states import Misfit, RunEnded
 from simpul.steps.step_order import current
+from simpul.steps.step_output import StepOutput
 from simpul.steps.steps import Steps
 from simpul.tasks.functions import TaskCall
 from simpul.tasks.runtime_client import is_async_client
@@ -123,7 +124,7 @@ class RunningJob:
         """
         step = self._start(name, "step")
         if (stored := run_flow(self._run.client, self._steps.begin(step))) is None:
-            with self._steps.running(step):
+            with self._steps.running(step), StepOutput(self._run, step.name):
                 result = finished(function, function(*args, **kwargs))
             return cast(Result, run_flow(self._run.client, self._steps.store(step, function, result)))
         return cast(Result, self._steps.replay(step, stored, function))
@@ -219,7 +220,7 @@ class RunningJob:
         step = await self._start_async(name, "step")
         try:
             if (stored := await run_flow_async(self._run.client, self._steps.begin(step))) is None:
-                with self._steps.running(step):
+                with self._steps.running(step), StepOutput(self._run, step.name):
                     called: Any = function(*args, **kwargs)
                     result = await called if inspect.isawaitable(called) else called
                 return cast(Result, await run_flow_async(self._run.client, self._steps.store(step, function, result)))
@@ -286,8 +287,8 @@ class RunningJob:
     def _refuse_in_bulk_call(self) -> None:
         if self._attempt.members:
             raise TypeError(
-                "A bulk worker has no steps, waits, children, cleanups or progress, because each belongs to one "
-                "message. Use a task or topic.worker."
+                "A bulk worker has no steps, waits, children, cleanups, stream or progress, because each belongs to "
+                "one message. Use a task or topic.worker."
             )
 
     def _check_before(self, name: str, kind: str) -> None:

@@ -62,6 +62,7 @@ class StepWriter:
         self._batch_max = _BATCH_MAX
         self._nodes_mark_nested = True
         self._nodes_store_run_times = True
+        self._nodes_store_gaps = True
 
     def store(self, step: Activity, result: Any) -> Flow[Step]:
         """The write continues if the caller is cancelled, and the step counts as running until it has ended."""
@@ -173,13 +174,25 @@ class StepWriter:
         """Adds the mark of a nested step, unless the nodes are older than 0.8.0."""
         if step is not None and step.parents and self._nodes_mark_nested:
             try:
-                return (yield msgspec.structs.replace(request, body=b'{"nested":true,' + request.body[1:])).body
+                return (yield from self._post_after_flush(_with_flag(request, b"nested")))
             except FieldUnknown as error:
                 if _refuses_run_times(error):
                     raise
-                reply = yield request  # raises again if another field is unknown
+                body = yield from self._post_after_flush(request)  # raises again if another field is unknown
                 self._nodes_mark_nested = False
-                return reply.body
+                return body
+        return (yield from self._post_after_flush(request))
+
+    def _post_after_flush(self, request: Call) -> Flow[bytes]:
+        """A stored step emits nothing again. So if its items may be lost, the same request stores a gap."""
+        is_flushed = yield from self._run.flush_stream()
+        if not is_flushed and request.path in _TIMED_PATHS and self._nodes_store_gaps:
+            try:
+                return (yield _with_flag(request, b"stream_gap")).body
+            except FieldUnknown as error:
+                if error.fields.get("field") != "stream_gap":
+                    raise
+                self._nodes_store_gaps = False  # they are older than 0.14.0
         return (yield request).body
 
     def write(
@@ -204,6 +217,10 @@ class StepWriter:
                     self._run.on_store_error(error)
                     raise
             yield Sleep(_RETRY_PAUSE_S)
+
+
+def _with_flag(request: Call, field: bytes) -> Call:
+    return msgspec.structs.replace(request, body=b'{"%b":true,%b' % (field, request.body[1:]))
 
 
 def _refuses_run_times(error: FieldUnknown) -> bool:

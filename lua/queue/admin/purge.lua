@@ -8,8 +8,8 @@
 --   id?+: of a message, empty = those in the state; with the state dead, only dead letters are removed, including those
 --     that have moved to or from another topic
 -- Replies:
---   OK removed more inflight?:array: number of removed messages; more = 1 when the caller must call again to remove the rest;
---     those of the given ids that stay because they are in flight
+--   OK removed more inflight?:array with_streams?:array: number of removed messages; more = 1 when the caller must call again;
+--     those of the given ids that stay because they are in flight; the removed jobs for queue.drop_streams
 --   FIELD_INVALID field:text: refused: ids are given with the state ready or waiting
 --   TOPIC_IN_USE why:text: refused: messages are in flight, or the topic has subscriptions, or it is a subscription that was
 --     not removed with queue.unsubscribe
@@ -189,6 +189,7 @@ local function purge_topic()
 end
 
 Memory.ignore_maxmemory(queue.due)
+queue.with_streams = {}
 local removed, more, inflight_ids
 if state == "topic" then
   removed, more = purge_topic()
@@ -203,7 +204,10 @@ if state ~= "topic" and queue.is_listed then
   Due.wake_owner_by(queue, queue.now_ms)
 end
 local reply = { OK, removed, more and 1 or 0 }
-if inflight_ids and #inflight_ids > 0 then
+if #queue.with_streams > 0 then
+  table.insert(reply, inflight_ids or {})
+  table.insert(reply, queue.with_streams)
+elseif inflight_ids and #inflight_ids > 0 then
   reply[#reply + 1] = inflight_ids
 end
 return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)

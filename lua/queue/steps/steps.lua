@@ -6,7 +6,8 @@
 --   delivery: attempt and time of its delivery
 --   generation: generation of its delivery
 -- Replies:
---   OK journal:bytes now_ms? in_saga?: see queue/lib/steps/journal_entry; Redis time; 1 if its parent was in a saga
+--   OK journal:bytes now_ms? in_saga? has_stream?: see queue/lib/steps/journal_entry; Redis time; 1 if its parent was in a saga;
+--     1 if it has emitted
 -- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
 -- Retry: always safe
 local Memory = require("lib.memory")
@@ -25,11 +26,15 @@ local code = Receipt.look_up(queue, ARGV.id, ARGV.delivery, ARGV.generation, Rec
 if code ~= OK then
   return { code }
 end
-local journal = Journal.read(queue.messages, ARGV.id)
+local journal, _, packed_job = Journal.read(queue.messages, ARGV.id, Record.job_field .. ARGV.id)
 if not journal then
   Memory.ignore_maxmemory(queue.messages)
   Queue.mark_jobs(queue)
   redis.call("HSET", queue.messages, Record.journal_field .. ARGV.id, "")
 end
-local in_saga = Children.is_child_id(ARGV.id) and JobRecord.read(queue.messages, ARGV.id).in_saga
+local job = JobRecord.parse(packed_job)
+local in_saga = Children.is_child_id(ARGV.id) and job.in_saga
+if job.has_stream then
+  return { OK, journal or "", queue.now_ms, in_saga and 1 or 0, 1 }
+end
 return { OK, journal or "", queue.now_ms, in_saga and 1 or nil }

@@ -97,6 +97,16 @@ class QueueMemory:
         limit.meter.count(sum(map(len, parts)))
         return parts
 
+    async def has_room_for_stream(self, partition: Partition, size: int) -> bool:
+        """Whether a job's stream may grow by this many bytes, which are then counted."""
+        limit = self._scripts.memory_limit(partition)
+        if limit.points_above is None:
+            return True
+        await limit.wait_for_eviction()
+        if not limit.level:
+            limit.meter.count(size)
+        return not limit.level
+
     def count_dropped(self, parts: int) -> None:
         """Count optional data for which there was no room, and warn of it at a limited rate."""
         self._drops += parts

@@ -159,6 +159,9 @@ class Rounds:
                 for _ in range(2):
                     queue("ack", receipt=consume())
         receipt = self._deliver(topic, id=(job := self.name()))
+        if topic.startswith("lasting"):  # a stream needs a job that is kept
+            queue("emit", receipt=receipt, number=1, items=[{"value": 1}])
+            queue("read-stream", id=job)
         queue("step", receipt=receipt, name="price", result="a page " * 2000)
         queue("suspend", receipt=receipt, name="go", kind="wait")
         queue("rerun", ids=[job], step="price")

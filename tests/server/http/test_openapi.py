@@ -59,7 +59,7 @@ def test_every_example_in_the_document_is_accepted_as_well_formed(node: NodeProc
                     ("/scripts/stage", "/scripts/activate", "/queue/delete", "/queue/find", "/cache/touch"), 404
                 ),
                 **dict.fromkeys(("/cache/expire", "/queue/cancel", "/queue/find-batch", "/queue/run-schedule"), 404),
-                "/queue/signal": 404,
+                **dict.fromkeys(("/queue/signal", "/queue/read-stream"), 404),
                 "/cluster/adopt": 422,
                 **dict.fromkeys(("/access/rotate-key", "/access/revoke-key", "/access/remove-tenant"), 404),
             }

@@ -87,6 +87,9 @@ function Job.finish(queue, id, how, key, result)
   local job = JobRecord.read(messages, id)
   -- A job with a state has finished before, and is not kept again.
   local keep_ms = not job.state and (job.keep_ms or queue.config.keep_finished_ms) or 0
+  if job.has_stream and queue.with_streams then
+    table.insert(queue.with_streams, id) -- for queue.purge
+  end
   if job.group and Record.read_packed(messages, Record.coalesce_field .. job.group).id == id then
     redis.call("HDEL", messages, Record.coalesce_field .. job.group)
   end

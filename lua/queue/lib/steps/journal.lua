@@ -10,12 +10,13 @@ local Journal = {}
 
 local pages_per_command = 500
 
--- Returns the text of a job's journal, or false if it has none, and its full pages.
-function Journal.read(messages, id)
-  local last, packed = unpack(redis.call("HMGET", messages, Record.journal_field .. id, Record.pages_field .. id))
+-- Returns the text of a job's journal, or false if it has none, and its full pages. A caller may name one further field, whose
+-- value comes third and costs no command.
+function Journal.read(messages, id, ...)
+  local last, packed, further = unpack(redis.call("HMGET", messages, Record.journal_field .. id, Record.pages_field .. id, ...))
   local pages = {}
   if not packed then
-    return last, pages
+    return last, pages, further
   end
   local full = cmsgpack.unpack(packed)
   local count = full.pages
@@ -30,7 +31,7 @@ function Journal.read(messages, id)
   end
   local open = full.is_marked and redis.call("HGET", messages, Record.page_field(id, Record.open_page)) or ""
   local errors = redis.call("HGET", messages, Record.page_field(id, Record.errors_page)) or ""
-  return table.concat(pages) .. last .. open .. errors, pages
+  return table.concat(pages) .. last .. open .. errors, pages, further
 end
 
 -- Deletes all but the last page of a journal. `full`: the value of its pages_field.

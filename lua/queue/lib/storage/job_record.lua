@@ -4,6 +4,7 @@
 --   state, finished_ms    how and when it ended
 --   is_cancelled          it was cancelled in flight, and has not ended yet
 --   is_journal_dropped    see queue.drop_journals
+--   has_stream            it has emitted (see queue.emit). Earlier scripts ignore this, and keep it
 --   group                 its group for `coalesce`
 --   batch, stem           the name of its batch, and what distinguishes that from earlier batches of the name
 --   is_counted            the batch knows of its end
@@ -26,6 +27,11 @@ local Limits = require("limits")
 local Record = require("queue.lib.storage.record")
 
 local JobRecord = {}
+
+-- `packed`: the value of job_field, or false.
+function JobRecord.parse(packed)
+  return packed and cmsgpack.unpack(packed) or {}
+end
 
 -- An empty table if the message has no such record.
 function JobRecord.read(messages, id)
@@ -102,6 +108,11 @@ function JobRecord.mark_unfinished(messages, id, job)
   job.state, job.finished_ms, job.is_cancelled = nil, nil, false -- an empty table would be packed as an array
   save_job(messages, id, job)
   redis.call("HDEL", messages, Record.result_field .. id)
+end
+
+function JobRecord.mark_has_stream(messages, id, job)
+  job.has_stream = true
+  save_job(messages, id, job)
 end
 
 function JobRecord.mark_journal_dropped(messages, id, job)

@@ -11,6 +11,7 @@ from simpul_server.error_registry import TopicInUse, TopicUnknown
 from simpul_server.queue.admin.purge import PURGE
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.refusals import refusal
+from simpul_server.queue.streams.removal import drop_streams
 from simpul_server.queue.task_stats.counts import drop_counts
 from simpul_server.store.scripts.multi_call_requests import Changes
 
@@ -56,6 +57,7 @@ async def delete(queues: QueueContext, request: DeleteRequest) -> Deleted:
             if not reply.is_ok:
                 raise refusal(reply, request.topic)
             changes.note()
+            await drop_streams(queues.topics, topic, reply)
             purged += reply.removed
             if not reply.more:
                 await drop_counts(queues.topics, topic)

@@ -1,4 +1,4 @@
-"""Requests that wait on this node for the end of a job, or for a cancellation.
+"""Requests that wait on this node for the end of a job, for its output, or for a cancellation.
 
 Scripts publish each such event to all nodes (lua/queue/lib/jobs/job.lua), so a wait writes nothing to Redis. A notice
 only triggers another check.
@@ -29,6 +29,11 @@ def ended(topic: Topic, message_id: bytes) -> bytes:
 def cancelled(topic: Topic, consumer: bytes) -> bytes:
     """The notice that a message of this consumer is being cancelled."""
     return b"c%b\0%b" % (topic.ready, consumer)
+
+
+def emitted(stream_key: bytes) -> bytes:
+    """The notice that the stream of a job has a new entry (lua/queue/streams/emit.lua)."""
+    return b"s" + stream_key
 
 
 class JobNotices:

@@ -19,6 +19,7 @@ from simpul_server.queue.steps.journal import Step, decode_journal, encode_attem
 from simpul_server.queue.steps.nesting import nested_argument
 from simpul_server.queue.steps.outcomes import AttemptNumber, ErrorType, StepFailure, StepsBeside, hashes_of
 from simpul_server.queue.steps.run_times import RunMs, run_ms_argument
+from simpul_server.queue.streams.emit import store_gap
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
 
@@ -47,6 +48,8 @@ class FailStepRequest(msgspec.Struct, forbid_unknown_fields=True):
     """As in /queue/step."""
     run_ms: RunMs | UnsetType = UNSET
     """How long the attempt ran, in milliseconds. It is stored if the failure is final."""
+    stream_gap: bool | UnsetType = UNSET
+    """As in /queue/step."""
 
 
 @operation(
@@ -84,6 +87,8 @@ async def fail_step(queues: QueueContext, request: FailStepRequest) -> Step:
     """
     failure = StepFailure(request.type, request.error[:NACK_ERROR_LENGTH_MAX], request.retry_in_ms is None)
     beside = encode_names("beside", request.beside)
+    if request.stream_gap:
+        await store_gap(queues, request)
     reply = await queues.call_on_delivery(
         FAIL_STEP,
         request,

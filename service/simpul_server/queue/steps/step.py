@@ -21,6 +21,7 @@ from simpul_server.queue.steps.journal import Step, decode_journal
 from simpul_server.queue.steps.nesting import nested_argument
 from simpul_server.queue.steps.run_times import RunMs, run_ms_argument
 from simpul_server.queue.steps.steps import EXAMPLE
+from simpul_server.queue.streams.emit import store_gap
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
 
@@ -56,6 +57,8 @@ class StepRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Whether each of these steps ran inside another one, so that a later run need not ask for it."""
     run_ms: RunMs | UnsetType = UNSET
     """How long the step ran, in milliseconds. The console draws it on the job's timeline."""
+    stream_gap: bool | UnsetType = UNSET
+    """Whether items of /queue/emit may be missing so far. The stream then gets a gap first."""
 
 
 class StoredStep(Step):
@@ -90,6 +93,8 @@ async def step(queues: QueueContext, request: StepRequest) -> StoredStep:
     following = _pack_following(request.name, request.following) if request.following else b""
     nested = nested_argument(queues, STEP, request.nested)
     run_ms = run_ms_argument(queues, STEP, [request.run_ms, *(given.run_ms for given in request.following or ())])
+    if request.stream_gap:
+        await store_gap(queues, request)
     try:
         reply = await queues.call_on_delivery(
             STEP, request, name=name, result=result, following=following, nested=nested, run_ms=run_ms

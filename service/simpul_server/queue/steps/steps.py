@@ -16,6 +16,7 @@ from simpul_server.queue.fields import TOPIC_DEFAULT, Receipt
 from simpul_server.queue.refusals import DELIVERY_ERRORS
 from simpul_server.queue.steps.backlog import Backlog, backlog_of
 from simpul_server.queue.steps.journal import Journal, Step, decode_journal, wake_times
+from simpul_server.queue.streams.stale_steps import stale_steps
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
@@ -44,6 +45,11 @@ class RunJournal(Journal):
     """Steps whose children have not ended. This run may suspend for them without /queue/children."""
     in_saga: bool | UnsetType = UNSET
     """True if the job holds a cleanup, or if its parent was in a saga when it called the job."""
+    has_stream: bool | UnsetType = UNSET
+    """True if the job has emitted. Then emit `begin` for each step that runs."""
+    stale_steps: list[str | None] | UnsetType = UNSET
+    """Steps that are not done, but have values in the stream; null for those outside of steps. Emit `begin` for each
+    that this run has not begun."""
     backlog: Backlog | UnsetType = UNSET
     """Given if the job awaits several calls at once: when their events came."""
 
@@ -69,6 +75,9 @@ async def steps(queues: QueueContext, request: StepsRequest) -> RunJournal:
     is_retrying = any(step.failure and not step.failure.final for step in stored.steps)
     journal = RunJournal(**msgspec.structs.asdict(stored), now_ms=reply.now_ms if is_retrying else UNSET)
     journal.in_saga = bool(reply.in_saga or stored.cleanups) or UNSET
+    if reply.has_stream:
+        journal.has_stream = True
+        journal.stale_steps = await _stale_steps(queues, request, stored) or UNSET
     if queues.scripts.supports(capabilities.CONCURRENT_WAITS):
         journal.concurrent_waits = bool(stored.concurrent_waits)
     woken_ms = wake_times(reply.journal) if any(step.children for step in stored.steps) else {}
@@ -78,6 +87,15 @@ async def steps(queues: QueueContext, request: StepsRequest) -> RunJournal:
     if woken_ms and _is_first_attempt(request.receipt):
         journal.still_waiting = _still_waiting(stored, woken_ms, reply.now_ms) or UNSET
     return journal
+
+
+async def _stale_steps(queues: QueueContext, request: StepsRequest, journal: Journal) -> list[str | None]:
+    """A job that has only been suspended has none. A rerun leaves an error in the journal, and a restart no step."""
+    if _is_first_attempt(request.receipt) and journal.steps and not journal.errors:
+        return []
+    topic, job_id = queues.topics.get(request.topic, request.subscription), parse("receipt", request.receipt).id
+    done = {step.name for step in journal.steps if step.state == "done"}
+    return await stale_steps(queues.topics, topic, job_id.encode(), done)
 
 
 def _is_first_attempt(receipt: str) -> bool:

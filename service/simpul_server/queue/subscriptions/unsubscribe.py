@@ -12,6 +12,7 @@ from simpul_server.api.scope import Need
 from simpul_server.error_registry import SubscriptionUnknown, TopicInUse
 from simpul_server.queue.admin.purge import PURGE
 from simpul_server.queue.context import QueueContext
+from simpul_server.queue.streams.removal import drop_streams
 from simpul_server.queue.task_stats.counts import drop_counts
 from simpul_server.queue.topics import Topic, Topics
 from simpul_server.store.scripts.multi_call_requests import Changes
@@ -75,6 +76,7 @@ async def _empty(topics: Topics, topic: Topic, calls_max: int) -> Unsubscribed:
             return Unsubscribed(True, purged)  # another call has removed the rest
         if reply.code == "topic_in_use":
             return Unsubscribed(True, purged)  # a retried request: the subscription was created again since
+        await drop_streams(topics, topic, reply)
         purged += reply.removed
         if not reply.more:
             await drop_counts(topics, topic)

@@ -1,0 +1,85 @@
+"""Reads what a job emits."""
+
+from __future__ import annotations
+
+from typing import Any, Literal, NamedTuple, cast
+
+import msgspec
+
+from simpul.api_types import CONSUME_WAIT_S_MAX, ReadStreamRequest, StreamPage
+from simpul.common.clock import steady_s
+from simpul.common.payload import decode
+from simpul.common.seconds import to_ms
+from simpul.error import JobPending, SimpulError
+from simpul.errors import NotFound, ScriptAbsent
+from simpul.queue.message import Source
+from simpul.tasks import jobs
+from simpul.transport.call import Flow, call
+from simpul.transport.flow_driver import Sleep
+
+POLL_INTERVAL_S = 0.1
+"""The least time between two requests, so that a reader's cost does not grow with the rate of values."""
+_Kind = Literal["value", "begin", "gap"]
+
+
+class StreamItem(NamedTuple):
+    """An item of `Job.stream`. At `begin`, forget the earlier values of `step`. At a `gap`, forget all values."""
+
+    id: str
+    """Pass it as `after` to continue from here."""
+    kind: _Kind
+    step: str | None
+    """The innermost step that has emitted it; None outside of steps."""
+    value: Any
+
+
+class StreamReader:
+    def __init__(self, source: Source, job_id: str, after: str | None) -> None:
+        self._source = source
+        self._job_id = job_id
+        self._after = after or None
+        self._has_ended = False
+        self._next_poll_at = 0.0
+
+    def next_items(self) -> Flow[list[StreamItem]]:
+        """Returns no items once the job is done. Raises what `jobs.result` raises for any other end."""
+        while True:
+            if self._has_ended and (yield from self._is_done()):
+                return []
+            page = yield from self._poll()
+            self._has_ended = page.end is not None
+            if page.items:
+                self._after = page.items[-1].id
+                return [
+                    StreamItem(item.id, cast(_Kind, item.kind), item.step, decode(item.value)) for item in page.items
+                ]
+
+    def _poll(self) -> Flow[StreamPage]:
+        if (pause_s := self._next_poll_at - steady_s()) > 0:
+            yield Sleep(pause_s)
+        request = ReadStreamRequest(
+            id=self._job_id,
+            topic=self._source.name,
+            subscription=self._source.subscription,
+            after=self._after,
+            wait_ms=to_ms(CONSUME_WAIT_S_MAX),
+        )
+        try:
+            reply = yield call(request, CONSUME_WAIT_S_MAX)
+        except (NotFound, ScriptAbsent) as error:
+            detail = "Job.stream() needs release 0.14.0 on all nodes."
+            SimpulError.__init__(error, detail, "Upgrade them, and activate their scripts.", error.fields)
+            raise
+        page = msgspec.json.decode(reply.body, type=StreamPage)
+        self._next_poll_at = 0.0 if page.more else steady_s() + POLL_INTERVAL_S
+        return page
+
+    def _is_done(self) -> Flow[bool]:
+        try:
+            yield from jobs.result(self._source, self._job_id, 0, None)
+        except JobPending:  # a redrive or a rerun has come in between
+            return False
+        except SimpulError as error:
+            if error.code != "transformer_mismatch":  # values are plain JSON, and the reader needs no result
+                raise
+        return True

@@ -1,0 +1,52 @@
+-- The stored form of a job's stream: a Redis Stream with an entry for each batch. No other Lua file parses or builds one.
+--
+-- The id of an entry is `<offset of its end>-<time in ms>`, so MINID trims the stream by size. Its fields, in this order:
+--   from      the offset of its beginning; 0 for the first entry of a stream
+--   delivery  attempt and time of the delivery that has written it
+--   number    of the batch in that delivery
+--   is_gap    1 if items may be missing before the batch
+--   has_more  1 if the worker has announced a further batch
+--   batch     the items (simpul_server/queue/streams/entries.py); may be empty
+local Limits = require("limits")
+local Queue = require("queue.lib.storage.queue")
+
+local JobStream = {}
+
+-- What an entry counts beside its batch.
+local entry_bytes = 32
+
+function JobStream.parse(entry)
+  local _, from, _, delivery, _, number, _, is_gap, _, has_more, _, batch = unpack(entry[2])
+  return {
+    id = entry[1], from = from, delivery = delivery, number = tonumber(number), is_gap = is_gap, has_more = has_more, batch = batch,
+  }
+end
+
+-- nil if the stream has no entry.
+function JobStream.last(stream)
+  local entry = redis.call("XREVRANGE", stream, "+", "-", "COUNT", 1)[1]
+  return entry and JobStream.parse(entry)
+end
+
+-- `last`: from JobStream.last. `entry`: the fields without `from`.
+function JobStream.append(stream, last, entry, now_ms)
+  local from = last and tonumber(string.match(last.id, "%d+")) or 0
+  local to = from + entry_bytes + #entry.batch
+  redis.call(
+    "XADD", stream, "MINID", math.max(to - Limits.stream_bytes_max, 0), string.format("%.0f-%.0f", to, now_ms),
+    "from", from, "delivery", entry.delivery, "number", entry.number, "is_gap", entry.is_gap, "has_more", entry.has_more,
+    "batch", entry.batch
+  )
+end
+
+-- How long a stream lasts after its last entry; 0 if the job is not kept, and so has none. `job`: its job record.
+function JobStream.keep_ms(settings, job)
+  local keep_ms = job.keep_ms
+  -- A child has the longest time possible until its parent releases it.
+  if not keep_ms or job.batch and keep_ms == Limits.keep_finished_ms_max then
+    keep_ms = job.own_keep_ms or Queue.with_settings({}, redis.call("GET", settings)).config.keep_finished_ms or 0
+  end
+  return (keep_ms > 0 or (job.keep_ms or 0) > 0) and math.max(keep_ms, Limits.stream_keep_ms_min) or 0
+end
+
+return JobStream

@@ -1,0 +1,58 @@
+--- queue.emit: append a batch to the stream of a delivered job.
+-- Promises: a stale receipt stores nothing, nor does a number that is not above the delivery's last. A skipped number is stored as
+--   a gap, and so is the expiry of the stream. The stream keeps about its newest 1 MiB, and expires by itself.
+-- KEYS: fence settings messages inflight job_stream+
+-- ARGV:
+--   id: of the message
+--   delivery: attempt and time of its delivery
+--   generation: generation of its delivery
+--   number: of this batch in its delivery, from 1; 0 = store only a gap
+--   batch?: opaque bytes
+--   has_more?: 1 = the delivery has not sent its last batch
+-- Replies:
+--   OK is_kept may_be_restarted: is_kept = 0 if nothing was stored, because the job is not kept after its end; may_be_restarted = 1
+--     if this first batch of a delivery follows others, and the job has no journal
+-- Complexity: O(b) with b bytes in the batch and in the trimmed ones
+-- Retry: always safe
+local Clock = require("lib.clock")
+local Memory = require("lib.memory")
+local Receipt = require("queue.lib.delivery.receipt")
+local JobRecord = require("queue.lib.storage.job_record")
+local JobStream = require("queue.lib.storage.job_stream")
+local Record = require("queue.lib.storage.record")
+
+local id, stream, number = ARGV.id, KEYS[FIRST.job_stream], tonumber(ARGV.number)
+local queue = { messages = KEYS.messages, inflight = KEYS.inflight, now_ms = Clock.now_ms() }
+local code = Receipt.look_up(queue, id, ARGV.delivery, ARGV.generation, Receipt.generation_of(ARGV.fence))
+if code ~= OK then
+  return { code }
+end
+local job = JobRecord.read(queue.messages, id)
+local keep_ms = JobStream.keep_ms(KEYS.settings, job)
+if keep_ms == 0 then
+  return { OK, 0, 0 }
+end
+
+local last = job.has_stream and JobStream.last(stream)
+local last_number = last and last.delivery == ARGV.delivery and last.number or 0
+local ends_with_gap = last and last.is_gap == "1" and last.batch == ""
+local may_be_restarted = last and number == 1 and redis.call("HEXISTS", queue.messages, Record.journal_field .. id) == 0
+local reply = { OK, 1, may_be_restarted and 1 or 0 }
+if number == 0 and ends_with_gap or number > 0 and number <= last_number then
+  return reply
+end
+
+local has_expired = job.has_stream and not last
+local is_gap = (has_expired or number ~= last_number + 1) and not ends_with_gap
+Memory.ignore_maxmemory(queue.messages)
+if not job.has_stream then
+  redis.call("UNLINK", stream) -- that of an earlier job with this id
+  JobRecord.mark_has_stream(queue.messages, id, job)
+end
+JobStream.append(stream, last, {
+  delivery = ARGV.delivery, number = math.max(number, last_number), is_gap = is_gap and 1 or 0,
+  has_more = ARGV.has_more == "1" and 1 or 0, batch = ARGV.batch,
+}, queue.now_ms)
+redis.call("PEXPIRE", stream, keep_ms)
+redis.pcall("PUBLISH", ARGV.wake_channel .. ":jobs", "s" .. stream)
+return reply

@@ -1,0 +1,30 @@
+"""queue.emit. What readers see is in tests/server/queue/jobs/test_streams.py."""
+
+from tests.lua.queue.streams.stream_calls import begin_job, emit
+from tests.lua.runner import Runner
+
+
+def test_entries_have_the_offsets_of_their_ends_as_ids(run: Runner) -> None:
+    delivery = begin_job(run)
+    emit(run, delivery, 1, "a" * 8)
+    emit(run, delivery, 2, "b" * 18)
+    entries = run.redis.xrange(run.key("job_stream", "topic"))
+    assert [(fields[b"from"], entry_id.split(b"-")[0]) for entry_id, fields in entries] == [
+        (b"0", b"40"),
+        (b"40", b"90"),
+    ]
+
+
+def test_each_batch_renews_the_expiry(run: Runner) -> None:
+    delivery, key = begin_job(run), run.key("job_stream", "topic")
+    emit(run, delivery, 1)
+    run.redis.pexpire(key, 600_000)
+    emit(run, delivery, 2)
+    assert run.redis.pttl(key) > 3_000_000
+
+
+def test_expired_receipt_stores_nothing(run: Runner) -> None:
+    delivery = begin_job(run)
+    run.redis.zadd(run.key("inflight", "topic"), {"j": 1})
+    assert emit(run, delivery, 1).code == "receipt_expired"
+    assert not run.redis.exists(run.key("job_stream", "topic"))
