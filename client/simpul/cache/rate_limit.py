@@ -6,7 +6,6 @@ import math
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import KW_ONLY, dataclass
-from typing import SupportsIndex
 
 import msgspec
 
@@ -16,10 +15,14 @@ from simpul.common.name_template import fitted
 from simpul.common.payload import plain
 from simpul.common.seconds import Seconds, seconds_to_wait, to_ms
 from simpul.common.warn_once import warn_once
+from simpul.common.whole_number import whole_number
 from simpul.errors import FieldUnknown, NotFound, RequestIdReused, ScriptAbsent
 from simpul.transport.call import Flow, call
 from simpul.transport.flow_driver import Sleep
 from simpul.transport.request_id import new_request_id
+
+_REFUNDABLE_MS = 600_000
+"""The default of `SIMPUL_OUTCOME_KEEP_MS`. In a shorter window, a cost that is no longer refunded no longer counts."""
 
 
 @dataclass(frozen=True)
@@ -111,21 +114,27 @@ def rate_limits(
 
 
 def correct_rate_limit(receipt: str | None, cost: float, name: str | None) -> Flow[int]:
-    is_whole_float = isinstance(cost, float) and cost.is_integer()
-    if not (isinstance(cost, SupportsIndex) or is_whole_float):
-        raise TypeError(f"cost: {cost!r} is not an integer")
+    cost = whole_number("cost", cost)
     if cost < 0:
         raise ValueError(f"cost: {cost} is negative. Give the real cost, not its difference from the estimate.")
     sent_name = None if name is None else msgspec.to_builtins(_fitted_key(name))
     changes = []
-    for request in corrections(receipt, int(cost), sent_name):
+    for request in corrections(receipt, cost, sent_name):
         try:
             with _needing("correct_rate_limit", "0.13.0"):
                 reply = yield call(request).with_reused_id()
         except RequestIdReused as error:
             error.add_note("This receipt was already corrected to another cost. Correct each call once.")
             raise
-        changes.append(msgspec.json.decode(reply.body, type=api_types.RateLimitCorrected).applied)
+        applied = msgspec.json.decode(reply.body, type=api_types.RateLimitCorrected).applied
+        if request.change < 0 and applied == 0 and request.per_ms > _REFUNDABLE_MS:
+            warn_once(
+                None,
+                "A correction of the rate limit %r refunded nothing, so the estimate may count until its window ends. "
+                "Correct within 10 minutes of the call, or raise SIMPUL_OUTCOME_KEEP_MS on the nodes.",
+                request.key,
+            )
+        changes.append(applied)
     return max(changes, key=abs)
 
 

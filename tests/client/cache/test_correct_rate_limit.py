@@ -2,6 +2,7 @@
 
 import copy
 import dataclasses
+import enum
 import json
 from uuid import uuid4
 
@@ -54,11 +55,40 @@ def test_correction_takes_any_key_and_name_that_the_admission_took(sp, name):
         assert sp.correct_rate_limit(verdict.receipt, cost=0, name=key) == -1
 
 
-@pytest.mark.parametrize(("estimate", "real", "change"), [(400.0, 100, -300), (400, 100.0, -300), (None, 3, 2)])
+@pytest.mark.parametrize(
+    ("estimate", "real", "change"),
+    [(400.0, 100, -300), (400, 100.0, -300), (None, 3, 2), (400, enum.Enum("Cost", {"SMALL": 100}).SMALL, -300)],
+)
 def test_correction_takes_any_cost_that_the_admission_takes(sp, name, estimate, real, change):
     single = sp.rate_limit(name(), **QUOTA, cost=estimate)
     several = sp.rate_limits(name(), [RateLimit(**QUOTA, cost=estimate)])
     assert [sp.correct_rate_limit(verdict.receipt, cost=real) for verdict in (single, several)] == [change, change]
+
+
+def aged(receipt):
+    """The receipt that the same call would have got 11 minutes earlier."""
+    fields = json.loads(receipt)
+    return json.dumps(fields | {"admitted_ms": fields["admitted_ms"] - 660_000})
+
+
+@pytest.mark.parametrize(
+    ("per", "is_late", "cost", "applied", "warnings"),
+    [
+        (DAY_S, True, 100, 0, 1),
+        (600, True, 100, 0, 0),
+        (DAY_S, True, 400, 0, 0),
+        (DAY_S, True, 500, 100, 0),
+        (DAY_S, False, 100, -300, 0),
+    ],
+)
+async def test_late_refund_in_a_long_window_warns_once(
+    client, name, *, per, is_late, cost, applied, warnings, caplog, monkeypatch
+):
+    monkeypatch.setattr("simpul.common.warn_once._subjects", {})
+    for _ in range(2):
+        receipt = (await done(client.rate_limit(name(), limit=1000, per=per, cost=400))).receipt
+        assert await done(client.correct_rate_limit(aged(receipt) if is_late else receipt, cost=cost)) == applied
+    assert caplog.text.count("refunded nothing") == warnings
 
 
 def test_mistaken_correction_is_explained_and_changes_nothing(sp, name):
@@ -103,7 +133,8 @@ def test_typescript_corrects_costs_and_shares_receipts_with_python(sp, name, url
         import assert from "node:assert/strict";
         const { Simpul } = await import("./dist/index.js");
         const [urls, key, name, perMs, fromPython] = JSON.parse(process.argv[1]);
-        const sp = new Simpul({ urls });
+        const warnings = [];
+        const sp = new Simpul({ urls, log: { warn: (message) => warnings.push(message) } });
         assert.equal(await sp.correctRateLimit(fromPython, { cost: 100, name }), -300);
         const single = await sp.rateLimit(key, { limit: 10, perMs });
         assert.deepEqual(single, { allowed: true, remaining: 8, retryAfterMs: 0 });
@@ -121,6 +152,12 @@ def test_typescript_corrects_costs_and_shares_receipts_with_python(sp, name, url
           [fromPython, { cost: 5, name: "other" }, /no limit "other"/],
         ]) {
           await assert.rejects(sp.correctRateLimit(receipt, options), message);
+        }
+        for (const [index, [perMs, cost, count]] of [[6e5, 1, 0], [7e5, 5, 0], [7e5, 1, 1], [7e5, 1, 1]].entries()) {
+          const receipt = JSON.parse((await sp.rateLimit(key + index, { limit: 10, perMs, cost: 5 })).receipt);
+          receipt.admitted_ms -= 660_000;
+          assert.equal(await sp.correctRateLimit(JSON.stringify(receipt), { cost }), 0);
+          assert.equal(warnings.filter((line) => line.includes("refunded nothing")).length, count);
         }
         console.log(single.receipt);
         await sp.close();

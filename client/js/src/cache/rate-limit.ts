@@ -10,6 +10,8 @@ import { type AdmissionRequest, attachReceipt, corrections } from "./rate-receip
 const RESERVE_MS_MAX = 31 * 24 * 3_600_000;
 /** How often a caller that sleeps checks whether the client was closed. */
 const CHECK_EVERY_MS = 500;
+/** The default of `SIMPUL_OUTCOME_KEEP_MS`. In a shorter window, a cost that is no longer refunded no longer counts. */
+const REFUNDABLE_MS = 600_000;
 const CALL_OPTIONS = ["waitMs", "requestId", "signal", "failFast"] as const;
 
 export interface RateLimitOptions {
@@ -135,6 +137,13 @@ export async function correctRateLimit(
       .post("/cache/correct-rate-limit", request, { idReusedForMs: Infinity })
       .catch(explainOldNodes("correctRateLimit", "0.13.0"))
       .catch(explainSecondCorrection);
+    if (request.change < 0 && applied === 0 && request.per_ms > REFUNDABLE_MS) {
+      transport.log.warnOnce(
+        `A correction of the rate limit ${request.key} refunded nothing, so the estimate may count until its window ` +
+          "ends. Correct within 10 minutes of the call, or raise SIMPUL_OUTCOME_KEEP_MS on the nodes.",
+        "late refund",
+      );
+    }
     if (Math.abs(applied) > Math.abs(largest)) largest = applied;
   }
   return largest;
