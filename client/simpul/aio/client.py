@@ -241,7 +241,7 @@ class AsyncSimpul(AsyncCacheClient):
 
         With `eager_timeouts`, a wait's timeout starts when a sleep would, even if earlier sleeps and waits are open.
         """
-        require_bool("coalesce", coalesce)
+        require_bool("coalesce", coalesce or False)
         schedule = schedules.of_task(cron, to_seconds(every), time_zone, missed, coalesce=coalesce)
         target = self._topic_of("tasks" if callable(topic) else topic)
         decorate = task(

@@ -236,7 +236,7 @@ class Simpul(CacheClient):
 
         With `eager_timeouts`, a wait's timeout starts when a sleep would, even if earlier sleeps and waits are open.
         """
-        require_bool("coalesce", coalesce)
+        require_bool("coalesce", coalesce or False)
         schedule = schedules.of_task(cron, to_seconds(every), time_zone, missed, coalesce=coalesce)
         target = self._topic_of("tasks" if callable(topic) else topic)
         decorate = task(
@@ -359,9 +359,7 @@ class Simpul(CacheClient):
         """
         found, cursor = list[ListedTopic](), None
         while len(found) < max:
-            page = topic_admin.topics(
-                self._call(topic_admin.list_topics(prefix, sort, max - len(found), cursor)).body
-            )
+            page = topic_admin.topics(self._call(topic_admin.list_topics(prefix, sort, max - len(found), cursor)).body)
             found += page.topics
             if (cursor := page.cursor) is None:
                 break

@@ -6,6 +6,7 @@ import logging
 from collections.abc import Mapping
 from contextlib import suppress
 from datetime import UTC, datetime, tzinfo
+from enum import Enum
 from typing import Any, Literal, NamedTuple, get_args
 
 import msgspec
@@ -57,6 +58,14 @@ def _zone_name(zone: str | tzinfo | None) -> str | None:
     return name
 
 
+def _missed_policy(missed: object) -> str:
+    """Takes what nodes take: any case, and members of enumerations."""
+    text = missed.value if isinstance(missed, Enum) else missed
+    if not isinstance(text, str) or text.lower() not in get_args(Missed):
+        raise ValueError(f'missed: {missed!r} is not "once", "skip" or "all"')
+    return text.lower()
+
+
 def of_task(
     cron: str | None, every: float | None, time_zone: str | tzinfo | None, missed: Missed | None, *, coalesce: bool
 ) -> dict[str, Any]:
@@ -71,9 +80,7 @@ def of_task(
             raise TypeError(f"{name}: {text!r} is not a string")
     if every is not None and to_ms(every) <= 0:
         raise ValueError(f"every: {every:g} is not above 0 seconds")
-    if missed not in (None, *get_args(Missed)):
-        raise ValueError(f'missed: {missed!r} is not "once", "skip" or "all"')
-    options = {"missed": missed, "coalesce": coalesce or None}
+    options = {"missed": None if missed is None else _missed_policy(missed), "coalesce": coalesce or None}
     for name, option in options.items():
         if option and cron is None and every is None:
             raise TypeError(f"`{name}` applies only to the jobs of `cron` or `every`")

@@ -1,5 +1,6 @@
 """Settings that undo each other, or what an operator has chosen, cause one warning."""
 
+import enum
 import json
 import re
 import time
@@ -123,6 +124,17 @@ def test_decorator_with_coalesce_keeps_one_periodic_job(sp):
         sp.advance(HOUR)
     topic = sp.topic("checks")
     assert (topic.status().ready, topic.schedules()[0].missed) == (1, "all")
+
+
+@pytest.mark.parametrize(
+    ("missed", "coalesce"), [("SKIP", None), ("Skip", 0), (enum.Enum("Missed", {"SKIP": "skip"}).SKIP, False)]
+)
+def test_decorator_takes_the_spellings_that_a_schedule_takes(sp, missed, coalesce, caplog):
+    sp.topic("reports").schedule("sales", None, every=HOUR, missed=missed, coalesce=coalesce)
+    sp.task("checks", every=HOUR, missed=missed, coalesce=coalesce)(noop)
+    sp.drain()
+    assert [sp.topic(topic).schedules()[0].missed for topic in ("reports", "checks")] == ["skip", "skip"]
+    assert not caplog.text
 
 
 @pytest.mark.parametrize(
