@@ -59,16 +59,23 @@ class BulkPool(HandlerPool):
     # -- starting calls
 
     def begin(self, delivery: Delivery) -> None:
-        self._gathered.append(delivery)
-        self._check_soon()
+        self.begin_all([delivery])
+
+    def begin_all(self, deliveries: list[Delivery]) -> None:
+        self._gathered.extend(deliveries)
+        self._start_calls()
 
     def _check_soon(self) -> None:
-        """Waits for the next iteration of the event loop, so that the messages of one fetch stay together."""
-        if self._timer is not None:
-            self._timer.cancel()
+        """Waits for the next iteration of the event loop, because the wrapped pool is still changing its state."""
+        self._cancel_timer()
         self._timer = asyncio.get_running_loop().call_soon(self._start_calls)
 
+    def _cancel_timer(self) -> None:
+        if self._timer is not None:
+            self._timer.cancel()
+
     def _start_calls(self) -> None:
+        self._cancel_timer()
         while self._reruns and self._has_free_slot():
             self._start_call(self._reruns, 1)
         while self._gathered and self._has_free_slot():
@@ -87,8 +94,10 @@ class BulkPool(HandlerPool):
         return not self._is_closed and len(self._calls) < self._pool.concurrency
 
     def _may_linger(self) -> bool:
-        """A message with an ordering key never lingers, because it holds back the next message of that key."""
-        if len(self._gathered) >= self._options.max:
+        """A message with an ordering key never lingers, because it holds back the next message of that key. Nor does a
+        list that would lose its turn to another topic.
+        """
+        if len(self._gathered) >= self._options.max or self._pool.is_contended:
             return False
         return not any(delivery.message.key or delivery.message.handle_alone for delivery in self._gathered)
 

@@ -102,8 +102,7 @@ class Dispatcher:
             elif fetched:
                 self._last_activity_at = steady_s()
                 self._deliveries.move(fetched, "dispatched")
-                for delivery in fetched:
-                    self.handlers.begin(delivery)
+                self.handlers.begin_all(fetched)
                 if must_run_alone:
                     await until(lambda: self._is_stopping or not self.dispatched)
 

@@ -65,9 +65,19 @@ class HandlerPool(ABC):
         """How many messages it can handle at a time."""
         return self._worker.options.concurrency
 
+    @property
+    def is_contended(self) -> bool:
+        """Whether another topic is likely to take a free slot at once, and to keep it for long."""
+        return False
+
     @abstractmethod
     def begin(self, delivery: Delivery) -> None:
         """Handle a message as soon as a slot is free."""
+
+    def begin_all(self, deliveries: list[Delivery]) -> None:
+        """`begin` for the messages of one fetch."""
+        for delivery in deliveries:
+            self.begin(delivery)
 
     def running(self) -> list[Delivery]:
         return list(self._running.copy())

@@ -208,6 +208,11 @@ class Share(HandlerPool):
         own = len(self._running) + len(pool.idle)
         return own or int(steady_s() < pool.last_free_at + STUCK_S)
 
+    @property
+    def is_contended(self) -> bool:
+        pool = self._pool
+        return steady_s() < pool.contended_until and self.began_at < pool.last_began_at
+
     def begin(self, attempt: Delivery) -> None:
         if self._pool.idle:
             self._pool.idle.pop().begin(_Job(self, attempt))
@@ -215,7 +220,7 @@ class Share(HandlerPool):
             self._pool.waiting.append(_Job(self, attempt))
 
     def began(self, attempt: Delivery, child: _Child) -> None:
-        self.began_at = attempt.began_at = steady_s()
+        self.began_at = self._pool.last_began_at = attempt.began_at = steady_s()
         self._running[attempt] = child
 
     def ended(self, attempt: Delivery, outcome: Outcome) -> None:
@@ -254,6 +259,9 @@ class Processes:
         self.waiting: deque[_Job] = deque()
         self.last_free_at = -math.inf
         """When a child became free last."""
+        self.last_began_at = 0.0
+        self.contended_until = 0.0
+        """Shortly after the end of a time in which long jobs had all children, and other topics had to requeue."""
         self.count = count
         self._shares: list[Share] = []
         self._is_over = False
@@ -268,7 +276,9 @@ class Processes:
 
     def offer(self, child: _Child) -> None:
         """Takes a child that is free."""
-        self.last_free_at = steady_s()
+        self.last_free_at = now = steady_s()
+        if not self.idle and 0 < self.last_began_at <= now - STUCK_S:
+            self.contended_until = now + STUCK_S
         # The topic that has waited longest asks for messages first.
         for share in sorted(self._shares, key=lambda share: share.began_at):
             share.owner.wake()

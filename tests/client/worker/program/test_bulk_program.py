@@ -5,6 +5,7 @@ import signal
 import pytest
 
 from tests.client.worker.program.shop import log_at_exit
+from tests.harness.support import START_MOST_S, wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -95,3 +96,38 @@ def test_stop_timeout_requeues_a_bulk_call_without_using_attempts(shop, pool):
     log_at_exit(worker)
     left = shop.topic.peek("delayed") + shop.topic.peek("ready")
     assert {message.data: message.attempts for message in left} == {"a": 0, "hang": 0, "b": 0}
+
+
+SHARED_PROCESS = """
+sp = Simpul()
+
+@sp.task(TOPIC)
+def render(number, seconds):
+    note(f"task {number}")
+    time.sleep(seconds)
+
+@sp.topic(TOPIC + "-rows").bulk_worker(max=3, linger=float(os.environ["LINGER"]))
+def store(messages):
+    note(f"rows {len(messages)}")
+"""
+
+
+@pytest.mark.parametrize("linger", [0.1, pytest.param(3000, marks=pytest.mark.release)])
+def test_short_list_gets_its_turn_beside_a_backlog_of_long_tasks(shop, linger):
+    for number in range(4):
+        shop.enqueue("render", number, 3)
+    shop.start(SHARED_PROCESS, "--processes 1", LINGER=str(linger))
+    shop.wait_for("task 0")
+    shop.sp.topic(shop.topic.name + "-rows").publish(1)
+    wait_until(lambda: {"rows 1", "task 3"} & set(shop.ledger()), "the list or the last task", START_MOST_S)
+    assert "rows 1" in shop.ledger()[:3]
+
+
+def test_list_still_lingers_beside_short_tasks(shop):
+    rows = shop.sp.topic(shop.topic.name + "-rows")
+    shop.start(SHARED_PROCESS, "--processes 1", LINGER="3000")
+    for number in range(3):
+        rows.publish(number)
+        shop.enqueue("render", number, 0)
+        shop.wait_for(f"task {number}")
+    shop.wait_for("rows 3")
