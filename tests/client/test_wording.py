@@ -124,6 +124,14 @@ MISNAMED: list[tuple[Callable[[Any], object], str]] = [
     (lambda sp: sp.task(rate_limit="10/s"), r"rate_limit: use topic\(name, rate=\.\.\.\)\."),
     (lambda sp: sp.task(queue="mails"), r"queue: use topic\."),
     (lambda sp: sp.task(retry_backoff=True), r"retry_backoff: use topic\(name, backoff=\.\.\.\)\."),
+    (lambda sp: sp.running_workers(timeout=5), r"timeout: use stop_timeout\."),
+    (lambda sp: sp.run_workers(graceful_timeout=5), r"graceful_timeout: use stop_timeout\."),
+    (lambda sp: sp.topic("a").bulk_worker(batch_size=5), r"batch_size: use max\."),
+    (lambda sp: sp.topic("a").bulk_worker(wait=5), r"wait: use linger\."),
+    (lambda sp: sp.topic("a").worker(linger=5), r"linger: use bulk_worker\(linger=\.\.\.\)\."),
+    (lambda sp: sp.topic("a").search(ordering_key="a"), r"ordering_key: use key\."),
+    (lambda sp: sp.correct_rate_limit("", tokens=5), r"tokens: use cost\."),
+    (lambda sp: sp.task(catchup=False), r"catchup: use missed\."),
     (lambda sp: sp.atomic().put("a", 1, ex=3), r"ex: use ttl\."),
 ]
 

@@ -163,7 +163,7 @@ test("a burst runs hooks once for each call, with the shared headers, and refuse
   const { sp, topic, start } = await backlog(t, 0);
   await topic.publishMany(["a", "b"].map((tenant) => ({ data: 1, headers: { tenant, region: "eu" } })));
   const seen = [];
-  sp.aroundJob((job, run) => seen.push(job.headers) && run());
+  sp.aroundJob((job, run) => seen.push(structuredClone(job.headers)) && run());
   const handle = async () => {
     assert.throws(() => currentJob().step("charge", () => 1), /bulk worker has no steps/);
     seen.push(await sp.withLock(topic.name, () => "locked"));
@@ -172,6 +172,28 @@ test("a burst runs hooks once for each call, with the shared headers, and refuse
   await sp.runWorkers({ burst: true });
   assert.deepEqual(seen, [{ region: "eu" }, "locked"]);
 });
+
+for (const [how, read, warnings] of [
+  ["a property", (job) => job.headers.tenant, 1],
+  ["in", (job) => assert.ok(!("tenant" in job.headers)), 1],
+  ["currentJob()", () => currentJob().headers.tenant, 1],
+  ["a shared or absent header", (job) => assert.deepEqual([job.headers.region, job.headers.x], ["eu", undefined]), 0],
+  ["all headers", (job) => assert.equal(JSON.stringify(job.headers), '{"region":"eu"}'), 0],
+]) {
+  test(`a hook that reads ${how} of a list with two tenants gets ${warnings} warnings`, async (t) => {
+    const { sp, log, topic, calls, start, reaches } = await backlog(t, 0);
+    const headers = [undefined, "a", "a", "b"].map((tenant, id) => ({ tenant, region: "eu", "parent-id": `${id}` }));
+    await topic.publishMany(headers.map((headers) => ({ data: 1, headers })));
+    sp.aroundJob((job, run) => {
+      read(job);
+      return run();
+    });
+    start(async () => void (await sp.topic(`${topic.name} results`).publish(1)), { max: 2 });
+    await reaches({});
+    assert.deepEqual([calls.length, log.warnings.length], [2, warnings]);
+    for (const line of log.warnings) assert.match(line, /do not share the header "tenant"/);
+  });
+}
 
 test("a bulk worker warns if the topic's concurrency is below max", async (t) => {
   const { log, start } = await backlog(t, 0, { concurrency: 5 });

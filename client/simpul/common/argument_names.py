@@ -24,7 +24,12 @@ _ALIASES = {
     "at": ("eta", "run_at", "run_after", "deliver_at"),
     "delay": ("countdown", "delay_seconds"),
     "id": ("job_id", "message_id", "task_id", "dedup_id"),
-    "key": ("api_key", "token", "password", "group", "group_id"),
+    "key": ("api_key", "token", "password", "group", "group_id", "ordering_key"),
+    "stop_timeout": ("timeout", "graceful_timeout", "shutdown_timeout", "grace_period"),
+    "max": ("batch_size", "max_batch_size", "size", "max_size", "max_messages", "flush_every"),
+    "linger": ("wait", "max_wait", "batch_timeout", "batch_window", "flush_interval"),
+    "missed": ("catchup", "catch_up"),
+    "cost": ("tokens", "amount", "weight"),
     "urls": ("url", "host", "hosts", "nodes", "address", "addresses"),
     "tls": ("ssl", "ssl_context", "verify", "ca", "cafile"),
 }
@@ -35,6 +40,7 @@ ARGUMENTS_OF: dict[str, Collection[str]] = {
     "topic(name, {}=...)": (),
     "lock(name, {}=...)": (),
     "options({}=...).enqueue(...)": (),
+    "bulk_worker({}=...)": (),
 }
 """Calls to which a misplaced argument may belong, the likeliest first. The module of each enters its arguments."""
 

@@ -18,6 +18,7 @@ from simpul.api_types import CONSUME_BATCH_MAX, ConsumeRequest, Delivery, Undeli
 from simpul.common.payload import Data, decode
 from simpul.common.seconds import to_ms
 from simpul.error import JobCancelled, SimpulError, TimeLimitExceeded
+from simpul.queue.shared_headers import shared_headers
 from simpul.transport.call import Call, Flow, call
 from simpul.transport.request_id import new_request_id
 from simpul.transport.tracing import contexts_of
@@ -255,6 +256,8 @@ class Attempt:
     """The name of its task, once this process has decoded the call."""
     members: Sequence[Attempt] = ()
     """The attempts of the messages, if this is the call of a bulk worker. `message` is then a copy of the first."""
+    is_in_bulk_call = False
+    """Whether this is such a call, or one of its members."""
 
     def __init__(self, message: Delivered, worker_name: str) -> None:
         self.message = message
@@ -265,12 +268,14 @@ class Attempt:
     def set_members(self, members: Sequence[Attempt]) -> None:
         """Keeps only the headers and the key that all share, so that no hook applies one tenant's header to all."""
         self.members = members
+        if not members:
+            return
         shared = self.message
-        for member in members:
-            headers = member.message.headers
-            shared.headers = {name: value for name, value in shared.headers.items() if headers.get(name) == value}
-            if member.message.key != shared.key:
-                shared.key = None
+        shared.headers = shared_headers(shared.topic, [member.message.headers for member in members])
+        if any(member.message.key != shared.key for member in members):
+            shared.key = None
+        for attempt in (self, *members):
+            attempt.is_in_bulk_call = True
 
     @property
     def has_several_messages(self) -> bool:
@@ -318,6 +323,13 @@ class Attempt:
     def step_backoff_s(self, seconds: float) -> float:
         """How long a step waits for its next attempt. In a test, `drain` decides that."""
         return seconds
+
+    def nack_backoff_s(self, *, count_attempt: bool) -> float | None:
+        """How long the message waits after the function's own `nack`, unless its topic has a back-off.
+
+        In a bulk call, `nack` is the only way to fail one message, so it has the delay of an exception.
+        """
+        return back_off_s(self.message) if self.is_in_bulk_call else None
 
     def __str__(self) -> str:
         if self.has_several_messages:

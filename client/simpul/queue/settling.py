@@ -110,9 +110,15 @@ def nack(message: Delivered, failure: Failure, default_delay: float | None = Non
     }
     if failure.is_rejected:
         return _request(message, BuryRequest(**fields, reason=_valid_reason(failure.error)))
+    delay = failure.delay
+    if attempt and delay is None and default_delay is None:
+        default_delay = attempt.nack_backoff_s(count_attempt=failure.count_attempt)
+    if delay is None and not failure.count_attempt:
+        # The topic's back-off ignores attempts that do not count, so the message would be retried in a tight loop.
+        delay = default_delay
     request = NackRequest(
         **fields,
-        delay_ms=None if failure.delay is None else to_ms(failure.delay),
+        delay_ms=None if delay is None else to_ms(delay),
         default_delay_ms=None if default_delay is None else to_ms(default_delay),
         error=encodable(failure.error)[:NACK_ERROR_LENGTH_MAX] or None,
         count_attempt=None if failure.count_attempt else False,
@@ -139,11 +145,8 @@ def is_finished(failure: Failure, body: bytes) -> bool:
 def report_failure(message: Delivered, failure: Failure, delay: float | None = None) -> Flow[Reply]:
     """Reports that a worker's function has failed. `delay` overrides all other delays."""
     default_delay = back_off_s(message)
-    delay = failure.delay if delay is None else delay
-    if delay is None and not failure.count_attempt:
-        # The topic's back-off ignores attempts that do not count, so the message would be retried in a tight loop.
-        delay = default_delay
-    failure = msgspec.structs.replace(failure, delay=delay)
+    if delay is not None:
+        failure = msgspec.structs.replace(failure, delay=delay)
     try:
         reply = yield from settle([message], send(nack(message, failure, default_delay)))
     except FieldUnknown:  # a node of release 0.2.0 keeps no traceback

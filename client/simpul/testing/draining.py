@@ -59,6 +59,16 @@ class _DrainedAttempt(Attempt):
         self.backoffs_s.append(seconds)
         return seconds
 
+    def nack_backoff_s(self, *, count_attempt: bool) -> float | None:
+        """As after an exception: an attempt that counts waits only with `pauses`, and nobody waits for any other."""
+        seconds = super().nack_backoff_s(count_attempt=count_attempt)
+        if seconds is None or not count_attempt:
+            return seconds
+        if not self._policy.pauses:
+            return None
+        self.backoffs_s.append(seconds)
+        return seconds
+
     def report_wait(self, topic: str | None) -> None:
         """A drain has one slot for all topics."""
         if topic is not None and not running:

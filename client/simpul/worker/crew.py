@@ -19,7 +19,7 @@ from simpul.worker.burst import Burst, require_scopes
 from simpul.worker.handler_pool import MakePool
 from simpul.worker.health import Health
 from simpul.worker.heartbeat import Heartbeat, heartbeats_for
-from simpul.worker.registration import RegisteredWorker
+from simpul.worker.registration import RegisteredWorker, warning_of_late_declarations
 from simpul.worker.sender import Sender
 from simpul.worker.stop_options import UNTIL_STOPPED, StopOptions
 from simpul.worker.stop_timeout import end_running_jobs, interrupt_running_jobs
@@ -161,6 +161,8 @@ async def _run(crews: Sequence[Crew], health: Health, stop: asyncio.Event, optio
         workers = list[Worker]()
         for crew in crews:
             await stack.enter_async_context(running_services(crew))
+            if options.block_ended is not None:  # other workers may import a task only to enqueue it
+                stack.enter_context(warning_of_late_declarations(crew.workers[0].client))
             for heartbeat in heartbeats_for(crew.client, crew.workers, health):
                 workers += await _workers_of(crew, heartbeat, health, stop, stack)
         await _run_workers(workers, health, stop, options, stack)

@@ -5,15 +5,18 @@ from __future__ import annotations
 import logging
 import math
 import time
-from collections.abc import Callable, Collection, Sequence
-from contextlib import AbstractAsyncContextManager
+from collections.abc import Callable, Collection, Iterator, Sequence
+from contextlib import AbstractAsyncContextManager, contextmanager
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import Any, NamedTuple, Protocol
 from weakref import WeakSet
 
 from simpul.api_types import CONSUME_BATCH_MAX, Delivery
 from simpul.common.argument_names import ARGUMENTS_OF
 from simpul.common.seconds import require_time_limit, to_ms, warn_of_hours
+from simpul.common.warn_once import warn_once
+from simpul.common.whole_number import whole_number
 from simpul.queue.message import Attempt, Delivered
 from simpul.tasks.functions import Invocation, TaskFunction, TaskTable, require_bool
 from simpul.tasks.redefinition import is_redefinition
@@ -33,8 +36,7 @@ class BulkOptions:
     linger_s: float
 
     def __post_init__(self) -> None:
-        if not isinstance(self.max, int):
-            raise TypeError(f"max: {self.max!r} is not an integer")
+        object.__setattr__(self, "max", whole_number("max", self.max))
         if not 1 <= self.max <= CONSUME_BATCH_MAX:
             raise ValueError(f"max: {self.max} is not between 1 and {CONSUME_BATCH_MAX}")
         if not 0 <= self.linger_s < math.inf:
@@ -76,6 +78,7 @@ class WorkerOptions:
 
 
 ARGUMENTS_OF["worker({}=...)"] = ("concurrency", "visibility", "time_limit", "eager_timeouts")
+ARGUMENTS_OF["bulk_worker({}=...)"] = ("linger",)
 
 
 def options_of(
@@ -183,7 +186,7 @@ class RegisteredWorker(NamedTuple):
             return self.handler.resolve(attempt)
         if attempt.members:
             messages = [member.message for member in attempt.members]
-            return Invocation(self.handler, (messages,), {}, _no_result)
+            return Invocation(self.handler, (messages,), {}, partial(_warn_of_returned_collection, self.topic.name))
         return Invocation(self.handler, (attempt.message,), {}, _no_result)
 
     def has_eager_timeouts(self, attempt: Attempt) -> bool:
@@ -199,8 +202,34 @@ def _no_result(_: object) -> None:
     """What the function of `topic.worker` returns is not stored."""
 
 
+def _warn_of_returned_collection(topic: str, result: object) -> None:
+    """In other libraries, a bulk function returns the messages that have succeeded, or those that have failed."""
+    if not isinstance(result, list | tuple | set | frozenset | dict):
+        return
+    is_gather_of_procedures = len(result) > 0 and all(item is None for item in result)
+    if not is_gather_of_procedures:
+        warn_once(
+            topic,
+            "%s: the function of the bulk worker has returned a %s, which is ignored. A return acknowledges all "
+            "unsettled messages, so call nack() or bury() on each that has failed, and return None.",
+            *(topic, type(result).__name__),
+        )
+
+
 clients_with_workers: WeakSet[WorkerClient] = WeakSet()
 """The clients of this process with which a worker or a task was registered."""
+_clients_in_background: list[WorkerClient] = []
+"""The clients whose `running_workers` has started."""
+
+
+@contextmanager
+def warning_of_late_declarations(client: WorkerClient) -> Iterator[None]:
+    """Workers read their topics and schedules when they start, so they miss those that are declared in this block."""
+    _clients_in_background.append(client)
+    try:
+        yield
+    finally:
+        _clients_in_background.remove(client)
 
 
 def register(worker: RegisteredWorker) -> None:
@@ -219,6 +248,12 @@ def register(worker: RegisteredWorker) -> None:
     worker.client._workers.append(worker)
     worker.client._declared.declare_worker(topic)
     clients_with_workers.add(worker.client)
+    if worker.client in _clients_in_background:
+        _log.warning(
+            "%s got its first task or worker after running_workers() had started, so those workers do not handle its "
+            "messages. Import the module that declares it before that call.",
+            topic.name,
+        )
 
 
 def register_task(
@@ -229,6 +264,12 @@ def register_task(
     worker = _worker_of(topic)
     if worker is not None and isinstance(worker.handler, TaskTable):
         tasks = worker.handler
+        if task.schedule and task.name not in tasks.tasks and worker.client in _clients_in_background:
+            _log.warning(
+                "The task %s of %s was declared after running_workers() had started, so those workers do not declare "
+                "its schedule. Import its module before that call.",
+                *(task.name, topic.name),
+            )
     else:
         tasks = TaskTable(topic.name)
         worker = RegisteredWorker(topic, tasks, options)

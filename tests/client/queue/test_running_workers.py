@@ -48,6 +48,46 @@ async def test_end_of_the_block_finishes_the_running_job_and_leaves_signals_alon
     assert [(status.state, status.attempts) for status in statuses] == [("done", 1), ("ready", 0)]
 
 
+@pytest.mark.parametrize(
+    ("declare", "warning"),
+    [
+        pytest.param(lambda sp, old, new: sp.task(new), "do not handle", id="task"),
+        pytest.param(lambda sp, old, new: sp.fallback_task(new), "do not handle", id="fallback"),
+        pytest.param(lambda sp, old, new: sp.topic(new).worker, "do not handle", id="worker"),
+        pytest.param(lambda sp, old, new: sp.topic(new).bulk_worker, "do not handle", id="bulk worker"),
+        pytest.param(lambda sp, old, new: sp.task(old, cron=YEARLY), "do not declare its schedule", id="schedule"),
+        pytest.param(lambda sp, old, new: sp.task(old), None, id="task of a running topic"),
+    ],
+)
+def test_declaration_that_running_workers_miss_gets_a_warning(sp, name, declare, warning, caplog):
+    old = name()
+
+    def late(message=None):
+        pass
+
+    @sp.task(old, keep=60)
+    def early():
+        pass
+
+    with sp.running_workers():
+        early.enqueue().result(DEADLINE_S)
+        declare(sp, old, name())(late)
+    sp.task(name())(late)
+    warnings = [message for message in caplog.messages if "running_workers()" in message]
+    assert [warning in message for message in warnings] == ([True] if warning else [])
+
+
+async def test_task_that_is_declared_before_the_workers_have_started_runs_without_a_warning(asp, name, caplog):
+    async def noop():
+        pass
+
+    asp.task(name())(noop)
+    async with asp.running_workers():
+        job = await asp.task(name(), keep=60)(noop).enqueue()
+        await job.result(DEADLINE_S)
+    assert "running_workers()" not in caplog.text
+
+
 async def test_blocking_workers_run_beside_an_event_loop_and_can_start_again(sp: Simpul, name: Name) -> None:
     task = sp.task(name(), name="where", keep=60)(lambda: threading.current_thread().name)
     for _ in range(2):

@@ -2,11 +2,13 @@
 
 import { errorSummary } from "../common/error-text";
 import { Reject, Retry } from "../common/errors";
+import type { Logger } from "../common/log";
 import { checkOptions } from "../common/options";
 import type { WorkerRequests } from "../queue/worker-requests";
 import type { RunSettings } from "../steps/run";
-import type { BulkMessage, Message } from "../tasks/message";
+import type { BulkMessage } from "../tasks/message";
 import { Delivery } from "./delivery";
+import { sharedHeaders } from "./shared-headers";
 
 const NO_LEASE = { flushProgress: () => undefined };
 
@@ -26,7 +28,7 @@ export class BulkCall extends Delivery {
     requests: WorkerRequests,
     private readonly deliveries: Delivery[],
   ) {
-    super(requests, sharedBy(deliveries.map(({ message }) => message)), deliveries[0]!.fetchedAt, NO_LEASE);
+    super(requests, sharedBy(deliveries, requests.log), deliveries[0]!.fetchedAt, NO_LEASE);
   }
 
   override get members(): Delivery[] {
@@ -86,13 +88,13 @@ export class BulkCall extends Delivery {
 }
 
 /** What hooks and `currentJob()` see: the first message, with only the key and the headers that all have. */
-function sharedBy(messages: Message[]) {
-  const { id, receipt, attempt, data, key, headers } = messages[0]!;
-  const isShared = ([name, value]: [string, string]) => messages.every((message) => message.headers[name] === value);
+function sharedBy(deliveries: Delivery[], log: Logger) {
+  const messages = deliveries.map(({ message }) => message);
+  const { id, receipt, attempt, data, key } = messages[0]!;
   const message = {
     data,
     key: messages.every((other) => other.key === key) ? key : undefined,
-    headers: Object.fromEntries(Object.entries(headers).filter(isShared)),
+    headers: sharedHeaders(messages, log),
   };
   return { id, receipt, attempt, message };
 }

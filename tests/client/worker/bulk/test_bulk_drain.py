@@ -41,3 +41,17 @@ def test_drain_with_retry_makes_only_the_poison_message_a_dead_letter(sp, calls)
     sp.topic("rows").publish_many([1, 0, 2])
     sp.drain(retry=True)
     assert (sp.messages("rows"), sp.messages("rows", "dead")) == ([], [0])
+
+
+@pytest.mark.parametrize("options", [{}, {"retry": True}, {"pauses": True}])
+def test_drain_retries_a_nacked_message_of_a_bulk_call(sp, options):
+    attempts = []
+
+    @sp.topic("rows", max_deliveries=3).bulk_worker
+    def refuse(messages):
+        attempts.append(messages[0].attempt)
+        messages[0].nack()
+
+    sp.topic("rows").publish(1)
+    sp.drain(**options)
+    assert (attempts, sp.messages("rows", "dead")) == ([1, 2, 3], [1])

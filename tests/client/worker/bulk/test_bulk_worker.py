@@ -1,8 +1,10 @@
 """Bulk workers in threads and in tasks, on real nodes."""
 
 import asyncio
+import copy
+import pickle
 import threading
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext, suppress
 from datetime import timedelta
 
 import pytest
@@ -31,13 +33,14 @@ class Rows:
         def store(messages):
             values = [message.data for message in messages]
             self.calls.append(values)
-            work(messages)
+            returned = work(messages)
             if "bad" in values:
                 raise ValueError("bad row")
             self.stored.extend(message.data for message in messages if not message.is_settled)
+            return returned
 
         async def store_async(messages):
-            await asyncio.to_thread(store, messages)
+            return await asyncio.to_thread(store, messages)
 
         client = client or self.sp
         client.topic(self.topic.name).bulk_worker(**options)(store_async if isinstance(client, AsyncSimpul) else store)
@@ -99,6 +102,13 @@ async def test_short_list_runs_after_the_linger(rows):
     assert rows.calls == [[1, 2]]
 
 
+@pytest.mark.parametrize("size", [3, 3.0])
+async def test_lists_of_concurrent_calls_are_capped_at_max(rows, size):
+    rows.topic.publish_many(range(6))
+    await rows.handle_all(max=size, concurrency=2, linger=FOR_EVER_S)
+    assert rows.sizes == [3, 3]
+
+
 async def test_poison_message_leaves_the_other_99_done(rows, client):
     rows.topic.publish_many(POISONED)
     await rows.handle_all(client=client)
@@ -141,6 +151,64 @@ async def test_decision_about_one_message_does_not_apply_to_its_list(rows, clien
     rows.topic.publish_many([1, 2, 3])
     await rows.handle_all(refuse_two, client)
     assert (rows.stored, rows.dead()) == ([1, 3], dead)
+
+
+async def test_retry_without_an_attempt_applies_to_all_messages_at_once(rows):
+    def postpone(messages):
+        raise Retry(count_attempt=False)
+
+    rows.topic.publish_many([1, 2])
+    async with rows.worker(postpone, max=2):
+        await until(lambda: rows.topic.status().delayed == 2, "the retries")
+    assert rows.calls == [[1, 2]]
+    assert [message.attempts for message in rows.topic.peek("delayed")] == [0, 0]
+
+
+@pytest.mark.parametrize(
+    ("settings", "options", "state"),
+    [
+        ({}, {}, "delayed"),
+        ({}, {"count_attempt": False}, "delayed"),
+        ({"backoff": FOR_EVER_S}, {"count_attempt": False}, "delayed"),
+        ({}, {"delay": 0}, "ready"),
+    ],
+)
+async def test_nack_in_a_bulk_call_has_the_delay_of_an_exception(rows, settings, options, state, monkeypatch):
+    def nack_and_block(messages):
+        messages[1].nack(**options)
+        nacked.set()
+        rows.block(messages)
+
+    nacked = threading.Event()
+    monkeypatch.setattr("simpul.queue.message.RETRY_S", FOR_EVER_S)
+    rows.topic.configure(max_deliveries=5, **settings)
+    rows.topic.publish_many([1, 2])
+    async with rows.worker(nack_and_block, max=2):
+        await until(nacked.is_set, "the nack")
+        left = [message.data for message in rows.topic.peek(state)]
+        rows.runtime.dispatcher.stop()
+        rows.may_return.set()
+    assert left == [2]
+
+
+@pytest.mark.parametrize(
+    ("result", "warnings"),
+    [
+        pytest.param(lambda messages: messages[:1], 1, id="successful messages"),
+        pytest.param(lambda _: [], 1, id="no successful message"),
+        pytest.param(lambda messages: {message.id for message in messages}, 1, id="ids"),
+        pytest.param(lambda _: {"batchItemFailures": [{"itemIdentifier": "1"}]}, 1, id="Lambda"),
+        pytest.param(lambda _: [None, ValueError()], 1, id="gathered errors"),
+        pytest.param(lambda _: [None, None], 0, id="gathered procedures"),
+        pytest.param(len, 0, id="count"),
+        pytest.param(lambda _: "INSERT 0 2", 0, id="status"),
+    ],
+)
+async def test_returned_collection_is_ignored_with_one_warning(rows, client, result, warnings, caplog):
+    rows.topic.publish_many(range(4))
+    await rows.handle_all(result, client, max=2)
+    assert (rows.sizes, rows.dead()) == ([2, 2], [])
+    assert caplog.text.count("which is ignored") == warnings
 
 
 async def test_rerun_gets_the_data_as_published_after_the_failed_call_changed_it(rows):
@@ -287,6 +355,50 @@ async def test_hook_sees_only_shared_headers_so_mixed_tenants_run_alone(rows, sp
     await rows.handle_all()
     assert seen == [("eu", None, None), ("eu", "a", "a"), ("eu", "b", "b")]
     assert rows.calls == [["a"], ["b"]]
+
+
+@pytest.mark.parametrize(
+    "read",
+    [
+        pytest.param(lambda job: job.headers.get("tenant", "nobody"), id="get"),
+        pytest.param(lambda job: job.headers["tenant"], id="index"),
+        pytest.param(lambda job: "tenant" in job.headers, id="in"),
+        pytest.param(lambda job: job.headers.pop("tenant", None), id="pop"),
+        pytest.param(lambda job: job.message.headers.get("tenant"), id="message"),
+    ],
+)
+@pytest.mark.parametrize("tenants", [("a", "b"), (None, "b")])
+async def test_hook_that_reads_an_unshared_header_gets_one_warning(rows, sp, read, tenants, caplog):
+    @sp.around_job
+    def as_tenant(job):
+        with suppress(KeyError):
+            read(job)
+        return nullcontext()
+
+    for tenant in tenants * 2:
+        rows.topic.publish(1, headers=tenant and {"tenant": tenant})
+    await rows.handle_all(max=2)
+    assert rows.sizes == [2, 2]
+    assert caplog.text.count("do not share the header 'tenant'") == 1
+
+
+async def test_unshared_headers_cause_no_warning_unless_the_program_reads_them_from_the_job(rows, sp, name, caplog):
+    seen = []
+
+    def work(messages):
+        headers = current_job().headers
+        seen.extend([headers.get("region"), headers.get("absent"), [message.headers["tenant"] for message in messages]])
+        seen.extend([headers, copy.deepcopy(headers), pickle.loads(pickle.dumps(headers))])  # noqa: S301
+        sp.topic(name()).publish(headers, headers=headers)
+        current_job().message.ack()
+
+    for tenant in "ab":
+        own = dict.fromkeys(("tenant", "traceparent", "parent-id"), tenant)
+        rows.topic.publish(1, headers={"region": "eu", **own})
+    await rows.handle_all(work, max=2)
+    assert seen == ["eu", None, ["a", "b"], *[{"region": "eu"}] * 3]
+    assert (rows.sizes, rows.dead()) == ([2], [])
+    assert "do not share" not in caplog.text
 
 
 @pytest.mark.parametrize(
