@@ -14400,6 +14400,10 @@ components:
           description: Id of the cleanup or child job that waits for this message's result. If the message needs an ordering
             key that a waiting parent holds, the saga stops waiting for the cleanup, to avoid a deadlock. Repeat it once a
             minute.
+        step_results:
+          type: boolean
+          description: With false, the steps of `journal` have no `result`. Results can take 1 MiB, so send that to poll a
+            job.
         request_id:
           type: string
           minLength: 1

@@ -56,6 +56,8 @@ class FindRequest(msgspec.Struct, forbid_unknown_fields=True):
     waiter_id: Name | UnsetType = UNSET
     """Id of the cleanup or child job that waits for this message's result. If the message needs an ordering key that a
     waiting parent holds, the saga stops waiting for the cleanup, to avoid a deadlock. Repeat it once a minute."""
+    step_results: bool | UnsetType = UNSET
+    """With false, the steps of `journal` have no `result`. Results can take 1 MiB, so send that to poll a job."""
 
 
 class Found(StoredMessage, kw_only=True):
@@ -132,11 +134,19 @@ async def find(queues: QueueContext, request: FindRequest, caller: Caller = PRES
         result=msgspec.Raw(reply.result) if reply.result and not is_dropped else UNSET,
         result_dropped=is_dropped,
         progress=msgspec.Raw(reply.progress) if reply.progress else UNSET,
-        journal=decode_journal(reply.journal) if reply.journal else UNSET,
+        journal=_journal(reply.journal, has_results=request.step_results is not False) if reply.journal else UNSET,
         journal_dropped=job_of(reply.job).is_journal_dropped,
         awaits=AwaitedJob(reply.awaited_topic or request.topic, reply.awaited_id) if reply.awaited_id else UNSET,
         elsewhere=elsewhere,
     )
+
+
+def _journal(stored: bytes, *, has_results: bool) -> Journal:
+    journal = decode_journal(stored)
+    if not has_results:
+        for step in journal.steps:
+            step.result = UNSET
+    return journal
 
 
 async def _read(queues: QueueContext, topic: Topic, request: FindRequest, caller: Caller) -> Reply:
