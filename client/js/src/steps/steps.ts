@@ -217,7 +217,7 @@ export class Steps {
     const runMs = () => Math.round(Math.min(Math.max(now() - startedAt, 0), DELAY_MS_MAX));
     let result: unknown;
     try {
-      result = await (timeoutMs === undefined ? work() : withTimeout(run, scope, timeoutMs, work));
+      result = await (timeoutMs === undefined ? work() : withTimeout(run, scope, timeoutMs, work, this.log));
     } catch (error) {
       if (timeoutMs !== undefined) {
         // A wait inside the attempt may be suspending the job, which would then not wake for this failure.
