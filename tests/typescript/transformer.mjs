@@ -242,3 +242,79 @@ test("a signal stays readable after a plain producer has coalesced into its job"
   tasks.worker({ run: async (value) => [value, await currentJob().waitFor("go")] });
   assert.deepEqual(await job.result(), ["second", { approved: true }]);
 });
+
+test("a plain value that has the mark beside another key is not unwrapped", async (t) => {
+  const { sp, tasks } = program(t, superjson);
+  const data = { ...LOOKALIKE, from: "Python" };
+  tasks.worker({ run: () => currentJob().waitFor("go") });
+  const job = await tasks.enqueue("run", []);
+  await sp.call("/queue/signal", { topic: job.topic, id: job.id, name: "go", data });
+  assert.deepEqual(await job.result(), data);
+});
+
+class Row {
+  constructor(fields) {
+    Object.assign(this, fields);
+  }
+}
+
+const UPDATED = { numUpdatedRows: 1n, numChangedRows: undefined };
+const update = () => new Row(UPDATED);
+
+/** What a step returns in its own run and in a replay, and what the job returns for the same value. */
+async function throughJob(t, make, transformer = superjson) {
+  const { tasks, log } = program(t, transformer);
+  const seen = [];
+  tasks.worker({
+    async run() {
+      seen.push(await currentJob().step("save", make));
+      await currentJob().sleep("nap", 200);
+      return seen.at(-1);
+    },
+  });
+  const result = await (await tasks.enqueue("run", [])).result();
+  return { values: [seen[0], seen.at(-1), result], log };
+}
+
+for (const [title, make, expected] of [
+  ["a list of instances with a BigInt", () => [update()], [UPDATED]],
+  ["an instance in a Map", () => new Map([[DATE, new Set([update()])]]), new Map([[DATE, new Set([UPDATED])]])],
+  ["nested instances", () => new Row({ at: DATE, saved: update() }), { at: DATE, saved: UPDATED }],
+  ["an instance with NaN", () => new Row({ mean: NaN }), { mean: NaN }],
+  ["an instance that JSON can hold", () => new Row({ at: DATE }), { at: DATE.toJSON() }],
+]) {
+  test(`${title} is stored as the result of a step and of a job`, async (t) => {
+    assert.deepEqual((await throughJob(t, make)).values, Array(3).fill(expected));
+  });
+}
+
+test("instances that refer to each other are stored", async (t) => {
+  const make = () => {
+    const order = new Row({ id: 1n });
+    return Object.assign(order, { lines: [new Row({ order })] });
+  };
+  for (const order of (await throughJob(t, make)).values) assert.equal(order.lines[0].order, order);
+});
+
+test("beside an unknown class, toJSON and registered classes apply, and lost methods get a warning", async (t) => {
+  class Secret {
+    password = "hunter2";
+    toJSON = () => "***";
+  }
+  class Account {
+    id = 1n;
+    close() {}
+  }
+  const transformer = new SuperJSON();
+  transformer.registerClass(Row);
+  const { values, log } = await throughJob(t, () => [new Secret(), new Row({ id: 2n }), new Account()], transformer);
+  assert.deepEqual(values, Array(3).fill(["***", new Row({ id: 2n }), { id: 1n }]));
+  assert.match(log.warnings.join(), /step "save" .* an instance of Account, which loses its methods/);
+});
+
+for (const [title, make, reason] of [
+  ["holds a function", () => new Row({ id: 1n, parse: echo }), /Convert the value/],
+  ["is too large", () => "x".repeat(300_000), /return a reference/],
+]) {
+  test(`a result that ${title} is refused with the way out`, (t) => assert.rejects(throughJob(t, make), reason));
+}

@@ -19,6 +19,7 @@ from simpul.steps.busy_locks import BusyLocks
 from simpul.steps.entries import is_open_pause, result_of, stored_form
 from simpul.steps.idleness import Idleness
 from simpul.steps.journal import Journal, Signal
+from simpul.steps.journal_size import JournalSize
 from simpul.steps.late_signals import LateSignalCheck
 from simpul.steps.misfits import Misfits, invalid_result_marker
 from simpul.steps.names import Names, require_name
@@ -37,6 +38,7 @@ class Steps:
     def __init__(self, run: Run) -> None:
         self.run = run
         self.journal = Journal(run)
+        self.journal_size = JournalSize(run.attempt)
         self.misfits = Misfits(run)
         self.replay_check = ReplayCheck()
         self.signal_queues = SignalQueues()
@@ -164,6 +166,7 @@ class Steps:
         """
         try:
             stored = yield from self.journal.store(step, stored_form(function, result))
+            self.journal_size.on_stored(stored)
             return (yield from self._first_outcome(step, lambda: result_of(stored, function, result)))
         finally:
             self.run.steps.end(step)
@@ -234,6 +237,7 @@ class Steps:
             # Redis is nearly full. Refusing the first step's result instead would repeat that step.
             yield from self._suspender.postpone(stored.postpone_ms / 1000)
         self.run.attempt.is_in_saga = bool(stored.in_saga or stored.cleanups)
+        self.journal_size.on_loaded(stored)
         self.misfits.on_loaded(stored)
         self._suspender.on_loaded(stored)
         self.backlog.on_loaded(stored)

@@ -32,6 +32,8 @@ from simpul.transport.flow_driver import Sleep
 
 _RETRY_PAUSE_S = 0.5
 _BATCH_MAX = 101
+_RETURN_REFERENCE = "Store it elsewhere, and return a reference"
+_RETURN_PLAIN_DATA = "Let the step return plain data, such as a dict of the fields that the job needs"
 _SINCE_0_7_0 = {FailStepRequest.path: "retrying", ChildrenRequest.path: "children", OnFailureRequest.path: "on_failure"}
 _TIMED_PATHS = (StepRequest.path, FailStepRequest.path)
 
@@ -105,11 +107,14 @@ class StepWriter:
             yield Start(self._run.client, self._flush())
 
     def _encoded(self, step: Activity, result: Any) -> msgspec.Raw:
+        problem = f"result of step {step.name} cannot be stored"
         try:
             if len(raw := encode(result)) > STEP_BYTES_MAX:
-                raise ValueError(f"it has {len(raw)} bytes, and the limit is {STEP_BYTES_MAX}")
-        except (TypeError, ValueError, RecursionError) as error:
-            raise self._run.reject(f"result of step {step.name} cannot be stored: {error}") from None
+                raise ValueError(f"it has {len(raw)} bytes, and the limit is {STEP_BYTES_MAX}. {_RETURN_REFERENCE}")
+        except (TypeError, RecursionError) as error:
+            raise self._run.reject(f"{problem}: {error}. {_RETURN_PLAIN_DATA}") from None
+        except ValueError as error:
+            raise self._run.reject(f"{problem}: {error}") from None
         return msgspec.Raw(raw)
 
     def _flush(self) -> Flow[None]:
@@ -208,7 +213,8 @@ class StepWriter:
                     raise
                 feature = _SINCE_0_7_0.get(request.path)
                 if isinstance(error, (FieldInvalid, JournalFull)) or (feature and isinstance(error, PayloadTooLarge)):
-                    raise self._run.reject(f"{problem}: {error if feature else error.detail}") from error
+                    has_useful_action = feature or isinstance(error, JournalFull)
+                    raise self._run.reject(f"{problem}: {error if has_useful_action else error.detail}") from error
                 if feature and isinstance(error, (NotFound, ScriptAbsent)):
                     detail = f"job.{feature}() needs release 0.7.0 on all nodes."
                     SimpulError.__init__(error, detail, "Upgrade them, and activate their scripts.", error.fields)

@@ -86,7 +86,7 @@ function findChanges(value: unknown, path: string, changes: Map<string, string>,
 }
 
 /** Some database drivers return rows as instances of an empty class, which lose nothing. */
-function hasMethods(value: object): boolean {
+export function hasMethods(value: object): boolean {
   if (isPlain(value)) return false;
   const prototype = Object.getPrototypeOf(value) as object;
   return Object.getOwnPropertyNames(prototype).some((name) => name !== "constructor") || hasMethods(prototype);

@@ -4,12 +4,12 @@ import type { Answer, Path, Schemas } from "../common/api";
 import { nextIteration, now, sleep } from "../common/clock";
 import { errorSummary } from "../common/error-text";
 import { asSimpulError, explainOldNodes, Reject, SimpulError } from "../common/errors";
-import { resultToJson } from "../common/jsonified";
 import { newRequestId } from "../common/names";
 import type { WorkerRequests } from "../queue/worker-requests";
-import { wrap } from "../tasks/transformer";
+import { encodeResult } from "../tasks/transformer";
 import { Backlog } from "./backlog";
 import { FailureWriter } from "./failure-writer";
+import { JournalSize } from "./journal-size";
 import type { RunOwner } from "./run";
 import type { StepOrder } from "./step-order";
 
@@ -61,6 +61,8 @@ export class Journal {
   wouldBeUndone = false;
   /** Whether a request of this job has had `others`, so that all must. Undefined if the nodes are older than 0.9.0. */
   concurrentWaits: boolean | undefined;
+  /** When the journal was read, by the clock of Redis. */
+  loadedAtMs = 0;
   hasDroppedOptionalFields = false;
   readonly backlog = new Backlog();
   private readonly steps = new Map<string, StoredStep>();
@@ -76,6 +78,7 @@ export class Journal {
   private readonly pending: PendingResult[] = [];
   private batchStepsMax = BATCH_STEPS_MAX;
   private readonly failures: FailureWriter;
+  private readonly size: JournalSize;
   private storedCount = 0;
   /** The last write that may conclude a step. These are sent one at a time, so their order is that of the journal. */
   private lastWrite: Promise<unknown> = Promise.resolve();
@@ -90,6 +93,7 @@ export class Journal {
     private readonly retryMs: number,
   ) {
     this.failures = new FailureWriter(requests);
+    this.size = new JournalSize(owner, requests.log);
   }
 
   get earlierSteps(): Iterable<Step> {
@@ -167,15 +171,20 @@ export class Journal {
     const { task, topic } = this.owner.message;
     let members = `"name":${JSON.stringify(name.toWellFormed())},"result":`;
     try {
-      const source = `a step of ${task ?? topic}`;
-      const json = resultToJson(
-        wrap(this.owner.transformer, result) ?? null,
+      const subject = `The result of step "${name}" of ${task ?? topic}`;
+      const json = encodeResult(
+        this.owner.transformer,
+        result,
         this.requests.log,
-        source,
-        `The result of step "${name}" of ${task ?? topic}`,
+        `a step of ${task ?? topic}`,
+        subject,
       );
       const bytes = Buffer.byteLength(json);
-      if (bytes > STEP_BYTES_MAX) throw new RangeError(`it has ${bytes} bytes, and the limit is ${STEP_BYTES_MAX}`);
+      if (bytes > STEP_BYTES_MAX) {
+        const advice = "Store it elsewhere, and return a reference";
+        throw new RangeError(`it has ${bytes} bytes, and the limit is ${STEP_BYTES_MAX}. ${advice}`);
+      }
+      this.size.add(name, bytes);
       members += json;
     } catch (error) {
       throw new Reject(`result of step ${name} cannot be stored: ${errorSummary(error)}`);
@@ -197,7 +206,11 @@ export class Journal {
   /** `members` are the encoded fields of the request. */
   storeChildren(name: string, members: string, beside: () => string[]): Promise<Schemas["ChildrenProgress"]> {
     const post = (nested?: true) => this.failures.writeChildren(this.withReceipt(withNested(members, nested)), beside);
-    const send = () => this.withMark(name, post).catch(explainOldNodes("job.children()", "0.7.0"));
+    const send = async () => {
+      const progress = await this.withMark(name, post).catch(explainOldNodes("job.children()", "0.7.0"));
+      if (isConcluded(progress.step)) this.size.addStored(name, progress.step.result);
+      return progress;
+    };
     return this.conclude(send, `children ${name}`);
   }
 
@@ -306,6 +319,8 @@ export class Journal {
       const response = await this.requests.post("/queue/steps", { receipt });
       const { steps, signals, cleanups = [], postpone_ms, now_ms = 0 } = response;
       this.backlog.onLoaded(response);
+      this.size.onLoaded(response);
+      this.loadedAtMs = now_ms;
       this.cleanups = cleanups;
       this.owner.isInSaga = response.in_saga ?? cleanups.length > 0;
       const holdsCleanup = cleanups.some(({ released }) => !released);

@@ -5,6 +5,9 @@
 
 import { errorSummary } from "../common/error-text";
 import { SimpulError } from "../common/errors";
+import { isPlain } from "../common/json";
+import { hasMethods, resultToJson } from "../common/jsonified";
+import type { Logger } from "../common/log";
 
 const MARK = "$transformed";
 
@@ -38,6 +41,77 @@ export function wrap(transformer: Transformer | undefined, value: unknown): unkn
     const problem = `The transformer cannot write this value and read it back (${errorSummary(cause)}).`;
     throw new TypeError(`${problem} Convert the value, or register its type with the transformer.`, { cause });
   }
+}
+
+/**
+ * The JSON of a step's or a job's result. Its work is done, so a result that would be refused gets a second chance:
+ * instances that the transformer ignores, such as Kysely's with their BigInts, are given to it as plain objects.
+ */
+export function encodeResult(
+  transformer: Transformer | undefined,
+  result: unknown,
+  log: Logger,
+  source: string,
+  subject = `The result of ${source}`,
+): string {
+  const encode = (value: unknown) => resultToJson(wrap(transformer, value) ?? null, log, source, subject);
+  try {
+    return encode(result);
+  } catch (refusal) {
+    if (!transformer) throw refusal;
+    const copies = new Map<object, object>();
+    let json: string;
+    try {
+      json = encode(withPlainObjects(transformer, result, copies));
+    } catch {
+      throw refusal; // it describes the value that the program has returned
+    }
+    const changed = [...copies.keys()].find((original) => isInstance(original) && hasMethods(original));
+    if (changed) {
+      log.warnOnce(
+        `${subject} contains an instance of ${changed.constructor.name}, which loses its methods and getters. ` +
+          "Convert it, or register its class with the transformer.",
+        `lost methods in ${source}`,
+      );
+    }
+    return json;
+  }
+}
+
+/** A copy in which the instances that the transformer ignores are plain objects. `copies` keeps shared references. */
+function withPlainObjects(transformer: Transformer, value: unknown, copies: Map<object, object>): unknown {
+  if (typeof value !== "object" || value === null) return value;
+  if (copies.has(value)) return copies.get(value);
+  const convert = (part: unknown) => withPlainObjects(transformer, part, copies);
+  if (value instanceof Map && value.constructor === Map) {
+    const copy = new Map();
+    copies.set(value, copy);
+    for (const [key, part] of value) copy.set(convert(key), convert(part));
+    return copy;
+  }
+  if (value instanceof Set && value.constructor === Set) {
+    const copy = new Set();
+    copies.set(value, copy);
+    for (const part of value) copy.add(convert(part));
+    return copy;
+  }
+  if (!isPlain(value) && !(isInstance(value) && isIgnoredBy(transformer, value))) return value;
+  const copy = (Array.isArray(value) ? [...(value as unknown[])] : { ...value }) as Record<string, unknown>;
+  copies.set(value, copy);
+  for (const key of Object.keys(copy)) copy[key] = convert(copy[key]);
+  return copy;
+}
+
+/** Whether it is an instance of a class whose JSON is made of its own fields. */
+function isInstance(value: object): boolean {
+  const isOrdinary = Object.prototype.toString.call(value) === "[object Object]";
+  return isOrdinary && !isPlain(value) && !("toJSON" in value) && Object.keys(value).length > 0;
+}
+
+/** superjson returns such an instance in an envelope. */
+function isIgnoredBy(transformer: Transformer, instance: object): boolean {
+  const serialized = transformer.serialize(instance);
+  return serialized === instance || Object.values(serialized ?? {}).includes(instance);
 }
 
 /** Reads a value of a transformed job. A plain one, such as a signal from Python, is returned as it is. */

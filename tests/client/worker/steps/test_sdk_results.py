@@ -294,3 +294,17 @@ def test_each_lambda_of_a_job_gets_its_own_warning(sp: SimpulFixture, provider: 
 
     run_twice(sp, body)
     assert len(caplog.messages) == 2
+
+
+@pytest.mark.parametrize(
+    ("make", "way_out"),
+    [
+        (lambda client: client.chat.completions.with_raw_response.create(**QUESTION).http_response, "such as a dict"),
+        (lambda _: "x" * 300_000, "return a reference"),
+    ],
+)
+def test_result_that_cannot_be_stored_names_the_way_out(
+    sp: SimpulFixture, provider: Provider, make: Any, way_out: str
+) -> None:
+    job, _ = run_twice(sp, lambda: current_job().step("ask", make, provider.client))
+    assert way_out in str(job.status().reason)
