@@ -5,7 +5,7 @@ import { test } from "node:test";
 
 import { currentJob, JobFailed, Reject, SimpulError } from "simpul";
 
-import { durable, internals, mockWorker, range, shorten } from "./helpers.mjs";
+import { client, durable, internals, mockNode, mockWorker, NEVER, range, shorten, until } from "./helpers.mjs";
 
 /** An order that is paid and approved, and has no worker. */
 async function approvedOrder(t, { holdsCleanup = true } = {}) {
@@ -231,3 +231,37 @@ test("a job that undoes its work on JobFailed does not undo it on an error of re
   await job.result();
   assert.deepEqual(events, ["quote", "quote", "ship"]);
 });
+
+test("a child in a saga waits for a worker that knows its task", async (t) => {
+  shorten(t, "steps/misfits", "MISFIT_DELAY_MS", 1);
+  const parent = async ({ onFailure, child }) => {
+    await onFailure("refund", tasks.call("refund", []));
+    return child("label", tasks.call("label", []));
+  };
+  const { job, tasks, worker } = await durable(t, parent);
+  for (const _ of range(2)) assert.equal((await once(worker, "failed"))[0].attempt, 1);
+  await worker.stop();
+  tasks.worker({ run: () => parent(currentJob()), label: () => "printed" });
+  assert.equal(await job.result(), "printed");
+});
+
+for (const [title, in_saga, ageMs, isPostponed] of [
+  ["in a saga is postponed within an hour of its enqueueing", true, 3_599_000, true],
+  ["in a saga uses an attempt after that hour", true, 3_600_000, false],
+  ["outside a saga uses an attempt", undefined, 0, false],
+]) {
+  test(`a child with an unknown task ${title}`, async (t) => {
+    const deliveries = [{ id: "a", receipt: "r", attempt: 1, message: { ts: 5, data: { task: "new", args: [] } } }];
+    const { address, requests } = await mockNode(t, ({ path, body }) => {
+      if (path === "/queue/consume" && deliveries.length > 0) return [200, deliveries.pop()];
+      if (body.wait_ms) return NEVER;
+      return [200, { steps: [], signals: [], refused: [], in_saga, now_ms: 5_000 + ageMs }];
+    });
+    client(t, { urls: address })
+      .sp.tasks("t")
+      .worker({ old() {} });
+    const nack = () => requests.find(({ path }) => path === "/queue/nack");
+    await until(nack);
+    assert.equal(nack().body.count_attempt === false, isPostponed);
+  });
+}

@@ -11,6 +11,8 @@ import type { Journal } from "./journal";
 import type { Run } from "./run";
 
 export const MISFIT_DELAY_MS = 10_000;
+/** A deploy may have added the task of a child. After this time, its name counts as a mistake. */
+const UNKNOWN_CHILD_WAIT_MS = 3_600_000;
 
 export class Misfits {
   constructor(
@@ -26,16 +28,20 @@ export class Misfits {
     return this.run.park(caller);
   }
 
-  async onUnknownTask(error: Error): Promise<void> {
+  async onUnknownTask(error: Error, enqueuedAtMs: number): Promise<void> {
     // In an outage, or if a nearly full Redis does not show the journal, assume that the job holds cleanups.
     const wouldBeUndone = await this.journal.load().then(
-      (postponeMs) => postponeMs !== undefined || this.journal.wouldBeUndone,
+      (postponeMs) => postponeMs !== undefined || this.journal.wouldBeUndone || this.isRecentChildInSaga(enqueuedAtMs),
       (refusal) => {
         const { retry, code } = asSimpulError(refusal);
         return retry !== "no" && code !== "script_absent"; // scripts without steps have no cleanups either
       },
     );
     if (wouldBeUndone) this.postpone(error);
+  }
+
+  private isRecentChildInSaga(enqueuedAtMs: number): boolean {
+    return this.run.owner.isInSaga && this.journal.loadedAtMs - enqueuedAtMs < UNKNOWN_CHILD_WAIT_MS;
   }
 
   private postpone(error: Error): void {

@@ -14,7 +14,9 @@ import { CLEANUP_TIMEOUT_MS } from "../transport/transport";
 const PROGRESS_BYTES_MAX = 16 * 1024;
 const PROGRESS_ADVICE = "In an event handler or a timer, write `if (!job.signal.aborted) job.progress(value)`.";
 
-type Delivered = Omit<Schemas["Delivery"], "message"> & { message: Omit<Schemas["Delivery"]["message"], "ts"> };
+type Delivered = Omit<Schemas["Delivery"], "message"> & {
+  message: Omit<Schemas["Delivery"]["message"], "ts"> & { ts?: number };
+};
 
 /** @internal */
 export class Delivery {
@@ -31,6 +33,7 @@ export class Delivery {
   transformer: Transformer | undefined;
   /** As JSON. */
   unsentProgress: string | undefined;
+  private readonly enqueuedAtMs: number;
   private run: Run | undefined;
   /** These two are created on demand, because they cost more than an empty job. */
   private startedSteps: Steps | undefined;
@@ -43,6 +46,7 @@ export class Delivery {
     private readonly leases: { flushProgress(delivery: Delivery): Promise<void> | undefined },
   ) {
     this.mustRunAlone = handle_alone ?? false;
+    this.enqueuedAtMs = (message.ts ?? 0) * 1000;
     const task = (message.data as { task?: unknown } | null)?.task;
     const getSignal = () => this.signal;
     this.message = {
@@ -117,7 +121,7 @@ export class Delivery {
   }
 
   onUnknownTask(error: Error): Promise<void> {
-    return this.steps.misfits.onUnknownTask(error);
+    return this.steps.misfits.onUnknownTask(error, this.enqueuedAtMs);
   }
 
   onReturned(): Promise<void> | undefined {
