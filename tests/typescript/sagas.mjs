@@ -199,7 +199,6 @@ test("invalid calls and options throw before anything is sent", async (t) => {
     const { child, children, onFailure, retrying } = currentJob();
     const [own, other] = [tasks, sp.tasks("other")].map((topic) => topic.call("a", []));
     for (const [call, message] of [
-      [() => child("a", tasks.call("a", [], { key: "k" })), /parent's topic and key/],
       [() => child("a", () => 1), /is a call of a task/],
       [() => children("a", own), /an array/],
       [() => children("a", [own, other]), /for each topic/],
@@ -365,3 +364,39 @@ test("a job that enqueues its own id on its own topic gets a warning, and other 
     [warning, warning],
   );
 });
+
+test("children with their parent's key run if the topic frees the slots of waiting jobs", async (t) => {
+  const { tasks } = await durable(t, () => {}, {
+    page: (number) => number,
+    scan: () =>
+      currentJob().children(
+        "pages",
+        [1, 2].map((number) => tasks.call("page", [number], { key: "acme" })),
+      ),
+  });
+  await assert.rejects((await tasks.enqueue("scan", [], { key: "acme" })).result(), /key_hold=while_running/);
+  await tasks.topic.configure({ key_hold: "while_running" });
+  assert.deepEqual(await (await tasks.enqueue("scan", [], { key: "acme" })).result(), [1, 2]);
+});
+
+const LARGE = "x".repeat(200_000);
+
+for (const [title, grow] of [
+  ["steps", (job, name) => job.step(name, () => LARGE)],
+  ["steps of several runs", (job, name) => job.step(name, () => LARGE).then(() => job.sleep(`after ${name}`, 100))],
+  ["children", (job, name, tasks) => job.child(name, tasks.call("large", []))],
+]) {
+  test(`a task gets one warning when ${title} fill half of the journal, and the error names the way out`, async (t) => {
+    const warningsBefore = [];
+    const run = async (job) => {
+      for (const turn of range(6)) {
+        warningsBefore[turn] ??= log.warnings.length;
+        await grow(job, `turn ${turn}`, tasks);
+      }
+    };
+    const { job, tasks, log } = await durable(t, run, { large: () => LARGE });
+    await assert.rejects(job.result(), /reference/);
+    assert.deepEqual(warningsBefore, [0, 0, 0, 1, 1, 1]);
+    assert.match(log.warnings[0], /half of its journal.*reference/);
+  });
+}

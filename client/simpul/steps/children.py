@@ -57,13 +57,6 @@ class ChildCalls:
                 f"The children of one call have one topic, not {' and '.join(topics)}. Make a call for each."
             )
         self._topic = topics[0] if topics else parent.topic
-        keys = (origin.options.get("key") for origin in self._origins if origin)
-        if self._topic == parent.topic and parent.key is not None and parent.key in keys:
-            raise ValueError(
-                f"A child with its parent's topic and ordering key {parent.key!r} is not allowed with any key_hold, "
-                "because by default it would wait for the parent forever. "
-                f"Give it another key, such as {parent.key + '/children'!r}, or none."
-            )
         self._digest = hashlib.sha256(encode([self._topic, self._calls])).hexdigest()[:32]
         ChildCalls.count += 1
 
@@ -78,6 +71,7 @@ class ChildCalls:
             while is_open((progress := (yield from self._advance(step))).step):
                 yield from self._steps.open_calls.await_children(step, progress.check_in_ms)
         self._steps.backlog.on_outcome(progress.step)
+        self._steps.journal_size.on_stored(progress.step)
         return (yield from self._steps.conclude(step, lambda: self._outcomes(progress.step)))
 
     def _await_earlier_events(self, step: Activity) -> Flow[None]:

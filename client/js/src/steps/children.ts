@@ -125,12 +125,6 @@ function checkedTopic(calls: readonly TaskCall[], { message: parent }: RunOwner)
     if (call.topic !== topic) {
       throw new TypeError(`These children have the topics ${topic} and ${call.topic}. Call children for each topic.`);
     }
-    if (topic === parent.topic && parent.key !== undefined && call.options.key === parent.key) {
-      throw new TypeError(
-        `A child with its parent's topic and key "${parent.key}" is not allowed with any keyHold, because by default ` +
-          `it would never run. Use another key, such as "${parent.key}/children".`,
-      );
-    }
   }
   return topic;
 }

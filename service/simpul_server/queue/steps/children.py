@@ -28,7 +28,7 @@ from simpul_server.queue.steps.cleanup_deadlocks import check_full_topic, check_
 from simpul_server.queue.steps.journal import Step, decode_journal, encode_children
 from simpul_server.queue.steps.nesting import nested_argument
 from simpul_server.queue.steps.outcomes import ChildCount, Children, Digest, StepsBeside, hashes_of, new_stem
-from simpul_server.queue.steps.saga_waits import address_in
+from simpul_server.queue.steps.saga_waits import JobAddress, address_in
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
@@ -134,13 +134,15 @@ async def _advance(queues: QueueContext, request: ChildrenRequest) -> ChildrenPr
         return ChildrenProgress(step)
     if job.is_cancelled:
         return ChildrenProgress(step, check_in_ms=0)
-    _check_fit(request, stored := step.children, job.key)
+    stored, topic = step.children, queues.topics.get(request.topic, request.subscription)
+    caller = address_in(topic, job_id)
+    if request.children_topic != stored.topic:  # the caller's scope was checked for the topic of the request
+        raise FieldInvalid(field="children_topic", reason=f"must be {stored.topic}, as in the step's first request")
+    await _check_keys(queues, request, caller, job.key)
 
-    topic = queues.topics.get(request.topic, request.subscription)
     batch = ChildBatch(queues, topic, job_id, step.name, stored)
     messages["in_saga"] = 1 if job.in_saga else b""
     refused = await batch.publish(request.offset, len(request.messages), messages) if request.messages else UNSET
-    caller = address_in(topic, job_id)
     has_no_room = refused == TopicFull.code and batch.published == stored.published
     if has_no_room and (lender := await check_full_topic(queues.sagas, caller, stored.topic, step.at_ms)):
         refused = await batch.publish(request.offset, len(request.messages), messages | {"lender": lender})
@@ -185,13 +187,17 @@ async def _packed_messages(request: ChildrenRequest, job_id: str) -> dict[str, A
     return await outgoing.batch_arguments(request.messages, [""] * len(request.messages), options_of)
 
 
-def _check_fit(request: ChildrenRequest, stored: Children, parent_key: str) -> None:
-    if request.children_topic != stored.topic:  # the caller's scope was checked for the topic of the request
-        raise FieldInvalid(field="children_topic", reason=f"must be {stored.topic}, as in the step's first request")
-    for position, child in enumerate(request.messages if stored.topic == request.topic else ()):
-        if child.key == parent_key:
-            reason = "is the ordering key of the parent, which no key_hold allows; use another key or topic"
-            raise FieldInvalid(field=f"messages[{position}].key", reason=reason)
+async def _check_keys(queues: QueueContext, request: ChildrenRequest, parent: JobAddress, parent_key: str) -> None:
+    """Raises FieldInvalid for a child that needs the slot which its parent keeps while it waits."""
+    keys = [child.key for child in request.messages]
+    if request.children_topic != request.topic or parent_key not in keys:
+        return
+    if not (await queues.sagas.read_parent(parent)).frees_slots:
+        reason = (
+            "is the ordering key of the parent, so the child would wait for the parent forever; use another key or "
+            "topic, or set key_hold=while_running"
+        )
+        raise FieldInvalid(field=f"messages[{keys.index(parent_key)}].key", reason=reason)
 
 
 async def _store(
