@@ -12,6 +12,7 @@ from tests.chaos.checkers.coalescing import coalesced_job_begins_after_the_reque
 from tests.chaos.checkers.counters import each_increment_counts_once, one_writer_replaces_a_version
 from tests.chaos.checkers.effects import each_message_has_one_effect
 from tests.chaos.checkers.entries import is_a_fenced_reentrant_mutex, is_a_reentrant_mutex
+from tests.chaos.checkers.excuses import before_first
 from tests.chaos.checkers.generations import generations_are_not_wasted
 from tests.chaos.checkers.holds import (
     no_answer_shortens_a_lease,
@@ -39,7 +40,7 @@ from tests.chaos.checkers.queue_order import (
 from tests.chaos.checkers.register import no_guarded_update_is_lost, no_plain_update_is_lost, stale_writers_fail
 from tests.chaos.checkers.ticks import every_tick_comes
 from tests.chaos.checkers.tokens import tokens_rise
-from tests.chaos.history import NEMESIS, History, Violation, has_ended_leases, select
+from tests.chaos.history import NEMESIS, Event, History, Violation, select
 
 Checker = Callable[[History], list[Violation]]
 
@@ -102,7 +103,7 @@ NEEDS_STEADY_CLOCK: dict[str, tuple[Checker, ...]] = {
     "back": (only_a_current_receipt_acts,),
     "forwards": (duplicates_have_a_reason, refusals_have_a_reason, no_early_delivery, jobs.a_key_has_one_worker),
 }
-"""The checkers that are skipped when Redis's clock is stepped. See docs/failures.md#clocks."""
+"""The checkers that end when Redis's clock is stepped. See docs/failures.md#clocks."""
 NEEDS_WHOLE_LEASES: tuple[Checker, ...] = (
     no_two_holders,
     no_answer_shortens_a_lease,
@@ -115,12 +116,22 @@ NEEDS_WHOLE_LEASES: tuple[Checker, ...] = (
     beliefs_fit_the_limit,
     no_entry_is_lost,
 )
-"""The checkers that are also skipped if a node was missing when the holds were restored after a jump."""
+"""The checkers that also end at a jump if a node was missing when the holds were restored."""
 
 
 def violations(history: History) -> list[Violation]:
-    jumps = {str(fault.values.get("clock_steps", "")) for fault in select(history, NEMESIS)}
-    excused = {checker for jump in jumps for checker in NEEDS_STEADY_CLOCK.get(jump, ())}
-    if has_ended_leases(history):
-        excused.update(NEEDS_WHOLE_LEASES)
-    return [found for checker in CHECKERS if checker not in excused for found in checker(history)]
+    faults = select(history, NEMESIS)
+    found = []
+    for checker in CHECKERS:
+        if ending := [fault for fault in faults if _ends(fault, checker)]:
+            earlier = [event for event in history if event.invoked_ms < ending[0].invoked_ms]
+            found += before_first(ending, checker(earlier))
+        else:
+            found += checker(history)
+    return found
+
+
+def _ends(fault: Event, checker: Checker) -> bool:
+    if fault.values.get("ends_leases") and checker in NEEDS_WHOLE_LEASES:
+        return True
+    return checker in NEEDS_STEADY_CLOCK.get(str(fault.values.get("clock_steps", "")), ())

@@ -19,6 +19,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
+from tests.chaos.checkers.excuses import capacity
 from tests.chaos.checkers.payloads import LINKED_TOPICS
 from tests.chaos.history import LEFT, NEMESIS, Event, History, by_target, losses, select
 
@@ -134,30 +135,34 @@ class Topic:
             for event in self.of("redrive")
         )
 
-    def unobserved_deliveries(self, until_ms: float) -> int:
-        """Return how many deliveries may have happened without a client receiving them.
+    def unobserved_consumes(self, until_ms: float) -> list[Event]:
+        """Return the consumes whose deliveries may have counted as attempts without a client receiving them.
 
         A consumer that disconnected counts only if a fault may have kept its node from requeueing the message, or if
         that node was too slow to requeue it before the delivery timed out.
         """
-        return sum(int(one.values.get("max", 1)) for one in self._unobserved_consumes(until_ms))
-
-    def may_have_requeued(self, since_ms: float, until_ms: float) -> bool:
-        """Return whether a message may have been delivered unobserved and then requeued in this interval."""
-        return any(one.completed_ms + GIVING_BACK_MS >= since_ms for one in self._unobserved_consumes(until_ms))
-
-    def overlaps_leaving_consumer(self, consume: Event) -> bool:
-        """Return whether another consumer disconnected during this consume, and may have hidden a message from it."""
-        return any(
-            other.code == LEFT and other.invoked_ms <= consume.completed_ms and consume.invoked_ms <= other.completed_ms
-            for other in self.of("consume")
-        )
-
-    def _unobserved_consumes(self, until_ms: float) -> Iterator[Event]:
         unknown = (event for event in self.of("consume") if event.outcome == "unknown" and event.invoked_ms <= until_ms)
-        for event in unknown:
-            if event.code != LEFT or self._overlaps_fault(event) or self._may_have_timed_out(event, until_ms):
-                yield event
+        return [
+            event
+            for event in unknown
+            if event.code != LEFT or self._overlaps_fault(event) or self._may_have_timed_out(event, until_ms)
+        ]
+
+    def requeuing_consumes(self, since_ms: float, until_ms: float) -> list[Event]:
+        """Return the consumes that may have taken a message unobserved, which was then requeued in this interval."""
+        return [
+            event for event in self.unobserved_consumes(until_ms) if event.completed_ms + GIVING_BACK_MS >= since_ms
+        ]
+
+    def leaving_consumes(self, consume: Event) -> list[Event]:
+        """Return the consumes whose client disconnected during this one. They may have hidden a message from it."""
+        return [
+            other
+            for other in self.of("consume")
+            if other.code == LEFT
+            and other.invoked_ms <= consume.completed_ms
+            and consume.invoked_ms <= other.completed_ms
+        ]
 
     def _may_have_timed_out(self, consume: Event, until_ms: float) -> bool:
         """Return whether a disconnected consumer's delivery may have timed out before its node requeued it.
@@ -188,11 +193,14 @@ class Topic:
         found = [int(event.values.get("max_deliveries", 0)) for event in self.of("settings") if event.outcome == "ok"]
         return max([MAX_DELIVERIES, *found])
 
+    def attempts_left(self, one: Message, until_ms: float) -> int:
+        """Return how many unobserved deliveries it takes at least to make the message a dead letter."""
+        known = sum(delivery.asked_ms <= until_ms for delivery in one.deliveries)
+        return (MAX_DELIVERIES if self.lost else self.max_deliveries) - known
+
     def may_have_died(self, one: Message, until_ms: float) -> bool:
         """Return whether observed and unobserved deliveries together may have reached the delivery limit."""
-        known = sum(delivery.asked_ms <= until_ms for delivery in one.deliveries)
-        least = MAX_DELIVERIES if self.lost else self.max_deliveries
-        return known + self.unobserved_deliveries(until_ms) >= least
+        return sum(map(capacity, self.unobserved_consumes(until_ms))) >= self.attempts_left(one, until_ms)
 
 
 _latest: tuple[History, int, list[Topic]] = (), 0, []

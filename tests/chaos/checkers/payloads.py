@@ -7,6 +7,7 @@ of all these topics.
 
 from collections import Counter
 
+from tests.chaos.checkers.excuses import before_first
 from tests.chaos.history import Event, History, Violation, conflict, losses, select
 
 ORDERS, BILLS, RETURNS, LETTERS, GRAVES = LINKED_TOPICS = ("orders", "bills", "returns", "letters", "graves")
@@ -38,10 +39,8 @@ def every_payload_is_somewhere(history: History) -> list[Violation]:
 def no_payload_is_in_two_places(history: History) -> list[Violation]:
     """Check that a payload is not delivered again after all its copies were acked.
 
-    Runs are not checked if Redis lost data, or if a redrive may have been interrupted: see docs/reference/queue.md.
+    The check ends when Redis loses data, or when a redrive may have been interrupted: see docs/reference/queue.md.
     """
-    if losses(history) or select(history, "redrive", outcome="unknown"):
-        return []
     published = {(e.values["data"], e.target) for e in _of_linked_topics(history, "publish") if e.outcome != "refused"}
     copies = Counter(data for data, _ in published)
     acks: dict[str, list[Event]] = {}
@@ -54,7 +53,7 @@ def no_payload_is_in_two_places(history: History) -> list[Violation]:
         if len(before) >= copies[event.values.get("data")] > 0:
             says = f"{event.values['data']} was acked in {before[0].target}, and then delivered in {event.target}"
             found.append(conflict("payload twice", says, before[0], event))
-    return found
+    return before_first([*losses(history), *select(history, "redrive", outcome="unknown")], found)
 
 
 def _of_linked_topics(history: History, operation: str) -> list[Event]:

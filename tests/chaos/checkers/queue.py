@@ -6,6 +6,7 @@ redelivered only after its visibility timeout, a nack, a redrive or a data loss.
 
 from itertools import combinations
 
+from tests.chaos.checkers.excuses import UnobservedDeliveries
 from tests.chaos.checkers.messages import Delivery, Message, Topic, at_least_ms, topics
 from tests.chaos.history import Event, History, Violation, conflict, losses
 
@@ -117,12 +118,15 @@ def every_attempt_was_observed(history: History) -> list[Violation]:
     """Check that a delivery to a disconnected consumer does not count as an attempt."""
     found = []
     for topic in topics(history):
+        unobserved = UnobservedDeliveries()
         for one in topic.messages.values():
-            for last in one.deliveries:
+            for last in sorted(one.deliveries, key=lambda delivery: delivery.received_ms):
                 others = {d.event.values["receipt"] for d in one.deliveries if d.asked_ms <= last.received_ms}
-                possible = len(others) + topic.unobserved_deliveries(last.received_ms)
-                if last.attempt > possible:
-                    says = f"{topic.name}: {one.id} had attempt {last.attempt}, but at most {possible} were possible"
+                missing = last.attempt - len(others)
+                if missing > 0 and not unobserved.explain(one.id, missing, topic.unobserved_consumes(last.received_ms)):
+                    says = (
+                        f"{topic.name}: {one.id} had attempt {last.attempt}, and no consume can have taken the others"
+                    )
                     found.append(conflict("attempt of nobody", says, last.event))
     return found
 

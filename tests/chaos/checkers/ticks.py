@@ -5,21 +5,26 @@
 ticks.
 """
 
+from tests.chaos.checkers.excuses import before_first
 from tests.chaos.checkers.messages import Topic, topics
 from tests.chaos.history import Event, History, Violation, conflict, losses
 
 
 def every_tick_comes(history: History) -> list[Violation]:
-    """Check that no tick is missing before the last delivered one, and that none is extra. Data loss skips this."""
-    if losses(history):
-        return []
-    return [
-        found
+    """Check that no tick is missing before the last delivered one, and that none is extra.
+
+    A data loss may take any tick that is not yet delivered, and ends the check of extra ticks.
+    """
+    found = [
+        violation
         for topic in topics(history)
         for said in topic.of("schedule")
         if said.outcome == "ok"
-        for found in _check(topic, said)
+        for violation in _check(topic, said)
     ]
+    if lost := losses(history):
+        return before_first(lost, (violation for violation in found if violation.rule != "tick missing"))
+    return found
 
 
 def _check(topic: Topic, said: Event) -> list[Violation]:
