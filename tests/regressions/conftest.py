@@ -7,8 +7,10 @@ The tests themselves always import this checkout. So run a program in a process:
 """
 
 import os
+import subprocess
 import uuid
 from collections.abc import Callable, Iterator
+from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
@@ -17,7 +19,7 @@ from simpul import Simpul
 from tests.client.worker.program.shop import Shop
 from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, PATIENT, NodeProcess, keep_delegation, redis_server, running
-from tests.typescript.package import built, bundle_client, run
+from tests.typescript.package import built, bundle_client
 
 
 @pytest.fixture(scope="session")
@@ -53,11 +55,24 @@ def shop(release: Release | None, node: NodeProcess, tmp_path: Path, monkeypatch
             process.kill()
 
 
+@dataclass(frozen=True)
+class JavaScript:
+    """Runs ES modules that import "simpul"."""
+
+    folder: Path
+    node_url: str
+
+    def run(self, source: str, runtime: str = "node", **variables: str) -> subprocess.CompletedProcess[str]:
+        (self.folder / "program.mjs").write_text(source)
+        env = os.environ | {"SIMPUL_URL": self.node_url, "TOPIC": uuid.uuid4().hex} | variables
+        command = [runtime, "program.mjs"]
+        return subprocess.run(
+            command, cwd=self.folder, env=env, capture_output=True, text=True, timeout=300, check=False
+        )
+
+
 @pytest.fixture(scope="session")
-def run_javascript(
-    release: Release | None, node: NodeProcess, tmp_path_factory: pytest.TempPathFactory
-) -> Callable[[str], str]:
-    """Runs an ES module that imports "simpul", and returns its output."""
+def javascript(release: Release | None, node: NodeProcess, tmp_path_factory: pytest.TempPathFactory) -> JavaScript:
     folder, checkout = tmp_path_factory.mktemp("javascript"), built()
     package = folder / "node_modules" / "simpul"
     package.parent.mkdir()
@@ -65,10 +80,16 @@ def run_javascript(
         bundle_client(release.tree, package / "index.js")
     else:
         package.symlink_to(checkout)
+    return JavaScript(folder, node.url)
+
+
+@pytest.fixture(scope="session")
+def run_javascript(javascript: JavaScript) -> Callable[[str], str]:
+    """Returns the output of a module, which must succeed."""
 
     def run_module(source: str) -> str:
-        (folder / "program.mjs").write_text(source)
-        env = os.environ | {"SIMPUL_URL": node.url, "TOPIC": uuid.uuid4().hex}
-        return run("node", "program.mjs", cwd=folder, env=env)
+        done = javascript.run(source)
+        assert done.returncode == 0, done.stdout + done.stderr
+        return done.stdout
 
     return run_module

@@ -197,13 +197,14 @@ export class Run {
 
   /** Settles like a call of the job, such as a step. Its error does not end the process before the job awaits it. */
   watch<Result>(call: Promise<Result>): Promise<Result> {
+    const lacksContext = currentScope() === undefined;
     // Not `call.catch()`: Bun does not report when the promise from that is handled late.
     const settle = async (): Promise<Result> => {
       try {
         return await call;
       } catch (error) {
         this.callErrors ??= new CallErrors(this.root, this.owner, this.log);
-        this.callErrors.add(watched, error);
+        this.callErrors.add(watched, error, lacksContext);
         if (this.isOver) this.callErrors.onRunOver(false);
         throw error;
       }

@@ -9,7 +9,7 @@ import type { Logger } from "../common/log";
 import { currentScope, type Scope } from "../common/scope";
 import { shared } from "../common/shared";
 
-const LENIENT_FLAG = /--unhandled[-_]rejections[= ](warn|none)/;
+const LENIENT_FLAG = /--unhandled[-_]rejections[= ]"?(warn|none)/;
 
 interface Registry {
   /** The errors that fail nothing, each with the function that reports it. */
@@ -38,6 +38,8 @@ export class CallErrors {
   private readonly errors = new Set<unknown>();
   private readonly unhandled = new Map<Promise<unknown>, unknown>();
   private isRunOver = false;
+  /** Bun reports rejections without their async context, and a callback of the job may have lost it. */
+  private lacksContext = Boolean(process.versions.bun);
 
   constructor(
     root: Scope,
@@ -48,12 +50,18 @@ export class CallErrors {
   }
 
   /** Call this before `call` rejects. The promises that the job derives from it are recognized by the error. */
-  add(call: Promise<unknown>, error: unknown): void {
+  add(call: Promise<unknown>, error: unknown, lacksContext: boolean): void {
     if (programHandlesRejections()) return;
     listen();
+    this.lacksContext ||= lacksContext;
     if (!this.isRunOver) this.errors.add(error);
     registry.owners.set(call, this);
     if (typeof error === "object" && error !== null) registry.owners.set(error, this);
+  }
+
+  /** Whether a promise outside the context of any job may belong to this run. */
+  get mayOwnAnyPromise(): boolean {
+    return this.lacksContext && !this.isRunOver;
   }
 
   has(error: unknown): boolean {
@@ -146,7 +154,10 @@ function rejectWithoutListener(reason: unknown): void {
   setImmediate(prependRejectionListener);
 }
 
-/** The steps of several jobs may throw the same value, so the promise and its async context decide first. */
+/**
+ * The steps of several jobs may throw the same value, so the promise and its async context decide first. Code outside
+ * of jobs may also reject with a step's error, and that rejection is the program's own.
+ */
 function ownerOf(promise: Promise<unknown>, reason: unknown): CallErrors | undefined {
   const { owners } = registry;
   if (owners.has(promise)) return owners.get(promise);
@@ -154,7 +165,8 @@ function ownerOf(promise: Promise<unknown>, reason: unknown): CallErrors | undef
   const root = currentRoot();
   const current = root && owners.get(root);
   if (causes.some((cause) => current?.has(cause))) return current;
-  return causes.map((cause) => owners.get(cause as object)).find((owner) => owner !== undefined);
+  const candidates = causes.map((cause) => owners.get(cause as object));
+  return candidates.find((owner) => owner && (root || owner.mayOwnAnyPromise));
 }
 
 function currentRoot(): Scope | undefined {
