@@ -1,4 +1,5 @@
-// Copies the HTTP parser and its licence into dist/, and makes the built files import that copy.
+// Copies the HTTP parser and its licence into dist/, and makes the CommonJS build import that copy. The ES modules
+// have the parser inlined, because Vite cannot load a CommonJS file from a package that it inlines.
 // The package then has no dependency, and installs offline. `bundleDependencies` would not do: pnpm deletes the
 // node_modules of a package that it builds from git, and still takes such a dependency for included.
 import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -12,7 +13,7 @@ for (const name of ["http-parser.js", "http-parser.d.ts", "LICENSE.md"]) {
 }
 
 for (const name of readdirSync("dist", { recursive: true })) {
-  if (!/\.(m?js|ts)$/.test(name)) continue;
+  if (!/\.(js|ts)$/.test(name)) continue;
   const file = join("dist", name);
   const path = relative(dirname(file), join(folder, "http-parser.js")).replaceAll(sep, "/");
   const specifier = path.startsWith(".") ? path : `./${path}`;

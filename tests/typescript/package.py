@@ -43,12 +43,26 @@ def built() -> Path:
     return SOURCES
 
 
-def bundle_client(tree: Path, bundle: Path) -> None:
-    """Writes the client of any release's source tree as one CommonJS file, with the tools of this checkout."""
+def _prepared(tree: Path) -> Path:
+    """The folder of the package in any release's source tree, with the tools of this checkout."""
     package = tree / "client" / "js"
     if not (package / "node_modules").exists():
         (package / "node_modules").symlink_to(SOURCES / "node_modules")
         run("node", "generate.mjs", cwd=package)
+    return package
+
+
+def built_from(tree: Path) -> Path:
+    """The folder of the package in any release's source tree, built as that release was."""
+    built()
+    package = _prepared(tree)
+    run("npm", "run", "build", cwd=package)
+    return package
+
+
+def bundle_client(tree: Path, bundle: Path) -> None:
+    """Writes the client of any release's source tree as one CommonJS file."""
+    package = _prepared(tree)
     esbuild = SOURCES / "node_modules" / ".bin" / "esbuild"
     run(esbuild, "src/index.ts", "--bundle", "--platform=node", f"--outfile={bundle}", cwd=package)
 

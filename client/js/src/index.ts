@@ -11,7 +11,7 @@ export type {
 } from "./cache/rate-limit";
 export { Simpul, type SimpulOptions } from "./client/client";
 export type { Job, JobStatus } from "./client/job";
-export type { CallOptions, EnqueueOptions, Tasks } from "./client/tasks";
+export type { CallOptions, EnqueueOptions, Tasks, TasksOptions } from "./client/tasks";
 export type { Peeked, RedriveOptions, SearchOptions, Topic, TopicCounts } from "./client/topic";
 export type { BulkWorkerOptions, StopOptions, Worker, WorkerOptions } from "./client/worker";
 export type { Answer, Path, Request, Schemas } from "./common/api";
