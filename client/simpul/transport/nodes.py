@@ -5,7 +5,6 @@ from __future__ import annotations
 import base64
 import logging
 import os
-import random
 import re
 from collections.abc import Mapping, Sequence
 from pathlib import Path
@@ -14,6 +13,7 @@ from urllib.parse import unquote_to_bytes, urlsplit
 import msgspec
 
 from simpul.common.clock import steady_s
+from simpul.common.own_random import random
 from simpul.transport.api_key import headers_with
 
 AVOIDED_S = 5.0
@@ -72,7 +72,7 @@ class Nodes:
         self._avoided_until: dict[str, float] = {}
         self._silent_until: dict[str, float] = {}
         # Each client starts with a random node, so that the nodes share the load.
-        self._current = random.choice(self.urls)  # noqa: S311
+        self._current = random.choice(self.urls)
         self._refresh_at = steady_s() + FIRST_REFRESH_S
         self._unreachable_since: float | None = None
         """Since when no node has responded."""
@@ -123,8 +123,8 @@ class Nodes:
         if source not in serving or self.logins:
             return
         new = [url for url in serving if url not in self.urls]
-        if random.random() < len(new) / len(serving):  # noqa: S311
-            self._current = random.choice(new)  # noqa: S311 - enough clients move to balance the load
+        if random.random() < len(new) / len(serving):
+            self._current = random.choice(new)  # enough clients move to balance the load
         self.urls = serving
 
     def failed(self, url: str) -> None:
