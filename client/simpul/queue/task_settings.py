@@ -22,36 +22,35 @@ class TaskSettings:
     them, for example in a test."""
 
     def __init__(self) -> None:
-        self._of_tasks: dict[tuple[str, str | None], dict[str, _Fields]] = {}
-        """By topic and subscription, and then by task."""
+        self._declared: dict[tuple[str, str | None, str], dict[str, str]] = {}
+        """By topic, subscription and setting: the argument that each task declares."""
 
     def add_topic(self, topic: Source, fields: _Fields) -> None:
         _of_topic_objects[topic] = fields
 
     def add_task(self, topic: Source, task: str, in_force: _Fields) -> None:
         fields = _of_topic_objects.get(topic, {})
-        tasks = self._of_tasks.setdefault((topic.name, topic.subscription), {})
-        tasks[task] = fields
-        for other_task, other_fields in tasks.items():
-            for setting in _conflicts(fields, other_fields):
+        for setting, field in FIELDS.items():
+            subject = topic.name, topic.subscription, setting
+            self._declared.get(subject, {}).pop(task, None)  # a notebook may define a task again
+            if field not in fields:
+                continue
+            arguments = self._declared.setdefault(subject, {})
+            argument = arguments[task] = _as_argument(setting, fields)
+            # All tasks agree until the only warning is logged, so the first stands for the others.
+            first_task, first_argument = next(iter(arguments.items()))
+            if argument != first_argument:
                 warn_once(
-                    (topic.name, topic.subscription, setting),
+                    subject,
                     "The tasks of %r share its settings, so all get %s, although %r declares %s and %r declares %s. "
                     "Give one of them a second topic, with another name.",
                     topic.name,
                     _as_argument(setting, in_force),
-                    other_task,
-                    _as_argument(setting, other_fields),
+                    first_task,
+                    first_argument,
                     task,
-                    _as_argument(setting, fields),
+                    argument,
                 )
-
-
-def _conflicts(first: _Fields, second: _Fields) -> list[str]:
-    if first == second:
-        return []
-    shared = [setting for setting, field in FIELDS.items() if field in first and field in second]
-    return [setting for setting in shared if _as_argument(setting, first) != _as_argument(setting, second)]
 
 
 def _as_argument(setting: str, fields: _Fields) -> str:
