@@ -80,6 +80,15 @@ class Declarations:
         self._with_worker: set[_Queue] = set()
         self.forget_sent()
 
+    def __reduce__(self) -> tuple[Any, ...]:
+        """The release that loads a client's pickle calls its own `__init__`, and so gets each attribute that it needs.
+        The state names no class that 0.12.0 lacks."""
+        return Declarations, (), {name: value for name, value in vars(self).items() if name != "_task_settings"}
+
+    def __setstate__(self, state: dict[str, Any]) -> None:
+        """Pickles of earlier releases lack attributes, or have `_task_settings` in another form."""
+        vars(self).update(vars(Declarations()) | state, _task_settings=TaskSettings())
+
     def forget_sent(self) -> None:
         """Reset, because the client now uses another cluster."""
         self.unsent = dict(self._named)
