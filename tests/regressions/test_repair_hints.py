@@ -49,3 +49,53 @@ def test_purging_many_moved_jobs_in_javascript_logs_at_most_once(
         await sp.close();
     """)
     assert len(log.splitlines()) <= 1
+
+
+LISTINGS = {
+    "status": (
+        "(None, *topic.status().subscriptions)",
+        "[undefined, ...Object.keys((await topic.status()).subscriptions)]",
+    ),
+    "topics": ("[t.subscription for t in sp.topics(TOPIC)]", "(await sp.topics(name)).map((t) => t.subscription)"),
+    "subscriptions first": ("('archive', None)", "['archive', undefined]"),
+}
+
+
+@pytest.mark.parametrize("listing", LISTINGS)
+def test_loop_over_a_topic_and_its_subscriptions_logs_nothing(
+    shop: Shop, run_javascript: Callable[[str], str], listing: str
+) -> None:
+    shop.topic.subscribe("archive")
+    shop.topic.publish(1)
+    in_python, in_javascript = LISTINGS[listing]
+    program = f"""
+for subscription in {in_python}:
+    queue = sp.topic(TOPIC, subscription=subscription)
+    queue.pause(publish=False)
+    note(queue.purge("waiting") + queue.purge("delayed") + queue.purge("ready") + queue.redrive())
+    queue.resume()
+"""
+    assert log_of(shop, program) == []
+    assert sorted(shop.ledger()) == ["0", "1"]
+    log = run_javascript(f"""
+        import {{ Simpul }} from "simpul";
+        const sp = new Simpul({{ timeoutMs: 60_000, log: {{ warn: console.log }} }});
+        const name = "{shop.topic.name}";
+        const topic = sp.topic(name);
+        for (const subscription of {in_javascript}) {{
+          const queue = sp.topic(name, {{ subscription: subscription ?? undefined }});
+          await queue.pause({{ publish: false }});
+          await queue.purge("ready");
+          await queue.redrive();
+          await queue.resume();
+        }}
+        await sp.close();
+    """)
+    assert log == ""
+
+
+def test_purge_still_warns_of_a_subscription_that_the_program_has_not_seen(shop: Shop) -> None:
+    """Since 0.13.0."""
+    shop.topic.subscribe("archive")
+    (line,) = log_of(shop, "topic.status()\ntopic.subscribe('newer')\ntopic.purge()")
+    assert "does not reach the subscriptions" in line

@@ -74,7 +74,7 @@ class AsyncJob(Generic[Result]):
         try:
             return await self._topic.cancel(self.id)
         except MessageUnknown as error:
-            warn_of_subscriptions("cancel", error)
+            warn_of_subscriptions("cancel", self._topic, error)
             for relay in self._topic._client._relays:
                 relay.on_unknown_cancel(self.topic, self.id)
             return False

@@ -14,7 +14,7 @@ from simpul.common.payload import Data
 from simpul.common.seconds import Seconds, to_seconds
 from simpul.common.warn_once import warn_once
 from simpul.queue import topic_admin, topic_status, transfer
-from simpul.queue.hints import Hints, elsewhere_in
+from simpul.queue.hints import Hints, elsewhere_in, note_subscriptions
 from simpul.queue.purge import Purge
 from simpul.queue.redrive import Redrive, Skipped
 from simpul.queue.rerun import RerunJob, rerunning
@@ -56,7 +56,9 @@ class AsyncTopicAdmin(Generic[Data]):
 
     async def status(self) -> TopicStatus:
         """How many messages the topic has in each state, and its settings."""
-        return topic_status.status_of((await self._client._call(read_topic(self.name, self.subscription))).body)
+        status = topic_status.status_of((await self._client._call(read_topic(self.name, self.subscription))).body)
+        note_subscriptions(self.name, status.subscriptions)
+        return status
 
     @_warns_of_unnamed_side
     async def pause(self, *, publish: bool = True, consume: bool = True) -> None:
@@ -66,7 +68,7 @@ class AsyncTopicAdmin(Generic[Data]):
         delivering: pause each with `topic(name, subscription=...).pause()`.
         """
         response = await self._client._call(topic_status.pause(self, publish or None, consume or None))
-        Hints("pause").elsewhere(elsewhere_in(response.body))
+        Hints("pause", self).elsewhere(elsewhere_in(response.body))
 
     async def resume(self) -> None:
         """End a pause."""

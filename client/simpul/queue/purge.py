@@ -21,7 +21,7 @@ class Purge:
 
     def __init__(self, source: Source, hints: Hints | None = None) -> None:
         self._source = source
-        self._hints = hints or Hints("purge")
+        self._hints = hints or Hints("purge", source)
         self._purged = 0
         self.inflight: list[str] = []
         """Those of the ids that stay because they are in flight."""

@@ -52,7 +52,7 @@ class Redrive:
         self._source, self._to, self._restart = source, to, restart
         self._redriven = 0
         self._skipped = Skipped(0, [])
-        self._hints = hints or Hints("redrive")
+        self._hints = hints or Hints("redrive", source)
         self.left = 0
         """The most dead letters that may be left, by the last response."""
 

@@ -21,7 +21,7 @@ from simpul.common.payload import decode
 from simpul.common.seconds import to_ms
 from simpul.common.unfit_items import raising_item, value_or_error
 from simpul.queue.extended_tuple import ExtendedTuple
-from simpul.queue.hints import Hints, elsewhere_in
+from simpul.queue.hints import Hints, elsewhere_in, note_subscriptions
 from simpul.queue.message import Source
 from simpul.transport.call import Call, Flow, call, read
 from simpul.transport.request_id import new_request_id
@@ -197,6 +197,9 @@ def list_topics(prefix: str, sort: TopicOrder, most: int, cursor: str | None) ->
 
 def topics(body: bytes) -> TopicsPage:
     page = msgspec.json.decode(body, type=TopicList)
+    for topic in page.topics:
+        if topic.subscription is not None:
+            note_subscriptions(topic.topic, [topic.subscription])
     return TopicsPage([_listed(topic) for topic in page.topics], page.cursor)
 
 

@@ -186,7 +186,7 @@ def result(source: Source, job_id: str, wait: float | None, kind: Any, check: Wo
 
 
 def cancelling(source: Source, message_id: str) -> Flow[bool]:
-    return (yield from cancel_state(source, message_id, Hints("cancel"))) in ("cancelled", "cancelling")
+    return (yield from cancel_state(source, message_id, Hints("cancel", source))) in ("cancelled", "cancelling")
 
 
 def signal(
@@ -209,7 +209,7 @@ def signal(
             SimpulError.__init__(error, detail, "Upgrade them, and activate their scripts.", error.fields)
         raise
     response = msgspec.json.decode(reply.body, type=api_types.Signalled)
-    (hints or Hints("signal")).elsewhere(response.elsewhere)
+    (hints or Hints("signal", source)).elsewhere(response.elsewhere)
     return response.outcome == "stored"
 
 

@@ -56,7 +56,7 @@ export class Job<Result = unknown> {
   async cancel(): Promise<boolean> {
     const request = { topic: this.topic, id: this.id, request_id: newRequestId() };
     const response = await this.#context.transport.post("/queue/cancel", request);
-    logHints(this.#context.log, "cancel", response);
+    logHints(this.#context.log, "cancel", request, response);
     return response.cancelled;
   }
 
@@ -66,7 +66,7 @@ export class Job<Result = unknown> {
    */
   async signal(name: string, data: unknown = null): Promise<boolean> {
     const response = await this.postSignal({ name }, data);
-    logHints(this.#context.log, "signal", response);
+    logHints(this.#context.log, "signal", { topic: this.topic }, response);
     return response.outcome === "stored";
   }
 

@@ -5,7 +5,7 @@ import { explainOldNodes } from "../common/errors";
 import { hide } from "../common/hide";
 import { newRequestId } from "../common/names";
 import { checkOptions, checkPositiveInteger, isCollection } from "../common/options";
-import { logHints } from "../queue/hints";
+import { logHints, noteSubscriptions } from "../queue/hints";
 import { listSchedules } from "../queue/listings";
 import { encodeMessage, type Published, type PublishOptions } from "../queue/outgoing";
 import { purge } from "../queue/purge";
@@ -111,8 +111,10 @@ export class Topic<Data = unknown> {
   }
 
   /** The counts, settings, subscriptions and latest errors of the topic. */
-  status(): Promise<Schemas["TopicState"]> {
-    return readTopic(this.context.transport, this.source);
+  async status(): Promise<Schemas["TopicState"]> {
+    const state = await readTopic(this.context.transport, this.source);
+    noteSubscriptions(this.context.log, this.name, Object.keys(state.subscriptions ?? {}));
+    return state;
   }
 
   async counts(): Promise<TopicCounts> {
@@ -167,7 +169,7 @@ export class Topic<Data = unknown> {
     }
     const sides = { publish: publish || undefined, consume: consume || undefined };
     const request = { ...this.source, ...sides, request_id: newRequestId() };
-    logHints(this.context.log, "pause", await this.context.transport.post("/queue/pause", request));
+    logHints(this.context.log, "pause", request, await this.context.transport.post("/queue/pause", request));
   }
 
   /** Ends the pause of both publishing and deliveries. */

@@ -3,14 +3,39 @@
 import type { Schemas } from "../common/api";
 import type { Logger } from "../common/log";
 
+const KNOWN_MAX = 10_000;
+const knownSubscriptions = new WeakMap<Logger, Set<string>>();
+
+interface Addressed {
+  topic?: string;
+  subscription?: string | null;
+}
+
 interface Hints {
   elsewhere?: Schemas["Elsewhere"];
   warning?: string;
 }
 
+/** The program has listed or addressed these subscriptions, so it needs no hint about them. */
+export function noteSubscriptions(log: Logger, topic: string, subscriptions: readonly string[]): void {
+  const known = knownSubscriptions.get(log) ?? new Set();
+  knownSubscriptions.set(log, known);
+  if (known.size >= KNOWN_MAX) known.clear();
+  for (const subscription of subscriptions) known.add(JSON.stringify([topic, subscription]));
+}
+
+function isKnown(log: Logger, topic: string, elsewhere: Schemas["Elsewhere"]): boolean {
+  const { subscriptions, dead_letter_topic, source_topics } = elsewhere;
+  if (dead_letter_topic || source_topics?.length || !subscriptions?.length) return false;
+  return subscriptions.every((name) => knownSubscriptions.get(log)?.has(JSON.stringify([topic, name])));
+}
+
 /** A program may know of the other queues and call in a loop, so each hint about them is logged once. */
-export function logHints(log: Logger, operation: string, { elsewhere, warning }: Hints): void {
-  if (elsewhere) {
+export function logHints(log: Logger, operation: string, request: Addressed, response: Hints): void {
+  const { topic = "", subscription } = request;
+  const { elsewhere, warning } = response;
+  if (subscription) noteSubscriptions(log, topic, [subscription]);
+  if (elsewhere && !isKnown(log, topic, elsewhere)) {
     const subject = elsewhere.moved_ids ? elsewhere.dead_letter_topic : elsewhere.detail; // that detail names each job
     log.warnOnce(`${operation}(): ${elsewhere.detail}`, `${operation}(): ${subject}`);
   }

@@ -4,6 +4,7 @@ import type { Schemas } from "../common/api";
 import { checkOptions, checkPositiveInteger } from "../common/options";
 import type { paths } from "../openapi";
 import type { Transport } from "../transport/transport";
+import { noteSubscriptions } from "./hints";
 
 export const PAGE_MAX = 100;
 
@@ -31,6 +32,9 @@ export async function listTopics(
     topics.push(...page.topics);
     cursor = page.cursor ?? undefined;
   } while (cursor !== undefined && topics.length < max);
+  for (const { topic, subscription } of topics) {
+    if (subscription) noteSubscriptions(transport.log, topic, [subscription]);
+  }
   return topics;
 }
 

@@ -16,7 +16,7 @@ export async function purge(transport: Transport, request: Schemas["PurgeRequest
   try {
     for (const part of partsOf(request)) {
       let response = await send(part);
-      logHints(transport.log, "purge", response); // later requests also miss the ids that this one has removed
+      logHints(transport.log, "purge", part, response); // later requests also miss the ids that this one has removed
       while (response.more) response = await send(part);
     }
   } catch (error) {

@@ -23,7 +23,7 @@ export async function redrive(transport: Transport, request: Schemas["RedriveReq
     const response = await transport.post("/queue/redrive", { ...part, request_id: newRequestId() });
     total.redriven += response.redriven;
     total.left = response.left;
-    logHints(transport.log, "redrive", response);
+    logHints(transport.log, "redrive", part, response);
     return response;
   };
   try {

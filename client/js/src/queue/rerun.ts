@@ -55,7 +55,7 @@ export async function rerun(
     const response = await transport.post("/queue/rerun", page).catch(explainOldNodes("topic.rerun()", "0.12.0"));
     jobs.push(...response.jobs);
     dead += response.dead ?? 0;
-    logHints(transport.log, "rerun", response);
+    logHints(transport.log, "rerun", source, response);
   }
   if (!options.dryRun) warnOfSkipped(transport, source, needingAttention(jobs), dead);
   return jobs;
