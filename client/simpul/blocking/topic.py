@@ -333,7 +333,7 @@ class Topic(TopicAdmin[Data]):
         With `idle` it is temporary: it ends with its messages when nobody has used it for so many seconds, and it never
         makes a publish fail. Consume from the object that this returns. After the end, that raises an error with the
         code subscription_unknown: subscribe again. A worker of this client does so by itself, and logs the gap, if an
-        outage has made its fetches fail for `idle` seconds.
+        outage has lasted for `idle` seconds.
         """
         declared = self._client._declared
         if idle is None:

@@ -30,6 +30,7 @@ REFRESH_TIMEOUT_S = 2.0
 
 LOG_OUTAGE_AFTER_S = 1.0
 """How many seconds an outage must last to be logged. A node restart needs no log line."""
+_OUTAGES_MAX = 100
 _PORT = 8001
 _REDIS_SCHEME = re.compile(r"((redis|valkey)[\w+-]*|sentinel|unix)://", re.IGNORECASE)
 NODE_FILE = Path(".simpul", "node-url")
@@ -60,6 +61,13 @@ class Nodes:
     """Chooses nodes for requests. Requests stay with one node while it responds: connections can be reused, and the
     node's near cache has the keys.
     """
+
+    # These defaults also serve the pickles of earlier releases.
+    _last_contact: float | None = None
+    _has_failed = False
+    """Whether a request has failed since the last contact."""
+    _outages: tuple[tuple[float, float], ...] = ()
+    """The length and the end of each outage that no later one has outlasted, the oldest first."""
 
     def __init__(self, urls: Sequence[str], advice: str = _AS_GIVEN, logins: Mapping[str, str] | None = None) -> None:
         self.urls = tuple(urls)
@@ -154,6 +162,23 @@ class Nodes:
             if self._is_logged:
                 _log.warning("A node responds again, after %.0f s.", steady_s() - self._unreachable_since)
             self._unreachable_since, self._is_logged = None, False
+
+    def on_failure(self) -> None:
+        self._has_failed = True
+
+    def on_contact(self) -> None:
+        """Notes the response of a working node. If requests have failed, an outage has lasted since the one before."""
+        now, last_contact = steady_s(), self._last_contact
+        self._last_contact = now
+        if self._has_failed:
+            self._has_failed = False
+            if last_contact is not None:
+                length_s = now - last_contact
+                longer = [outage for outage in self._outages if outage[0] > length_s]
+                self._outages = (*longer, (length_s, now))[-_OUTAGES_MAX:]
+
+    def longest_outage_s(self, ended_after: float) -> float:
+        return next((length_s for length_s, ended_at in self._outages if ended_at > ended_after), 0.0)
 
 
 class Headers:

@@ -1,7 +1,8 @@
 """Restores a worker's temporary subscription after an outage has outlasted its `idle` time.
 
 An operator's unsubscribe gives the same error as an expiry, and must not be undone. So the subscription counts as
-expired only if fetches have failed for `idle`. The node counts from the last use, which can be earlier.
+expired only after an outage of `idle`: of the worker's fetches, or of the client's other requests while a handler ran.
+The node counts from the last use, which can be earlier.
 """
 
 from __future__ import annotations
@@ -33,6 +34,8 @@ class TemporarySubscription:
         self._source = source
         self._state: _State = "served"
         self._fetching_since = 0.0
+        self._used_at = steady_s()
+        """When the subscription was last known to exist."""
 
     @property
     def _idle_s(self) -> float:
@@ -58,18 +61,18 @@ class TemporarySubscription:
         """Raises SimpulError if an expired subscription cannot be restored yet."""
         if self._state == "expired":
             await self._resubscribe()
-            self._state = "served"
+            self.on_success()
         if self._state == "served":
             self._state, self._fetching_since = "fetching", steady_s()
 
     def on_success(self) -> None:
-        self._state = "served"
+        self._state, self._used_at = "served", steady_s()
 
     def on_error(self, error: SimpulError) -> None:
         if self._state != "fetching":
             return
         if isinstance(error, SubscriptionUnknown):
-            outage_s = steady_s() - self._fetching_since
+            outage_s = max(steady_s() - self._fetching_since, self._client._nodes.longest_outage_s(self._used_at))
             self._state = "expired" if outage_s >= self._idle_s else "removed"
         elif not _is_outage(error):
             self._state = "served"
@@ -81,7 +84,7 @@ class TemporarySubscription:
                 "missed its backlog and the messages of the last %.0f s. To outlast such outages, raise idle=%g.",
                 self._source.subscription,
                 self._source.name,
-                steady_s() - self._fetching_since,
+                steady_s() - self._used_at,
                 self._idle_s,
             )
 

@@ -1,12 +1,15 @@
 """A worker whose temporary subscription ends, in an outage or by an operator's command."""
 
+import asyncio
 import re
+from contextlib import asynccontextmanager
 from urllib.parse import urlsplit
 
 import pytest
-from simpul import AsyncSimpul
+from simpul import AsyncSimpul, NoAnswer
 from simpul.common.clock import steady_s
 from simpul.errors import SubscriptionUnknown
+from simpul.transport.call import LIST_NODES
 from simpul.worker.worker import running
 
 from tests.client.worker.running import until, workers_of
@@ -112,3 +115,87 @@ async def test_client_forgets_old_temporary_subscriptions_without_a_worker(sp, n
         for visitor in "abc":
             await client.topic(topic.name).subscribe(visitor, idle=600)
     assert [subscription for _, subscription in client._declared._idle_s] == ["live", "c"]
+
+
+@pytest.fixture
+def pass_time(monkeypatch):
+    """Moves the clocks that measure an outage. The test then ends the subscription in place of the node."""
+    ahead_s = []
+    for module in ("worker.temporary_subscription", "transport.nodes"):
+        monkeypatch.setattr(f"simpul.{module}.steady_s", lambda: steady_s() + sum(ahead_s))
+    monkeypatch.setattr("simpul.worker.fetcher.RETRY_PAUSE_S", 0.01)
+    return ahead_s.append
+
+
+@asynccontextmanager
+async def during_handler(proxy, topic, idle, visibility=3600):
+    """Yields the client of a worker that fetches nothing until the block ends, and then finds no subscription."""
+    client = AsyncSimpul(f"http://127.0.0.1:{proxy.port}", timeout=DEADLINE_S)
+    subscription = await client.topic(topic.name).subscribe("live", idle=idle)
+    has_begun, may_end = asyncio.Event(), asyncio.Event()
+
+    @subscription.worker(visibility=visibility)
+    async def handle(message):
+        has_begun.set()
+        await may_end.wait()
+
+    topic.publish("before")
+    async with workers_of(client):
+        await until(has_begun.is_set, "the handler")
+        (fetcher,) = (worker.fetcher for worker in running if worker.deliveries.client is client)
+        try:
+            yield client
+        finally:
+            may_end.set()
+        await until(lambda: isinstance(fetcher.error, SubscriptionUnknown), "the refusal")
+        for _ in range(2):
+            await until(lambda last=fetcher.error: last is None or fetcher.error is not last, "another fetch")
+
+
+async def fail_a_request(client):
+    with pytest.raises(NoAnswer):
+        await client._call(LIST_NODES.as_optional())
+
+
+async def test_worker_subscribes_again_after_an_outage_during_its_handler(sp, name, proxy, caplog):
+    topic = sp.topic(name())
+    async with during_handler(proxy, topic, idle=3, visibility=3) as client:
+        proxy.refuse()
+        refused_at = steady_s()
+        await fail_a_request(client)
+        await until(lambda: not topic.status().subscriptions, "the subscription to expire")
+        await until(lambda: steady_s() - refused_at >= 3, "the outage to last for `idle`")
+        proxy.heal()
+    assert "has subscribed again" in caplog.text
+
+
+@pytest.mark.parametrize("outages_s", [[601], [601, 1], [400], [400, 400], []], ids=str)
+async def test_only_an_outage_of_idle_during_a_handler_undoes_a_removal(sp, name, proxy, pass_time, outages_s):
+    topic = sp.topic(name())
+    async with during_handler(proxy, topic, idle=600) as client:
+        for outage_s in outages_s:
+            proxy.refuse()
+            await fail_a_request(client)
+            pass_time(outage_s)
+            proxy.heal()
+            await client.topic(topic.name).status()
+        pass_time(6000)  # a long handler is no outage
+        await client.topic(topic.name).status()
+        topic.unsubscribe("live", force=True)
+    assert topic.status().subscriptions == (("live",) if 601 in outages_s else ())
+
+
+async def test_outage_before_the_last_fetch_does_not_undo_an_unsubscribe(sp, name, proxy, pass_time):
+    topic = sp.topic(name())
+    client, _, received = await subscribed(proxy, topic, idle=600)
+    proxy.refuse()
+    await fail_a_request(client)
+    pass_time(601)
+    proxy.heal()
+    async with workers_of(client):
+        await until_acknowledged(sp, topic, received)
+        (fetcher,) = (worker.fetcher for worker in running if worker.deliveries.client is client)
+        topic.unsubscribe("live")
+        await until(lambda: isinstance(fetcher.error, SubscriptionUnknown), "the refusal")
+        await until(lambda last=fetcher.error: fetcher.error is not last, "another fetch")
+        assert not topic.status().subscriptions
