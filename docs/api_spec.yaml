@@ -8005,10 +8005,10 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
         '503':
-          description: 'Refused: `connections_full`, `buffers_full`, `keys_unconfirmed`, `store_unavailable`, `store_busy`,
-            `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`, `store_disk_failed`, `store_unsettled`,
-            `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`, `script_absent`,
-            `clock_ahead`, `fence_missing`, `fence_stale`, `generation_delayed`.'
+          description: 'Refused: `store_nearly_full`, `connections_full`, `buffers_full`, `keys_unconfirmed`, `store_unavailable`,
+            `store_busy`, `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`, `store_disk_failed`,
+            `store_unsettled`, `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`,
+            `script_absent`, `clock_ahead`, `fence_missing`, `fence_stale`, `generation_delayed`.'
           content:
             application/problem+json:
               schema:
@@ -8612,6 +8612,12 @@ paths:
                 $ref: '#/components/schemas/Problem'
         '403':
           description: 'Refused: `origin_foreign`, `scope_missing`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '404':
+          description: 'Refused: `key_absent`.'
           content:
             application/problem+json:
               schema:
@@ -16603,6 +16609,9 @@ components:
           format: int64
           description: Accepts the copy of this node only if it reflects all writes from more than this many milliseconds
             ago. With it, values have `fresh_ms`.
+        refresh:
+          type: boolean
+          description: 'With `fill_ms`: grants the lease at once, even if there is a value, and supersedes any earlier lease.'
         request_id:
           type: string
           minLength: 1
@@ -16848,6 +16857,10 @@ components:
           type: boolean
           description: 'The value can be computed again: it may be evicted, or not stored at all, when memory is short. Needs
             a lifetime.'
+        keep_ttl:
+          type: boolean
+          description: Keeps the expiry of the key's value. A key without a fresh value gets `ttl_ms`, and is refused without
+            it.
       required:
       - key
       additionalProperties: false

@@ -1,12 +1,13 @@
 --- cache.get_or_lease: read a value, or get the lease to fill the cache key if there is no fresh value.
--- Promises: while a fill lease runs, no other caller gets one for that key. A write or removal of the key ends the lease. If
---   that write was skipped, nobody gets a lease for a second, because waiting for a value would be in vain.
+-- Promises: while a fill lease runs, only a refresh gets one for that key. A write or removal of the key ends the lease. If
+--   that write was skipped, only a refresh gets a lease for a second, because waiting for a value would be in vain.
 -- KEYS: fence versions entry names
 -- ARGV:
 --   fill_ms=0: length of the fill lease, ms; 0 = the caller wants none
 --   stale_ms: the caller accepts a value that expired at most this long ago, ms
 --   nonce: random text of the caller, makes the token unique
 --   early=0: 1 = grant the lease even if the value is still fresh
+--   refresh=0: with early, 1 = grant the lease even if another caller has one, which then ends
 -- Replies:
 --   OK counter:digits state:text left_ms entry:bytes token:text: state is `fresh` (left_ms: remaining lifetime of the value, -1
 --     = it does not expire), `granted` (the caller has the lease with this token and should fill the key; left_ms: remaining
@@ -35,7 +36,7 @@ local has_content = entry.value or entry.absent_version
 local is_fresh = has_content and (not entry.fresh_until or entry.fresh_until > now_ms)
 local fresh_ms = entry.fresh_until and entry.fresh_until - now_ms or key_left_ms
 -- After a skipped write, leases are blocked although nobody has one.
-local is_blocked = entry.lease_until and entry.lease_until > now_ms
+local is_blocked = entry.lease_until and entry.lease_until > now_ms and ARGV.refresh ~= "1"
 local is_leased = is_blocked and entry.token
 local no_entry, no_token = "", "" -- a reply cannot have nil
 if is_fresh and (ARGV.early ~= "1" or is_leased) then
@@ -58,6 +59,9 @@ if expires_during_lease and not entry.fresh_until then
   entry.fresh_until = now_ms + key_left_ms
 end
 local token = string.format(Entry.fill_token_format, now_ms, counter, ARGV.nonce)
+if ARGV.refresh == "1" then
+  token = token .. Entry.refresh_suffix
+end
 local leased = Entry.format_with_lease(entry, token, now_ms + fill_ms)
 if has_content then
   redis.call("SET", KEYS.entry, leased, "KEEPTTL")

@@ -1,6 +1,7 @@
 --- cache.put_with_options: store a value with tags, a stale period or a fill token, or store that there is no value.
 -- Promises: the same as cache.put. With fill_token, the value is stored only if that fill lease is the key's latest and the key
---   was neither written nor removed since the lease was granted, nor one of the tags removed.
+--   was neither written nor removed since the lease was granted, nor one of the tags removed. A put with if_version stores
+--   no computing time, so no reader gets a lease to refresh that value early.
 -- KEYS: fence versions entry names evictable evictable_tags outcome? tag+
 -- ARGV:
 --   value?: opaque bytes, empty = store that there is no value
@@ -11,11 +12,13 @@
 --   name?: name of the key, only if there are tags
 --   evictable=0: 1 = the value, and the outcome of the request, may be evicted (see cache/lib/evictable)
 --   skip=0: 1 = there is no room: after the same checks, remove the old value instead of storing one. No outcome is kept
+--   keep_ttl=0: 1 = the lifetime and the stale period of a fresh value stay, and ttl_ms applies only if there is none
 -- Replies:
 --   OK version: stored; 0 = skipped
 --   VERSION_MISMATCH version:digits: the key has this version, 0 = it does not exist
 --   FILL_SUPERSEDED: the lease expired, a later one was granted, the key was written or removed, or a tag
---     was removed
+--     was removed. Also for a record that there is no value, with if_version 0 and no token, while a refresh has the lease
+--   KEY_ABSENT: with keep_ttl and without ttl_ms, there is no fresh value
 -- Complexity: O(t log n) with t tags, at most 16, of n keys each
 local CacheReply = require("cache.lib.cache_reply")
 local Entry = require("cache.lib.entry")
@@ -50,6 +53,12 @@ if fill_token ~= "" then
   end
   lease_version = string.match(token, Entry.fill_token_version_pattern) or "0" -- a token of layout 2 has no version
   delta_ms = math.max(Clock.now_ms() - string.match(token, Entry.fill_token_time_pattern), 0)
+elseif value == "" and ARGV.if_version == "0" then
+  -- Clients send this after a refused fill, to free its waiters. It must not end the refresh that superseded that fill.
+  local token = Entry.fill_token(Entry.read_head(entry))
+  if token and string.find(token, Entry.refresh_token_pattern) then
+    return { FILL_SUPERSEDED }
+  end
 end
 if CounterLoss.is_lost(counter, ARGV.fence) then
   return { FENCE_MISSING }
@@ -69,11 +78,23 @@ if ARGV.skip == "1" then
   return { OK, CacheReply.skipped }
 end
 local ttl_ms, stale_ms = tonumber(ARGV.ttl_ms), tonumber(ARGV.stale_ms)
-local version, numeral = Entry.next_version(KEYS.versions)
-local fresh_until = 0
-if stale_ms > 0 then
-  fresh_until = Clock.now_ms() + ttl_ms
+local fresh_until = stale_ms > 0 and Clock.now_ms() + ttl_ms or 0
+local kept_ms = ttl_ms == 0 and Entry.no_expiry or ttl_ms + stale_ms
+if ARGV.keep_ttl == "1" then
+  local old_version, old_fresh_until = Entry.parse_head(Entry.read_head(entry))
+  local is_stale = old_fresh_until and old_fresh_until <= Clock.now_ms()
+  if old_version and not is_stale then
+    local left_ms = redis.call("PTTL", entry)
+    fresh_until = old_fresh_until or 0
+    kept_ms = left_ms < 0 and Entry.no_expiry or math.max(left_ms, 1)
+  elseif ttl_ms == 0 then
+    return { KEY_ABSENT }
+  end
 end
+if ARGV.if_version ~= "" then
+  delta_ms = 0
+end
+local version, numeral = Entry.next_version(KEYS.versions)
 -- The head is the version, and marks if the entry needs any (see cache/lib/entry).
 local head, evictable_mark = numeral, ARGV.evictable == "1" and Entry.evictable_mark or ""
 if value == "" then
@@ -83,7 +104,6 @@ elseif fresh_until > 0 or delta_ms > 0 then
 elseif evictable_mark ~= "" then
   head = numeral .. Entry.empty_marks
 end
-local kept_ms = ttl_ms == 0 and Entry.no_expiry or ttl_ms + stale_ms
 KeyIndex.keep_name(counter, KEYS.names, entry)
 Entry.write(entry, numeral, head .. evictable_mark .. Entry.value_prefix .. value, kept_ms, ARGV.channel)
 if evictable_mark ~= "" then

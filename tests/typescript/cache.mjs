@@ -202,6 +202,99 @@ test("getOrPut warns of a function that outlasts computeMs, but not of an invali
   assert.match(log.warnings.join(), /^slow is not cached.*Raise computeMs/);
 });
 
+test("callers of getOrPut compute in parallel after two refused fills", { timeout: HANG_MS / 2 }, async (t) => {
+  shorten(t, "cache/filling", "UNSTORED_MS", HANG_MS);
+  const { sp } = client(t);
+  const reads = t.mock.method(sp.cacheContext.reader, "read").mock;
+  let started = 0;
+  const compute = async () => {
+    const number = ++started;
+    await until(() => reads.callCount() === 2 * 6 - 1 && (number <= 2 || started === 6));
+    if (number <= 2) await sp.cache.invalidate("removed twice");
+    return number;
+  };
+  const results = await Promise.all(
+    range(6).map(() => sp.cache.getOrPut("removed twice", { computeMs: HANG_MS }, compute)),
+  );
+  assert.deepEqual([results.sort(), await sp.cache.get("removed twice")], [[1, 2, 3, 4, 5, 6], undefined]);
+});
+
+test("a put with keepTtl keeps the expiry, also among concurrent plain puts", async (t) => {
+  const { sp } = client(t);
+  const keys = range(8).map((n) => `keep ttl/${n}`);
+  await assert.rejects(sp.cache.put(keys[0], 1, { keepTtl: true }), { code: "key_absent" });
+  await assert.rejects(sp.cache.put(keys[0], 1, { keepTtl: true, evictable: true }), /keep_ttl/);
+  for (const key of keys) await sp.cache.put(key, 1, { keepTtl: true, ttlMs: 600_000 });
+  await assert.rejects(sp.cache.put(keys[0], 2, { keepTtl: true, ifVersion: 0 }), { code: "version_mismatch" });
+  await Promise.all(keys.map((key, n) => sp.cache.put(key, 2, { keepTtl: n % 2 === 1 })));
+  for (const [n, key] of keys.entries()) {
+    const { left_ms } = await sp.call("/cache/touch", { key, ttl_ms: 1 });
+    assert.deepEqual([await sp.cache.get(key), left_ms !== null], [2, n % 2 === 1]);
+  }
+});
+
+test("a refresh replaces a value, which readers keep meanwhile", async (t) => {
+  const { cache } = client(t, { localCache: 10 }).sp;
+  const read = () => cache.getOrPut("refreshed", {}, assert.fail);
+  const refresh = (compute) => cache.getOrPut("refreshed", { refresh: true, tags: ["refreshed"] }, compute);
+  assert.deepEqual([await refresh(() => 1), await read()], [1, 1]);
+  assert.deepEqual([await refresh(async () => (await read()) + 1), await read()], [2, 2]);
+  assert.equal(await cache.invalidate({ tag: "refreshed" }), 1);
+});
+
+test("a refresh that fails or has nothing to store keeps the value, and throws its error", async (t) => {
+  const { sp } = client(t);
+  const refresh = (compute, ttlMs) => sp.cache.getOrPut("kept", { refresh: true, ttlMs, computeMs: HANG_MS }, compute);
+  const fail = () => JSON.parse("");
+  await assert.rejects(refresh(fail), SyntaxError);
+  assert.ok(
+    (await sp.call("/cache/get", { key: "kept", fill_ms: 50, wait_ms: 0 })).fill_token,
+    "the lease is released",
+  );
+  await sp.cache.put("kept", 1);
+  await assert.rejects(
+    refresh(() => 2, fail),
+    SyntaxError,
+  );
+  await assert.rejects(
+    refresh(() => "x".repeat(2 ** 20)),
+    { code: "payload_too_large" },
+  );
+  assert.deepEqual(
+    [
+      await refresh(() => undefined),
+      await refresh(
+        () => 2,
+        () => 0,
+      ),
+    ],
+    [undefined, 2],
+  );
+  assert.equal(await sp.cache.get("kept", { strong: true }), 1);
+});
+
+test("a write, a removal or a later refresh supersedes a refresh, and a refresh supersedes a fill", async (t) => {
+  const { cache } = client(t).sp;
+  const refresh = (compute) => cache.getOrPut("superseded", { refresh: true, tags: ["superseded"] }, compute);
+  const during = async (call, change) => [
+    await call(async () => (await change()) && "own"),
+    await cache.get("superseded", { strong: true }),
+  ];
+  assert.deepEqual(await during(refresh, () => cache.put("superseded", 1)), ["own", 1]);
+  assert.deepEqual(await during(refresh, () => refresh(() => 2)), ["own", 2]);
+  assert.deepEqual(await during(refresh, () => cache.invalidate({ tag: "superseded" })), ["own", undefined]);
+  const fill = (compute) => cache.getOrPut("superseded", {}, compute);
+  assert.deepEqual(await during(fill, () => refresh(() => 3)), ["own", 3]);
+});
+
+for (const code of ["field_unknown", "script_absent"]) {
+  test(`keepTtl and refresh name the release that they need after ${code}`, async (t) => {
+    const { cache } = await mocked(t, () => refusal(422, code));
+    await assert.rejects(cache.put("a", 1, { keepTtl: true }), /keepTtl needs release 0.14.0/);
+    await assert.rejects(cache.getOrPut("a", { refresh: true }, assert.fail), /refresh needs release 0.14.0/);
+  });
+}
+
 for (const via of ["sockets", "node:https"]) {
   test(`the certificate authority is parsed once for all connections through ${via}`, async (t) => {
     if (via === "node:https") t.mock.method(https, "request");

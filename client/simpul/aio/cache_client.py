@@ -98,6 +98,7 @@ class AsyncCacheClient(AsyncBaseClient):
         tags: Sequence[str] = (),
         if_version: int | None = None,
         evictable: bool = False,
+        keep_ttl: bool = False,
     ) -> int:
         """Store a value for `ttl` seconds, or without an expiry; returns its version.
 
@@ -105,13 +106,17 @@ class AsyncCacheClient(AsyncBaseClient):
         remove all values with one of the `tags`. Raises VersionMismatch if the key has another version.
 
         Every put replaces the expiry and the tags, also with `if_version`: without a `ttl`, the value is permanent.
+        With `keep_ttl`, the expiry stays. A key without a fresh value then gets `ttl`, or else raises KeyAbsent.
 
         An `evictable` value can be computed again, and needs a `ttl`. When Redis runs short of memory, such values are
         evicted, least recently used first. If there is no room at all, the old value is removed, and this returns 0.
         """
-        require_ttl(ttl, evictable=evictable)
         request = cache_calls.put_request(key, value, ttl=ttl, tags=tags, if_version=if_version)
-        reply = await self._run(self._cache_writer.write(request, evictable=evictable))
+        if keep_ttl:
+            reply = await self._run(self._cache_writer.write_keeping_ttl(request, evictable=evictable))
+        else:
+            require_ttl(ttl, evictable=evictable)
+            reply = await self._run(self._cache_writer.write(request, evictable=evictable))
         return cache_calls.version_of(reply.body)
 
     async def put_many(
@@ -140,6 +145,7 @@ class AsyncCacheClient(AsyncBaseClient):
         type: _Type[Data] = None,
         strong: bool = False,
         evictable: bool = False,
+        refresh: bool = False,
     ) -> Data | Any: ...
     @overload
     async def get_or_put(
@@ -152,6 +158,7 @@ class AsyncCacheClient(AsyncBaseClient):
         type: Any = None,
         strong: bool = False,
         evictable: bool = False,
+        refresh: bool = False,
     ) -> Any: ...
     async def get_or_put(
         self,
@@ -163,28 +170,51 @@ class AsyncCacheClient(AsyncBaseClient):
         type: Any = None,
         strong: bool = False,
         evictable: bool = False,
+        refresh: bool = False,
     ) -> Any:
         """The value of `key`. If there is none, one caller in the cluster stores the result of `make()` for `ttl`
         seconds. The others wait for up to `compute` seconds (at most 60), and then call `make` themselves.
 
-        Unlike `cached`, it never replaces a value, and raises the errors of the cache. `evictable` is as for `put`.
-        `ttl` may be a function of the value, as for `cached`.
+        Unlike `cached`, it never renews a value early, and raises the errors of the cache. `evictable` is as for
+        `put`. `ttl` may be a function of the value, as for `cached`.
+
+        If the key is removed while `make` runs, a result that takes less than `compute` is returned but not stored.
+        With `refresh`, it calls `make` even if there is a value, and replaces that value.
         """
         require_ttl(ttl, evictable=evictable)
-        lookup = filling.value_or_lease(self._cache_reader, key, to_seconds(compute), strong=strong)
+        return await self._get_or_put(
+            key, make, ttl=ttl, compute=compute, kind=type, strong=strong, evictable=evictable, refresh=refresh
+        )
+
+    async def _get_or_put(
+        self,
+        key: str,
+        make: Callable[[], Awaitable[Any]],
+        *,
+        ttl: Seconds | Callable[[Any], Seconds] | None,
+        compute: Seconds,
+        kind: Any,
+        strong: bool,
+        evictable: bool | Callable[[Any], bool],
+        refresh: bool = False,
+        is_constant: bool = False,
+    ) -> Any:
+        """For Django's backend, `evictable` may be a function of the value, and `make` may return a constant."""
+        compute_s = to_seconds(compute)
+        lookup = filling.value_or_lease(self._cache_reader, key, compute_s, strong=strong, refresh=refresh)
         read, has_waited = await self._run(lookup)
-        if read.found:
-            return decode(read.value, type)
+        if read.found and not refresh:
+            return decode(read.value, kind)
+        fill = filling.Fill(self._cache_writer, key, read, compute_s, has_waited=has_waited, is_refresh=refresh)
         try:
             value = await make()
             if callable(ttl):
-                ttl = filling.ttl_of(key, value, ttl)
+                ttl = fill.ttl_of(value, ttl)
                 if ttl <= 0:
-                    await self._run(filling.leave_unstored(self._cache_writer, key, read, has_waited=has_waited))
+                    await self._run(fill.leave_unstored())
                     return value
-            storing = filling.put_unless_there(
-                self._cache_writer, key, value, ttl, type, evictable=evictable, make=make
-            )
+            is_evictable = evictable(value) if callable(evictable) else evictable
+            storing = fill.store(value, ttl, kind, evictable=is_evictable, make=make, is_constant=is_constant)
             return await self._run(storing)
         except (Exception, asyncio.CancelledError):
             with shielded():
@@ -326,6 +356,7 @@ class AsyncCacheClient(AsyncBaseClient):
 
         `await price.invalidate("b-7")` removes the result for these arguments, and `await sp.invalidate(tag=...)` all
         values with one of the `tags`. These may have fields, too: with `tags=["sku:{sku}"]`, name the tag "sku:b-7".
+        `await price.refresh("b-7")` computes, stores and returns a new result, while other callers get the old one.
 
         Values are stored as JSON. A value from the cache is converted to the function's annotated return type. Without
         an annotation, a date comes back as a string, and a tuple as a list; one warning says so. A result that would

@@ -60,6 +60,30 @@ class AsyncCached(Generic[Arguments, Result]):
             raise
         return value
 
+    async def refresh(self, /, *args: Arguments.args, **kwargs: Arguments.kwargs) -> Result:
+        """Compute a new result for these arguments, store it and return it. Other callers get the old one meanwhile.
+
+        Errors, also those of the cache, are raised and keep the old result. The new one is not stored if the key is
+        written, removed or refreshed again in the meantime.
+        """
+        all_args = (*self._own_object, *args)
+        if not self._own_object and self._owner is not None:
+            all_args = self._rules.arguments_to_refresh(self._owner, args, kwargs)
+        given = all_args[len(self._own_object) :]
+        key = self._rules.key(all_args, kwargs)
+        if key is None:
+            return await self._function(*given, **kwargs)
+        tags = self._rules.tags(all_args, kwargs)
+        found = await self._client._run(self._rules.begin_refresh(key))
+        try:
+            value = await self._function(*given, **kwargs)
+            await self._client._run(self._rules.finish_refresh(key, value, found, tags))
+        except (Exception, asyncio.CancelledError):
+            with shielded():
+                await self._client._run(self._rules.finish(key, self._rules.release_lease(key, found), found))
+            raise
+        return value
+
     async def invalidate(self, /, *args: Arguments.args, **kwargs: Arguments.kwargs) -> int:
         """Remove the cached result for these arguments, so that the next call computes it. Returns how many results
         were removed.

@@ -23,6 +23,7 @@ from simpul.api_types import (
     PutRequest,
     TouchRequest,
 )
+from simpul.cache.old_nodes import needing
 from simpul.common.name_template import fitted
 from simpul.common.payload import Data, decode, encode
 from simpul.common.require_list import require_list
@@ -53,6 +54,8 @@ class Read(msgspec.Struct):
     """Set if this caller should compute the value."""
     filling_ms: int | None = None
     """Set if another caller is computing the value now."""
+    absent: bool = False
+    """Whether a put has recorded that there is no value."""
     fresh_ms: int = 0
     """For how long the local cache may serve the value."""
     sent_at: float = 0.0
@@ -83,6 +86,15 @@ def latest(key: str, kind: Any = None) -> Flow[Entry | None]:
     """A strong read."""
     reply = yield call(GetRequest(key=key, consistency="strong"))
     return msgspec.json.decode(reply.body, type=Read).entry(kind)
+
+
+def take_over_lease(key: str, seconds: float) -> Flow[Read]:
+    """A strong read that always gets the fill lease, for a refresh. It supersedes the lease of an earlier caller."""
+    with needing("refresh", "0.14.0"):
+        reply = yield call(GetRequest(key=key, fill_ms=to_ms(seconds), refresh=True))
+    read = msgspec.json.decode(reply.body, type=Read)
+    read.sent_at = reply.sent_at
+    return read
 
 
 def put(key: str, value: Any, *, ttl: Seconds | None = None) -> Call:
@@ -152,6 +164,11 @@ def remove_version(key: str, version: int) -> Call:
 def put_absence(key: str, ttl: Seconds, fill_token: str) -> PutRequest:
     """Store that there is no value, so that nobody waits for one. For a caller that holds the fill lease."""
     return PutRequest(key=key, negative_ttl_ms=to_ms(ttl), fill_token=fill_token, request_id=new_request_id())
+
+
+def put_absence_unless_there(key: str, ttl: Seconds) -> PutRequest:
+    """The same for a caller that has lost its lease. It is refused if the key has a value or is being refreshed."""
+    return PutRequest(key=key, negative_ttl_ms=to_ms(ttl), if_version=0, request_id=new_request_id())
 
 
 def release_lease(key: str, fill_token: str) -> Call:

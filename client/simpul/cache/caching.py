@@ -75,6 +75,8 @@ class Found:
     """Version of a value that does not fit the function's return type, for example because that type was changed."""
     has_waited: bool = False
     """Whether this caller has waited for another one."""
+    is_refresh: bool = False
+    """Whether the program has asked for a new value. Then requests are retried, and errors are raised."""
 
     @property
     def is_usable_as_is(self) -> bool:
@@ -128,6 +130,16 @@ class CachedFunction:
             raise errors[0]
         return sorted(filter(None, keys))
 
+    def arguments_to_refresh(self, owner: type, args: tuple[Any, ...], kwargs: dict[str, Any]) -> tuple[Any, ...]:
+        """The arguments of a class method of `owner`, with the class that they may lack."""
+        calls = possible_arguments(owner, signature_of(self._function), args, kwargs)
+        if len(calls) > 1 and len(self.keys_to_invalidate(owner, args, kwargs)) > 1:
+            raise TypeError(
+                f"{self._label}.refresh() cannot tell through which class it was called, and each has its own result. "
+                "Pass the class as the first argument"
+            )
+        return calls[0]
+
     def tags(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> list[str]:
         return [tag.fill(args, kwargs) for tag in self._tags]
 
@@ -154,6 +166,20 @@ class CachedFunction:
             return Found()
         return found
 
+    def begin_refresh(self, key: str) -> Flow[Found]:
+        """Gets the lease, whatever the key has. Unlike `lookup`, this raises the errors of the cache."""
+        lease_s = self._lease_s
+        read = yield from cache_calls.take_over_lease(key, lease_s)
+        return Found(fill_token=read.fill_token, read_at=read.sent_at, lease_s=lease_s, is_refresh=True)
+
+    def finish_refresh(self, key: str, value: Any, found: Found, tags: Sequence[str]) -> Flow[None]:
+        """Stores the result. Unlike `finish`, this raises the errors of the cache."""
+        try:
+            if storing := self.store(key, value, found, tags):
+                yield from storing
+        except FillSuperseded:
+            self._adjust_lease(key, steady_s() - found.read_at, found)
+
     def _read(self, key: str, *, strong: bool = False, waits: bool = False) -> Flow[Found]:
         """`waits`: another caller is computing the value. Only then may the response take longer than usual; otherwise
         a slow response means that the node hangs."""
@@ -177,7 +203,7 @@ class CachedFunction:
         """Without a lease, nothing is stored: the key or a tag may have been invalidated during the computation."""
         if found.fill_token is None:
             return None
-        ttl_s = self._ttl_of(value)
+        ttl_s = self._ttl_of(value, found)
         if ttl_s is None or ttl_s <= 0:
             if ttl_s is not None and found.entry is not None and self._caching.stale:
                 self._warn_of_kept_value()
@@ -192,9 +218,9 @@ class CachedFunction:
             return self._skip(key, found.fill_token, min(ttl_s, found.lease_s), problem)
         if not self._has_warned:
             self._has_warned = warn_of_change(self._label, value, raw, self._kind or object)
-        return self._write(request)
+        return self._write(request, is_optional=not found.is_refresh)
 
-    def _ttl_of(self, value: Any) -> float | None:
+    def _ttl_of(self, value: Any, found: Found) -> float | None:
         """For how many seconds to store a result; None if the program's function for that fails."""
         ttl = self._caching.ttl
         if not callable(ttl):
@@ -202,6 +228,8 @@ class CachedFunction:
         try:
             return to_ms(ttl(value)) / 1000
         except Exception:
+            if found.is_refresh:
+                raise
             if not self._has_warned_of_ttl:
                 self._has_warned_of_ttl = True
                 text = "%s(): the result is not cached: its `ttl` function failed. This is logged once."
@@ -229,8 +257,8 @@ class CachedFunction:
             _log.warning("%s(): the result is not cached: %s. This is logged once.", self._label, reason)
         return self._write(cache_calls.put_absence(key, seconds, fill_token))
 
-    def _write(self, request: PutRequest) -> Flow[Reply]:
-        return self._writer.write(request, evictable=True, is_optional=True, lane="fills")
+    def _write(self, request: PutRequest, *, is_optional: bool = True) -> Flow[Reply]:
+        return self._writer.write(request, evictable=True, is_optional=is_optional, lane="fills")
 
     def release_lease(self, key: str, found: Found) -> Flow[Reply] | None:
         """Let another caller compute the value after the function has failed. One of the callers that wait for the

@@ -8,19 +8,21 @@ from typing import Any, cast
 
 import msgspec
 
-from simpul.api_types import FILL_S_MAX
+from simpul.api_types import FILL_S_MAX, PutRequest
 from simpul.cache import cache_calls
 from simpul.cache.cache_calls import Read
 from simpul.cache.reader import CacheReader
 from simpul.cache.writer import CacheWriter
+from simpul.common.clock import steady_s
 from simpul.common.function_checks import innermost
 from simpul.common.payload import decode
 from simpul.common.seconds import Seconds, require_seconds, to_ms
 from simpul.common.value_changes import first_change
 from simpul.common.warn_once import has_warned, warn_once
 from simpul.error import SimpulError
-from simpul.errors import VersionMismatch
+from simpul.errors import FillSuperseded, VersionMismatch
 from simpul.transport.call import Flow, Reply
+from simpul.transport.request_id import new_request_id
 
 UNSTORED_S = 1.0
 """For how long callers compute a value in parallel after two results in a row were not to be stored."""
@@ -34,12 +36,16 @@ def require_compute(seconds: float) -> None:
         raise ValueError(f"compute: {seconds:g} is not above 0 and up to {FILL_S_MAX:g} seconds")
 
 
-def value_or_lease(reader: CacheReader, key: str, compute_s: float, *, strong: bool) -> Flow[tuple[Read, bool]]:
+def value_or_lease(
+    reader: CacheReader, key: str, compute_s: float, *, strong: bool, refresh: bool
+) -> Flow[tuple[Read, bool]]:
     """Also returns whether this caller has waited for another one.
 
     Only the second read waits, so that a slow response to the first one means that the node hangs.
     """
     require_compute(compute_s)
+    if refresh:
+        return (yield from cache_calls.take_over_lease(key, compute_s)), False
     read = yield from reader.read(key, strong=strong, fill=compute_s)
     has_waited = read.filling_ms is not None
     if has_waited:
@@ -49,20 +55,95 @@ def value_or_lease(reader: CacheReader, key: str, compute_s: float, *, strong: b
     return read, has_waited
 
 
-def ttl_of(key: str, value: Any, function: Callable[[Any], Seconds]) -> float:
-    """For how many seconds to store a value; 0 if the program's function for that fails."""
-    try:
-        return to_ms(function(value)) / 1000
-    except Exception as error:
-        warn_once(_source_of(function) or type(function).__qualname__, _TTL_FAILED, key, error)
-        return 0
+class Fill:
+    """Stores the value that one caller computes. Create it when the read has returned, because its lease runs."""
 
+    def __init__(
+        self, writer: CacheWriter, key: str, read: Read, compute_s: float, *, has_waited: bool, is_refresh: bool
+    ) -> None:
+        self._writer = writer
+        self._key = key
+        self._read = read
+        self._has_waited = has_waited
+        self._is_refresh = is_refresh
+        self._lease_ends_at = steady_s() + compute_s
+        """The lease has certainly expired by then. The read may have waited, so its start would be too early."""
 
-def leave_unstored(writer: CacheWriter, key: str, read: Read, *, has_waited: bool) -> Flow[None]:
-    """Ends this caller's lease, if it has one. If that fails, the lease expires."""
-    if read.fill_token is not None:
-        with suppress(SimpulError):
-            yield from free_waiters(writer, key, read.fill_token, has_waited=has_waited)
+    def ttl_of(self, value: Any, function: Callable[[Any], Seconds]) -> float:
+        """For how many seconds to store a value. If the program's function for that fails, this is 0, but a refresh
+        raises the error."""
+        try:
+            return to_ms(function(value)) / 1000
+        except Exception as error:
+            if self._is_refresh:
+                raise
+            warn_once(_source_of(function) or type(function).__qualname__, _TTL_FAILED, self._key, error)
+            return 0
+
+    def leave_unstored(self) -> Flow[None]:
+        """Ends this caller's lease, if it has one. If that fails, the lease expires."""
+        if self._read.fill_token is not None:
+            with suppress(SimpulError):
+                yield from free_waiters(self._writer, self._key, self._read.fill_token, has_waited=self._has_waited)
+
+    def store(
+        self, value: Any, ttl: Seconds | None, kind: Any, *, evictable: bool, make: object, is_constant: bool
+    ) -> Flow[Any]:
+        """Returns the caller's result: its own value, or that of a write that came before a fill.
+
+        `is_constant`: the value was known before the read, so no removal since then can have outdated it.
+        """
+        request = cache_calls.put_request(self._key, value, ttl=ttl, if_version=0)
+        _warn_of_change(self._key, value, cast(msgspec.Raw, request.value), kind, make)
+        try:
+            if is_constant:
+                yield from self._writer.write(request, evictable=evictable, lane="fills")
+            else:
+                yield from self._put_unless_removed(request, evictable=evictable)
+        except VersionMismatch:
+            if not self._is_refresh and (entry := (yield from cache_calls.latest(self._key, kind))):
+                return entry.value
+        return value
+
+    def _put_unless_removed(self, request: PutRequest, *, evictable: bool) -> Flow[None]:
+        """Only a running lease shows a removal. So a slower value, or one without a lease, is stored unless the key has
+        a value. Raises VersionMismatch if it has."""
+        if self._read.fill_token is not None:
+            is_in_time = steady_s() < self._lease_ends_at
+            try:
+                yield from self._put_with_lease(request, evictable=evictable)
+            except FillSuperseded:
+                if is_in_time:
+                    yield from self._free_waiters_after_refusal()
+                    return
+            else:
+                return
+        elif self._read.absent:
+            return
+        yield from self._writer.write(request, evictable=evictable, lane="fills")
+
+    def _put_with_lease(self, request: PutRequest, *, evictable: bool) -> Flow[None]:
+        """The put always names a version. Then nodes offer no early refresh of the value, so its hits write nothing."""
+
+        def put(if_version: int) -> Flow[Reply]:
+            leased = msgspec.structs.replace(
+                request, if_version=if_version, fill_token=self._read.fill_token, request_id=new_request_id()
+            )
+            return self._writer.write(leased, evictable=evictable, lane="fills")
+
+        try:
+            yield from put(self._read.version)
+        except VersionMismatch as error:
+            if error.fields.get("version") != 0:
+                raise
+            yield from put(0)  # the value that a refresh replaces is gone; the lease remains if it has merely expired
+
+    def _free_waiters_after_refusal(self) -> Flow[None]:
+        """A removal lets only one waiter go on. After two fills in a row without a value, all compute in parallel."""
+        if self._has_waited:
+            absence = cache_calls.put_absence_unless_there(self._key, UNSTORED_S)
+            with suppress(SimpulError):
+                yield from self._writer.write(absence, evictable=True, is_optional=True, lane="fills")
 
 
 def free_waiters(writer: CacheWriter, key: str, fill_token: str, *, has_waited: bool) -> Flow[Reply]:
@@ -71,20 +152,6 @@ def free_waiters(writer: CacheWriter, key: str, fill_token: str, *, has_waited: 
         absence = cache_calls.put_absence(key, UNSTORED_S, fill_token)
         return (yield from writer.write(absence, evictable=True, is_optional=True, lane="fills"))
     return (yield cache_calls.release_lease(key, fill_token).as_optional())
-
-
-def put_unless_there(
-    writer: CacheWriter, key: str, value: Any, ttl: Seconds | None, kind: Any, *, evictable: bool, make: object
-) -> Flow[Any]:
-    """Returns the value that won. The put does not name the lease, so a value that took longer is stored, too."""
-    request = cache_calls.put_request(key, value, ttl=ttl, if_version=0)
-    _warn_of_change(key, value, cast(msgspec.Raw, request.value), kind, make)
-    try:
-        yield from writer.write(request, evictable=evictable, lane="fills")
-    except VersionMismatch:
-        if entry := (yield from cache_calls.latest(key, kind)):
-            return entry.value
-    return value
 
 
 def _warn_of_change(key: str, value: Any, raw: msgspec.Raw, kind: Any, make: object) -> None:

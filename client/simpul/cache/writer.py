@@ -11,6 +11,7 @@ import msgspec
 from simpul.api_types import PutManyRequest, PutRequest
 from simpul.cache import cache_calls
 from simpul.cache.local_cache import LocalCache
+from simpul.cache.old_nodes import needing
 from simpul.common.clock import steady_s
 from simpul.common.seconds import Seconds
 from simpul.errors import FieldUnknown
@@ -56,6 +57,12 @@ class CacheWriter:
     ) -> Flow[Reply]:
         flow = self._put(request, evictable=evictable, is_optional=is_optional, lane=lane)
         return self._dropping_copies(request, flow) if self._local.entries_max else flow
+
+    def write_keeping_ttl(self, request: PutRequest, *, evictable: bool) -> Flow[Reply]:
+        """Never shares a request. The node refuses it if it is `evictable`."""
+        keeping = msgspec.structs.replace(request, keep_ttl=True, evictable=evictable or None)
+        with needing("keep_ttl", "0.14.0"):
+            return (yield from self.change(request.key, call(keeping)))
 
     def _dropping_copies(self, request: PutRequest | PutManyRequest, flow: Flow[Reply]) -> Flow[Reply]:
         keys = (request.key,) if isinstance(request, PutRequest) else (item.key for item in request.items)

@@ -28,6 +28,8 @@ Entry.absent_head_format = "0~%.0f.%.0f..0.%s"
 -- The token of a fill lease has the time of its grant, the version of the last write before that, and a random text.
 Entry.fill_token_format = "%.0f-%s-%s"
 Entry.fill_token_time_pattern, Entry.fill_token_version_pattern = "^%d+", "^%d+%-(%d+)%-"
+-- The token of a refresh ends with this suffix.
+Entry.refresh_suffix, Entry.refresh_token_pattern = "-r", "%-r$"
 
 -- What PTTL returns for a key that does not exist.
 local ttl_of_missing_key = -2

@@ -153,6 +153,15 @@ class Filler:
             if not self._parked.get(key):
                 self._cancel_lease_timer(key)
 
+    async def take_over(self, partition: Partition, key: bytes, fill_ms: int) -> FoundValue | MissingValue:
+        """Grant the lease for a refresh, with the key's fresh value if it has one. Raises store errors."""
+        reply, entry = await self._reader.read_or_fill(partition, key, fill_ms=fill_ms, is_early=True, is_refresh=True)
+        self.granted += 1
+        self._key_names.wrote(partition.number, reply.counter)
+        response = MissingValue() if entry is None else response_of(entry, "redis")
+        response.fill_token = reply.token
+        return response
+
     def _cancel_lease_timer(self, key: bytes) -> None:
         if timer := self._lease_timers.pop(key, None):
             timer.cancel()

@@ -20,6 +20,7 @@ from simpul_server.error_registry import (
     FieldInvalid,
     FieldMissing,
     FillSuperseded,
+    KeyAbsent,
     PayloadTooLarge,
     RequestIdReused,
     StoreNearlyFull,
@@ -57,6 +58,8 @@ class PutRequest(msgspec.Struct, forbid_unknown_fields=True):
     evictable: bool | UnsetType = UNSET
     """The value can be computed again: it may be evicted, or not stored at all, when memory is short. Needs a
     lifetime."""
+    keep_ttl: bool | UnsetType = UNSET
+    """Keeps the expiry of the key's value. A key without a fresh value gets `ttl_ms`, and is refused without it."""
 
 
 class PutDone(msgspec.Struct, kw_only=True):
@@ -77,7 +80,7 @@ _JSON_NULL = Raw(b"null")
     name="putValue",
     memory=NEW_WORK.unless("`evictable`", CACHE, lambda request: request.evictable is True),
     needs=(Need("cache:write", "key"), Need("cache:write", "tags")),
-    errors=(PayloadTooLarge, StoreNearlyFull, VersionMismatch, FillSuperseded),
+    errors=(PayloadTooLarge, StoreNearlyFull, VersionMismatch, FillSuperseded, KeyAbsent),
     refusal={"ok": False},
     payload_field="value",
     takes_condition=True,
@@ -98,7 +101,7 @@ async def put(caches: CacheContext, request: PutRequest) -> PutDone:
         "ttl_ms": ttl_ms,
         "if_version": b"" if request.if_version is None else request.if_version,
     }
-    needs_more = is_evictable or not value or request.tags or request.stale_ms or request.fill_token
+    needs_more = is_evictable or not value or request.tags or request.stale_ms or request.fill_token or request.keep_ttl
     if caches.filler.parked and caches.scripts.takes_calls(partition):
         caches.filler.watches.wake_early(entry_key)
     reply = None
@@ -107,6 +110,7 @@ async def put(caches: CacheContext, request: PutRequest) -> PutDone:
     if reply is None or (reply.is_ok and not reply.version):
         given["stale_ms"] = request.stale_ms or 0
         given["fill_token"] = request.fill_token or b""
+        given["keep_ttl"] = int(request.keep_ttl is True)
         given["name"] = key if request.tags else b""
         given["keys"] = tag_keys(partition, request.tags)
         if request.tags:
@@ -127,6 +131,8 @@ async def put(caches: CacheContext, request: PutRequest) -> PutDone:
         raise VersionMismatch(key=request.key, version=reply.version, if_version=request.if_version)
     if reply.code == "fill_superseded":
         raise FillSuperseded(key=request.key)
+    if reply.code == "key_absent":
+        raise KeyAbsent(key=request.key)
     raise RequestIdReused(request_id=request.request_id)
 
 
@@ -138,6 +144,10 @@ def _call(
 
 def _value_of(request: PutRequest) -> tuple[bytes, int]:
     """The bytes to store and their lifetime in milliseconds, where 0 means no end."""
+    if request.keep_ttl is True:
+        for field in ("evictable", "stale_ms", "fill_token", "negative_ttl_ms"):
+            if getattr(request, field):
+                raise FieldInvalid(field=field, reason="cannot be combined with keep_ttl")
     if request.negative_ttl_ms is not UNSET:
         for field in ("value", "ttl_ms", "stale_ms", "tags"):
             if getattr(request, field) not in (UNSET, None, [], _JSON_NULL):

@@ -19,7 +19,7 @@ from simpul.django.checks import check_settings
 from simpul.django.connection import options_of
 
 from tests.django.in_process import django_settings
-from tests.harness.support import DEADLINE_S
+from tests.harness.support import DEADLINE_S, NodeProcess
 
 
 @pytest.fixture
@@ -175,3 +175,30 @@ def test_reverse_key_function_is_imported_only_when_keys_are_listed(
     cache.set("a", 1)
     monkeypatch.setattr(os, "defined_later", str.upper, raising=False)
     assert cache.keys("*") == [f"{prefix.upper()}:1:A"]
+
+
+@pytest.mark.filterwarnings("ignore::django.core.cache.CacheKeyWarning")
+@pytest.mark.parametrize("value", [1, "text"])
+@pytest.mark.parametrize("key", ["row", "row" * 200], ids=["plain", "hashed"])
+def test_get_or_set_stores_nothing_after_a_removal(caches: list[SimpulCache], key: str, value: Any) -> None:
+    reader, writer, _ = caches
+    for remove in (lambda: writer.delete(key), writer.clear, lambda: writer.delete_pattern("r*w")):
+        assert reader.get_or_set(key, lambda remove=remove: (remove(), value)[1]) == value
+        assert writer.get(key) is None
+    assert (reader.get_or_set(key, lambda: value), writer.get(key)) == (value, value)
+
+
+@pytest.mark.filterwarnings("ignore::django.core.cache.CacheKeyWarning")
+def test_computed_counter_with_a_hashed_key_survives_another_pattern(caches: list[SimpulCache]) -> None:
+    cache, key = caches[0], "visits" * 100
+    cache.get_or_set(key, lambda: 1)
+    cache.delete_pattern("p*s")
+    assert cache.incr(key) == 2
+
+
+def test_get_or_set_stores_a_constant_while_computed_values_are_not_stored(
+    caches: list[SimpulCache], nodes: list[NodeProcess]
+) -> None:
+    cache = caches[0]
+    nodes[0].ok("/cache/put", key=cache._name("visits", None), negative_ttl_ms=600_000)
+    assert (cache.get_or_set("visits", lambda: 5), cache.get_or_set("visits", 0), cache.incr("visits")) == (5, 0, 1)

@@ -103,6 +103,10 @@ def test_client_gets_one_warning_and_no_error_when_other_data_leaves_no_room(
         assert client.cached("k", ttl=60)(lambda: 4)() == 4
         assert client.get("k", strong=True) is None
         assert "fill_token" not in node.ok("/cache/get", key="k", fill_ms=60_000), "callers would take turns"
+        assert (
+            node.post("/cache/get", {"key": "k", "fill_ms": 60_000, "refresh": True}).json["code"]
+            == "store_nearly_full"
+        )
         with pytest.raises(ValueError, match="needs a ttl"):
             client.put("k", 6, evictable=True)
     (logged,) = [record for record in caplog.records if record.name == "simpul" and record.levelname != "DEBUG"]

@@ -57,3 +57,40 @@ def test_a_value_without_marks_is_served_compared_and_replaced(run: Runner) -> N
     assert run.compare(a=FLOOR + 1).fields[1] == 1
     assert run.get_or_lease("a").fields[1] == b"fresh"
     assert run.put_with_options("a", b"new", if_version=FLOOR + 1, tags=("t",)).code == "ok"
+
+
+def put_keeping_ttl(run: Runner, ttl_ms: int = 0) -> str:
+    return run.put_with_options("a", b"new", ttl_ms, keep_ttl=1).code
+
+
+def test_keep_ttl_keeps_the_lifetime_and_the_stale_period(run: Runner) -> None:
+    run.put_with_options("a", b"old", 60_000, stale_ms=600_000)
+    marks = run.redis.get(run.key("entry", "a")).partition(b"~")[2]
+    assert put_keeping_ttl(run, 5) == "ok"
+    assert run.redis.get(run.key("entry", "a")).partition(b"~")[2] == marks.replace(b"old", b"new")
+    assert 600_000 < run.redis.pttl(run.key("entry", "a")) <= 660_000
+
+
+def test_keep_ttl_keeps_a_value_permanent_and_ends_its_lease_and_evictability(run: Runner) -> None:
+    run.redis.set(run.key("entry", "a"), b"%d~0.7.1-1-a.9.0.e old" % FLOOR)
+    assert put_keeping_ttl(run, 5) == "ok"
+    assert run.redis.get(run.key("entry", "a")) == b"%d new" % (FLOOR + 1)
+    assert run.redis.pttl(run.key("entry", "a")) == -1
+
+
+def test_keep_ttl_counts_a_stale_value_as_missing(run: Runner) -> None:
+    run.redis.set(run.key("entry", "a"), b"%d~1.0..0.0 old" % FLOOR, px=600_000)
+    before = run.snapshot()
+    assert (put_keeping_ttl(run), run.snapshot()) == ("key_absent", before)
+    assert put_keeping_ttl(run, 60_000) == "ok"
+    assert run.get("a") == (FLOOR + 1, b"new")
+    assert 0 < run.redis.pttl(run.key("entry", "a")) <= 60_000
+
+
+def test_only_a_conditional_absence_yields_to_a_refresh(run: Runner) -> None:
+    run.granted_fill("a")
+    assert run.put_with_options("a", b"", 1_000, if_version=0).code == "ok"
+    for value, if_version in ((b"", ""), (b"v", 0)):
+        run.call("cache.get_or_lease", "a", fill_ms=60_000, stale_ms=0, nonce="a1", early=1, refresh=1)
+        assert run.put_with_options("a", b"", 1_000, if_version=0).code == "fill_superseded"
+        assert run.put_with_options("a", value, 1_000, if_version).code == "ok"

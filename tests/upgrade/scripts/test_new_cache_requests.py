@@ -77,3 +77,19 @@ def test_rate_limits_of_0_12_0_work_and_a_correction_names_the_release(tmp_path,
         for verdict in verdicts:
             with pytest.raises(SimpulError, match=r"needs release 0\.13\.0"):
                 sp.correct_rate_limit(verdict.receipt, cost=0)
+
+
+@pytest.mark.parametrize("older", ["node", "scripts"])
+def test_fills_of_0_13_0_see_a_removal_and_keep_ttl_and_refresh_name_the_release(tmp_path, server, older):
+    node = node_with(older, COMMITS["0.13.0"], tmp_path, server)
+    with running([node]), Simpul(node.url) as sp:
+        assert sp.get_or_put("filled", lambda: sp.invalidate("filled")) == 0
+        assert sp.get_or_put("filled", lambda: 1, ttl=600, evictable=True) == 1
+        for call in (
+            lambda: sp.put("filled", 2, keep_ttl=True),
+            lambda: sp.get_or_put("filled", pytest.fail, refresh=True),
+            sp.cached("filled", ttl=600)(lambda: 2).refresh,
+        ):
+            with pytest.raises(SimpulError, match=r"needs release 0\.14\.0.*Upgrade"):
+                call()
+        assert sp.get("filled", strong=True) == 1

@@ -1,5 +1,6 @@
 /** The cache: JSON values by key. */
 
+import { explainOldNodes } from "../common/errors";
 import { hide } from "../common/hide";
 import { newRequestId } from "../common/names";
 import { checkOptions, isCollection, wholeMs } from "../common/options";
@@ -34,6 +35,20 @@ export interface PutOptions {
 export interface GetOrPutOptions extends GetOptions, Omit<PutOptions, "ifVersion"> {
   /** For how long others wait for the value. One that takes longer is not stored. Default: 10 s; at most 60 s. */
   computeMs?: number;
+}
+
+// These options are separate types, so that a program's record over the keys of an exported one still compiles.
+interface KeepTtlOption {
+  /** Keeps the value's expiry. A key without a fresh value gets `ttlMs`; without that, it throws `key_absent`. */
+  keepTtl?: boolean;
+}
+
+interface RefreshOption {
+  /**
+   * Computes a new value even if there is one, which other callers get meanwhile. Errors, also those of the cache, are
+   * thrown and keep the old value. A write, a removal or another refresh in the meantime wins.
+   */
+  refresh?: boolean;
 }
 
 interface OptionsWithTtlFunction<Value> extends Omit<GetOrPutOptions, "ttlMs"> {
@@ -75,14 +90,18 @@ export class Cache {
 
   /**
    * Stores a value and returns its version, or 0 if an evictable value was skipped. Every put replaces the expiry and
-   * the tags, also with `ifVersion`: without `ttlMs`, the value is permanent.
+   * the tags, also with `ifVersion`: without `ttlMs` or `keepTtl`, the value is permanent.
    */
-  async put(key: string, value: unknown, options: PutOptions = {}): Promise<number> {
+  async put(key: string, value: unknown, options: PutOptions & KeepTtlOption = {}): Promise<number> {
     const { writer } = this.context;
-    checkOptions(options, ["ttlMs", "tags", "ifVersion", "evictable"]);
-    checkEvictable(options);
-    const { ttlMs, tags, ifVersion, evictable } = options;
+    checkOptions(options, ["ttlMs", "tags", "ifVersion", "evictable", "keepTtl"]);
+    const { ttlMs, tags, ifVersion, evictable, keepTtl } = options;
     const json = writer.encode(key, value);
+    if (keepTtl) {
+      const storing = writer.put(key, json, options, { if_version: ifVersion, keep_ttl: true });
+      return await storing.catch(explainOldNodes("keepTtl", "0.14.0"));
+    }
+    checkEvictable(options);
     if (tags === undefined && ifVersion === undefined && !evictable) return await writer.putPlain(key, json, ttlMs);
     return await writer.put(key, json, options, { if_version: ifVersion });
   }
@@ -102,14 +121,15 @@ export class Cache {
    */
   async getOrPut<Value>(
     key: string,
-    options: GetOrPutOptions | OptionsWithTtlFunction<Exclude<Awaited<Value>, undefined>>,
+    options: (GetOrPutOptions | OptionsWithTtlFunction<Exclude<Awaited<Value>, undefined>>) & RefreshOption,
     compute: () => Value,
   ): Promise<Awaited<Value>> {
     const { filler, reader } = this.context;
     const ttlOf = typeof options?.ttlMs === "function" ? (options.ttlMs as TtlFunction) : undefined;
-    const fixed = (ttlOf ? { ...options, ttlMs: undefined } : options) as GetOrPutOptions;
-    checkOptions(fixed, ["ttlMs", "tags", "strong", "computeMs", "evictable"]);
+    const fixed = (ttlOf ? { ...options, ttlMs: undefined } : options) as GetOrPutOptions & RefreshOption;
+    checkOptions(fixed, ["ttlMs", "tags", "strong", "computeMs", "evictable", "refresh"]);
     if (!ttlOf) checkEvictable(fixed);
+    if (fixed.refresh) return (await filler.refresh(key, fixed, compute, ttlOf)) as Awaited<Value>;
     const copy = reader.copyOf(key, Boolean(options.strong));
     if (copy) return copy.value as Awaited<Value>;
     return (await filler.getOrPut(key, fixed, compute, ttlOf)) as Awaited<Value>;

@@ -2,11 +2,11 @@
 
 import { leaseNow, now } from "../common/clock";
 import { errorSummary, traceLines } from "../common/error-text";
-import { asSimpulError, type SimpulError } from "../common/errors";
+import { asSimpulError, explainOldNodes, type SimpulError } from "../common/errors";
 import { resultToJson } from "../common/jsonified";
 import { newRequestId } from "../common/names";
 import { wholeMs } from "../common/options";
-import { CLEANUP_TIMEOUT_MS, type Transport } from "../transport/transport";
+import { CLEANUP_TIMEOUT_MS, type SendOptions, type Transport } from "../transport/transport";
 import type { CacheReader } from "./reader";
 import type { CacheWriter, WriteOptions } from "./writer";
 
@@ -78,6 +78,27 @@ export class Filler {
     }
   }
 
+  /** Unlike `getOrPut`, this retries its requests, and throws all errors. */
+  async refresh(key: string, options: FillOptions, compute: () => unknown, ttlOf?: TtlFunction): Promise<unknown> {
+    const request = { key, fill_ms: wholeMs(options.computeMs ?? COMPUTE_MS), refresh: true };
+    const read = await this.reader.read(request, true).catch(explainOldNodes("refresh", "0.14.0"));
+    const lease = { key, token: read.fill_token!, options, grantedAt: leaseNow(), hasWaited: false };
+    let isLeased = true;
+    try {
+      const value = await compute();
+      if (value === undefined) return undefined;
+      const json = resultToJson(value, this.transport.log, "getOrPut", `The value of ${key}`);
+      const ttlMs = ttlOf ? checkedTtlMs(ttlOf(value)) : options.ttlMs;
+      if (ttlMs === undefined || ttlMs > 0) {
+        await this.put({ ...lease, options: { ...options, ttlMs } }, json, { lane: "fills" });
+        isLeased = false;
+      }
+      return JSON.parse(json);
+    } finally {
+      if (isLeased) await this.release(lease);
+    }
+  }
+
   /** Finds neither a value nor a lease if the cache is unavailable. */
   private async lookUp(key: string, options: FillOptions): Promise<Lookup> {
     if (now() < this.bypassUntil) return {};
@@ -100,9 +121,7 @@ export class Filler {
   /** 0 if the program's function fails. */
   private ttlMsOf(key: string, value: unknown, ttlOf: TtlFunction): number {
     try {
-      const ms = ttlOf(value);
-      if (typeof ms === "number" && ms < Infinity) return Math.round(ms);
-      throw new TypeError(`It returned ${String(ms)}, which is not a finite number`);
+      return checkedTtlMs(ttlOf(value));
     } catch (error) {
       this.warn(`${key} is not cached, because its ttlMs function failed: ${errorSummary(error)}`);
       return 0;
@@ -114,16 +133,25 @@ export class Filler {
   }
 
   private async store(lease: Lease, json: string): Promise<void> {
-    const { key, token, options } = lease;
+    const { key, options } = lease;
     try {
-      await this.writer.put(key, json, options, { fill_token: token }, { failFast: true, lane: "fills" });
+      await this.put(lease, json, { failFast: true, lane: "fills" });
     } catch (thrown) {
       const error = asSimpulError(thrown);
-      if (error.code === "fill_superseded") return this.warnIfExpired(lease);
       this.onCacheFailure(key, error);
       // An absence has no tags, so an invalidation by tag would not end a long one.
       if (error.status === 413) await this.storeAbsence(lease, options.tags?.length ? UNSTORED_MS : TOO_LARGE_MS);
       else if (error.code !== "no_answer") await this.abandon(lease);
+    }
+  }
+
+  /** Stores nothing if the lease has ended, which is no error. */
+  private async put(lease: Lease, json: string, sending: SendOptions): Promise<void> {
+    try {
+      await this.writer.put(lease.key, json, lease.options, { fill_token: lease.token }, sending);
+    } catch (error) {
+      if (asSimpulError(error).code !== "fill_superseded") throw error;
+      await this.onSuperseded(lease);
     }
   }
 
@@ -149,13 +177,18 @@ export class Filler {
     }
   }
 
-  private warnIfExpired({ key, grantedAt, options: { computeMs = COMPUTE_MS } }: Lease): void {
+  private async onSuperseded({ key, grantedAt, hasWaited, options: { computeMs = COMPUTE_MS } }: Lease): Promise<void> {
     const tookMs = Math.ceil(leaseNow() - grantedAt);
-    if (tookMs < computeMs) return; // the key was written or invalidated
-    this.warn(
-      `${key} is not cached: its function took ${tookMs} ms, and had ${computeMs} ms. ` +
-        "Raise computeMs, up to 60 s, or compute the value elsewhere and put() it.",
-    );
+    if (tookMs >= computeMs) {
+      this.warn(
+        `${key} is not cached: its function took ${tookMs} ms, and had ${computeMs} ms. ` +
+          "Raise computeMs, up to 60 s, or compute the value elsewhere and put() it.",
+      );
+    } else if (hasWaited) {
+      // A removal lets only one waiter go on. After two fills in a row without a value, all compute in parallel.
+      const request = { key, negative_ttl_ms: UNSTORED_MS, if_version: 0, request_id: newRequestId() };
+      await this.transport.post("/cache/put", request, { failFast: true }).catch(asSimpulError);
+    }
   }
 
   private onCacheFailure(key: string, error: SimpulError): void {
@@ -169,4 +202,9 @@ export class Filler {
     this.nextWarningAt = now() + BYPASS_MS;
     this.transport.log.warn(message);
   }
+}
+
+function checkedTtlMs(ms: unknown): number {
+  if (typeof ms === "number" && ms < Infinity) return Math.round(ms);
+  throw new TypeError(`The ttlMs function returned ${String(ms)}, which is not a finite number`);
 }

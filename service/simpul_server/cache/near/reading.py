@@ -152,7 +152,14 @@ class Reader:
         return reply
 
     async def read_or_fill(
-        self, partition: Partition, key: bytes, *, fill_ms: int, stale_ms: int = 0, is_early: bool = False
+        self,
+        partition: Partition,
+        key: bytes,
+        *,
+        fill_ms: int,
+        stale_ms: int = 0,
+        is_early: bool = False,
+        is_refresh: bool = False,
     ) -> tuple[Reply, Entry | None]:
         """The reply of cache.get_or_lease, and the entry in it. A fresh entry is kept in the near cache. Raises
         store errors."""
@@ -163,7 +170,13 @@ class Reader:
         may_keep = False
         try:
             reply = await self._scripts.call(
-                GET_OR_LEASE, place, fill_ms=fill_ms, stale_ms=stale_ms, nonce=system_calls.token(), early=int(is_early)
+                GET_OR_LEASE,
+                place,
+                fill_ms=fill_ms,
+                stale_ms=stale_ms,
+                nonce=system_calls.token(),
+                early=int(is_early),
+                refresh=int(is_refresh),
             )
             may_keep = near.on_reply(number, reply.counter, stamp)
         finally:

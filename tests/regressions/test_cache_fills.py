@@ -1,0 +1,55 @@
+"""Since 0.14.0, `get_or_put` stores nothing after a removal. These programs rely on what it still stores."""
+
+from textwrap import dedent
+
+import pytest
+
+from tests.client.worker.program.shop import Shop, log_at_exit
+
+PROGRAMS = {
+    "result that outlasts compute": """
+        import time
+        sp = Simpul(timeout=60)
+        sp.get_or_put(TOPIC, lambda: time.sleep(0.1) or 1, compute=0.05)  # the lease expires in Redis
+        assert sp.get(TOPIC, strong=True) == 1
+    """,
+    "write during make": """
+        sp = Simpul(timeout=60)
+        assert sp.get_or_put(TOPIC, lambda: sp.put(TOPIC, "first") and "second", compute=60) == "first"
+    """,
+    "write after a removal during make": """
+        sp = Simpul(timeout=60)
+        def make():
+            sp.invalidate(TOPIC)
+            return sp.put(TOPIC, "first") and "second"
+        assert sp.get_or_put(TOPIC, make, compute=60) == "first"
+    """,
+    "lock of the key's name during make": """
+        sp = Simpul(timeout=60)
+        def make():
+            with sp.lock(TOPIC):
+                return 1
+        sp.get_or_put(TOPIC, make, compute=60)
+        assert sp.get(TOPIC, strong=True) == 1
+    """,
+    "counter that is reset while its constant default is stored": """
+        import os
+        from django.conf import settings
+        from simpul.cache.writer import CacheWriter
+        from simpul.django.cache import SimpulCache
+        settings.configure()
+        cache = SimpulCache(os.environ["SIMPUL_URL"], {"KEY_PREFIX": TOPIC, "OPTIONS": {"timeout": 60}})
+        write = CacheWriter.write
+        def write_after_a_reset(*args, **options):
+            cache.delete("visits")
+            return write(*args, **options)
+        CacheWriter.write = write_after_a_reset
+        assert (cache.get_or_set("visits", 0), cache.incr("visits")) == (0, 1)
+    """,
+}
+
+
+@pytest.mark.release
+@pytest.mark.parametrize("program", PROGRAMS.values(), ids=PROGRAMS)
+def test_fill_is_stored_as_before(shop: Shop, program: str) -> None:
+    assert log_at_exit(shop.python(dedent(program), "shop.py")) == ""
