@@ -4,7 +4,7 @@ from itertools import product
 
 import pytest
 
-from simpul_server.decisions.generations.core.cause import Cause, cause_of, describe
+from simpul_server.decisions.generations.core.cause import FIRST_START, Cause, cause_of, describe, describe_takeover
 from simpul_server.decisions.generations.core.finding import Finding, Found
 from simpul_server.decisions.generations.core.verdict import Origin, Verdict
 from simpul_server.decisions.replicated.state import Generation
@@ -14,6 +14,8 @@ PARTITIONS = Keys("test").partitions[:2]
 SAME, NEW = Origin(), Origin(is_new=True)
 ADDED = Origin(is_new=True, was_added=True)
 MISSING, OLDER = Finding(Found.MISSING), Finding(Found.OLDER, 1)
+ADOPTED = Finding(Found.OTHER_CLUSTER, 8, "theirs")
+MARKS = list(product((False, True), repeat=2))
 
 
 def parse(text):
@@ -72,6 +74,65 @@ def test_stored_text_of_another_cause_is_unchanged(origin, facts, text):
     assert not parse(text).has_empty_partition
 
 
+def every_verdict():
+    """Each origin, with each combination of findings in its two partitions, and of the other facts."""
+    findings = [finding for kind in Found if (finding := Finding(kind, 8, "theirs")).suggests_loss]
+    all_losses = [losses for count in range(3) for losses in product(findings, repeat=count)]
+    origins = [Origin(*flags) for flags in product((False, True), repeat=len(Origin._fields))]
+    for origin, losses, (is_unfenced, is_in_doubt), jump_ms in product(origins, all_losses, MARKS, (None, 2_540)):
+        facts = {"is_unfenced": is_unfenced, "is_in_doubt": is_in_doubt, "clock_jump_ms": jump_ms}
+        yield Verdict("r", PARTITIONS, origin, losses=losses, **facts)
+
+
+def test_text_of_every_verdict_gives_its_flags():
+    for verdict in every_verdict():
+        kinds = [finding.kind for finding in verdict.losses]
+        is_emptied = Found.MISSING in kinds
+        # A text names one loss for each primary: an emptying, or else its first finding.
+        is_adopted = not is_emptied and kinds[:1] == [Found.OTHER_CLUSTER]
+        cause = parse(describe([verdict]))
+        assert (cause.has_empty_partition, cause.is_adoption) == (is_emptied, is_adopted), verdict
+        assert (cause.is_only_clock_jump, cause.has_unreached_partitions) == (False, False), verdict
+
+
+@pytest.mark.parametrize("marks", MARKS)
+@pytest.mark.parametrize(
+    ("description", "flags"),
+    [
+        (FIRST_START.description, (False, False)),
+        (describe_takeover(8), (False, True)),
+        ("took over data of generation 8", (False, True)),
+        ("Redis at r was emptied", (True, False)),
+    ],
+)
+def test_flags_are_the_same_with_each_mark(description, flags, marks):
+    text = Cause(description, *marks).text
+    for cause in (parse(text), Cause(text)):  # backups take the whole text as the description
+        assert (cause.has_empty_partition, cause.is_adoption) == flags
+
+
+@pytest.mark.parametrize("restarted", [1, 6, 63])
+@pytest.mark.parametrize(
+    ("all_losses", "flags"),
+    [
+        ([(MISSING, MISSING)], (True, False)),
+        ([(MISSING,)], (True, False)),
+        ([(ADOPTED,)], (False, True)),
+        ([(ADOPTED,), (MISSING,)], (True, True)),
+    ],
+)
+def test_restarted_primaries_do_not_hide_the_flags_of_later_ones(restarted, all_losses, flags):
+    verdicts = [Verdict("10.0.0.1:6379", PARTITIONS, NEW)] * restarted
+    verdicts += [Verdict("10.0.0.2:6379", PARTITIONS, NEW, losses=losses) for losses in all_losses]
+    cause = parse(describe(verdicts))
+    assert (cause.has_empty_partition, cause.is_adoption) == flags
+
+
+def test_primaries_keep_their_order_in_a_text_that_fits():
+    verdicts = [Verdict("a", PARTITIONS, ADDED), Verdict("b", PARTITIONS, SAME, losses=(MISSING, MISSING))]
+    assert describe(verdicts) == "the primary at a was added to Redis Cluster; Redis at b was emptied"
+
+
 def test_clock_jump_does_not_hide_an_emptying():
     verdict = Verdict("r", PARTITIONS, SAME, losses=(MISSING, MISSING), clock_jump_ms=9_000)
     assert describe([verdict]) == "Redis at r was emptied"
@@ -82,7 +143,7 @@ def test_marks_that_other_releases_read_are_unchanged():
     assert cause.text == "clock jump: why; some partitions could not be reached"
 
 
-@pytest.mark.parametrize("marks", list(product((False, True), repeat=2)))
+@pytest.mark.parametrize("marks", MARKS)
 def test_cause_of_many_primaries_fits_into_the_log_with_its_marks(marks):
     cause = Cause(describe([Verdict("r", PARTITIONS, NEW)] * 64), *marks)
     assert len(cause.text) <= 500

@@ -62,7 +62,15 @@ def describe_takeover(found_generation: int) -> str:
 
 
 def describe(verdicts: Collection[Verdict]) -> str:
-    return "; ".join(map(_describe_primary, verdicts))[:_DESCRIPTION_CHARS_MAX]
+    causes = [Cause(_describe_primary(verdict)) for verdict in verdicts]
+    if len(_joined(causes)) > _DESCRIPTION_CHARS_MAX:
+        # The words that readers search for must not be cut off.
+        causes.sort(key=lambda cause: (not cause.has_empty_partition, not cause.is_adoption))
+    return _joined(causes)[:_DESCRIPTION_CHARS_MAX]
+
+
+def _joined(causes: Collection[Cause]) -> str:
+    return "; ".join(cause.description for cause in causes)
 
 
 def _describe_primary(verdict: Verdict) -> str:
