@@ -19,7 +19,7 @@ from simpul_server.store.fence_format import suffix_of
 
 if TYPE_CHECKING:
     from simpul_server.development.evalsha import Standing
-    from simpul_server.store.lua_build.bundle import ScriptSet
+    from simpul_server.store.lua_build.bundle import LuaScript, ScriptSet
 
 _TIMEOUT_S = 2.0
 """Timeout in seconds for Redis, a sentinel or a node."""
@@ -80,10 +80,25 @@ def evalsha(
     redis_cli = by_hand.redis_cli(address, redis.server.address if redis and redis.server else None)
     password = _password(settings.redis_url, data)
     if ldb is None:
+        # A script of another set could misread the data, so NOSCRIPT is the better outcome for it.
+        if redis and redis.server and running == script_set.version:
+            _load(call.script, redis.server)
         click.echo(password + call.evalsha_line(redis_cli))
         return
     write_sources(ldb, {name: call.script.source})
     click.echo(password + call.debugger_line(redis_cli, ldb))
+
+
+def _load(script: "LuaScript", server: Server) -> None:
+    """After SCRIPT FLUSH, a node loads a script again only when it calls that script itself."""
+    from redis import Redis  # noqa: PLC0415
+    from redis.exceptions import RedisError  # noqa: PLC0415
+
+    try:
+        with Redis.from_url(server.url, socket_timeout=_TIMEOUT_S, socket_connect_timeout=_TIMEOUT_S) as client:
+            client.script_load(script.source)
+    except RedisError as error:
+        note(f"Redis did not load the script ({error}), so the line may fail with NOSCRIPT")
 
 
 def _password(redis_url: str, data: Path) -> str:
