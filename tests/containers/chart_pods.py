@@ -32,11 +32,9 @@ def image_values(image: str) -> str:
     return f"--set image.repository={repository} --set-string image.tag={tag}"
 
 
-def install(namespace: Namespace, image: str, options: str = "", release: str = "shop", *, waits: bool = True) -> None:
+def install(namespace: Namespace, image: str, options: str = "", release: str = "shop") -> None:
     command = namespace.manual("helm install shop docker/helm/simpul -n team").strip()
     command = command.replace("-n team", f"-n {namespace.name}").replace("install shop", f"install {release}")
-    if not waits:
-        command = command.replace(" --wait", "")
     namespace.run(f"{command} {image_values(image)} --set ipFamily={namespace.ip_family} --timeout 10m {options}")
 
 

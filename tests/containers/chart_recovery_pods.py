@@ -98,13 +98,13 @@ class TestRestore:
         assert new_token(small) > token
         assert jobs_and_schedules(small) == [["saved"], ["saved"]]
 
-    def test_small_release_grows_only_by_a_restore_into_a_new_release(self, small: Namespace, image: str) -> None:
+    def test_small_release_grows_only_by_a_restore_into_a_new_release(self, small: Namespace) -> None:
         token = new_token(small)
-        small.run("helm uninstall shop --wait")
-        refusal = small.run(f"helm install shop docker/helm/simpul {image_values(image)} 2>&1 || true")
-        assert "Only the first voter has a volume" in refusal
+        small.follow("helm uninstall", BACKUP)
+        small.run("sed -i '/^small:/d' shop-values.yaml")  # the edit that the page asks for
+        assert "Only the first voter has a volume" in small.fail(small.manual("helm install", BACKUP))
         small.follow("delete pvc", BACKUP)
-        install(small, image, f"--set backup.claim=backups {ARBITRARY_USER}", waits=False)
+        small.follow("helm install", BACKUP)
         small.follow(RESTORE, BACKUP)
         small.follow("simpul adopt", BACKUP)
         assert new_token(small) > token
@@ -160,7 +160,7 @@ def restore_while_redis_is_scaled_up(shop: Namespace) -> None:
 
 class TestFailedSteps:
     def test_full_claim_fails_the_backup_and_an_operator_who_goes_on_can_undo_the_restore(
-        self, backed_up: Namespace, image: str, pytestconfig: pytest.Config
+        self, backed_up: Namespace, pytestconfig: pytest.Config
     ) -> None:
         if not pytestconfig.getoption("--limited-storage-class"):
             pytest.skip("this fills a volume: give --limited-storage-class")
@@ -175,9 +175,9 @@ class TestFailedSteps:
         assert f"time: {older}" in download(shop)
         shop.run(f"{in_claim} rm filler")
 
-        shop.run("helm uninstall shop --wait")
+        shop.follow("helm uninstall", BACKUP)
         shop.follow("delete pvc", BACKUP)
-        install(shop, image, "--set backup.claim=backups", waits=False)
+        shop.follow("helm install", BACKUP)
         shop.follow(RESTORE, BACKUP)
         shop.follow("simpul adopt", BACKUP)
         wait_until_healthy(shop)

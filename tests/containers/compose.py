@@ -30,6 +30,10 @@ COMPOSE = "docker compose -f docker/docker-compose.yml"
 UP = f"{COMPOSE} up -d --wait"
 NODES = ("n1", "n2", "n3")
 ON_HOST = "--url http://127.0.0.1:8002"
+REMOVE_IMAGE_AND_BACKUPS = "docker image rm --force --no-prune simpul:test; docker volume rm -f simpul-test_backups"
+BACK_UP = example("docs/operate/backup.md", "compose/back-up").strip()
+RESTORE = example("docs/operate/backup.md", "compose/restore-redis").strip()
+ADOPT = example("docs/operate/nodes.md", "n1 simpul adopt")
 WAITING_TASK = """
 import pathlib, time
 from simpul import Simpul
@@ -65,14 +69,14 @@ def recording_logs(checkout: Checkout, folder: Path) -> Iterator[None]:
 def checkout(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Checkout]:
     assert os.environ.get("DOCKER_HOST"), "Set DOCKER_HOST to an engine on this machine."
     copy = Checkout(tmp_path_factory.mktemp("compose"), COMPOSE_PROJECT_NAME="simpul-test", SIMPUL_IMAGE="simpul:test")
-    copy.run(f"{COMPOSE} down --volumes --remove-orphans; docker image rm --force --no-prune simpul:test")
+    copy.run(f"{COMPOSE} down --volumes --remove-orphans; {REMOVE_IMAGE_AND_BACKUPS}")
     with recording_logs(copy, tmp_path_factory.mktemp("logs", numbered=False)):
         try:
             copy.run(example("README.md", UP))
             yield copy
         finally:
             print(copy.run(f"{COMPOSE} logs --tail 30; {COMPOSE} down --volumes --remove-orphans"))
-            copy.run("docker image rm --force --no-prune simpul:test")
+            copy.run(REMOVE_IMAGE_AND_BACKUPS)
 
 
 def call(node: str, path: str, **body: Any) -> dict[str, Any]:
@@ -221,6 +225,76 @@ def test_lock_keeps_its_holder_when_redis_loses_its_volume(checkout: Checkout) -
     assert [hold["owner"] for hold in call("n2", "/lock/kept")["holders"]] == ["alice"]
 
 
+def ready_count(topic: str) -> int:
+    return wait_until(lambda: call("n2", f"/queue/{topic}").get("ready"), f"messages in {topic}", HANG_S)
+
+
+def wait_until_healthy(checkout: Checkout) -> None:
+    """`up --wait` fails at once for a node that has been healthy, and has not yet noticed the end of a fault."""
+    names = " ".join(f"simpul-test-{node}-1" for node in NODES)
+    command = f"docker inspect --format '{{{{.State.Health.Status}}}}' {names}"
+    wait_until(lambda: set(checkout.run(command).split()) == {"healthy"}, "healthy nodes", HANG_S)
+
+
+def add_job(topic: str, name: str) -> None:
+    wait_until(lambda: call("n1", "/queue/publish", topic=topic, data=1, request_id=name).get("ok"), name, HANG_S)
+
+
+@pytest.mark.parametrize("source", ["the backup", "redis-cli --rdb -"])
+def test_restore_returns_to_the_snapshot_and_redis_restarts_on_it(checkout: Checkout, source: str) -> None:
+    topic = f"restored-{len(source)}"
+    add_job(topic, f"{topic}-saved")
+    assert re.search(r"snapshot: [\d,]+ bytes", checkout.run(f"{BACK_UP} 2>&1"))
+    if source != "the backup":
+        checkout.run(f"{COMPOSE} exec -T redis {source} > backup/redis.rdb")
+    add_job(topic, f"{topic}-lost")
+    assert "adopt" not in checkout.run(f"{RESTORE} 2>&1")
+    assert ready_count(topic) == 1
+    add_job(topic, f"{topic}-later")
+    checkout.run(f"{COMPOSE} restart redis")
+    assert ready_count(topic) == 2
+
+
+def test_restore_refuses_a_wrong_file_before_redis_stops(checkout: Checkout) -> None:
+    checkout.run(f"{BACK_UP}; head -c -12 backup/redis.rdb > 'cut off.rdb'")
+    started = inspect(checkout, "redis")["State"]["StartedAt"]
+    for file in ("'cut off.rdb'", "backup/cluster.json"):
+        assert "Nothing was changed" in checkout.run(f"! {RESTORE.replace('backup/redis.rdb', file)} 2>&1")
+    assert inspect(checkout, "redis")["State"]["StartedAt"] == started
+
+
+def test_restore_brings_back_a_lost_volume_of_redis(checkout: Checkout) -> None:
+    add_job("lost-volume", "lost-volume")
+    checkout.run(BACK_UP)
+    checkout.run(f"{COMPOSE} rm --stop --force redis; docker volume rm simpul-test_redis-data; {COMPOSE} up -d")
+    checkout.run(RESTORE)
+    assert ready_count("lost-volume") == 1
+
+
+def test_lost_majority_keeps_jobs_and_keys_and_a_restore_from_before_it_asks_for_adopt(checkout: Checkout) -> None:
+    add_job("majority", "majority-saved")
+    checkout.run(f"{COMPOSE} exec -T n1 simpul keys create survivor --allow cluster:read")
+    old_id = call("n1", "/access/export")["cluster_id"]
+    checkout.run(f"{COMPOSE} rm --stop --force n1 n2; docker volume rm simpul-test_n1-data simpul-test_n2-data")
+    checkout.run(BACK_UP)
+    checkout.run(example("docs/operate/nodes.md", "compose stop"))
+    checkout.run(ADOPT)
+    wait_until_healthy(checkout)
+    export = call("n3", "/access/export")
+    assert export["cluster_id"] != old_id
+    assert [key["name"] for key in export["keys"]] == ["survivor"]
+    add_job("majority", "majority-later")
+    assert ready_count("majority") == 2
+
+    checkout.run(f"{BACK_UP}; {BACK_UP} protected")
+    output = checkout.run(f"{RESTORE} 2>&1")
+    assert output.index(f"simpul adopt {old_id}") < output.index("restored")
+    wait_until(lambda: call("n1", "/readyz").get("code") == "cluster_foreign", "the refusal of the data", HANG_S)
+    checkout.run(ADOPT)
+    wait_until_healthy(checkout)
+    assert ready_count("majority") == 1
+
+
 def test_network_header_adds_tls_and_keys_to_a_cluster_that_has_run(checkout: Checkout) -> None:
     publish("n1", "orders/old")
     header = re.findall(r"^#   (.*)", (checkout.folder / "docker/network.yml").read_text(), re.MULTILINE)
@@ -229,6 +303,12 @@ def test_network_header_adds_tls_and_keys_to_a_cluster_that_has_run(checkout: Ch
     consumer = "SSL_CERT_FILE=docker/certs/ca.pem SIMPUL_URL=https://localhost:8002 simpul queue consume orders/old"
     assert "key" in checkout.run(f"! {consumer} 2>&1")
     assert checkout.run(f"SIMPUL_KEY={key} {consumer}") == "orders/old"
+
+
+def test_network_cluster_is_backed_up_and_restored_without_its_compose_files(checkout: Checkout) -> None:
+    checkout.run(BACK_UP)
+    assert '"reader"' in (checkout.folder / "backup/cluster.json").read_text()
+    assert "adopt" not in checkout.run(f"{RESTORE} 2>&1")
 
 
 def test_network_health_check_works_in_an_older_image_without_the_script(checkout: Checkout) -> None:

@@ -31,6 +31,7 @@ case $call in
     "kubectl get pvc -l"*) ls volumes ;;
     "kubectl get pvc"*) ls -d "volumes/$3" ;;
     "kubectl get"*REDIS_HOSTS*) echo "$REDIS_HOSTS" ;;
+    "kubectl get"*.image*) echo registry.example.org/redis-pods:1 ;;
     "kubectl get"*.spec.replicas*) cat replicas ;;
     "kubectl get pods"*) [ "$(< replicas)" = 0 ] || echo "pod/$NAME-redis-0" ;;
     "kubectl get job"*) echo "${JOB_CONDITIONS:-SuccessCriteriaMet Complete}" ;;
@@ -43,9 +44,12 @@ case $call in
             echo "pods is forbidden: exceeded quota" >&2
             exit 1
         fi
-        claim=$(tee created.yaml | sed -n 's/.*claimName: "\(.*\)"/\1/p')
+        claim=$(tee -a created.yaml | sed -n 's/.*claimName: "\(.*\)"/\1/p')
+        echo --- >> created.yaml
         start_redis_if "before the swap"
         echo "pod/${claim:-$(cd volumes && mktemp -d empty-XXXXXX)}" ;;
+    "helm get values"*) echo "backup: {claim: backups}" ;;
+    "kubectl exec statefulset/"*"cluster export"*) printf '{\n  "cluster_id": "%s"\n}\n' "${CLUSTER_ID:-c0ffee}" ;;
     "kubectl exec"*)
         [ "$2" != -i ] || shift
         case $2 in

@@ -51,6 +51,11 @@ class Terminal:
         for program in programs:
             (self.site / "bin" / program).symlink_to(Path(__file__).with_name("remote.sh"))
 
+    def use_server(self, flavour: str) -> None:
+        """Pods and hosts get the server and the tools of this flavour."""
+        for program in Path(require(flavour)).parent.glob("redis-*"):
+            (self.site / "bin" / program.name).symlink_to(program)
+
     def paste(self, text: str, **variables: str) -> Pasted:
         (calls := self.site / "calls").write_text("")
         output = subprocess.run(
@@ -78,12 +83,17 @@ class Terminal:
         assert pasted.exit_code != 0, pasted.output
         return pasted
 
-    def fail_each_step(self, text: str) -> Iterator[Pasted]:
-        """Repeats a block with a failure of its first call, then of its second, and so on. The last run succeeds."""
+    def fail_each_step(self, text: str, *, optional: str | None = None) -> Iterator[Pasted]:
+        """Repeats a block with a failure of its first call, then of its second, and so on. The last run succeeds.
+
+        The block may go on after a failure of a call that contains `optional`.
+        """
         for number in itertools.count(1):
             pasted = self.paste(text, FAIL_AT=str(number))
             if len(pasted.calls) < number:
                 assert (pasted.exit_code, number > 1) == (0, True), pasted.output
                 return
+            if optional and optional in pasted.calls[number - 1]:
+                continue
             assert pasted.exit_code != 0, f"the block ignores a failure of {pasted.calls[number - 1]}"
             yield pasted

@@ -42,7 +42,10 @@ def test_only_a_whole_download_replaces_the_local_copy(
 
     assert contents(local) == contents(backup)
     assert all(path.stat().st_mode & 0o077 == 0 for path in (local, *local.iterdir()))
-    assert f"time: {TIME}\ncluster: c0ffee\nRedis keys: 1\nAPI keys: 2\n" in terminal.succeed(download).output
+    summary = terminal.succeed(download).output
+    assert f"time: {TIME}\ncluster: c0ffee\nRedis keys: 1\nAPI keys: 2\n" in summary
+    assert f"snapshot: {(backup / 'redis.rdb').stat().st_size} bytes" in summary
+    assert "does not count jobs" in summary
     assert contents(terminal.folder / "backup.1") == before
 
     (source / "redis.rdb").unlink()

@@ -22,6 +22,8 @@ BACKUP = "kubernetes-backup.md"
         (BACKUP, "backup.claim"),
         (BACKUP, "create job"),
         (BACKUP, "delete pvc"),
+        (BACKUP, "helm uninstall"),
+        ("nodes.md", "compose stop"),
         ("kubernetes.md", "delete pvc"),
         ("kubernetes.md", "--cascade=orphan"),
         ("kubernetes.md", "--replicas=0"),
@@ -49,6 +51,13 @@ def test_backup_block_fails_with_its_job_and_prints_the_log(terminal: Terminal, 
 def test_claims_of_the_voters_are_not_deleted_without_an_export(terminal: Terminal) -> None:
     (terminal.folder / "backup/cluster.json").write_text("")
     assert terminal.fail(block(BACKUP, "delete pvc")).calls == []
+
+
+def test_new_release_gets_the_values_of_the_old_one_also_after_a_repeated_uninstall(terminal: Terminal) -> None:
+    terminal.succeed(block(BACKUP, "helm uninstall"))
+    terminal.fail(block(BACKUP, "helm uninstall"), FAIL_AT="1")  # the release is gone
+    (install,) = terminal.succeed(block(BACKUP, "helm install")).calls
+    assert "claim: backups" in (terminal.folder / install.partition(" -f ")[2]).read_text()
 
 
 def test_adoption_gives_up_without_an_import_if_no_voter_runs(terminal: Terminal) -> None:

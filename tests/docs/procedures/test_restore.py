@@ -2,6 +2,7 @@
 
 import re
 import shutil
+import subprocess
 from pathlib import Path
 
 import pytest
@@ -21,6 +22,24 @@ def replicas(terminal: Terminal) -> int:
     return int((terminal.site / "replicas").read_text())
 
 
+def created_pods(terminal: Terminal) -> list[dict]:
+    return list(filter(None, yaml.safe_load_all((terminal.site / "created.yaml").read_text())))
+
+
+def prepare_hosts(terminal: Terminal, redis_files: Path) -> list[Path]:
+    hosts = (terminal.site / f"hosts/10.0.0.{number}" for number in (1, 2, 3))
+    return [shutil.copytree(redis_files, host / "var/lib/simpul-redis") for host in hosts]
+
+
+@pytest.fixture
+def valkey_and_newer_snapshot(terminal: Terminal, tmp_path: Path) -> None:
+    """Valkey's checker accepts this snapshot, but its server does not."""
+    with redis_server(tmp_path / "newer", "redis-8") as server:
+        server.kept_client().save()
+    shutil.copy(server.folder / "dump.rdb", terminal.folder / "backup/redis.rdb")
+    terminal.use_server("valkey-9")
+
+
 def undo(terminal: Terminal, volume: Path) -> None:
     terminal.succeed(block("kubernetes-backup.md", "$BEFORE"), BEFORE=min(volume.glob("before-restore-*")).name)
 
@@ -33,7 +52,7 @@ def test_chart_restore_is_repeated_after_each_failed_step_and_then_undone(
     terminal.env["REDIS_HOSTS"] = ",".join(servers)
     volumes = [volume, *(shutil.copytree(volume, volume.with_name(f"data-{server}")) for server in servers[1:])]
     before = contents(volume)
-    for failed in terminal.fail_each_step(RESTORE):
+    for failed in terminal.fail_each_step(RESTORE, optional="cluster export"):
         assert "The restore failed" in failed.output
         if "Nothing was changed" in failed.output:
             assert (replicas(terminal), contents(volume)) == (1, before)
@@ -51,7 +70,7 @@ def test_chart_restore_refuses_a_wrong_file_before_redis_stops(
     before = contents(volume)
     assert "redis-check-rdb" in terminal.fail(RESTORE).output
     assert (replicas(terminal), contents(volume)) == (1, before)
-    pod = yaml.safe_load((terminal.site / "created.yaml").read_text())
+    (pod,) = created_pods(terminal)
     assert pod["spec"]["volumes"] == [{"name": "data", "emptyDir": {}}]
 
 
@@ -61,6 +80,33 @@ def test_chart_restore_refuses_a_truncated_file_without_room_for_a_temporary_pod
     (terminal.folder / "backup/redis.rdb").write_bytes((backup / "redis.rdb").read_bytes()[:-12])
     assert "RDB ERROR" in terminal.fail(RESTORE, FULL="quota").output
     assert replicas(terminal) == 1
+
+
+@pytest.mark.parametrize("full", ["", "quota"])
+@pytest.mark.usefixtures("valkey_and_newer_snapshot")
+def test_chart_restore_refuses_a_format_that_the_server_cannot_load(
+    terminal: Terminal, volume: Path, full: str
+) -> None:
+    before = contents(volume)
+    assert re.search(r"format REDIS00\d\d. Nothing was changed", terminal.fail(RESTORE, FULL=full).output)
+    assert (replicas(terminal), contents(volume)) == (1, before)
+
+
+def test_chart_restore_onto_valkey_tries_the_format_in_the_image_of_the_servers(
+    terminal: Terminal, volume: Path
+) -> None:
+    terminal.use_server("valkey-9")
+    assert "adopt" not in terminal.succeed(RESTORE).output
+    images = [pod["spec"]["containers"][0]["image"] for pod in created_pods(terminal)]
+    assert images == ["simpul:1", "registry.example.org/redis-pods:1", "simpul:1"]
+
+
+@pytest.mark.usefixtures("volume")
+def test_chart_restore_says_before_the_swap_that_the_snapshot_needs_an_adoption(terminal: Terminal) -> None:
+    output = terminal.succeed(RESTORE, CLUSTER_ID="new").output
+    assert output.index("simpul adopt c0ffee") < output.index("restored")
+    (terminal.folder / "backup/cluster.json").unlink()
+    assert "Cannot tell whose snapshot this is" in terminal.succeed(RESTORE).output
 
 
 @pytest.mark.parametrize("moment", ["before the swap", "during the swap"])
@@ -108,9 +154,8 @@ def test_snapshot_for_an_own_redis_replaces_the_previous_one_only_if_it_is_whole
 
 def test_hosts_stop_redis_only_for_a_checked_snapshot_and_can_go_back(terminal: Terminal, redis_files: Path) -> None:
     prepare, swap = block("backup.md", "for host in"), block("backup.md", "systemctl stop")
-    hosts = [terminal.site / f"hosts/10.0.0.{number}" for number in (1, 2, 3)]
-    folders = [shutil.copytree(redis_files, host / "var/lib/simpul-redis") for host in hosts]
-    swaps = [swap.replace("/var/", f"{host}/var/") for host in hosts]
+    folders = prepare_hosts(terminal, redis_files)
+    swaps = [swap.replace("/var/lib/simpul-redis", str(folder)) for folder in folders]
 
     terminal.fail(prepare.replace("redis.rdb", "cluster.json"))
     assert terminal.fail(swaps[0]).calls == []
@@ -125,3 +170,25 @@ def test_hosts_stop_redis_only_for_a_checked_snapshot_and_can_go_back(terminal: 
     (go_back,) = re.findall(r"`(mv .*?)`", page("docs/operate/backup.md").prose)
     terminal.succeed(f"cd {folders[0]} && {go_back.replace('~N~', '~1~')} && {swaps[0]}")
     assert stored_keys(folders[0]) == [b"later"]
+
+
+@pytest.mark.parametrize("checksum", ["yes", "no"])
+def test_hosts_restore_a_snapshot_that_redis_cli_wrote_to_a_pipe(
+    terminal: Terminal, redis_files: Path, tmp_path: Path, checksum: str
+) -> None:
+    options = ("--repl-diskless-sync-delay", "0", "--rdbchecksum", checksum)
+    with redis_server(tmp_path / "source", FLAVOUR, *options) as server:
+        server.kept_client().set("piped", 1)
+        command = ["redis-cli", "-p", str(server.port), "--rdb", "-"]
+        (terminal.folder / "backup/redis.rdb").write_bytes(subprocess.check_output(command, env=terminal.env))
+    folder, *_ = prepare_hosts(terminal, redis_files)
+    terminal.succeed(block("backup.md", "for host in"))
+    terminal.succeed(block("backup.md", "systemctl stop").replace("/var/lib/simpul-redis", str(folder)))
+    assert stored_keys(folder) == [b"piped"]
+
+
+@pytest.mark.usefixtures("valkey_and_newer_snapshot")
+def test_hosts_refuse_a_format_that_the_server_cannot_load(terminal: Terminal, redis_files: Path) -> None:
+    folder, *_ = prepare_hosts(terminal, redis_files)
+    assert "Can't handle RDB format" in terminal.fail(block("backup.md", "for host in")).output
+    assert contents(folder) == contents(redis_files)
