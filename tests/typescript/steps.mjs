@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { test } from "node:test";
 import { setImmediate as nextIteration } from "node:timers/promises";
 
-import { currentJob } from "simpul";
+import { currentJob, Reject } from "simpul";
 
 import { client, collected, durable, gate, KEEP, mockWorker, NEVER, range, shorten, until } from "./helpers.mjs";
 import "./open-calls.mjs";
@@ -28,6 +28,21 @@ test("a job skips stored steps, and its suspension passes catch and uses no atte
   assert.deepEqual([await job.signal("never"), await job.signal("approved", { by: "ops" })], [false, true]);
   assert.deepEqual(await job.result(), [7, true, "signal_timeout", { by: "ops" }, 1]);
   assert.deepEqual(events, ["charge"]);
+});
+
+test("the stored traceback names the step that threw the job's error", async (t) => {
+  const ship = () => Promise.reject(new Error("the carrier\nis down"));
+  const lineAfter = async (run) => {
+    const { job } = await durable(t, run);
+    await assert.rejects(job.result());
+    return /\n {4}in step (.*)\n {4}at /.exec((await job.status()).traceback)?.[1];
+  };
+  const reject = (cause) => Promise.reject(new Reject("gave up", { cause }));
+  assert.equal(
+    await lineAfter(({ step }) => step("outer", () => step('ship "$&"', ship)).catch(reject)),
+    '"ship \\"$&\\""',
+  );
+  assert.equal(await lineAfter(({ step }) => step("ship", ship).catch(() => reject())), undefined);
 });
 
 test("a run that could not store a step begins no other", async (t) => {

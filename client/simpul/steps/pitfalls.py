@@ -14,6 +14,7 @@ from simpul.error import JobCancelled
 from simpul.queue.failure import stored_failure_in
 from simpul.queue.message import Attempt
 from simpul.steps.activities import CHILDREN, Activity, enclosing_steps
+from simpul.tasks.failed_step import record_failed_step
 
 _last_failed: ContextVar[str | None] = ContextVar("simpul_failed_step", default=None)
 """A task that is created in an `except` block does not see the error, but inherits this."""
@@ -139,6 +140,8 @@ class Pitfalls:
     def on_end(self, error: BaseException | None) -> None:
         """Also frees the errors, which refer to the function's frames."""
         if self._errors and error is not None and not isinstance(self._attempt.interruption, JobCancelled):
+            if (failed_step := self._step_of(error)) is not None:
+                record_failed_step(self._attempt, failed_step)
             raised = {step: self._followers[step] for step in self._steps_behind(error) if step in self._followers}
             for failed, handler in (raised | self._handlers).items():
                 self._attempt.warn_once(
@@ -149,6 +152,11 @@ class Pitfalls:
                 )
         self._errors.clear()
         self._replaying_task = None
+
+    def _step_of(self, error: BaseException) -> str | None:
+        """The step of the outermost error that has one. Of nested steps, the innermost has failed first."""
+        errors = self._errors.copy()
+        return next((name for linked in error_chain(error) for name in errors if errors[name] is linked), None)
 
     def _steps_behind(self, error: BaseException | None) -> list[str]:
         chain = set(map(id, error_chain(error)))

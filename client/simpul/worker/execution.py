@@ -26,6 +26,7 @@ from simpul.steps.late_signals import LateSignalCheck
 from simpul.steps.run import Run
 from simpul.steps.run_states import Suspended
 from simpul.steps.running_job import RunningJob, make_current
+from simpul.tasks.failed_step import with_failed_step
 from simpul.tasks.functions import Invocation
 from simpul.tasks.runtime_client import is_async_client
 from simpul.transport import tracing
@@ -276,7 +277,7 @@ def logged_stop(attempt: Attempt, delay_s: float = 0) -> Failure:
 def _logged_failure(attempt: Attempt, error: BaseException) -> Failure:
     if is_stopped(attempt, error):
         return logged_stop(attempt)
-    failure = failure_of(error)
+    failure = with_failed_step(failure_of(error), attempt)
     number = attempt.message.attempt
     if isinstance(attempt.interruption, JobCancelled):
         _log.info("%s is cancelled, and its function has stopped", attempt)

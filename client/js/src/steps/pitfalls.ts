@@ -7,6 +7,7 @@ import { causesOf } from "../common/error-text";
 import { type SimpulError, storedFailureIn } from "../common/errors";
 import type { Logger } from "../common/log";
 import type { Scope, ScopeKind } from "../common/scope";
+import { recordFailedStep } from "../tasks/failed-step";
 import type { Message } from "../tasks/message";
 
 interface UnstoredError {
@@ -41,6 +42,7 @@ export class Pitfalls {
   }
 
   onStepError(step: Scope, error: unknown): void {
+    if (!storedFailureIn(error)) recordFailedStep(error, step.name);
     if (this.owner.interruption?.code === "job_cancelled") this.cancellation = this.owner.interruption;
     else if (!storedFailureIn(error)) this.errors.push({ step, error });
   }

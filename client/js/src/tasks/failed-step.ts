@@ -1,0 +1,23 @@
+/**
+ * Names the step that threw a job's error in the traceback that nodes store. The console reads that line.
+ * The journal has only the failures of retrying steps.
+ */
+
+import { causesOf } from "../common/error-text";
+
+const steps = new WeakMap<object, string>();
+const isObject = (value: unknown): value is object => typeof value === "object" && value !== null;
+
+/** An error that passes through nested steps keeps the innermost. */
+export function recordFailedStep(error: unknown, step: string): void {
+  if (isObject(error) && !steps.has(error)) steps.set(error, step);
+}
+
+/** The line stands before the first frame. An error object may be thrown again, so its step is forgotten. */
+export function withFailedStep(traceback: string, error: unknown): string {
+  const causes = causesOf(error).filter(isObject);
+  const step = causes.map((cause) => steps.get(cause)).find((name) => name !== undefined);
+  for (const cause of causes) steps.delete(cause);
+  if (step === undefined) return traceback;
+  return traceback.replace(/(?=\n {4}at )|$/, () => `\n    in step ${JSON.stringify(step)}`);
+}
