@@ -2,10 +2,11 @@
 
 import re
 import traceback
+from contextlib import suppress
 
 import pytest
 from playwright.sync_api import Page, expect
-from simpul import Simpul, current_job
+from simpul import Reject, Simpul, StepFailed, current_job
 
 from tests.console.helpers import HOUR_MS, open_page, ready_count, start
 from tests.console.locators import event
@@ -110,6 +111,59 @@ def test_traceback_of_a_step_begins_at_the_error_without_client_frames(page: Pag
     expect(shown).to_have_text(re.compile(r"^\S*StepFailed.*in fulfil.*Caused by: ConnectionError.*in ship", re.DOTALL))
     expect(shown).not_to_contain_text("simpul/steps")
     expect(original).to_contain_text("simpul/steps")
+
+
+ODD_STEP = 'ship "é" \\ #2'
+
+
+def plain() -> None:
+    current_job().step(ODD_STEP, ship)
+
+
+def nested() -> None:
+    current_job().step("outer", plain)
+
+
+def retrying() -> None:
+    with suppress(StepFailed):
+        current_job().retrying(attempts=1).step("optional", ship)
+    current_job().retrying(attempts=1).step(ODD_STEP, ship)
+
+
+def wrapped() -> None:
+    try:
+        plain()
+    except ConnectionError as error:
+        raise Reject("x" * 9000) from error
+
+
+def caught() -> None:
+    with suppress(ConnectionError):
+        plain()
+    raise KeyError("outside of steps")
+
+
+@pytest.mark.parametrize("fail", [plain, nested, retrying, wrapped, caught])
+def test_dead_job_names_its_failed_step_and_explains_the_repairs(page: Page, node: NodeProcess, fail) -> None:
+    topic = f"fails-{fail.__name__}"
+    node.ok("/queue/settings", topic=topic, max_deliveries=1)
+    with Simpul(node.url) as client:
+
+        @client.task(topic)
+        def fulfil() -> None:
+            current_job().step("charge", int)
+            fail()
+
+        job = fulfil.enqueue()
+        with client.running_workers():
+            wait_until(lambda: job.status().state == "dead", "the job to fail")
+    open_page(page, "topics", topic, "job", job.id)
+    sentence = "Its last stored step is “charge”." if fail is caught else f"It failed in the step “{ODD_STEP}”."
+    expect(page.get_by_role("status")).to_contain_text(sentence)
+    expect(page.locator(".repairs dt")).to_have_text(["Redrive", "Rerun", "Restart", "Publish a copy"])
+    if fail is plain:
+        first, *_, last = node.ok("/queue/find", topic=topic, id=job.id)["traceback"].splitlines()
+        assert (first, last) == ("Traceback (most recent call last):", "ConnectionError: the carrier is down")
 
 
 def test_grouped_cut_quoting_and_javascript_tracebacks_begin_at_the_error(page: Page) -> None:

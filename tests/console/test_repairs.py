@@ -1,10 +1,13 @@
 """The search by key, the pages of a long history, and what the console says about messages in other queues."""
 
+import re
+import shlex
+
 import pytest
 from playwright.sync_api import Page, expect
 
 from tests.console.helpers import open_page, ready_count, start
-from tests.harness.support import NodeProcess
+from tests.harness.support import NodeProcess, wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -66,6 +69,68 @@ def test_pages_link_to_a_job_that_has_moved(page: Page, node: NodeProcess) -> No
     expect(page.get_by_role("status")).to_contain_text("It is ready")
     for topic in ("moving", "moved"):
         node.ok("/queue/delete", topic=topic)
+
+
+def test_dead_letter_topic_redrives_one_letter_the_selected_ones_or_all(page: Page, node: NodeProcess) -> None:
+    for topic, names in {"shop": ("first", "second", "third"), "hr": ("payroll",)}.items():
+        node.ok("/queue/settings", topic=topic, dead_letter_topic="shared")
+        for name in names:
+            node.ok("/queue/bury", **start(node, topic, name))
+    node.ok("/queue/publish", topic="shared", id="no-letter", data=1)
+    wait_until(lambda: ready_count(node, "shared") == 5, "the moves")
+    open_page(page, "topics", "shop", "dead")
+    page.get_by_role("link", name="shared", exact=True).click()
+    for name in ("first~", "no-letter"):
+        page.get_by_label(f"Select {name}").check()
+    page.get_by_role("button", name="Redrive selected").click()
+    expect(page.get_by_role("dialog")).to_contain_text("back to shop?")
+    confirm(page, "Redrive", "1 message will be delivered again")
+
+    page.get_by_role("link", name="second~").click()
+    expect(page.get_by_role("status")).to_contain_text("It died in shop")
+    page.get_by_role("button", name="Redrive").click()
+    page.get_by_role("dialog").get_by_role("button", name="Redrive").click()
+    wait_until(lambda: ready_count(node, "shop") == 2, "the redrive")
+    assert ready_count(node, "hr") == 0
+
+    open_page(page, "topics", "shared")
+    page.get_by_role("button", name="Redrive all").click()
+    expect(page.get_by_role("dialog")).to_contain_text(re.compile("includes (shop, hr|hr, shop), and any other"))
+    confirm(page, "Redrive", "2 messages will be delivered again")
+    assert [ready_count(node, topic) for topic in ("shop", "hr", "shared")] == [3, 1, 1]
+    expect(page.get_by_role("button", name="Redrive")).to_have_count(0)
+    for topic in ("shop", "hr", "shared"):
+        node.ok("/queue/delete", topic=topic)
+
+
+def test_dead_letters_show_their_ordering_key_and_those_behind_it_are_redriven(page: Page, node: NodeProcess) -> None:
+    def bury(name: str) -> None:
+        node.ok("/queue/publish", topic="keyed", id=name, key="merchant-7", data=1)
+        node.ok("/queue/bury", topic="keyed", receipt=node.ok("/queue/consume", topic="keyed")["receipt"])
+
+    for name in ("first", "second"):
+        bury(name)
+    open_page(page, "topics", "keyed", "dead")
+    expect(page.locator('[data-title="Ordering key"]')).to_have_text(["merchant-7"] * 2)
+    node.ok("/queue/settings", topic="keyed", dead_letter_topic="keyed-dead")
+    open_page(page, "topics", "keyed-dead", "waiting")
+    page.get_by_role("button", name="Redrive all").click()
+    page.get_by_role("dialog").get_by_role("button", name="Redrive all").click()
+    wait_until(lambda: node.get("/queue/keyed").json["waiting"] == 1, "both letters to return")
+    for topic in ("keyed", "keyed-dead"):
+        node.ok("/queue/delete", topic=topic)
+
+
+@pytest.mark.parametrize("name", ["two  spaces", "it's `id`", '"$HOME"; \\', "`", "<b>é</b>"])
+def test_suggested_command_is_copied_as_the_node_has_quoted_it(page: Page, name: str) -> None:
+    words = ["simpul", "keys", "create", "NAME", "--allow", f"queue:read:{name}"]
+    problem = {"title": "Refused.", "detail": "", "action": f"It isn't `yours`. Run `{shlex.join(words)}`, it's safe."}
+    page.route("**/queue/find", lambda route: route.fulfill(status=422, json=problem | {"code": "scope_missing"}))
+    open_page(page, "topics", "any", "job", "j")
+    page.get_by_role("alert").get_by_text("simpul keys").click()
+    copied = page.evaluate("getSelection().toString()")
+    page.unroute("**/queue/find")
+    assert shlex.split(copied) == words
 
 
 def test_pause_names_the_subscriptions_that_keep_delivering(page: Page, node: NodeProcess) -> None:

@@ -38,9 +38,10 @@ function Effects({ about, id }) {
 
 export function Cancel({ about, id, onDone }) {
   const cancel = async () => {
-    const { cancelled, state, elsewhere } = await post("/queue/cancel", { ...about, id });
+    const { cancelled, state, elsewhere, warning } = await post("/queue/cancel", { ...about, id });
     if (!cancelled) return withHints(`Too late: it is ${state}.`, about, { elsewhere });
-    return state === "cancelling" ? "Its worker is asked to stop. It is not delivered again." : "It is cancelled.";
+    const outcome = state === "cancelling" ? "Its worker is asked to stop. It is not delivered again." : "It is cancelled.";
+    return withHints(outcome, about, { warning });
   };
   return html`<${Action} label="Cancel job" danger question=${`Cancel ${id}? It will not be delivered again.`} run=${cancel} onDone=${onDone}>
     <div><${Effects} about=${about} id=${id} /></div><//>`;

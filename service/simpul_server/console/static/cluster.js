@@ -3,17 +3,16 @@
 import { html } from "./vendor/htm-preact.js";
 import { BASE } from "./base-url.js";
 import { get, post } from "./api.js";
-import { ACTIONS, Action, Json, Name, Problem, Table, duration, moment, useLive } from "./parts.js";
+import { ACTIONS, Action, Advice, Json, Name, Problem, Table, duration, moment, useLive } from "./parts.js";
 
 const byId = (object) => Object.entries(object).map(([id, row]) => ({ id, ...row }));
 
 export function UnfinishedUpgrade({ cluster }) {
   if (!cluster?.unfinished_upgrade) return null;
   const { detail, action, page } = cluster.unfinished_upgrade;
-  const withCommands = action.split("`").map((text, index) => (index % 2 ? html`<code>${text}</code>` : text));
   return html`<div class="notice" role="note">
     <strong>An upgrade is not finished.</strong> ${detail}
-    <p>${withCommands}</p>
+    <p><${Advice}>${action}<//></p>
     <p><a href=${BASE + page}>How to finish it</a></p>
   </div>`;
 }

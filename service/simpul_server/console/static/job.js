@@ -4,8 +4,9 @@ import { html } from "./vendor/htm-preact.js";
 import { parse, post, stringify } from "./api.js";
 import { Hints } from "./hints.js";
 import { Cancel } from "./cancel.js";
+import { failedStepOf } from "./failed-step.js";
 import { History, UNFINISHED } from "./history.js";
-import { ForSome, RESTART_EFFECT, describe, failureOf, listOf, redrive } from "./messages.js";
+import { ForSome, RESTART_EFFECT, RedriveSome, describe, failureOf, isMovedLetter, listOf, redrive, sourceOf } from "./messages.js";
 import { Action, Excerpt, JobLink, Json, Link, Name, Problem, Whole, duration, moment, pathOf, plural, preciseDuration, titleOf, useLive } from "./parts.js";
 import { originOf } from "./relatives.js";
 import { Timeline, spanOfJob } from "./timeline.js";
@@ -16,6 +17,8 @@ const NOT_SIGNALLED = { duplicate: "it has an earlier signal of this name", late
 const RELATIONS = /^(parent-(topic|subscription|id)|cleanup-(of|name|cause))$/;
 // Only coalescing changes the call of a job.
 const CALL_EVERY_MS = 30_000;
+
+const isRedrivable = (job) => listOf(job) === "dead" || isMovedLetter(job, job.state);
 
 function whereIs({ state, until_ms, now_ms, delivered_ms, finished_ms, cancelling, ahead, awaits, journal, message }, isRetried) {
   switch (state) {
@@ -47,8 +50,17 @@ function Status({ job }) {
   const error = pendingErrorOf(job);
   const missedSignal = job.state === "delayed" && missedSignalOf(job.journal);
   const needsAttention = error || missedSignal || job.state === "cancelled" || job.state === "expired";
-  const tone = job.state === "dead" ? "problem" : needsAttention ? "notice" : "good";
-  return html`<div role="status" class=${tone}>${whereIs(job, Boolean(error))}${missedSignal && ` ${missedSignal}`}${error && html`<${Excerpt}>${error}<//>`}</div>`;
+  const isMoved = isMovedLetter(job, job.state);
+  const isDead = job.state === "dead" || isMoved;
+  const tone = isDead ? "problem" : needsAttention ? "notice" : "good";
+  const isRetried = error && !waitsOf(job.journal?.steps, job.now_ms);
+  const sentences = [
+    isMoved && `It died in ${titleOf(sourceOf(job))}, and has moved to this dead-letter topic.`,
+    whereIs(job, Boolean(error)),
+    (isDead || isRetried) && failedStepOf(job),
+    missedSignal,
+  ];
+  return html`<div role="status" class=${tone}>${sentences.filter(Boolean).join(" ")}${error && html`<${Excerpt}>${error}<//>`}</div>`;
 }
 
 const code = (text) => html`<code><${Whole}>${text}<//></code>`;
@@ -91,7 +103,7 @@ function SendSignal({ about, id, names, onDone }) {
 function Actions({ about, job, onDone }) {
   const { id, state, message, journal } = job;
   const signals = UNFINISHED.includes(state) ? [...new Set(journal?.steps.flatMap(signalsOf))] : [];
-  const isDead = listOf(job) === "dead" || (state === "ready" && originOf(about, job) !== about);
+  const isDead = isRedrivable(job);
   const copy = async ({ data }) => {
     // A copy is no child and no cleanup.
     const headers = message.headers && Object.fromEntries(Object.entries(message.headers).filter(([name]) => !RELATIONS.test(name)));
@@ -100,11 +112,36 @@ function Actions({ about, job, onDone }) {
   };
   return html`<div class="actions">
     ${signals.length > 0 && html`<${SendSignal} about=${about} id=${id} names=${signals} onDone=${onDone} />`}
+    ${isDead && html`<${RedriveSome} about=${about} state=${listOf(job)} rows=${[job]} onDone=${onDone} />`}
     ${isDead && journal && html`<${Action} danger label="Restart" question=${`Run ${id} from its beginning? ${RESTART_EFFECT}`} run=${() => redrive({ ...about, ids: [id], restart: true })} onDone=${onDone} />`}
     ${UNFINISHED.includes(state) && html`<${Cancel} about=${about} id=${id} onDone=${onDone} />`}
     <${ForSome} about=${about} state=${listOf(job)} ids=${[id]} onDone=${onDone} />
     <${Action} label="Publish a copy" question="Publish a new message with this content? The old one stays where it is." fields=${[{ name: "data", title: "JSON", value: stringify(message.data, 2), isLong: true }]} run=${copy} />
   </div>`;
+}
+
+function redriveEffectOf({ journal }) {
+  if (journal?.cleanups?.some((cleanup) => cleanup.released)) return "skips this job, because its cleanups may have undone its work.";
+  return journal ? "continues this job where it failed. Finished steps do not run again." : "delivers this message again.";
+}
+
+function copyEffectOf(about, job) {
+  if (isMovedLetter(job, job.state)) return "adds a second letter to this topic. A redrive of both does the work twice.";
+  const reach = about.subscription ? " in every subscription" : "";
+  return `makes a new job${reach}, which does all the work again.${isRedrivable(job) ? " This dead letter stays." : ""}`;
+}
+
+/** The ways to run a job again that its page offers, the safest first. */
+function Repairs({ about, job }) {
+  const isDead = isRedrivable(job);
+  if (!isDead && UNFINISHED.includes(job.state)) return null;
+  const lines = [
+    isDead && ["Redrive", redriveEffectOf(job)],
+    job.journal?.steps.length > 0 && ["Rerun", "at a step of the history, runs that step and the later ones again. It first checks whether it can."],
+    isDead && job.journal && ["Restart", "runs this job from its beginning. Every step runs again."],
+    ["Publish a copy", copyEffectOf(about, job)],
+  ];
+  return html`<dl class="facts repairs">${lines.filter(Boolean).map(([title, effect]) => html`<dt>${title}</dt><dd>${effect}</dd>`)}</dl>`;
 }
 
 const json = (value) => value != null && html`<${Json} value=${value} />`;
@@ -133,6 +170,7 @@ export function Job({ about, id }) {
     ${job && html`<${Status} job=${job} />
       <${Hints} about=${about} response=${job} />
       <${Actions} about=${about} job=${job} onDone=${reload} />
+      <${Repairs} about=${about} job=${job} />
       <${Facts} about=${about} job=${job} />
       <${Details} about=${about} job=${job} onDone=${reload} />`}</div>`;
 }

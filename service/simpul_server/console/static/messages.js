@@ -4,7 +4,7 @@ import { html, useMemo, useState } from "./vendor/htm-preact.js";
 import { post, stringify } from "./api.js";
 import { Hints, withHints } from "./hints.js";
 import { Cancel } from "./cancel.js";
-import { ACTIONS, Action, Excerpt, JobLink, Json, Name, Problem, Table, duration, moment, plural, preciseDuration, titleOf, useCursor, useLive } from "./parts.js";
+import { ACTIONS, Action, Excerpt, JobLink, Json, Name, Problem, Table, TopicLink, duration, moment, plural, preciseDuration, titleOf, useCursor, useLive } from "./parts.js";
 import { errorOfStep, retryErrorOf, waitsOf } from "./waits.js";
 
 export const STATE_TITLES = { ready: "Ready", delayed: "Delayed", inflight: "In flight", waiting: "Behind an ordering key", dead: "Dead letters", finished: "Finished" };
@@ -26,6 +26,13 @@ const FINISHED_EVERY_MS = 5000;
 
 /** The list that has a message whose state is one of /queue/find. */
 export const listOf = ({ state, finished_ms }) => (finished_ms ? "finished" : state);
+
+/** The queue that has sent a message here as a dead letter, if one has. */
+export const sourceOf = ({ message: { headers = {} } }) =>
+  headers["dead-topic"] && "dead-reason" in headers ? { topic: headers["dead-topic"], subscription: headers["dead-subscription"] } : undefined;
+
+/** In a dead-letter topic, letters are ready, or wait behind their ordering key. */
+export const isMovedLetter = (row, state) => ["ready", "waiting"].includes(state) && Boolean(sourceOf(row));
 
 /** A page of /queue/peek with the call of each job. During an upgrade, the active scripts may only have the plain page. */
 export async function describe(about, { newest_first, ...which }) {
@@ -136,21 +143,40 @@ export const Failure = ({ reason, error }) => html`<${Excerpt}>${error || reason
 
 const removalNote = (state) => (state === "dead" || state === "finished" ? "" : " Unlike a cancel, this does not start a job's cleanups.");
 
-/** The buttons for the messages with these `ids`, all in one state. `suffix` ends each label. */
+const SOURCES_SHOWN = 5;
+const namesOf = (ids) => (ids.length === 1 ? ids[0] : plural(ids.length, "message"));
+
+function sourcesOf(letters) {
+  const titles = [...new Set(letters.map((row) => titleOf(sourceOf(row))))];
+  const hidden = titles.length - SOURCES_SHOWN;
+  return titles.slice(0, SOURCES_SHOWN).join(", ") + (hidden > 0 ? ` and ${hidden} more` : "");
+}
+
+/** The button that redrives these rows of a list, which are all dead or all moved letters. */
+export function RedriveSome({ about, state, rows, suffix = "", onDone }) {
+  const ids = rows.map((row) => row.id);
+  const question = state === "dead" ? `Deliver ${namesOf(ids)} again?` : `Send ${namesOf(ids)} back to ${sourcesOf(rows)}?`;
+  return html`<${Redrive} label=${`Redrive${suffix}`} question=${question} which=${{ ...about, ids }} onDone=${onDone} disabled=${!ids.length} />`;
+}
+
+/** The other buttons for the messages with these `ids`, all in one state. `suffix` ends each label. */
 export function ForSome({ about, state, ids, suffix = "", onDone }) {
   const which = { ...about, ids };
-  const them = ids.length === 1 ? ids[0] : plural(ids.length, "message");
+  const them = namesOf(ids);
   const shared = { onDone, disabled: !ids.length };
   return html`
-    ${state === "dead" && html`<${Redrive} label=${`Redrive${suffix}`} question=${`Deliver ${them} again?`} which=${which} ...${shared} />`}
     ${state === "delayed" && html`<${Action} label=${`Deliver${suffix} now`} question=${`Make ${them} ready now? ${KICK_LIMIT}`} run=${() => kick(about, ids)} ...${shared} />`}
     ${state !== "inflight" && html`<${Action} label=${`Remove${suffix}`} danger question=${`Remove ${them} permanently?${removalNote(state)}`} run=${() => (state === "dead" ? purgeDead(which) : purge(which))} ...${shared} />`}`;
 }
 
-function ForAll({ about, state, total, onDone }) {
+/** `counts`: of the topic's messages by state. `letters`: the moved letters that the page shows. */
+function ForAll({ about, state, counts, letters, onDone }) {
+  const total = counts?.[state];
+  const sendBack = `Send every dead letter in ${titleOf(about)} back to the topic in which it died? That includes ${sourcesOf(letters)}, and any other topic whose letters are here.`;
   const all = total == null ? "all finished messages" : `${plural(total, state === "dead" ? "dead letter" : `${state} message`)}`;
   return html`
     ${state === "dead" && html`<${Redrive} label="Redrive all" question=${`Deliver ${all} of ${titleOf(about)} again?`} which=${about} most=${total} onDone=${onDone} disabled=${!total} />`}
+    ${counts && letters.length > 0 && html`<${Redrive} label="Redrive all" question=${sendBack} which=${about} most=${counts.ready + counts.waiting + counts.dead} onDone=${onDone} />`}
     ${state === "delayed" && html`<${Action} label="Deliver all now" question=${`Deliver the delayed messages of ${titleOf(about)} now, up to ${PER_REQUEST} at a time? ${KICK_LIMIT}`} run=${() => kick(about)} onDone=${onDone} />`}
     <${Action} label="Purge" danger question=${`Remove ${all} of ${titleOf(about)} permanently? This cannot be undone.${removalNote(state)}`} run=${() => purge({ ...about, state }, total)} onDone=${onDone} disabled=${total === 0} />`;
 }
@@ -196,11 +222,14 @@ export function MessageTable({ about, state, label, rows, nowMs, none, onChange,
   const hasAny = (field) => rows?.some(field);
   const states = new Set(rows?.filter((row) => !selected.length || selected.includes(row.id)).map(listOf));
   const commonState = state ?? (states.size === 1 ? [...states][0] : undefined);
+  const canRedrive = (row) => commonState === "dead" || isMovedLetter(row, state ?? row.state);
+  const redrivable = rows?.filter((row) => selected.includes(row.id) && canRedrive(row));
   const columns = [
     isResting && [box("Select all of this page", shown), (row) => box(`Select ${row.id}`, [row.id])],
     ["Message", (row) => html`<${JobLink} topic=${about} id=${row.id} />
       <${Payload} row=${row} isWrapped=${state === "dead" || !state} />`],
-    state !== "dead" && hasAny((row) => row.message.key) && ["Ordering key", (row) => html`<${Name}>${row.message.key}<//>`],
+    hasAny(sourceOf) && ["Died in", (row) => (sourceOf(row) ? html`<${TopicLink} topic=${sourceOf(row)} />` : "–")],
+    hasAny((row) => row.message.key) && ["Ordering key", (row) => html`<${Name}>${row.message.key}<//>`],
     state ? [TIME_TITLES[state] ?? "Published", (row) => timeOf(state, row, nowMs)] : ["State", (row) => stateOf(row, nowMs)],
     hasAny((row) => row.finished_ms) && ["Duration", durationOf, true],
     hasAny((row) => row.attempts) && ["Attempts", (row) => row.attempts ?? 0, true],
@@ -208,19 +237,21 @@ export function MessageTable({ about, state, label, rows, nowMs, none, onChange,
     !isResting && [ACTIONS, (row) => html`<div class="actions"><${Cancel} about=${about} id=${row.id} onDone=${onDone} /></div>`],
   ];
   return html`${isResting && shown.length > 0 && html`<div class="actions">
+      ${hasAny(canRedrive) && html`<${RedriveSome} about=${about} state=${commonState} rows=${redrivable} suffix=" selected" onDone=${onDone} />`}
       <${ForSome} about=${about} state=${commonState} ids=${selected} suffix=" selected" onDone=${onDone} />${children}
     </div>`}
     <${Table} label=${label} rows=${rows} none=${none} columns=${columns.filter(Boolean)} />`;
 }
 
-export function Messages({ about, state, total, changes, onChange }) {
+export function Messages({ about, state, counts, changes, onChange }) {
   const [offset, pager] = useCursor([]);
   const isFinished = state === "finished";
   const load = () => describe(about, { state, offset: Number(offset), newest_first: isFinished });
   const { value, error } = useLive(load, [offset], isFinished ? FINISHED_EVERY_MS : undefined, changes);
+  const letters = value?.messages.filter((row) => isMovedLetter(row, state)) ?? [];
   return html`<div><h2>${STATE_TITLES[state]}</h2>
     <${Problem} error=${error} />
     ${!error && html`<${MessageTable} about=${about} state=${state} label=${STATE_TITLES[state]} rows=${value?.messages} nowMs=${value?.now_ms} none=${NO_MESSAGES[state]} onChange=${onChange}>
-      <${ForAll} about=${about} state=${state} total=${total} onDone=${onChange} /><//>`}
+      <${ForAll} about=${about} state=${state} counts=${counts} letters=${letters} onDone=${onChange} /><//>`}
     ${pager(value?.next)}</div>`;
 }

@@ -4,7 +4,7 @@ import { html } from "./vendor/htm-preact.js";
 import { BASE } from "./base-url.js";
 import { get } from "./api.js";
 import { UnfinishedUpgrade } from "./cluster.js";
-import { Chart, Problem, moment, needsKey, plural, useLive } from "./parts.js";
+import { Advice, Chart, Problem, moment, needsKey, plural, useLive } from "./parts.js";
 import { Stuck, isSameTopic, loadStuck } from "./stuck.js";
 import { TASKS_EVERY_MS, loadFailingTasks } from "./tasks.js";
 
@@ -19,7 +19,7 @@ const CHARTS = [
 /** `backlogs`: the topics that the list of stuck things has already. */
 function Faults({ cluster, backlogs }) {
   if (!cluster) return null;
-  const describe = ({ detail, action, page }) => html`${detail} <p>${action}</p><p><a href=${BASE + page}>Troubleshooting</a></p>`;
+  const describe = ({ detail, action, page }) => html`${detail} <p><${Advice}>${action}<//></p><p><a href=${BASE + page}>Troubleshooting</a></p>`;
   const faults = [
     ...cluster.wrong.map((item) => html`<li><strong>${item.concerns.join(", ")}:</strong> ${describe(item)}</li>`),
     ...(cluster.data_losses ?? []).map((item) => html`<li><strong>${item.is_certain === false ? "Redis restarted" : "Data lost"}, ${moment(item.at_ms)}:</strong> ${describe(item)}</li>`),
@@ -46,6 +46,6 @@ export function Now() {
     <${Faults} cluster=${cluster.value} backlogs=${stuck.value?.backlogs ?? []} />
     <${UnfinishedUpgrade} cluster=${cluster.value} />
     <section><h2>Stuck</h2><${Stuck} ...${stuck} failing=${failing} /></section>
-    ${warnings.length > 0 && html`<details><summary>${plural(warnings.length, "setting")} that may cost data or locks one day</summary><ul>${warnings.map((item) => html`<li>${item}</li>`)}</ul></details>`}
+    ${warnings.length > 0 && html`<details><summary>${plural(warnings.length, "setting")} that may cost data or locks one day</summary><ul>${warnings.map((item) => html`<li><${Advice}>${item}<//></li>`)}</ul></details>`}
     <section><h2>The last 24 hours of this node</h2><${Problem} error=${day.error} /><${Day} ...${day} /></section>`;
 }

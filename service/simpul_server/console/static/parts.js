@@ -119,13 +119,19 @@ export const Call = ({ children: text }) => html`<code><${Excerpt}>${text}<//></
 export const needsKey = (error) => ["key_missing", "key_unknown", "key_expired"].includes(error?.code);
 export const lacksScope = (error) => error?.code === "scope_missing";
 
+/** A command stands between backticks, and may have further ones inside the quotes of its arguments. */
+const COMMAND = /`((?:[^`'"]|'[^']*'|"[^"]*")+)`/;
+
+/** What a node advises. Its commands keep their white space, so that they can be pasted into a shell. */
+export const Advice = ({ children: text }) => text.split(COMMAND).map((part, at) => (at % 2 ? html`<code class="command">${part}</code>` : part));
+
 /** An error, with the text that the node sent. */
 export function Problem({ error }) {
   if (!error) return null;
   if (needsKey(error)) return html`<div class="problem" role="alert"><strong>This node needs an API key.</strong> Enter yours at the top of the page. ${error.detail}</div>`;
   return html`<div class="problem" role="alert">
     <strong>${error.title ?? "That cannot be read."}</strong> ${error.detail ?? error.message}
-    ${error.action && html`<p>${error.action}</p>`}
+    ${error.action && html`<p><${Advice}>${error.action}<//></p>`}
     ${error.code && html`<p><a href=${`${BASE}docs/reference/errors.md#${error.code}`}>What ${error.code} means</a></p>`}
   </div>`;
 }

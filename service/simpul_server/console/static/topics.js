@@ -80,7 +80,7 @@ function Queue({ about, state }) {
       <${Link} to=${pathOf(about, item)} aria-current=${item === state ? "page" : undefined}>${title} ${found?.[item] != null && html`<b>${count(found[item])}</b>`}<//>`)}</nav>
     ${state === "dead" && found && html`<${DeadGroups} key=${found.dead > 0} about=${about} total=${found.dead} changes=${changes} onChange=${onChange} />`}
     ${state === "tasks" ? html`<${Tasks} about=${about} />`
-      : html`<${Messages} key=${state} about=${about} state=${state} total=${found?.[state]} changes=${changes} onChange=${onChange} />`}
+      : html`<${Messages} key=${state} about=${about} state=${state} counts=${found} changes=${changes} onChange=${onChange} />`}
     ${found?.errors.length > 0 && state !== "dead" && html`<section><h2>Last errors</h2><${Table} label="Last errors" rows=${found.errors} idOf=${(item) => `${item.at_ms} ${item.id}`} columns=${[
       ["When", (item) => moment(item.at_ms)],
       ["Message", (item) => html`<${JobLink} topic=${about} id=${item.id} />`],
@@ -119,8 +119,8 @@ function Course({ about }) {
 
 function Pause({ about, settings, onDone }) {
   const resume = async () => {
-    await post("/queue/pause", { ...about, publish: false, consume: false });
-    return "It accepts and delivers messages again.";
+    const response = await post("/queue/pause", { ...about, publish: false, consume: false });
+    return withHints("It accepts and delivers messages again.", about, response);
   };
   const pause = async ({ what }) => {
     const response = await post("/queue/pause", { ...about, publish: what !== "consume", consume: what !== "publish" });
