@@ -20102,7 +20102,8 @@ components:
         now_ms:
           type: integer
           format: int64
-          description: 'Given if a step waits for its next attempt: the time, in milliseconds since 1970 by the clock of Redis.'
+          description: 'Given if a step waits for its next attempt, or the job is a child in a saga: the time, in milliseconds
+            since 1970 by the clock of Redis.'
         still_waiting:
           type: array
           items:

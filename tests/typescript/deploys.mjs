@@ -245,17 +245,18 @@ test("a child in a saga waits for a worker that knows its task", async (t) => {
   assert.equal(await job.result(), "printed");
 });
 
-for (const [title, in_saga, ageMs, isPostponed] of [
-  ["in a saga is postponed within an hour of its enqueueing", true, 3_599_000, true],
-  ["in a saga uses an attempt after that hour", true, 3_600_000, false],
-  ["outside a saga uses an attempt", undefined, 0, false],
+for (const [title, in_saga, now_ms, isPostponed] of [
+  ["in a saga is postponed within an hour of its enqueueing", true, 3_604_000, true],
+  ["in a saga uses an attempt after that hour", true, 3_605_000, false],
+  ["in a saga uses an attempt after that hour by the worker's clock, on an old node", true, undefined, false],
+  ["outside a saga uses an attempt", undefined, 5_000, false],
 ]) {
   test(`a child with an unknown task ${title}`, async (t) => {
     const deliveries = [{ id: "a", receipt: "r", attempt: 1, message: { ts: 5, data: { task: "new", args: [] } } }];
     const { address, requests } = await mockNode(t, ({ path, body }) => {
       if (path === "/queue/consume" && deliveries.length > 0) return [200, deliveries.pop()];
       if (body.wait_ms) return NEVER;
-      return [200, { steps: [], signals: [], refused: [], in_saga, now_ms: 5_000 + ageMs }];
+      return [200, { steps: [], signals: [], refused: [], in_saga, now_ms }];
     });
     client(t, { urls: address })
       .sp.tasks("t")

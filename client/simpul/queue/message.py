@@ -247,6 +247,8 @@ class Attempt:
     is_past_stop_timeout = False
     """Whether its worker is about to requeue it. An async function is interrupted when no thread may work for it."""
     time_limit_s: float | None = None
+    is_drained = False
+    """Whether `drain` runs it in a test, so that no other worker will come."""
     is_in_saga = False
     """Whether its run has learned that the job, or one of its ancestors, holds a cleanup."""
     is_finished = False

@@ -6,15 +6,19 @@ A cleanup cannot be taken back. So a job whose failure would undo work waits for
 
 from __future__ import annotations
 
+import time
+
 from simpul.api_types import RunJournal
 from simpul.error import SimpulError
 from simpul.errors import ScriptAbsent
-from simpul.queue.failure import MISFIT_DELAY_S, Reject, described
+from simpul.queue.failure import MISFIT_DELAY_S, Reject, UnknownTask, described
 from simpul.steps.activities import Activity
 from simpul.steps.run import Run
 from simpul.transport.call import Flow
 
 _NAME_BYTES_BEFORE_SUFFIX = 480
+_UNKNOWN_CHILD_WAIT_S = 3600
+"""A deploy may have added the task of a child. After this time, its name counts as a mistake."""
 
 
 class Misfits:
@@ -24,11 +28,15 @@ class Misfits:
         self._run = run
         self._earlier_steps: set[str] = set()
         self._would_be_undone = False
+        self._is_recent_child_in_saga = False
 
     def on_loaded(self, stored: RunJournal) -> None:
         self._earlier_steps = {step.name for step in stored.steps}
         holds_cleanup = any(not cleanup.released for cleanup in stored.cleanups or ())
         self._would_be_undone = holds_cleanup or bool(stored.in_saga and stored.steps)
+        now_s = stored.now_ms / 1000 if stored.now_ms else time.time()  # nodes before 0.14.0 rarely send their time
+        age_s = now_s - self._run.attempt.message.published_at
+        self._is_recent_child_in_saga = bool(stored.in_saga) and age_s < _UNKNOWN_CHILD_WAIT_S
 
     def on_cleanup(self) -> None:
         self._would_be_undone = True
@@ -48,6 +56,8 @@ class Misfits:
             return  # the active scripts are older than durable jobs
         except SimpulError as refusal:
             self._would_be_undone |= refusal.retry != "no"  # in an outage, assume that it holds cleanups
+        if isinstance(error, UnknownTask) and not self._run.attempt.is_drained:
+            self._would_be_undone |= self._is_recent_child_in_saga
         self._decide(error, ())
 
     def _decide(self, error: Exception, enclosing: tuple[Activity, ...]) -> None:

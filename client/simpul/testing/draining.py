@@ -47,6 +47,7 @@ before_drain: set[Callable[[], None]] = set()
 
 class _DrainedAttempt(Attempt):
     members: Sequence[_DrainedAttempt]
+    is_drained = True
 
     def __init__(self, message: Delivered, policy: _RetryPolicy) -> None:
         super().__init__(message, new_process_name())

@@ -61,7 +61,7 @@ export class Journal {
   wouldBeUndone = false;
   /** Whether a request of this job has had `others`, so that all must. Undefined if the nodes are older than 0.9.0. */
   concurrentWaits: boolean | undefined;
-  /** When the journal was read, by the clock of Redis. */
+  /** When the journal was read, by the clock of Redis if the node has sent its time. */
   loadedAtMs = 0;
   hasDroppedOptionalFields = false;
   readonly backlog = new Backlog();
@@ -320,7 +320,7 @@ export class Journal {
       const { steps, signals, cleanups = [], postpone_ms, now_ms = 0 } = response;
       this.backlog.onLoaded(response);
       this.size.onLoaded(response);
-      this.loadedAtMs = now_ms;
+      this.loadedAtMs = now_ms || Date.now();
       this.cleanups = cleanups;
       this.owner.isInSaga = response.in_saga ?? cleanups.length > 0;
       const holdsCleanup = cleanups.some(({ released }) => !released);

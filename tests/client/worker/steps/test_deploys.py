@@ -339,3 +339,64 @@ def test_misfit_child_waits_only_if_it_has_begun_in_a_saga(
         shop.client.task("orders", name="release")(lambda: effects.append("release"))
         shop.run_after(3600)
     assert effects == expected
+
+
+def start_order_with_child(shop: Shop, call: TaskCall, *, in_saga: bool = True) -> Job[Any]:
+    def parent() -> None:
+        if in_saga:
+            current_job().on_failure("refund", TaskCall("refund"))
+        current_job().child("label", call)
+
+    shop.deploy(parent)
+    return shop.client.enqueue("orders", "order", keep=10**6)
+
+
+def until_child_has_failed(shop: Shop) -> Any:
+    def failed_child() -> Any:
+        return next((message for message in shop.client.topic("orders").peek("delayed") if message.error), None)
+
+    with shop.client.running_workers():
+        wait_until(failed_child, "the child to fail")
+    return failed_child()
+
+
+@pytest.mark.parametrize(("in_saga", "attempts"), [(True, 0), (False, 1)])
+def test_child_with_an_unknown_task_uses_no_attempt_in_a_saga(shop: Shop, in_saga: bool, attempts: int) -> None:
+    job = start_order_with_child(shop, TaskCall("label"), in_saga=in_saga)
+    assert min(until_child_has_failed(shop).attempts, 1) == attempts
+    shop.client.task("orders", name="label")(lambda: effects.append("label"))
+    shop.run_after(20)
+    assert (job.status().state, effects) == ("done", ["label"])
+
+
+def test_child_with_an_unknown_task_fails_its_saga_an_hour_after_it_was_enqueued(shop: Shop) -> None:
+    job = start_order_with_child(shop, TaskCall("label"))
+    child = shop.client.job("orders", until_child_has_failed(shop).id)
+
+    def attempts_after(seconds: float) -> int:
+        began_at = child.status().started_at
+        shop.client.advance(seconds)
+
+        def has_failed_again() -> bool:
+            status = child.status()
+            return status.state == "delayed" and status.started_at != began_at
+
+        with shop.client.running_workers():
+            wait_until(has_failed_again, "another run")
+        return child.status().attempts
+
+    assert (attempts_after(3000), attempts_after(600) > 0) == (0, True)
+    shop.run_after(20)
+    assert (job.status().state, effects) == ("dead", ["refund"])
+
+
+def test_drain_fails_a_child_with_an_unknown_task_at_once(shop: Shop) -> None:
+    start_order_with_child(shop, TaskCall("label"))
+    shop.run_after(0)
+    assert effects == ["refund"]
+
+
+def test_child_with_unfit_arguments_fails_its_saga_at_once(shop: Shop) -> None:
+    start_order_with_child(shop, TaskCall("refund", ["new argument"]))
+    with shop.client.running_workers():
+        wait_until(lambda: effects == ["refund"], "the refund")
