@@ -39,6 +39,16 @@ from simpul.transport.request_id import new_request_id
 _ENDED = ("done", "cancelled", "expired", "dead")
 _log = logging.getLogger("simpul")
 _decode = msgspec.json.Decoder(api_types.Found).decode
+_FALLBACK_S = 10.0
+
+
+@dataclass
+class _OldNodes:
+    until: float = 0.0
+    """Until then, `status` assumes nodes before 0.14.0. For another cluster of this process, that only costs bytes."""
+
+
+_old_nodes = _OldNodes()
 
 
 def require_topic_name(topic: object) -> str:
@@ -113,9 +123,19 @@ def _find(source: Source, message_id: str, wait_s: float) -> Call:
     return call(request, wait_s, with_wait=lambda left_s: _find(source, message_id, left_s))
 
 
-def _finding_job(source: Source, job_id: str, wait: float | None, check: WorkerCheck | None = None) -> Flow[bytes]:
+def _finding_without_step_results(source: Source, message_id: str) -> Flow[bytes]:
+    if steady_s() >= _old_nodes.until:
+        request = FindRequest(id=message_id, topic=source.name, subscription=source.subscription, step_results=False)
+        try:
+            return (yield call(request)).body
+        except FieldUnknown:
+            _old_nodes.until = steady_s() + _FALLBACK_S
+    return (yield from finding(source, message_id, 0))
+
+
+def _finding_job(source: Source, job_id: str, find: Flow[bytes]) -> Flow[bytes]:
     try:
-        return (yield from finding(source, job_id, wait, check))
+        return (yield from find)
     except MessageUnknown as error:
         action = "A job is known after its end only for as long as `keep` of its task or its topic says."
         if elsewhere := elsewhere_of(error):
@@ -125,7 +145,7 @@ def _finding_job(source: Source, job_id: str, wait: float | None, check: WorkerC
 
 
 def status(source: Source, job_id: str) -> Flow[JobStatus]:
-    body = yield from _finding_job(source, job_id, 0)
+    body = yield from _finding_job(source, job_id, _finding_without_step_results(source, job_id))
     found, (state, _, message) = _decode(body), topic_admin.found(body, None)
     try:
         called = decode_task_call(found.message.data)
@@ -159,7 +179,7 @@ def _state_of(step: api_types.Step) -> str:
 
 
 def result(source: Source, job_id: str, wait: float | None, kind: Any, check: WorkerCheck | None = None) -> Flow[Any]:
-    body = yield from _finding_job(source, job_id, wait, check)
+    body = yield from _finding_job(source, job_id, finding(source, job_id, wait, check))
     found = _decode(body)
     job = f"The job {job_id} of {source.name}"
     if found.state == "done" and not found.result_dropped:
