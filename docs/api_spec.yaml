@@ -18663,6 +18663,10 @@ components:
           - 'null'
           format: int64
           description: 'On the first page of a temporary subscription: its `idle_ms`.'
+        streams:
+          type: integer
+          format: int64
+          description: Number of the messages of this page that have emitted. Their streams are not exported.
       required:
       - messages
       - cursor

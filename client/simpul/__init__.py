@@ -46,6 +46,7 @@ if TYPE_CHECKING:
     from simpul.steps.running_job import BatchEnd, RetryingSteps, RunningJob, current_job
     from simpul.tasks.functions import TaskCall
     from simpul.tasks.jobs import BatchStatus, JobStatus
+    from simpul.tasks.stream import StreamItem
     from simpul.worker.hooks import around_every_job
     from simpul.worker_program.program import run_worker
 
@@ -95,6 +96,7 @@ __all__ = [
     "Simpul",
     "SimpulError",
     "StepFailed",
+    "StreamItem",
     "Task",
     "TaskCall",
     "TimeLimitExceeded",
@@ -128,6 +130,7 @@ _MODULES = {
     "simpul.queue.failure": {"Reject", "Retry", "UnknownTask"},
     "simpul.worker.hooks": {"around_every_job"},
     "simpul.tasks.jobs": {"BatchStatus", "JobStatus"},
+    "simpul.tasks.stream": {"StreamItem"},
     "simpul.steps.journal": {"Signal"},
     "simpul.queue.publish_options": {"JobOptions"},
     "simpul.queue.publishing": {"Published"},

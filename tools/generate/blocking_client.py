@@ -21,6 +21,7 @@ _WORDS = {
     r"\bawait ((?:self\._)?function)(\(.*\))": r"function_checks.finished(\1, \1\2)",
     r"\bawait ": "",
     r"-> AbstractAsyncContextManager": "-> AbstractContextManager",
+    r"\bimport AsyncIterator, (.*\bIterable), ": r"import \1, Iterator, ",
     r"\bAsync(?=[A-Z])": "",
     r"\b(Awaitable|Coroutine), ": "",
     r"\bAwaitable\[(\w+)\]": r"\1",

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import functools
-from collections.abc import Awaitable, Callable, Iterable, Mapping
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Mapping
 from typing import TYPE_CHECKING, Any, Generic, ParamSpec, TypeVar, Unpack, cast
 
 from simpul.aio.lock import Function
@@ -22,6 +22,7 @@ from simpul.tasks import jobs
 from simpul.tasks.functions import TaskCall, TaskFunction, name_of_task
 from simpul.tasks.jobs import BatchStatus, JobStatus
 from simpul.tasks.origin import Origin, origin_of
+from simpul.tasks.stream import StreamItem, StreamReader
 from simpul.worker.registration import register_task
 from simpul.worker.result_wait import wait_for_result
 
@@ -58,6 +59,17 @@ class AsyncJob(Generic[Result]):
         flow = wait_for_result(self._topic, self.id, to_seconds(wait), self._kind)
         result: Result = await self._topic._client._run(flow)
         return result
+
+    async def stream(self, *, after: str | None = None) -> AsyncIterator[StreamItem]:
+        """What the job emits, in order, until it ends. `after` is the `id` of the last item that you have.
+
+        After the last item, raises what `result` raises for a job that is not done.
+        """
+        reader = StreamReader(self._topic, self.id, after)
+        while items := await self._topic._client._run(reader.next_items()):
+            for item in items:  # async only
+                yield item  # async only
+            # blocking only: yield from items
 
     async def status(self) -> JobStatus:
         """The state of the job, its progress, and how it has ended. Raises MessageUnknown if it has ended and is not

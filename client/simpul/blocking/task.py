@@ -4,7 +4,7 @@
 from __future__ import annotations
 
 import functools
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import TYPE_CHECKING, Any, Generic, ParamSpec, TypeVar, Unpack, cast
 
 from simpul.api_types import OutgoingMessage
@@ -23,6 +23,7 @@ from simpul.tasks import jobs
 from simpul.tasks.functions import TaskCall, TaskFunction, name_of_task
 from simpul.tasks.jobs import BatchStatus, JobStatus
 from simpul.tasks.origin import Origin, origin_of
+from simpul.tasks.stream import StreamItem, StreamReader
 from simpul.worker.registration import register_task
 from simpul.worker.result_wait import wait_for_result
 
@@ -59,6 +60,15 @@ class Job(Generic[Result]):
         flow = wait_for_result(self._topic, self.id, to_seconds(wait), self._kind)
         result: Result = self._topic._client._run(flow)
         return result
+
+    def stream(self, *, after: str | None = None) -> Iterator[StreamItem]:
+        """What the job emits, in order, until it ends. `after` is the `id` of the last item that you have.
+
+        After the last item, raises what `result` raises for a job that is not done.
+        """
+        reader = StreamReader(self._topic, self.id, after)
+        while items := self._topic._client._run(reader.next_items()):
+            yield from items
 
     def status(self) -> JobStatus:
         """The state of the job, its progress, and how it has ended. Raises MessageUnknown if it has ended and is not

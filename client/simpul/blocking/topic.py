@@ -64,7 +64,9 @@ class Message(Delivered[Data]):
         again.
         """
         try:
-            self._client._run(settle([self], send(settling.ack(self, None if result is None else encode(result)))))
+            self._client._run(
+                settle([self], send(settling.ack(self, None if result is None else encode(result))))
+            )
         except AlreadyAcked as error:
             if not error.is_repeat:
                 raise

@@ -106,6 +106,8 @@ class Exported:
     """Whether publishing and all deliveries were paused. If not, messages that moved meanwhile may be missing."""
     format: int = FORMAT
     """The version of the export format, which depends on the features that the topic uses."""
+    streams = 0  # no field, because programs may unpack or compare all fields
+    """Jobs whose streams are left out."""
 
 
 @dataclass
@@ -169,6 +171,9 @@ def exporting(topic: Source, file: IO[bytes], progress: Progress | None) -> Flow
         yield from _export_queue(place, state["settings"], file, summary, progress)
     file.writelines(_line(schedule=_without_none(schedule)) for schedule in planned)
     file.write(_line(end=summary.messages))
+    if summary.streams:
+        text = "The export of %s leaves out the streams of %d job(s). After an import, they lack their output so far."
+        _log.warning(text, topic.name, summary.streams)
     return summary
 
 
@@ -203,6 +208,7 @@ def _export_queue(
                 summary.in_batches += bool(message.in_batch)
                 summary.after_batches += bool(message.follows_batch)
             summary.messages += len(page.messages)
+            summary.streams += page.streams or 0
             cursor = page.cursor
             if progress:
                 progress(summary.messages)

@@ -27,7 +27,7 @@ from simpul.steps.retrying import RetryPolicy, StepCall, run_with_retries
 from simpul.steps.run import Run
 from simpul.steps.run_states import Misfit, RunEnded
 from simpul.steps.step_order import current
-from simpul.steps.step_output import StepOutput
+from simpul.steps.step_output import StepOutput, current_output
 from simpul.steps.steps import Steps
 from simpul.tasks.functions import TaskCall
 from simpul.tasks.runtime_client import is_async_client
@@ -112,6 +112,17 @@ class RunningJob:
         if len(raw) > PROGRESS_BYTES_MAX:
             raise ValueError(f"progress: {len(raw)} bytes of JSON are more than {PROGRESS_BYTES_MAX}")
         self._attempt.report_progress(raw)
+
+    def emit(self, value: Any) -> None:
+        """Append a value to the job's stream, which `Job.stream` reads. The job needs `keep`.
+
+        The worker sends it in the background, so this never waits, and needs no `await`. A value that cannot be stored
+        becomes a gap. Raises what `check` raises.
+        """
+        self._refuse_in_bulk_call()
+        self.check()
+        output = current_output.get()
+        self._run.open_stream().emit(output if output and output.run is self._run else None, value)
 
     def step(
         self, name: str, function: Callable[Arguments, Result], /, *args: Arguments.args, **kwargs: Arguments.kwargs

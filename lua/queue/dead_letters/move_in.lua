@@ -112,6 +112,10 @@ for _, at in ipairs(new) do
     if moved.in_saga then
       JobRecord.create_returned(queue.messages, stored_id, moved.keep_ms)
     end
+    if moved.has_stream then
+      Queue.mark_jobs(queue)
+      JobRecord.mark_has_stream(queue.messages, stored_id, JobRecord.read(queue.messages, stored_id))
+    end
     return Chain.acquire_slots(queue, stored_id, key, Cleanup.restore_cleanup_marks(queue, stored_id, own.headers, journal))
   end
   local known_as = name ~= "" and not is_taken(name) and name or id

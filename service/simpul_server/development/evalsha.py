@@ -141,9 +141,12 @@ def invocation(
     known = _known_values(keys, config, standing, bool(places[0].request_id))
     if group is not None:
         args = _args(script, given, known, 0) + tuple(map(_bytes, group.args))
-        return Invocation(script, (*_keys(script, places[:1])[:-1], *group.keys), args, partition)
+        return Invocation(script, (*_keys(script, places[:1], [])[:-1], *group.keys), args, partition)
+    of_jobs = [
+        place._replace(name=b"%b\0%b" % (place.name, _bytes(id_))) for place in places for id_ in given.get("id", ())
+    ]
     return Invocation(
-        script, _keys(script, places), _args(script, given, known, _items(script, given, places)), partition
+        script, _keys(script, places, of_jobs), _args(script, given, known, _items(script, given, places)), partition
     )
 
 
@@ -268,7 +271,7 @@ def _places(script: LuaScript, keys: Keys, given: Mapping[str, list[str]]) -> li
     return places
 
 
-def _keys(script: LuaScript, places: list[Place]) -> tuple[bytes, ...]:
+def _keys(script: LuaScript, places: list[Place], of_jobs: list[Place]) -> tuple[bytes, ...]:
     def key(word: str, place: Place) -> bytes:
         form = key_form(word)
         if form is None:
@@ -280,7 +283,7 @@ def _keys(script: LuaScript, places: list[Place]) -> tuple[bytes, ...]:
     built = [key(arg.name, places[0]) for arg in script.keys if not arg.repeats and arg.name != left_out]
     repeated = [arg.name for arg in script.keys if arg.repeats]
     others = places[1:] if repeated and repeated[0].startswith(OF_OTHERS) else places
-    built += (key(name, place) for place in others for name in repeated)
+    built += (key(name, place) for place in (of_jobs if repeated == ["job_stream"] else others) for name in repeated)
     return tuple(built)
 
 

@@ -72,13 +72,19 @@ def words_for(script: LuaScript) -> Iterator[str]:
 
 def test_every_script_has_a_line_with_as_many_keys_and_arguments_as_its_header() -> None:
     for name, script in shipped().scripts.items():
-        words = line(name, *words_for(script))
+        words = [word for word in line(name, *words_for(script)) if word != "--quoted-input"]
+        words = [*words[:3], *(word.strip('"') for word in words[3:])]
         assert words[:5] == ["redis-cli", "-u", "redis://127.0.0.1:6379/0", "EVALSHA", script.sha]
         last = script.keys[-1]
         keys = sum(not key.name.startswith(OF_OTHERS) for key in script.keys)
         keys -= last.is_optional and last.name == "shared"
         assert int(words[5]) == keys, name
         assert len(words) == 6 + keys + len(script.args), name
+
+
+def test_evalsha_names_the_stream_of_the_given_job() -> None:
+    call = evalsha.invocation(shipped(), "queue.read_stream", ["topic=t", "id=j"], config.load({}), None)
+    assert call.keys[-1] == call.partition.job_stream + b"t\0j"
 
 
 def test_the_keys_are_those_of_the_cluster_and_its_partition() -> None:

@@ -114,6 +114,8 @@ class ExportedPage(msgspec.Struct, omit_defaults=True):
     """Value of `cursor` for the next page; null on the last page."""
     idle_ms: int | None = None
     """On the first page of a temporary subscription: its `idle_ms`."""
+    streams: int = 0
+    """Number of the messages of this page that have emitted. Their streams are not exported."""
 
 
 class _Cursor(msgspec.Struct, array_like=True):
@@ -132,6 +134,7 @@ class _Cursor(msgspec.Struct, array_like=True):
 class _Job(Job):
     keep_ms: int | None = None
     cleanup_of: str = ""
+    has_stream: bool = False
 
 
 _decode_job = msgspec.msgpack.Decoder(_Job).decode
@@ -175,14 +178,16 @@ async def _page_at(queues: QueueContext, topic: Topic, cursor: _Cursor) -> Expor
         messages = [_exported(topic, part, stored) for stored in page.messages]
         if is_second_read:
             messages = [message for message in messages if _is_cleanup_since(message, cursor.began_ms)]
+        with_stream = {stored.id for stored in page.messages if stored.job and _decode_job(stored.job).has_stream}
+        streams = sum(message.id in with_stream for message in messages)
         if page.more:
             cursor.member, cursor.place = page.member, float(page.place)
-            return ExportedPage(messages, cursor.encode())
+            return ExportedPage(messages, cursor.encode(), streams=streams)
         if cursor.part == _PARTS[-1]:
-            return ExportedPage(messages, None)
+            return ExportedPage(messages, None, streams=streams)
         cursor = _following(cursor)
         if messages:
-            return ExportedPage(messages, cursor.encode())
+            return ExportedPage(messages, cursor.encode(), streams=streams)
 
 
 def _is_cleanup_since(message: ExportedMessage, began_ms: int) -> bool:

@@ -19,8 +19,10 @@ from simpul_server.queue.context import QueueContext
 from simpul_server.queue.dead_letters.dead_groups import GroupName, ids_in_group
 from simpul_server.queue.elsewhere import Elsewhere
 from simpul_server.queue.fields import TOPIC_DEFAULT, Ids, checked_ids
+from simpul_server.queue.streams.removal import drop_streams
 from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
 
 PURGE = Script("queue.purge")
 
@@ -74,7 +76,7 @@ async def purge(queues: QueueContext, request: PurgeRequest, caller: Caller) -> 
     if request.state == "finished":
         queues.scripts.require(capabilities.JOBS, "finished")
     elsewhere = await Whereabouts(queues, request.topic, request.subscription, caller.access).of_state(request.state)
-    reply = await queues.call(PURGE, request, items=[], state=request.state)
+    reply = await _purge(queues, request, items=[], state=request.state)
     return Purged(reply.removed, reply.more == 1, elsewhere=elsewhere)
 
 
@@ -87,9 +89,15 @@ async def _purge_ids(queues: QueueContext, request: PurgeRequest, caller: Caller
         _require_narrowing(queues)
     # The purge removes the records from which the ids of moved jobs are derived.
     elsewhere = await Whereabouts(queues, request.topic, request.subscription, caller.access).of_ids(ids)
-    reply = await queues.call(PURGE, request, items=ids, state=state or b"")
+    reply = await _purge(queues, request, items=ids, state=state or b"")
     inflight = [message_id.decode() for message_id in reply.inflight or ()]
     return Purged(reply.removed, reply.more == 1, inflight or UNSET, elsewhere)
+
+
+async def _purge(queues: QueueContext, request: PurgeRequest, items: list[bytes], state: str | bytes) -> Reply:
+    reply = await queues.call(PURGE, request, items=items, state=state)
+    await drop_streams(queues.topics, queues.topics.get(request.topic, request.subscription), reply)
+    return reply
 
 
 def _require_narrowing(queues: QueueContext) -> None:
@@ -106,7 +114,7 @@ async def _purge_group(queues: QueueContext, request: PurgeRequest, group: str, 
         raise FieldInvalid(field="group", reason="cannot be combined with ids, or with a state other than dead")
     topic = queues.topics.get(request.topic, request.subscription)
     ids = await ids_in_group(queues, topic, group, QUEUE_MOVE_MAX)
-    reply = await queues.call(PURGE, request, items=ids, state="dead")
+    reply = await _purge(queues, request, items=ids, state="dead")
     is_full_page = QUEUE_MOVE_MAX in (len(ids), reply.removed)
     more = reply.more == 1 or is_full_page
     whereabouts = Whereabouts(queues, request.topic, request.subscription, caller.access)

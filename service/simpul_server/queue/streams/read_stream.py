@@ -94,6 +94,8 @@ async def read_stream(queues: QueueContext, request: ReadStreamRequest, caller: 
                 return page
             first, taken = reply.entries[-1].id, 0  # these entries were empty
 
+    if not request.wait_ms:
+        return await read()
     subjects = [ended(topic, job_id), emitted(stream_key(topic, job_id))]
     notices = queues.waiting_consumers.job_notices
     return await caller.wait(notices.until(subjects, read, lambda page: bool(page.items or page.end), request.wait_ms))

@@ -9,7 +9,7 @@ from simpul_server.limits import STREAM_BYTES_MAX, STREAM_VALUE_BYTES_MAX
 from simpul_server.queue.streams.entries import stream_key
 from simpul_server.store.connection.memory_limit import MemoryLimit
 from tests.harness.clients.stream_text import GAP, Item, begin, items_in, value
-from tests.harness.in_process.direct_jobs import HOUR_MS, Delivery, bury, deliver, signal, start
+from tests.harness.in_process.direct_jobs import HOUR_MS, Delivery, bury, deliver, send_dead, signal, start
 from tests.harness.in_process.direct_node import DirectNode
 
 
@@ -220,8 +220,11 @@ async def test_journal_names_stale_steps_only_after_a_failed_attempt(
     assert (await direct_node.ask("/queue/steps", **await retry(direct_node, delivery)))["stale_steps"] == ["open"]
 
 
-@pytest.mark.parametrize("removal", ["delete", "unsubscribe"])
-async def test_removal_of_a_job_frees_its_stream(direct_node: DirectNode, removal: str) -> None:
+@pytest.mark.parametrize(
+    ("removal", "fields"),
+    [("purge", {"ids": ["j"]}), ("purge", {"state": "dead"}), ("delete", {}), ("unsubscribe", {})],
+)
+async def test_removal_of_a_job_frees_its_stream(direct_node: DirectNode, removal: str, fields: Any) -> None:
     queue = {"topic": "t", "subscription": "s"} if removal == "unsubscribe" else {"topic": "t"}
     if removal == "unsubscribe":
         await direct_node.ask("/queue/subscribe", **queue)
@@ -231,8 +234,22 @@ async def test_removal_of_a_job_frees_its_stream(direct_node: DirectNode, remova
     await bury(direct_node, delivery)
     key = key_of(direct_node, subscription=queue.get("subscription"))
     assert direct_node.link.ask("EXISTS", key)
-    await direct_node.ask(f"/queue/{removal}", **queue)
+    await direct_node.ask(f"/queue/{removal}", **queue, **fields)
     assert not direct_node.link.ask("EXISTS", key)
+
+
+async def test_job_that_returns_from_a_dead_letter_topic_keeps_its_stream(
+    direct_node: DirectNode, delivery: Delivery
+) -> None:
+    await direct_node.ask("/queue/settings", topic="t", dead_letter_topic="grave")
+    await emit(direct_node, delivery, 1, value("a", 1))
+    await direct_node.ask("/queue/step", **delivery, name="a", result=1)
+    await bury(direct_node, delivery)
+    await send_dead(direct_node)
+    assert (await read(direct_node))["end"] == "dead"
+    await direct_node.ask("/queue/redrive", topic="grave")
+    await emit(direct_node, await deliver(direct_node), 1, value("b", 2))
+    assert await read_all(direct_node) == [value("a", 1), value("b", 2)]
 
 
 async def test_new_job_with_the_same_id_has_its_own_stream(direct_node: DirectNode, delivery: Delivery) -> None:
