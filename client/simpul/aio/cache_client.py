@@ -182,30 +182,45 @@ class AsyncCacheClient(AsyncBaseClient):
         With `refresh`, it calls `make` even if there is a value, and replaces that value.
         """
         require_ttl(ttl, evictable=evictable)
-        return await self._get_or_put(
-            key, make, ttl=ttl, compute=compute, kind=type, strong=strong, evictable=evictable, refresh=refresh
-        )
-
-    async def _get_or_put(
-        self,
-        key: str,
-        make: Callable[[], Awaitable[Any]],
-        *,
-        ttl: Seconds | Callable[[Any], Seconds] | None,
-        compute: Seconds,
-        kind: Any,
-        strong: bool,
-        evictable: bool | Callable[[Any], bool],
-        refresh: bool = False,
-        is_constant: bool = False,
-    ) -> Any:
-        """For Django's backend, `evictable` may be a function of the value, and `make` may return a constant."""
         compute_s = to_seconds(compute)
         lookup = filling.value_or_lease(self._cache_reader, key, compute_s, strong=strong, refresh=refresh)
         read, has_waited = await self._run(lookup)
         if read.found and not refresh:
-            return decode(read.value, kind)
+            return decode(read.value, type)
         fill = filling.Fill(self._cache_writer, key, read, compute_s, has_waited=has_waited, is_refresh=refresh)
+        return await self._compute(fill, make, ttl, type, is_evictable=lambda _: evictable, is_constant=False)
+
+    async def _get_or_set(
+        self,
+        key: str,
+        make: Callable[[], Awaitable[Any]],
+        *,
+        ttl: Seconds | None,
+        compute: Seconds,
+        kind: Any,
+        strong: bool,
+        is_evictable: Callable[[Any], bool],
+        is_constant: bool,
+    ) -> Any:
+        """`get_or_put` for Django's backend, whose integers are not evictable, and whose default may be a constant."""
+        compute_s = to_seconds(compute)
+        lookup = filling.value_or_lease(self._cache_reader, key, compute_s, strong=strong, refresh=False)
+        read, has_waited = await self._run(lookup)
+        if read.found:
+            return decode(read.value, kind)
+        fill = filling.Fill(self._cache_writer, key, read, compute_s, has_waited=has_waited, is_refresh=False)
+        return await self._compute(fill, make, ttl, kind, is_evictable=is_evictable, is_constant=is_constant)
+
+    async def _compute(
+        self,
+        fill: filling.Fill,
+        make: Callable[[], Awaitable[Any]],
+        ttl: Seconds | Callable[[Any], Seconds] | None,
+        kind: Any,
+        *,
+        is_evictable: Callable[[Any], bool],
+        is_constant: bool,
+    ) -> Any:
         try:
             value = await make()
             if callable(ttl):
@@ -213,12 +228,11 @@ class AsyncCacheClient(AsyncBaseClient):
                 if ttl <= 0:
                     await self._run(fill.leave_unstored())
                     return value
-            is_evictable = evictable(value) if callable(evictable) else evictable
-            storing = fill.store(value, ttl, kind, evictable=is_evictable, make=make, is_constant=is_constant)
+            storing = fill.store(value, ttl, kind, evictable=is_evictable(value), make=make, is_constant=is_constant)
             return await self._run(storing)
         except (Exception, asyncio.CancelledError):
             with shielded():
-                await self._run(filling.release_lease(key, read))
+                await self._run(fill.release())
             raise
 
     async def increment(

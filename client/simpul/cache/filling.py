@@ -80,6 +80,9 @@ class Fill:
             warn_once(_source_of(function) or type(function).__qualname__, _TTL_FAILED, self._key, error)
             return 0
 
+    def release(self) -> Flow[None]:
+        return release_lease(self._key, self._read)
+
     def leave_unstored(self) -> Flow[None]:
         """Ends this caller's lease, if it has one. If that fails, the lease expires."""
         if self._read.fill_token is not None:
