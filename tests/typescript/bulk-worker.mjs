@@ -163,7 +163,7 @@ test("a burst runs hooks once for each call, with the shared headers, and refuse
   const { sp, topic, start } = await backlog(t, 0);
   await topic.publishMany(["a", "b"].map((tenant) => ({ data: 1, headers: { tenant, region: "eu" } })));
   const seen = [];
-  sp.aroundJob((job, run) => seen.push(structuredClone(job.headers)) && run());
+  sp.aroundJob((job, run) => seen.push(job.headers) && run());
   const handle = async () => {
     assert.throws(() => currentJob().step("charge", () => 1), /bulk worker has no steps/);
     seen.push(await sp.withLock(topic.name, () => "locked"));
@@ -192,6 +192,25 @@ for (const [how, read, warnings] of [
     await reaches({});
     assert.deepEqual([calls.length, log.warnings.length], [2, warnings]);
     for (const line of log.warnings) assert.match(line, /do not share the header "tenant"/);
+  });
+}
+
+for (const [what, result, warnings] of [
+  ["the successful messages", (messages) => messages.slice(1), 1],
+  ["no successful message", () => [], 1],
+  ["a Set of ids", async (messages) => new Set(messages.map(({ id }) => id)), 1],
+  ["batchItemFailures", () => ({ batchItemFailures: [{ itemIdentifier: "0" }] }), 1],
+  ["Promise.allSettled", () => Promise.allSettled([Promise.reject(new Error("lost"))]), 1],
+  ["Promise.all of procedures", (messages) => Promise.all(messages.map(async () => {})), 0],
+  ["a count", ({ length }) => ({ count: length }), 0],
+  ["a status", () => "INSERT 0 2", 0],
+]) {
+  test(`a function that returns ${what} acknowledges all, and gets ${warnings} warnings`, async (t) => {
+    const { log, calls, start, reaches } = await backlog(t, 4);
+    start(result, { max: 2 });
+    await reaches({});
+    assert.deepEqual([calls.length, log.warnings.length], [2, warnings]);
+    for (const line of log.warnings) assert.match(line, /which is ignored/);
   });
 }
 

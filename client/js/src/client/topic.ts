@@ -15,6 +15,7 @@ import type { ScheduleOptions } from "../queue/schedules";
 import { configure, readTopic, type Settings } from "../queue/settings";
 import type { Source } from "../queue/source";
 import type { BulkMessage, Handler, Message } from "../tasks/message";
+import { warnOfReturnedCollection } from "../worker/bulk-call";
 import { BATCH_MAX } from "../worker/fetcher";
 import type { Context } from "./context";
 import { currentFamilyJob } from "./family-job";
@@ -246,7 +247,9 @@ export class Topic<Data = unknown> {
     checkPositiveInteger("max", max);
     if (max > BATCH_MAX) throw new TypeError(`max: ${max} exceeds the limit of ${BATCH_MAX}`);
     if (lingerMs === Infinity) throw new TypeError("lingerMs: Infinity is not a finite time");
-    const handler: Handler = async (_, members) => void (await handle(members as BulkMessage<Data>[]));
+    const handler: Handler = async (_, members) => {
+      warnOfReturnedCollection(await handle(members as BulkMessage<Data>[]), this.name, this.context.log);
+    };
     return new Worker(this.context, this.source, handler, ofCalls, { bulk: { max, lingerMs } });
   }
 }

@@ -3,12 +3,12 @@
 import { errorSummary } from "../common/error-text";
 import { Reject, Retry } from "../common/errors";
 import type { Logger } from "../common/log";
-import { checkOptions } from "../common/options";
+import { checkOptions, isCollection } from "../common/options";
 import type { WorkerRequests } from "../queue/worker-requests";
 import type { RunSettings } from "../steps/run";
-import type { BulkMessage } from "../tasks/message";
+import type { BulkMessage, Message } from "../tasks/message";
 import { Delivery } from "./delivery";
-import { sharedHeaders } from "./shared-headers";
+import { sharedHeaders, stopWatching } from "./shared-headers";
 
 const NO_LEASE = { flushProgress: () => undefined };
 
@@ -41,8 +41,12 @@ export class BulkCall extends Delivery {
   }
 
   override start(settings: RunSettings): Promise<unknown> {
-    const messages = () => this.members.map((member) => this.messageOf(member));
-    return super.start({ ...settings, handler: (job) => settings.handler(job, messages()) });
+    const handler = (job: Message) => {
+      stopWatching(this.message.headers);
+      const messages = this.members.map((member) => this.messageOf(member));
+      return settings.handler(job, messages);
+    };
+    return super.start({ ...settings, handler });
   }
 
   /** The failure of a call blames no member if any other may have caused it. */
@@ -97,6 +101,18 @@ function sharedBy(deliveries: Delivery[], log: Logger) {
     headers: sharedHeaders(messages, log),
   };
   return { id, receipt, attempt, message };
+}
+
+/** @internal In other libraries, a bulk function returns the messages that have succeeded, or those that have failed. */
+export function warnOfReturnedCollection(result: unknown, topic: string, log: Logger): void {
+  const isPlainObject = result?.constructor === Object;
+  if (!isCollection(result) && !(isPlainObject && Object.values(result).some(isCollection))) return;
+  const isAllOfProcedures = Array.isArray(result) && result.length > 0 && result.every((item) => item === undefined);
+  if (isAllOfProcedures || !log.isFirst("returned collection", topic)) return;
+  log.warn(
+    `${topic}: the function of the bulk worker has returned a collection, which is ignored. A return acknowledges ` +
+      "all unsettled messages, so call nack() or bury() on each that has failed, and return nothing.",
+  );
 }
 
 function appliesToAll({ error }: Failure): boolean {

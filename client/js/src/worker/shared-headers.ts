@@ -6,7 +6,7 @@ import type { Message } from "../tasks/message";
 /** The client reads these in every job, so a read is no mistake of the program. */
 const READ_BY_CLIENT = ["traceparent", "parent-id", "cleanup-of", "cleanup-cause", "dead-topic"];
 
-/** @internal Warns when the program asks for a header that was left out, such as the tenant. */
+/** @internal Until `stopWatching`, it warns when a hook asks for a header that was left out, such as the tenant. */
 export function sharedHeaders(messages: Message[], log: Logger): Record<string, string> {
   const { topic, headers } = messages[0]!;
   const isShared = ([name, value]: [string, string]) => messages.every((message) => message.headers[name] === value);
@@ -34,4 +34,9 @@ export function sharedHeaders(messages: Message[], log: Logger): Record<string, 
     },
   });
   return Object.setPrototypeOf(shared, watcher) as Record<string, string>;
+}
+
+/** @internal Makes the headers a plain object again, because strict comparisons include the prototype. */
+export function stopWatching(headers: object): void {
+  Object.setPrototypeOf(headers, Object.prototype);
 }
