@@ -1,11 +1,15 @@
 """The base class of every API error. The subclasses are generated from lua/errors.toml: error_registry.py."""
 
+import re
 from typing import Any, ClassVar, Literal
+
+from simpul.common.shell_command import quoted
 
 Retry = Literal["no", "later", "same-id"]
 
 SHOWN_CHARS_MAX = 640
 """Maximum length of a text from the client in an error. Names and receipts are shorter. Longer texts are cut."""
+_COMMAND = re.compile(r"(`simpul [^`]*`)")
 
 
 class SimpulError(Exception):
@@ -35,7 +39,12 @@ class SimpulError(Exception):
     @property
     def advice(self) -> str:
         """What to do now: the `action` in the registry, for this case."""
-        return self.action.format(**self.fields)
+        return "".join(map(self._filled, _COMMAND.split(self.action)))
+
+    def _filled(self, template: str) -> str:
+        if _COMMAND.fullmatch(template):
+            return template.format(**{name: quoted(str(value)) for name, value in self.fields.items()})
+        return template.format(**self.fields)
 
     @property
     def changed_nothing(self) -> bool:

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Sequence
 from contextlib import suppress
 
 from simpul.cli.main import EXIT_MISUSED
 from simpul.cli.output import echo
+from simpul.common.shell_command import quoted
 from simpul.error import SimpulError
 from simpul.errors import Deadlock, LockHeld, LockQuarantine
 
@@ -29,7 +29,9 @@ def exit_code_for(error: SimpulError) -> int:
 def exit_code_for_start(error: OSError, name: str, command: Sequence[str]) -> int:
     """Prints why the command could not be started with the lock `name`, and returns the exit code."""
     is_line = len(command) == 1 and len(command[0].split()) > 1
-    advice = f". To run a line in a shell: simpul lock {name} -- sh -c {shlex.quote(command[0])}" if is_line else ""
+    words = ["--", name] if name.startswith("-") else [name, "--"]
+    in_shell = " ".join(map(quoted, ["simpul", "lock", *words, "sh", "-c", command[0]]))
+    advice = f". To run a line in a shell: {in_shell}" if is_line else ""
     echo(f"simpul: {command[0]}: {error.strerror}{advice}", err=True)
     return NOT_FOUND if isinstance(error, FileNotFoundError) else CANNOT_BE_RUN
 

@@ -8,7 +8,7 @@ import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import IO, Any, cast
+from typing import IO, TYPE_CHECKING, Any, cast
 
 import click
 
@@ -18,6 +18,9 @@ from simpul.cli.queue_options import counted, topic_of
 from simpul.common.clock import steady_s
 from simpul.common.terminal_text import escaped_json
 from simpul.error import SimpulError
+
+if TYPE_CHECKING:
+    from simpul.queue.transfer import Exported, Imported
 
 _PROGRESS_INTERVAL_S = 1.0
 
@@ -107,8 +110,7 @@ def export(topic: str, file: Path, url: str | None) -> None:
             _report(f"{counted(count, 'message')} {what}")
     _report("not carried over: counters, last errors, used-up rates, and the ids that dedup remembers")
     if not summary.was_paused:
-        each = ", also each --subscription" if summary.subscriptions else ""
-        _report(f"messages that came or moved meanwhile may be missing. To be sure: simpul queue pause {topic}{each}")
+        _report(f"messages that came or moved meanwhile may be missing. To be sure{_advice('pause', topic, summary)}")
 
 
 @click.command("import")
@@ -155,9 +157,16 @@ def import_topic(topic: str, file: IO[bytes], url: str | None) -> None:
     if summary.schedules:
         _report("the schedules publish here now, and in the exported topic until you remove them there")
     if summary.is_paused:
-        each = ", also each --subscription" if summary.subscriptions else ""
-        _report(f"it is paused, as the exported topic was. To continue: simpul queue resume {topic}{each}")
+        _report(f"it is paused, as the exported topic was. To continue{_advice('resume', topic, summary)}")
     sys.exit(int(summary.taken > 0))
+
+
+def _advice(command: str, topic: str, summary: Exported | Imported) -> str:
+    """The end of a sentence. The command comes last, so that it can be copied."""
+    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
+
+    each = ", also with each --subscription" if summary.subscriptions else ""
+    return f"{each}: {PrintedHints().command(command, topic=topic)}"
 
 
 COMMANDS = (export, import_topic)

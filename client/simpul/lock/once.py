@@ -13,6 +13,7 @@ from datetime import UTC, datetime
 from simpul.api_types import InvalidateRequest
 from simpul.cache import cache_calls
 from simpul.common.name_template import fitted, name_of
+from simpul.common.shell_command import shell_command
 from simpul.error import AlreadyDone
 from simpul.lock import lock_calls
 from simpul.lock.hold import Hold
@@ -65,7 +66,7 @@ def _require_undone(held: Hold, note: str) -> Flow[None]:
     if known is not None and (yield from cache_calls.latest(note + _UNFINISHED)) is None:
         raise AlreadyDone(
             f"{held.names[0]} was done for {held._once}, by {known.value}.",
-            f"Nothing is to be done. To do it again, remove the note: simpul cache invalidate '{note}'",
+            f"Nothing is to be done. To do it again, remove the note: {shell_command('simpul cache invalidate', note)}",
         )
 
 

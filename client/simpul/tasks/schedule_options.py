@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import logging
-import shlex
 
 from simpul.api_types import Schedule, ScheduleRequest
 from simpul.common.payload import decode
+from simpul.common.shell_command import shell_command
 from simpul.common.warn_once import warn_once
 from simpul.tasks.functions import TaskCall, decode_task_call
 
@@ -44,10 +44,10 @@ def warn_of_ended_pause(replaced: Schedule, topic: str) -> None:
         _log.warning(
             "The schedule %r of %r was paused, and publishes again because the task of that name replaces it whenever "
             "a worker starts. To keep it paused, remove `cron` or `every` from the decorator. Or pause the whole "
-            "topic: simpul queue pause %s",
+            "topic: %s",
             replaced.name,
             topic,
-            shlex.quote(topic),
+            shell_command("simpul queue pause", topic),
         )
 
 

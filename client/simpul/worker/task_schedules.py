@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import logging
-import shlex
 from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
 from typing import TypeVar
 
 from simpul import api_types
+from simpul.common.shell_command import shell_command
 from simpul.error import SimpulError
 from simpul.queue import schedules
 from simpul.queue.cron import normalised
@@ -126,11 +126,9 @@ def warn_of_leftovers(worker: RegisteredWorker) -> Flow[None]:
     topic = worker.topic.name
     for schedule in (yield from schedules.stored(topic)):
         if problem := _problem_of(schedule, worker.handler):
-            names = [topic, schedule.name]
-            arguments = ["--", *names] if any(name.startswith("-") for name in names) else names
             _log.warning(
-                "The schedule %r of %r still publishes, but %s. To remove it, run: simpul queue unschedule %s",
-                *(schedule.name, topic, problem, shlex.join(arguments)),
+                "The schedule %r of %r still publishes, but %s. To remove it, run: %s",
+                *(schedule.name, topic, problem, shell_command("simpul queue unschedule", topic, schedule.name)),
             )
 
 
