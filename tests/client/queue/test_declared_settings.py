@@ -105,6 +105,19 @@ def test_changing_the_settings_of_an_existing_topic_is_logged(
     assert f"{first.name} has other settings now, for all programs: max_deliveries 4 (was 3)." in caplog.text
 
 
+@pytest.mark.parametrize(
+    ("setting", "declared", "default"),
+    [("key_concurrency", 3, 1), ("max_deliveries", 9, 5), ("overflow", "drop_oldest", "reject")],
+)
+def test_overriding_a_setting_that_an_operator_set_to_its_default_is_logged(
+    sp: Simpul, name: Name, caplog: pytest.LogCaptureFixture, *, setting: str, declared: object, default: object
+) -> None:
+    topic = sp.topic(name())
+    topic.configure(**{setting: default})
+    sp.topic(topic.name, **{setting: declared}).publish(1)
+    assert f"for all programs: {setting} {declared} (was {default})." in caplog.text
+
+
 def test_settings_that_a_program_names_in_several_places_all_apply(sp: Simpul, name: Name) -> None:
     def settings() -> tuple[object, object]:
         found = topic.status().settings
