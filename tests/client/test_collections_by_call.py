@@ -93,12 +93,17 @@ async def redrive(client, topic, names, select):
     return await done(topic.redrive(ids=select(names)))
 
 
+async def kick(client, topic, names, select):
+    await done(topic.publish_many(names, ids=names, delay=3600))
+    return await done(topic.kick(select(names)))
+
+
 async def batch(client, topic, names, select):
     return len((await done(client.batch(map(TaskCall, select(names)), then=TaskCall("then"), topic=topic))).jobs)
 
 
 CACHE_CALLS = [get_many, put_many, invalidate, invalidate_unpacked, tags_of_put, tags_of_increment, tags_of_cached]
-QUEUE_CALLS = [publish_many, ack_many, give_back, purge, redrive, batch]
+QUEUE_CALLS = [publish_many, ack_many, give_back, purge, redrive, kick, batch]
 
 
 @pytest.mark.parametrize("call", CACHE_CALLS + QUEUE_CALLS)

@@ -15,6 +15,7 @@ from simpul.common.seconds import Seconds, to_seconds
 from simpul.common.warn_once import warn_once
 from simpul.queue import topic_admin, topic_status, transfer
 from simpul.queue.hints import Hints, elsewhere_in, note_subscriptions
+from simpul.queue.kick import kicking
 from simpul.queue.purge import Purge
 from simpul.queue.redrive import Redrive, Skipped
 from simpul.queue.rerun import RerunJob, rerunning
@@ -114,6 +115,13 @@ class AsyncTopicAdmin(Generic[Data]):
         A worker that is handling it is notified within a second. Raises MessageUnknown if there is no such message.
         """
         return await self._client._run(jobs.cancelling(self, id))
+
+    async def kick(self, ids: Iterable[str]) -> int:
+        """Make the delayed messages with these `ids` ready now. Returns how many.
+
+        This does not end a sleep or a wait of a durable job: that job is counted, runs, and is delayed again.
+        """
+        return await self._client._run(kicking(self, ids, Hints("kick", self)))
 
     async def dead_groups(self) -> DeadGroups:
         """The dead letters, grouped by their error. This reads all of them."""

@@ -14,7 +14,7 @@ from simpul.blocking.topic import Topic
 from simpul.cli.output import echo
 from simpul.cli.queue_hints import PrintedHints
 from simpul.cli.queue_options import check_topic_name, counted
-from simpul.errors import MessageUnknown, ScopeMissing, SubscriptionUnknown
+from simpul.errors import FieldInvalid, MessageUnknown, ScopeMissing, SubscriptionUnknown
 from simpul.queue.search import searching
 from simpul.queue.topic_admin import Found, cancel_state
 
@@ -23,6 +23,8 @@ _ORDER = ("waiting", "delayed", "ready", "inflight", "dead")
 _FAMILY_ID = re.compile(r"(?P<cleanup>cleanup-[0-9a-f]+)|child-[0-9a-f]+-\d+")
 """The ids that nodes give to cleanups and children."""
 _Kind = Literal["job", "cleanup", "unknown"]
+_Address = tuple[str, str | None, str]
+"""The topic, subscription and id of a job."""
 
 
 class _Ancestry:
@@ -30,28 +32,39 @@ class _Ancestry:
 
     def __init__(self, source: Topic) -> None:
         self._client = source._client
-        self._kinds: dict[tuple[str, str | None, str], _Kind] = {}
+        self._kinds: dict[_Address, _Kind] = {}
 
     def kind_of(self, headers: Mapping[str, str]) -> _Kind:
-        if "cleanup-of" in headers:
-            return "cleanup"
-        parent_id = _FAMILY_ID.match(headers.get("parent-id", ""))
-        if parent_id is None or "parent-topic" not in headers:
-            return "job"
-        if parent_id["cleanup"]:
-            return "cleanup"
-        parent = headers["parent-topic"], headers.get("parent-subscription"), headers["parent-id"]
-        if parent not in self._kinds:
-            self._kinds[parent] = "unknown"  # ends a cycle of headers
-            self._kinds[parent] = self._read(*parent)
-        return self._kinds[parent]
+        """A publisher may set any headers, so they may form a cycle, or a chain of any length."""
+        ancestors: list[_Address] = []
+        step = _kind_or_parent(headers)
+        while isinstance(step, tuple) and step not in self._kinds:
+            self._kinds[step] = "unknown"  # ends a cycle
+            ancestors.append(step)
+            step = self._read(*step)
+        kind = self._kinds[step] if isinstance(step, tuple) else step
+        self._kinds.update(dict.fromkeys(ancestors, kind))
+        return kind
 
-    def _read(self, topic: str, subscription: str | None, job_id: str) -> _Kind:
+    def _read(self, topic: str, subscription: str | None, job_id: str) -> _Kind | _Address:
         try:
             found = Topic(self._client, topic, subscription, msgspec.Raw).find(job_id)
+        except FieldInvalid:
+            return "job"  # no node has written these headers
         except (MessageUnknown, ScopeMissing, SubscriptionUnknown):
             return "unknown"
-        return self.kind_of(found.message.headers)
+        return _kind_or_parent(found.message.headers)
+
+
+def _kind_or_parent(headers: Mapping[str, str]) -> _Kind | _Address:
+    if "cleanup-of" in headers:
+        return "cleanup"
+    parent_id = _FAMILY_ID.match(headers.get("parent-id", ""))
+    if parent_id is None or "parent-topic" not in headers:
+        return "job"
+    if parent_id["cleanup"]:
+        return "cleanup"
+    return headers["parent-topic"], headers.get("parent-subscription"), headers["parent-id"]
 
 
 def cancel_by_key(source: Topic, key: str, *, dry_run: bool) -> bool:

@@ -13,7 +13,7 @@ def escape_negative_numbers(command: click.Command, words: list[str]) -> list[st
 
     click's own `ignore_unknown_options` would also turn a mistyped option into an argument.
     """
-    value_counts, program_position = _value_counts(command), _program_position(command)
+    value_counts, program_position = value_counts_of(command), _program_position(command)
     options: list[str] = []
     arguments: list[str] = []
     remaining = iter(words)
@@ -36,7 +36,7 @@ def escape_negative_numbers(command: click.Command, words: list[str]) -> list[st
     return [*options, "--", *arguments, *remaining] if has_negative_number else words
 
 
-def _value_counts(command: click.Command) -> dict[str, int]:
+def value_counts_of(command: click.Command) -> dict[str, int]:
     """The number of values that follow each option."""
     options = (param for param in command.params if isinstance(param, click.Option) and not param.is_flag)
     return {name: option.nargs for option in options for name in option.opts}

@@ -26,6 +26,7 @@ from simpul.cli.queue_options import (
     subscription_option,
     topic_of,
 )
+from simpul.cli.repeated_options import check_repeated_selectors
 from simpul.error import SimpulError
 
 if TYPE_CHECKING:
@@ -42,7 +43,17 @@ state_option = click.option(
 )
 
 
-@click.group(cls=Commands, prefix="queue.")
+class _QueueCommands(Commands):
+    def resolve_command(
+        self, ctx: click.Context, args: list[str]
+    ) -> tuple[str | None, click.Command | None, list[str]]:
+        name, command, words = super().resolve_command(ctx, args)
+        if command is not None and not ctx.resilient_parsing:
+            check_repeated_selectors(click.Context(command, parent=ctx, info_name=name), words)
+        return name, command, words
+
+
+@click.group(cls=_QueueCommands, prefix="queue.")
 def queue() -> None:
     """Publish, consume and manage messages."""
 

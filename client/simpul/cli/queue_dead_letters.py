@@ -112,17 +112,17 @@ def redrive(
     hints = PrintedHints(ids)
     requests = Redrive(source, to, restart, hints)
     count = source._client._run(requests.run(most, ids or None, reason, group, reports.append))
-    _print_count(source, count, None if reports else group, hints)
+    print_count(source, count, None if reports or requests.staying else group, hints)
     for total, jobs in reports:
         for job in jobs:
             echo(f"simpul: skipped {job.id}: {job.detail}", err=True)
         needs_restart = any(job._needs_restart for job in jobs)
         advice = ". With --restart, jobs run from their beginning" if needs_restart else ""
         echo(f"simpul: {counted(total, 'job')} skipped{advice}", err=True)
-    matched = count + sum(total for total, _jobs in reports)
-    _explain_unmatched_ids(ids, matched, "dead letter")
+    matched = count + requests.staying + sum(total for total, _jobs in reports)
+    explain_unmatched_ids(ids, matched, "dead letter")
     if reason is not None and not matched:
-        _explain_unmatched_reason(source, reason)
+        _explain_unmatched_reason(source, reason, hints)
     if count == most and not ids and requests.left:
         status = _status_if_allowed(source)
         left = counted(status.dead, "dead letter") if status and status.dead else f"up to {requests.left}"
@@ -180,10 +180,10 @@ def purge(
         count = _purge_dead_ids(source, requests, ids)
     else:
         count = source._client._run(requests.run(state, ids or None, group))
-    _print_count(source, count, group, hints)
+    print_count(source, count, group, hints)
     if not ids and group is None:
         _report_remaining(source)
-    _explain_unmatched_ids(ids, count + len(requests.inflight), "dead letter" if state == "dead" else "message")
+    explain_unmatched_ids(ids, count + len(requests.inflight), "dead letter" if state == "dead" else "message")
     for message_id in requests.inflight:
         command = hints.command("cancel", topic=topic, subscription=subscription, ids=(message_id,))
         hints.warning(f"{message_id} is in flight, and stays. To end it: {command}")
@@ -260,15 +260,16 @@ def _report_remaining(source: Topic) -> None:
             echo(f"simpul: left after the purge: {', '.join(remaining)}", err=True)
 
 
-def _print_count(source: Topic, count: int, group: str | None, hints: PrintedHints) -> None:
+def print_count(source: Topic, count: int, group: str | None, hints: PrintedHints) -> None:
     echo(count)
     if not count and not hints.has_named_other_queue:
         check_topic_name(source)
         if group is not None:
-            echo(f"simpul: no dead letter of group {group} was found: see `simpul queue dead {source.name}`", err=True)
+            command = hints.command("dead", topic=source.name, subscription=source.subscription)
+            hints.warning(f"no dead letter of group {group} was found. To list the groups: {command}")
 
 
-def _explain_unmatched_ids(ids: tuple[str, ...], matched: int, noun: str) -> None:
+def explain_unmatched_ids(ids: tuple[str, ...], matched: int, noun: str) -> None:
     distinct = dict.fromkeys(ids)
     if matched >= len(distinct):
         return
@@ -281,12 +282,12 @@ def _explain_unmatched_ids(ids: tuple[str, ...], matched: int, noun: str) -> Non
             echo(f"simpul: --id {given!r} counts as one id. For several ids, repeat --id", err=True)
 
 
-def _explain_unmatched_reason(source: Topic, reason: str) -> None:
+def _explain_unmatched_reason(source: Topic, reason: str, hints: PrintedHints) -> None:
     from simpul.queue.topic_admin import dead_groups  # noqa: PLC0415
 
     hint = f"simpul: no dead letter has exactly the reason {reason!r}"
     with suppress(SimpulError):  # a hint must not change the exit code
-        groups, _ = source._client._run(dead_groups(source))
+        groups, _ = source._client._run(dead_groups(source, hints))
         if reasons := list(dict.fromkeys(group.reason for group in groups)):
             hint += f". Reasons in this topic include {', '.join(map(repr, reasons[:_REASONS_SHOWN]))}"
     echo(hint, err=True)

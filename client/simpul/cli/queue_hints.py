@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
-import subprocess
 import sys
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -14,6 +12,9 @@ from click.core import ParameterSource
 
 from simpul.api_types import Elsewhere
 from simpul.cli.output import echo
+from simpul.cli.queue_options import topic_of
+from simpul.cli.shared_dead_letters import plan_redrive
+from simpul.common.shell_command import shell_command
 from simpul.errors import MessageUnknown
 from simpul.queue.hints import Hints, elsewhere_of
 
@@ -22,7 +23,7 @@ _NO_SELECTORS = {"text": None, "key": None, "state": None}
 
 
 class PrintedHints(Hints):
-    """Writes to standard error, and each line once. It sends no request, so it needs no scope."""
+    """Writes to standard error, and each line once. It needs no scope."""
 
     def __init__(self, ids: Sequence[str] = ()) -> None:
         """`ids`: the messages that the command names."""
@@ -36,6 +37,9 @@ class PrintedHints(Hints):
         if text and text not in self._printed:
             self._printed.add(text)
             echo(f"simpul: {text}", err=True)
+
+    def warning_once(self, text: str | None) -> None:
+        self.warning(text)
 
     def elsewhere(self, found: Elsewhere | None) -> None:
         if found and found.detail not in self._printed:
@@ -64,8 +68,8 @@ class PrintedHints(Hints):
         return _command_line(group.commands[name], {**values, "url": "URL" if has_password else url})
 
     def _repeated(self, **changes: Any) -> str:
-        """The present command with other values. A purge asks for confirmation again."""
-        return self.command(self.operation, **{**self._given(), "yes": False, **changes})
+        """The present command with other values. A purge asks for confirmation again, and `ids` has all ids."""
+        return self.command(self.operation, **{**self._given(), "yes": False, "option_ids": (), **changes})
 
     def _given(self) -> dict[str, Any]:
         source_of = self._context.get_parameter_source
@@ -94,6 +98,8 @@ class PrintedHints(Hints):
 
     def _for_moved_jobs(self, topic: str, moved_ids: dict[str, str]) -> list[str]:
         ids = tuple(moved_ids.values())
+        if self.operation == "kick":
+            return [self.command("redrive", topic=topic, ids=ids)]
         if self.operation != "rerun":
             named = {"ids": ids, "message_id": ids[0], "job_id": ids[0]}  # each command has one of these
             return [self._repeated(topic=topic, subscription=None, wait=None, **named, **_NO_SELECTORS)]
@@ -114,8 +120,18 @@ class PrintedHints(Hints):
         if "text" in given or "key" in given:
             return [self.command("search", topic=topic, text=given.get("text"), key=given.get("key"))]
         if self.operation == "redrive" and given.keys().isdisjoint(("group", "to", "restart")):
-            return [self._repeated(topic=topic, subscription=None)]
+            return self._redrive_of(topic)
         return [self.command("peek", topic=topic)]
+
+    def _redrive_of(self, topic: str) -> list[str]:
+        """Reaches only the letters of the command's own queue, or says whose it also reaches."""
+        params = self._context.params
+        dead_letter_topic = topic_of(topic, None, params["url"])
+        plan = plan_redrive(dead_letter_topic, params["topic"], params["subscription"], params["reason"])
+        self.warning(plan.warning)
+        if plan.ids is None:
+            return [self._repeated(topic=topic, subscription=None)]
+        return [self.command("redrive", topic=topic, ids=plan.ids[: params["most"]])] if plan.ids else []
 
 
 def _command_line(command: click.Command, values: dict[str, Any]) -> str:
@@ -130,7 +146,4 @@ def _command_line(command: click.Command, values: dict[str, Any]) -> str:
                 arguments.append(str(item))
             else:
                 options += [parameter.opts[0]] if item is True else [parameter.opts[0], str(item)]
-    has_dash = any(argument.startswith("-") for argument in arguments)
-    words = [*options, "--", *arguments] if has_dash else [*arguments, *options]
-    join = subprocess.list2cmdline if sys.platform == "win32" else shlex.join
-    return f"simpul queue {command.name} {join(words)}"
+    return shell_command(f"simpul queue {command.name}", *arguments, options=options)

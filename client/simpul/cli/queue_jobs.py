@@ -12,6 +12,7 @@ import msgspec
 from simpul.cli.data_input import has_pending_input, single_value
 from simpul.cli.options import Seconds, client, json_option, url_option
 from simpul.cli.output import as_line, compact, echo, one_line
+from simpul.cli.queue_dead_letters import explain_unmatched_ids, print_count
 from simpul.cli.queue_options import check_topic_name, in_utc, subscription_option, topic_of
 from simpul.common.spelling import is_typo_of
 from simpul.error import SimpulError
@@ -231,6 +232,35 @@ def cancel(
 
 @click.command()
 @click.argument("topic")
+@click.argument("ids", metavar="[ID]...", nargs=-1)
+@click.option("--id", "option_ids", multiple=True, help="Another way to give an ID. Can be given several times.")
+@subscription_option
+@url_option
+def kick(
+    topic: str, ids: tuple[str, ...], option_ids: tuple[str, ...], subscription: str | None, url: str | None
+) -> None:
+    """Make delayed messages ready now, and print how many. It needs at least one ID.
+
+    This does not end a sleep or a wait of a durable job: that job is counted, runs, and is delayed again.
+
+    \b
+    Example:
+      simpul queue kick mails reminder-7
+    """
+    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
+    from simpul.queue.kick import kicking  # noqa: PLC0415
+
+    ids += option_ids
+    if not ids:
+        raise click.UsageError("give the IDs of the messages. `simpul queue peek --state delayed` lists them")
+    source, hints = topic_of(topic, subscription, url), PrintedHints(ids)
+    count = source._client._run(kicking(source, ids, hints))
+    print_count(source, count, None, hints)
+    explain_unmatched_ids(ids, count, "delayed message")
+
+
+@click.command()
+@click.argument("topic")
 @click.argument("name", metavar="BATCH")
 @url_option
 @json_option
@@ -308,4 +338,4 @@ def unschedule(topic: str, name: str, url: str | None) -> None:
         raise click.ClickException(f"{topic!r} has no schedule {name!r}. `simpul queue schedules` lists them.")
 
 
-COMMANDS = (find, signal, cancel, batch, workers, schedules, run_schedule, unschedule)
+COMMANDS = (find, signal, cancel, kick, batch, workers, schedules, run_schedule, unschedule)

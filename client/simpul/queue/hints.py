@@ -40,13 +40,18 @@ class Hints:
             warn_once((self.operation, subject), "%s(): %s", self.operation, found.detail)
 
     def _is_known(self, found: Elsewhere) -> bool:
-        if found.dead_letter_topic or found.source_topics or not found.subscriptions:
+        if found.dead_letter_topic or found.source_topics or found.withheld or not found.subscriptions:
             return False
         return all((self._topic, subscription) in _known_subscriptions for subscription in found.subscriptions)
 
     def warning(self, text: str | None) -> None:
         if text:
             _log.warning("%s(): %s", self.operation, text)
+
+    def warning_once(self, text: str | None) -> None:
+        """For a call about one job, which a program may make for thousands."""
+        if text:
+            warn_once((self.operation, text), "%s(): %s", self.operation, text)
 
 
 def log_publish_warning(topic: str, warning: str | None) -> None:
@@ -71,5 +76,5 @@ def warn_of_subscriptions(operation: str, source: Source, error: SimpulError) ->
     """For a call that swallows MessageUnknown. A dead-letter topic alone gets no warning, because such a job has
     usually finished."""
     found = elsewhere_of(error)
-    if found and found.subscriptions:
+    if found and (found.subscriptions or "subscriptions" in (found.withheld or ())):
         Hints(operation, source).elsewhere(found)

@@ -1,4 +1,4 @@
-"""Splits the ids of a purge or a redrive into requests."""
+"""Splits the ids of a purge, a redrive or a kick into requests."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def parts_of(ids: Iterable[str]) -> list[list[str]]:
 
 
 def add_progress(error: SimpulError, field: str, done: int) -> None:
-    """Let an error say what the earlier requests of its call have done. `field`: purged or redriven."""
+    """Let an error say what the earlier requests of its call have done. `field`: purged, redriven or kicked."""
     if done:
         detail = f"{done} message(s) were {field}, and then a request failed: {error.detail}"
         SimpulError.__init__(error, detail, error.action, {**error.fields, field: done})

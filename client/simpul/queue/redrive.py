@@ -55,6 +55,8 @@ class Redrive:
         self._hints = hints or Hints("redrive", source)
         self.left = 0
         """The most dead letters that may be left, by the last response."""
+        self.staying = 0
+        """How many selected letters their destination has refused, or wait for their ordering keys."""
 
     def run(
         self,
@@ -117,6 +119,7 @@ class Redrive:
         while response.more and wanted > 0:
             response = yield from self._request(ids, group, wanted)
             wanted -= response.redriven
+        self.staying += (response.refused or 0) + (response.blocked or 0)
         jobs = [SkippedJob(job.id, job.reason, job.detail) for job in response.skipped_jobs or ()]
         return Skipped(response.skipped or 0, jobs)
 

@@ -242,7 +242,7 @@ def peeked_of(entry: _Entry, kind: type[Any] | None) -> Peeked:
     return record(
         id=entry.id,
         data=data,
-        attempts=entry.attempts or int(headers.get("dead-attempts", 0)),
+        attempts=entry.attempts or _attempts_in(headers),
         consumer=entry.consumer or headers.get("dead-consumer"),
         reason=entry.reason or headers.get("dead-reason"),
         error=entry.error or headers.get("dead-error"),
@@ -259,6 +259,13 @@ def peeked_of(entry: _Entry, kind: type[Any] | None) -> Peeked:
         is_cancelling=bool(entry.cancelling),
         batch=entry.batch,
     )
+
+
+def _attempts_in(headers: Mapping[str, str]) -> int:
+    try:
+        return int(headers.get("dead-attempts", 0))
+    except ValueError:  # an imported header may have more digits than Python converts
+        return 0
 
 
 def found(body: bytes, kind: type[Any] | None) -> Found:
@@ -308,8 +315,10 @@ def cancel_state(source: Source, message_id: str, hints: Hints) -> Flow[str]:
         topic=source.name, subscription=source.subscription, id=message_id, request_id=new_request_id()
     )
     reply = yield call(request)
+    response = msgspec.json.decode(reply.body)
     hints.elsewhere(elsewhere_in(reply.body))
-    return str(msgspec.json.decode(reply.body)["state"])
+    hints.warning_once(response.get("warning"))
+    return str(response["state"])
 
 
 def batch_state(topic: str, batch: str) -> Flow[dict[str, Any]]:

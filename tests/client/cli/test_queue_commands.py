@@ -66,7 +66,7 @@ def test_dead_letters_are_handled_by_error_group(queue, sp: Simpul, name: Name) 
     assert (
         "--state ready" in queue("purge", topic.name, "--group", paper[0], "--state", "ready", "--yes", code=2).stderr
     )
-    assert f"see `simpul queue dead {topic.name}`" in queue("redrive", topic.name, "--group", "0" * 12).stderr
+    assert f"groups: simpul queue dead {topic.name}" in queue("redrive", topic.name, "--group", "0" * 12).stderr
     assert "2 dead letters left" in queue("redrive", topic.name, "--max", "1").stderr
     assert queue("redrive", topic.name, "--group", orders[0].upper()).stdout == "1\n"
     assert queue("peek", topic.name, "--state", "dead", "--traceback").stdout.endswith("\n    in shop.py\n")

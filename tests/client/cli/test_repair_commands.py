@@ -197,3 +197,117 @@ def test_cancel_by_key_skips_cleanups_and_their_descendants(
         done = queue("cancel", topic, "--key", "k")
         assert ("it is a cleanup" in done.stderr, done.stdout == "") == (is_cleanup, is_cleanup)
     assert sp.topic(topics[2]).status().ready == int(is_cleanup)
+
+
+def share_grave(sp: Simpul, node: NodeProcess, name, own_key: str | None = None):
+    """Two topics with one letter each in one dead-letter topic. The other team's comes first."""
+    theirs, grave = move(sp, node, name, key="k")
+    ours = sp.topic(f"{name()} & co", dead_letter_topic=grave.name)
+    ours.publish(1, key=own_key)
+    ours.consume()[0].bury("broken")
+    wait_until(lambda: grave.status().ready + grave.status().waiting == 2, "the letter has moved")
+    return ours, theirs, grave
+
+
+@pytest.mark.parametrize("options", [[], ["--reason", "broken"]], ids=str)
+def test_suggested_redrive_leaves_the_letters_of_another_topic(
+    sp: Simpul, node: NodeProcess, name, options: list[str]
+) -> None:
+    ours, theirs, grave = share_grave(sp, node, name)
+    assert follow(queue("redrive", ours.name, *options)) == ["1\n"]
+    assert [topic.status().ready for topic in (ours, theirs, grave)] == [1, 0, 1]
+    assert "  simpul" not in queue("redrive", ours.name).stderr
+
+
+def test_suggested_redrive_says_whose_letters_it_reaches_if_it_cannot_name_ids(
+    sp: Simpul, node: NodeProcess, name, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    ours, theirs, grave = share_grave(sp, node, name)
+    monkeypatch.setattr("simpul.cli.shared_dead_letters._IDS_MAX", 0)
+    assert f"also redrives the letters of {theirs.name!r}" in queue("redrive", ours.name).stderr
+    for verb, whose in (("read", "a topic that your API key may not read"), ("manage", "any other topic")):
+        key = create_key(node, f"queue:manage:{ours.name}", f"queue:{verb}:{grave.name}")
+        with Simpul(node.url, key=str(key)) as narrow:
+            monkeypatch.setattr(queue_options, "client", lambda _, narrow=narrow: narrow)
+            assert f"also redrives the letters of {whose}" in queue("redrive", ours.name).stderr
+
+
+def test_redrive_by_id_reports_a_refused_letter_as_refused(sp: Simpul, node: NodeProcess, name) -> None:
+    ours, _, grave = share_grave(sp, node, name)
+    ours.pause()
+    done = queue("redrive", *(f"--id={letter.id}" for letter in grave.peek()), "--", grave.name)
+    assert (done.stdout, "matched no" in done.stderr) == ("1\n", False)
+    assert f"1 dead letter(s) stay here, refused by {ours.name!r}: publishing is paused" in done.stderr
+
+
+def test_redrive_by_reason_reports_letters_behind_their_key(sp: Simpul, node: NodeProcess, name) -> None:
+    *_, grave = share_grave(sp, node, name, own_key="k")
+    done = queue("redrive", "--reason", "broken", "--", grave.name)
+    assert (done.stdout, "no dead letter" in done.stderr) == ("0\n", False)
+    assert "1 dead letter(s) wait behind" in done.stderr
+
+
+def test_resume_names_what_stays_paused_or_says_that_nothing_was(sp: Simpul, name) -> None:
+    topic = sp.topic(name())
+    subscriptions = [topic.subscribe(subscription) for subscription in ("-a", "b c")]
+    follow(queue("pause", topic.name))
+    assert "publishing to" in queue("resume", topic.name, "--subscription", "-a").stderr
+    done = queue("resume", topic.name)
+    assert "still paused: 'b c'." in done.stderr
+    follow(done)
+    assert not any(subscription.status().consume_paused for subscription in subscriptions)
+    assert queue("resume", topic.name).stderr == f"simpul: nothing was paused in {topic.name}\n"
+    assert "check its name" in queue("resume", name()).stderr
+    queue("pause", topic.name, "--only", "publish")
+    assert queue("resume", topic.name).stderr == ""
+
+
+@pytest.mark.parametrize(
+    ("words", "code"),
+    [
+        ("cancel --key a --key b", 2),
+        ("rerun --step s --key=a --key=b", 2),
+        ("rerun --step s --search a --search b", 2),
+        ("redrive --reason a --reason b", 0),
+        ("purge --yes --state ready --state dead", 0),
+        ("search --key a --key b", 0),
+    ],
+)
+def test_repeated_selector_is_refused_or_reported(sp: Simpul, name, words: str, code: int) -> None:
+    topic = sp.topic(name())
+    for key in "ab":
+        topic.publish(1, key=key)
+    assert "is given 2 times" in queue(*words.split(), topic.name, code=code).stderr
+    assert topic.status().ready == 2
+    assert "is given" not in queue("cancel", topic.name, "--key", "a", "--key", "a").stderr
+
+
+def test_cancel_of_a_dead_parent_names_the_topic_of_its_dead_child(node: NodeProcess, name) -> None:
+    parents, children = name(), name()
+    node.ok("/queue/publish", topic=parents, id="j", data=1)
+    delivery = take(node, parents)
+    node.ok("/queue/children", **delivery, name="s", children_topic=children, count=1, messages=[{"data": 2}])
+    for dying in (take(node, children), delivery):
+        node.ok("/queue/bury", **dying)
+    done = queue("cancel", parents, "j")
+    assert (done.stdout, f"if you redrive {children!r}" in done.stderr) == ("j: cancelled\n", True)
+
+
+def test_kick_needs_ids_and_makes_only_those_ready(sp: Simpul, name) -> None:
+    topic = sp.topic(name())
+    mails = topic.subscribe("mails")
+    for job_id in "abc":
+        topic.publish(1, id=job_id, delay=3600)
+    queue("kick", topic.name, "--subscription", "mails", code=2)
+    assert follow(queue("kick", topic.name, "a", "--id", "b")) == ["2\n"]
+    assert "1 id matched no delayed message" in queue("kick", topic.name, "a", "--subscription", "mails").stderr
+    assert [message.id for message in mails.peek()] == ["a", "b"]
+
+
+def test_commands_in_sentences_can_be_pasted(sp: Simpul, name) -> None:
+    topic = sp.topic(f"-{name()}'s $topic")
+    topic.publish(1)
+    for words in (["redrive", "--group", "0" * 12], ["export"]):
+        command = queue(*words, "--", topic.name).stderr.rpartition("simpul queue ")[2]
+        assert "check its name" not in queue(*shlex.split(command)).stderr
+    assert topic.status().consume_paused

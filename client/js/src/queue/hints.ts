@@ -25,8 +25,8 @@ export function noteSubscriptions(log: Logger, topic: string, subscriptions: rea
 }
 
 function isKnown(log: Logger, topic: string, elsewhere: Schemas["Elsewhere"]): boolean {
-  const { subscriptions, dead_letter_topic, source_topics } = elsewhere;
-  if (dead_letter_topic || source_topics?.length || !subscriptions?.length) return false;
+  const { subscriptions, dead_letter_topic, source_topics, withheld } = elsewhere;
+  if (dead_letter_topic || source_topics?.length || withheld || !subscriptions?.length) return false;
   return subscriptions.every((name) => knownSubscriptions.get(log)?.has(JSON.stringify([topic, name])));
 }
 
@@ -39,7 +39,10 @@ export function logHints(log: Logger, operation: string, request: Addressed, res
     const subject = elsewhere.moved_ids ? elsewhere.dead_letter_topic : elsewhere.detail; // that detail names each job
     log.warnOnce(`${operation}(): ${elsewhere.detail}`, `${operation}(): ${subject}`);
   }
-  if (warning) log.warn(`${operation}(): ${warning}`);
+  if (!warning) return;
+  // A cancel is about one job, and a program may cancel thousands.
+  if (operation === "cancel") log.warnOnce(`${operation}(): ${warning}`);
+  else log.warn(`${operation}(): ${warning}`);
 }
 
 /** Logs an early expiry once for each topic. Other warnings are about a query, which only a gateway adds. */

@@ -12,20 +12,23 @@ from simpul_server.error_registry import FieldInvalid
 from simpul_server.queue.steps.journal import ImportedJournal, Journal
 
 _HEADER = "simpul-journal"
+_BEGINNING = '{"steps":['
+"""Of every value that a node writes. Any other value is a publisher's."""
 
 
 def with_journal_header(headers: dict[str, str] | None, journal: Journal | UnsetType) -> dict[str, str] | None:
     if journal is UNSET:
         return headers
     steps = [replace(step, result=UNSET) for step in journal.steps if step.failed_attempts or step.children]
-    if not steps and not journal.cleanups:
+    looks_like_ours = (headers or {}).get(_HEADER, "").startswith(_BEGINNING)  # an import would trust it
+    if not steps and not journal.cleanups and not looks_like_ours:
         return headers
     return {**(headers or {}), _HEADER: msgspec.json.encode(Journal(steps, [], [], journal.cleanups)).decode()}
 
 
 def restore_from_header(prefix: str, headers: dict[str, str] | None, journal: ImportedJournal) -> None:
     """Removes the header, and adds what the journal lacks. Raises FieldInvalid."""
-    if not headers or _HEADER not in headers:
+    if not headers or not headers.get(_HEADER, "").startswith(_BEGINNING):
         return
     try:
         carried = msgspec.json.decode(headers.pop(_HEADER), type=ImportedJournal)

@@ -1,0 +1,32 @@
+"""Makes delayed messages ready now."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+import msgspec
+
+from simpul.api_types import Kicked, KickRequest
+from simpul.error import SimpulError
+from simpul.queue.hints import Hints
+from simpul.queue.id_parts import add_progress, parts_of
+from simpul.queue.message import Source
+from simpul.transport.call import Flow, call
+from simpul.transport.request_id import new_request_id
+
+
+def kicking(source: Source, ids: Iterable[str], hints: Hints) -> Flow[int]:
+    """Returns how many of the messages were delayed."""
+    kicked = 0
+    try:
+        for part in parts_of(ids):
+            request = KickRequest(
+                topic=source.name, subscription=source.subscription, ids=part, request_id=new_request_id()
+            )
+            response = msgspec.json.decode((yield call(request)).body, type=Kicked)
+            kicked += response.kicked
+            hints.elsewhere(response.elsewhere)
+    except SimpulError as error:
+        add_progress(error, "kicked", kicked)
+        raise
+    return kicked
