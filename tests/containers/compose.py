@@ -271,13 +271,14 @@ def test_restore_brings_back_a_lost_volume_of_redis(checkout: Checkout) -> None:
     assert ready_count("lost-volume") == 1
 
 
-def test_lost_majority_keeps_jobs_and_keys_and_a_restore_from_before_it_asks_for_adopt(checkout: Checkout) -> None:
+def test_lost_majority_keeps_jobs_and_keys_and_a_restore_of_protected_asks_for_adopt(checkout: Checkout) -> None:
+    replace_nodes = example("docs/operate/nodes.md", "compose stop")
     add_job("majority", "majority-saved")
     checkout.run(f"{COMPOSE} exec -T n1 simpul keys create survivor --allow cluster:read")
     old_id = call("n1", "/access/export")["cluster_id"]
     checkout.run(f"{COMPOSE} rm --stop --force n1 n2; docker volume rm simpul-test_n1-data simpul-test_n2-data")
     checkout.run(BACK_UP)
-    checkout.run(example("docs/operate/nodes.md", "compose stop"))
+    checkout.run(replace_nodes)
     checkout.run(ADOPT)
     wait_until_healthy(checkout)
     export = call("n3", "/access/export")
@@ -286,7 +287,10 @@ def test_lost_majority_keeps_jobs_and_keys_and_a_restore_from_before_it_asks_for
     add_job("majority", "majority-later")
     assert ready_count("majority") == 2
 
-    checkout.run(f"{BACK_UP}; {BACK_UP} protected")
+    checkout.run(BACK_UP)  # a third cluster adopts the second, and so does not know the first
+    checkout.run(replace_nodes)
+    checkout.run(ADOPT)
+    checkout.run(f"{BACK_UP} protected")
     output = checkout.run(f"{RESTORE} 2>&1")
     assert output.index(f"simpul adopt {old_id}") < output.index("restored")
     wait_until(lambda: call("n1", "/readyz").get("code") == "cluster_foreign", "the refusal of the data", HANG_S)
