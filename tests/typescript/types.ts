@@ -156,3 +156,9 @@ export async function annotatedVerdictHasAReceipt(sp: Simpul): Promise<number> {
   same<typeof verdict.receipt, string | undefined>(true);
   return sp.correctRateLimit(verdict.receipt, { cost: 2 });
 }
+
+export async function verdictNeedsNoCast(sp: Simpul): Promise<void> {
+  await sp.correctRateLimit(await sp.rateLimit("model", { limit: 10, perMs: 1000 }), { cost: 2 });
+  await sp.correctRateLimit(await sp.rateLimits("model", [{ limit: 10, perMs: 1000 }]), { cost: 2 });
+  same<Parameters<Simpul["correctRateLimit"]>[0], string | undefined>(true);
+}

@@ -140,11 +140,14 @@ def test_typescript_corrects_costs_and_shares_receipts_with_python(sp, name, url
         assert.deepEqual(single, { allowed: true, remaining: 8, retryAfterMs: 0 });
         assert.equal(await sp.correctRateLimit(single.receipt, { cost: 3 }), 2);
         const several = await sp.rateLimits(key, [{ limit: 1000, perMs, cost: 500, name }]);
-        assert.equal(await sp.correctRateLimit(several.receipt, { cost: 450 }), -50);
+        assert.equal(await sp.correctRateLimit(several, { cost: 450 }), -50);
         const refused = await sp.rateLimit(key, { limit: 1, perMs });
         for (const [receipt, options, message] of [
           [refused.receipt, { cost: 1 }, /was refused/],
-          [single, { cost: 1 }, /no receipt/],
+          [refused, { cost: 1 }, /was refused/],
+          [{ ...single }, { cost: 1 }, /was copied/],
+          [single, { cost: 4 }, /already corrected/],
+          [{}, { cost: 1 }, /no receipt/],
           ["{}", { cost: 1 }, /no receipt/],
           [single.receipt, { cost: 4 }, /already corrected/],
           [single.receipt, { cost: -1 }, /0 or more/],

@@ -26,6 +26,12 @@ export function attachReceipt(verdict: object, request: AdmissionRequest, admitt
   Object.defineProperty(verdict, "receipt", { value: JSON.stringify(receipt), writable: true, configurable: true });
 }
 
+/** The receipt of a verdict. Anything else is taken for a receipt, and checked later. */
+export function receiptOf(given: object | string | undefined): string | undefined {
+  const isVerdict = typeof given === "object" && given !== null && "allowed" in given;
+  return isVerdict ? (given as { receipt?: string }).receipt : (given as string | undefined);
+}
+
 /** One request for each of the limits with this name. */
 export function corrections(receipt: string | undefined, cost: number, name: string | undefined) {
   const parsed = parse(receipt);
@@ -46,7 +52,7 @@ function parse(receipt: string | undefined): Receipt {
         "Correct only allowed calls, and let a step return `verdict.receipt` instead of the verdict.",
     );
   }
-  const invalid = "receipt: this is no receipt of a rate limit. Give `verdict.receipt` unchanged.";
+  const invalid = "receipt: this is no receipt of a rate limit. Give the verdict, or its `receipt` unchanged.";
   let parsed: Receipt | null;
   try {
     parsed = JSON.parse(receipt) as Receipt | null;

@@ -16,6 +16,7 @@ import {
   type RateLimitVerdict,
   resetRateLimit,
 } from "../cache/rate-limit";
+import { receiptOf } from "../cache/rate-receipt";
 import type { Answer, Path, Request, Schemas } from "../common/api";
 import { hide } from "../common/hide";
 import { consoleLog, type Log, Logger } from "../common/log";
@@ -130,8 +131,14 @@ export class Simpul {
    * Replaces the estimated cost of an allowed call by the real one, once. After `rateLimits`, it corrects each limit
    * with this `name`. Resolves to the largest change of a count: negative for a refund, and 0 if that came too late.
    */
-  correctRateLimit(receipt: string | undefined, options: { cost: number; name?: string }): Promise<number> {
-    return correctRateLimit(this.context.transport, receipt, options);
+  correctRateLimit(
+    verdict: RateLimitVerdict | RateLimitsVerdict | string | undefined,
+    options: { cost: number; name?: string },
+  ): Promise<number>;
+  /** Takes the verdict's `receipt`, which a step can store. */
+  correctRateLimit(receipt: string | undefined, options: { cost: number; name?: string }): Promise<number>;
+  correctRateLimit(given: object | string | undefined, options: { cost: number; name?: string }): Promise<number> {
+    return correctRateLimit(this.context.transport, receiptOf(given), options);
   }
 
   /**
