@@ -5,7 +5,17 @@ import js from "@eslint/js";
 import ts from "typescript-eslint";
 
 /** The folders of src/. Each imports only from the layers after its own. A folder that is not listed imports none. */
-const LAYERS = [["client"], ["worker"], ["steps"], ["tasks"], ["lock", "queue"], ["cache"], ["transport"], ["common"]];
+const LAYERS = [
+  ["client"],
+  ["outbox"],
+  ["worker"],
+  ["steps"],
+  ["tasks"],
+  ["lock", "queue"],
+  ["cache"],
+  ["transport"],
+  ["common"],
+];
 
 function importsRunDownwards(folder) {
   const layer = LAYERS.findIndex((folders) => folders.includes(folder));

@@ -418,3 +418,18 @@ test("stop with a time limit does not wait for a node that hangs", async (t) => 
   await sp.close({ timeoutMs: 10 });
   assert.match(log.warnings.join(), /Message a of t may be delivered again/);
 });
+
+test("isDuplicate says that enqueue or enqueueMany has added nothing, and is no field of the job", async (t) => {
+  const { sp } = client(t);
+  const tasks = sp.tasks("duplicate jobs");
+  const [first, second] = [await tasks.enqueue("a", [], { id: "7" }), await tasks.enqueue("a", [], { id: "7" })];
+  const many = await tasks.enqueueMany(
+    "a",
+    ["7", "8", "8"].map((id) => ({ args: [], id })),
+  );
+  assert.deepEqual(
+    [first, second, ...many, sp.job(first.topic, "7")].map((job) => job.isDuplicate),
+    [false, true, true, false, true, false],
+  );
+  assert.equal(JSON.stringify(second), '{"topic":"duplicate jobs","id":"7"}');
+});

@@ -11,6 +11,7 @@ export type {
 } from "./cache/rate-limit";
 export { Simpul, type SimpulOptions } from "./client/client";
 export type { Job, JobStatus } from "./client/job";
+export type { Outbox, OutboxOptions } from "./client/outbox";
 export type { CallOptions, EnqueueOptions, Tasks, TasksOptions } from "./client/tasks";
 export type { Peeked, RedriveOptions, SearchOptions, Topic, TopicCounts } from "./client/topic";
 export type { BulkWorkerOptions, StopOptions, Worker, WorkerOptions } from "./client/worker";
@@ -20,6 +21,7 @@ export type { Jsonified } from "./common/jsonified";
 export type { Log } from "./common/log";
 export type { LockOptions } from "./lock/acquire";
 export type { AcquiredLock, Held, HeldLocks } from "./lock/hold";
+export type { OutboxDatabase } from "./outbox/database";
 export type { TopicsOptions } from "./queue/listings";
 export type { Published, PublishOptions } from "./queue/outgoing";
 export type { Redriven } from "./queue/redrive";

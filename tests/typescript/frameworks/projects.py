@@ -1,19 +1,19 @@
 """Projects that have the packed client and the frameworks of `package.json`."""
 
-import fcntl
 import os
 import shutil
 import signal
 import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from tempfile import NamedTemporaryFile, TemporaryDirectory
 
 from tests.harness.manual_pages import Page, page
 from tests.harness.support import DEADLINE_S, ROOT, START_MOST_S, wait_until
-from tests.typescript.package import PATH, built, install, run
+from tests.typescript.dependencies import OFFLINE, installed
+from tests.typescript.package import PATH, install
 
 GUIDE = page("docs/guide/node-frameworks.md")
 _HERE = Path(__file__).parent
@@ -25,29 +25,13 @@ def environment(**variables: str) -> dict[str, str]:
     return {
         **os.environ,
         "PATH": f"{_INSTALLED / 'node_modules/.bin'}{os.pathsep}{PATH}",
-        "NEXT_TELEMETRY_DISABLED": "1",
-        "npm_config_update_notifier": "false",
-        "npm_config_audit": "false",
-        "npm_config_fund": "false",
-        "npm_config_prefer_offline": "true",
+        **OFFLINE,
         **variables,
     }
 
 
 def install_frameworks() -> None:
-    """Installs them once for each state of the lock file. Without Node the test is skipped."""
-    built()
-    with (_HERE / "package-lock.json").open() as lock_file:
-        fcntl.flock(lock_file, fcntl.LOCK_EX)
-        wanted = lock_file.read()
-        stamp = _INSTALLED / "node_modules" / ".installed"
-        if stamp.exists() and stamp.read_text() == wanted:
-            return
-        _INSTALLED.mkdir(parents=True, exist_ok=True)
-        for name in ("package.json", "package-lock.json"):
-            shutil.copy(_HERE / name, _INSTALLED)
-        run("npm", "ci", "--ignore-scripts", cwd=_INSTALLED, env=environment())
-        stamp.write_text(wanted)
+    installed(_HERE)
 
 
 @dataclass(frozen=True)
@@ -69,6 +53,7 @@ class Process:
 class Project:
     folder: Path
     node_url: str
+    variables: dict[str, str] = field(default_factory=dict)
 
     def write(self, name: str, text: str) -> None:
         file = self.folder / name
@@ -87,7 +72,7 @@ class Project:
 
     @contextmanager
     def start(self, command: str, **variables: str) -> Iterator[Process]:
-        env = environment(SIMPUL_URL=self.node_url, **variables)
+        env = environment(SIMPUL_URL=self.node_url, **self.variables, **variables)
         with NamedTemporaryFile() as log:
             popen = subprocess.Popen(
                 command.split(),

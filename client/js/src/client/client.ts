@@ -25,6 +25,7 @@ import { checkOptions, checkPositiveInteger } from "../common/options";
 import { acquire, type LockNames, type LockOptions, withLock } from "../lock/acquire";
 import type { AcquiredLock, HeldLocks } from "../lock/hold";
 import { WITH_REQUEST_ID } from "../openapi";
+import type { OutboxDatabase } from "../outbox/database";
 import { logCallWarnings } from "../queue/hints";
 import { listTopics, listWorkers, type TopicsOptions } from "../queue/listings";
 import type { AnyFunctions, Functions, MethodsOf } from "../tasks/functions";
@@ -35,6 +36,7 @@ import { Transport } from "../transport/transport";
 import { Burst } from "../worker/burst";
 import { Context } from "./context";
 import { Job } from "./job";
+import { openOutbox, type Outbox, type OutboxOptions } from "./outbox";
 import { Tasks, type TasksOptions } from "./tasks";
 import { Topic } from "./topic";
 import { type StopOptions, stopTimeout } from "./worker";
@@ -168,6 +170,14 @@ export class Simpul {
     return new Tasks(this.context, topic, keepMs);
   }
 
+  /**
+   * Jobs that commit with a PostgreSQL transaction. The workers of this client relay the rows of their topics, with
+   * connections of `pool`. So call this in a module that they import.
+   */
+  outbox(pool: OutboxDatabase, options: OutboxOptions = {}): Outbox {
+    return openOutbox(this.context, pool, options);
+  }
+
   /** A job that any program has enqueued. */
   job<Result = unknown>(topic: string, id: string): Job<Result> {
     return new Job(this.context, checkTopic(topic), id);
@@ -211,7 +221,7 @@ export class Simpul {
    * With `burst`, the workers also stop when no job is due or running, and an outage of a minute is thrown.
    */
   async runWorkers(options?: StopOptions & { burst?: boolean }): Promise<void> {
-    const { workers, dispatchers, transport, log } = this.context;
+    const { workers, dispatchers, relays, transport, log } = this.context;
     if (workers.size === 0) throw new Error("There are no workers to run: start one first.");
     const timeoutMs = stopTimeout(options, log, ["burst"]);
     const stopping = new AbortController();
@@ -223,7 +233,7 @@ export class Simpul {
     STOP_SIGNALS.forEach((signal) => process.on(signal, stop));
     this.onClose.add(stop);
     const ends = [new Promise<unknown>((resolve) => stopping.signal.addEventListener("abort", resolve))];
-    if (options?.burst) ends.push(new Burst(transport, dispatchers, stopping.signal).run());
+    if (options?.burst) ends.push(new Burst(transport, dispatchers, relays, stopping.signal).run());
     try {
       await Promise.race(ends);
     } finally {

@@ -1,6 +1,7 @@
 /** What the topics, tasks, jobs and workers of one client share. */
 
 import type { Logger } from "../common/log";
+import { Relays } from "../outbox/relays";
 import { Declarations } from "../queue/declarations";
 import { Publishers } from "../queue/publisher";
 import { Schedules } from "../queue/schedules";
@@ -19,10 +20,11 @@ export class Context {
   readonly hooks = new Hooks();
   /** By topic. */
   readonly transformers = new Map<string, Transformer>();
-  /** With a transformer, a signal takes two requests. `close` waits for both. */
+  /** With a transformer or an outbox, a signal takes two requests. `close` waits for both. */
   readonly pendingSignals = new Set<Promise<unknown>>();
   readonly workers = new Set<{ stop(options: { timeoutMs?: number }): Promise<void> }>();
   readonly dispatchers = new Set<BurstWorker>();
+  readonly relays = new Relays();
   readonly publishers: Publishers;
   readonly declarations: Declarations;
   readonly schedules: Schedules;

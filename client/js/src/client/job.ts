@@ -22,20 +22,46 @@ const FINAL_STATES = ["done", "cancelled", "expired", "dead"];
 /** The response of `/queue/find`: `state`, `attempts`, `progress`, `result`, `error` and more. */
 export type JobStatus = Schemas["Found"];
 
+/** What the call that made a job knows about it. */
+interface Origin {
+  isDuplicate?: boolean;
+  /** Publishes the job's row in an outbox if it has committed. Returns whether it has done so, and never rejects. */
+  publish?: () => Promise<boolean>;
+}
+
 export class Job<Result = unknown> {
   readonly #context: Context;
+  readonly #isDuplicate: boolean;
+  /** For a job of an outbox, until the cluster has it. */
+  #publish: Origin["publish"];
+  #publishing: Promise<void> | undefined;
 
   /** @internal */
   constructor(
     context: Context,
     readonly topic: string,
     readonly id: string,
+    { isDuplicate = false, publish }: Origin = {},
   ) {
     this.#context = context;
+    this.#isDuplicate = isDuplicate;
+    this.#publish = publish;
+  }
+
+  /** Whether nothing was enqueued, because the topic had a job with this `id`. This object stands for that job. */
+  get isDuplicate(): boolean {
+    return this.#isDuplicate;
   }
 
   status(): Promise<JobStatus> {
-    return this.#context.transport.post("/queue/find", { topic: this.topic, id: this.id });
+    const find = () => this.#context.transport.post("/queue/find", { topic: this.topic, id: this.id });
+    if (!this.#publish) return find();
+    return this.#publishRow()
+      .then(find)
+      .then((found) => {
+        this.#publish = undefined;
+        return found;
+      });
   }
 
   /**
@@ -54,6 +80,7 @@ export class Job<Result = unknown> {
 
   /** A waiting job never starts, and a running one has its signal aborted. False if it had already ended otherwise. */
   async cancel(): Promise<boolean> {
+    if (this.#publish) await this.#publishRow();
     const request = { topic: this.topic, id: this.id, request_id: newRequestId() };
     const response = await this.#context.transport.post("/queue/cancel", request);
     logHints(this.#context.log, "cancel", request, response);
@@ -84,11 +111,27 @@ export class Job<Result = unknown> {
     return this.#context.transformers.get(this.topic);
   }
 
+  /** Concurrent calls share one attempt, and so keep their order. It resolves early if the signal is aborted. */
+  #publishRow(signal?: AbortSignal): Promise<void> {
+    const publishing = (this.#publishing ??= this.#publish!().then((isPublished) => {
+      this.#publishing = undefined;
+      if (isPublished) this.#publish = undefined;
+    }));
+    return new Promise((resolve) => {
+      const end = () => {
+        signal?.removeEventListener("abort", end);
+        resolve();
+      };
+      signal?.addEventListener("abort", end);
+      void (signal?.aborted ? end() : publishing.then(end));
+    });
+  }
+
   private postSignal(fields: { name: string; numbered?: boolean }, data: unknown): Promise<Answer<"/queue/signal">> {
     const { transport, pendingSignals } = this.#context;
     const request = { topic: this.topic, id: this.id, ...fields, request_id: newRequestId() };
     const post = (stored: unknown) => transport.post("/queue/signal", { ...request, data: stored });
-    if (!this.#transformer) return post(data);
+    if (!this.#transformer && !this.#publish) return post(data);
     const response = this.encodeSignal(data).then(post);
     pendingSignals.add(response);
     return response.finally(() => pendingSignals.delete(response));
@@ -99,6 +142,7 @@ export class Job<Result = unknown> {
     // Copied now, because the caller may change its data later.
     const subject = `A signal to a job of ${this.topic}`;
     const plain = snapshot(() => data, this.#context.log, subject);
+    if (!this.#transformer) return this.#publishRow().then(plain);
     const wrapped = snapshot(() => wrap(this.#transformer, data), this.#context.log, subject);
     const isJson = isSimple(data);
     const isPlain = await this.status().then(
@@ -128,6 +172,7 @@ export class Job<Result = unknown> {
     const pollMs = ownTopicWait ? CHECK_EVERY_MS : LONG_POLL_MS;
     const endWorkerCheck = this.#context.workerChecks.begin(this.topic, this.id);
     try {
+      if (this.#publish) await this.#publishRow(options.signal);
       await this.reportWaiter(options.signal);
       while (!isClosed()) {
         const found = await this.poll(deadline, pollMs, isClosed, options.signal).catch((error: unknown) => {

@@ -46,11 +46,11 @@ export class Tasks<All extends Functions<All> = AnyFunctions> {
     args: Parameters<All[Name]>,
     { kwargs, ...options }: EnqueueOptions = {},
   ): Promise<Job<Awaited<ReturnType<All[Name]>>>> {
-    const { id } = await this.topic.publish(this.jobData(task, args, kwargs), {
+    const { id, duplicate } = await this.topic.publish(this.jobData(task, args, kwargs), {
       keepMs: this.keepMs,
       ...options,
     });
-    return new Job(this.context, this.topic.name, id);
+    return new Job(this.context, this.topic.name, id, { isDuplicate: duplicate });
   }
 
   /** Enqueues any number of jobs of one task, like `Topic.publishMany`. */
@@ -63,10 +63,11 @@ export class Tasks<All extends Functions<All> = AnyFunctions> {
         throw new TypeError(`Each job needs its arguments: enqueueMany("${task}", [{ args: [first] }])`);
       return { keepMs: this.keepMs, ...options, data: this.jobData(task, args, kwargs) };
     });
-    return (await this.topic.publishMany(messages)).map(({ id }) => new Job(this.context, this.topic.name, id));
+    const published = await this.topic.publishMany(messages);
+    return published.map(({ id, duplicate }) => new Job(this.context, this.topic.name, id, { isDuplicate: duplicate }));
   }
 
-  /** A call for `child`, `children` or `onFailure` of the current job. This enqueues nothing. */
+  /** A call for `child`, `children` or `onFailure` of the current job, or for an outbox. This enqueues nothing. */
   call<Name extends keyof All & string>(
     task: Name,
     args: Parameters<All[Name]>,

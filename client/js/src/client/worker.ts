@@ -70,7 +70,7 @@ export class Worker extends EventEmitter<WorkerEvents> {
     { functions, bulk }: WorkerKind = {},
   ) {
     super();
-    const { transport, hooks, workers, log, cluster, startChecks } = context;
+    const { transport, hooks, workers, relays, log, cluster, startChecks } = context;
     checkOptions(options, ["concurrency", "visibilityMs", "timeLimitMs", "eagerTimeouts"]);
     const visibilityMs = Math.ceil(options.visibilityMs ?? 60_000);
     if (visibilityMs === 0 || visibilityMs === Infinity) {
@@ -93,17 +93,20 @@ export class Worker extends EventEmitter<WorkerEvents> {
       handler,
       emit: this.emitSafely,
       onError: (error) => recordForTests(context.urls, source, error),
+      onEnded: (id, endedAt) => relays.onEnded(source, id, endedAt),
     });
     this.unregisterTasks = functions && registerTasks({ cluster, topic: source.topic, functions }, log);
     startChecks.warnIfBuilding(source);
     monitorCrashes();
     workers.add(this);
     context.dispatchers.add(this.dispatcher);
+    relays.onWorkerStarted(this, source);
     const finished = new AbortController();
-    this.stopped = this.dispatcher.run().finally(() => {
-      workers.delete(this);
+    this.stopped = this.dispatcher.run().finally(async () => {
       context.dispatchers.delete(this.dispatcher);
       finished.abort();
+      await relays.onWorkerStopped(this);
+      workers.delete(this); // only now, so that `close` waits for the relays
     });
     if (options.visibilityMs === undefined) void startChecks.compareVisibility(source, finished.signal);
     if (bulk) void startChecks.compareBulkSize(source, bulk.max, finished.signal);

@@ -25,7 +25,7 @@ export function newRequestId(): string {
  * Random bytes that also differ between two copies of a process, as from a snapshot. OpenSSL's generator is in the
  * process's memory and is copied with it, so the clock's nanoseconds are mixed in.
  */
-function uniqueBytes(length: number): Buffer {
+export function uniqueBytes(length: number): Buffer {
   const bytes = randomFillSync(Buffer.allocUnsafe(length));
   bytes.writeInt32LE(bytes.readInt32LE() ^ process.hrtime()[1]);
   return bytes;

@@ -1,4 +1,4 @@
-/** A call of a task that is not enqueued yet: a child job, or a cleanup. */
+/** A call of a task that is not enqueued yet: a child job, a cleanup, or a job for an outbox. */
 
 import type { PublishOptions } from "../queue/outgoing";
 
@@ -18,7 +18,7 @@ export type ResultsOf<Calls extends readonly TaskCall[], Failure = never> = {
   -readonly [Index in keyof Calls]: Calls[Index] extends TaskCall<infer Result> ? Result | Failure : never;
 };
 
-export function checkCall(call: TaskCall, of: "child" | "cleanup"): void {
+export function checkCall(call: TaskCall, of: "child" | "cleanup" | "job of an outbox"): void {
   if (typeof call?.topic !== "string" || typeof call.data?.task !== "string") {
     throw new TypeError(`A ${of} is a call of a task, as in tasks.call("name", [first]).`);
   }

@@ -2,7 +2,7 @@
 
 import type { Schemas } from "../common/api";
 import { now, sleep } from "../common/clock";
-import { asSimpulError, type SimpulError } from "../common/errors";
+import { SimpulError } from "../common/errors";
 import type { Source } from "../queue/source";
 import type { SendOptions, Transport } from "../transport/transport";
 
@@ -35,9 +35,15 @@ export interface BurstWorker {
   allowStarts(isAllowed: boolean): void;
 }
 
+/** The relays of the client's outboxes. */
+interface BurstRelays {
+  readonly isEmpty: boolean;
+  sweepAll(topics: string[]): Promise<void>;
+}
+
 /**
  * The topics are read one after the other, while jobs may move between them. So the workers are idle only if two
- * successive checks find no work, and no message was fetched since the first began.
+ * successive checks find no work, and no message was fetched since the first began. Relays sweep between the two.
  */
 export class Burst {
   private fetched = 0;
@@ -47,6 +53,7 @@ export class Burst {
   constructor(
     private readonly transport: Transport,
     private readonly workers: ReadonlySet<BurstWorker>,
+    private readonly relays: BurstRelays,
     private readonly stopping: AbortSignal,
   ) {
     this.sendOptions = { signal: stopping, timeoutMs: REQUEST_TIMEOUT_MS };
@@ -63,6 +70,7 @@ export class Burst {
         hasScopes = true;
         const states = await this.statesIfIdle();
         if (states && wasIdle) return this.report(states);
+        if (states) await this.relays.sweepAll(unpausedTopics(states));
         wasIdle = states !== undefined;
         givesUpAt = undefined;
       } catch (error) {
@@ -70,19 +78,22 @@ export class Burst {
         wasIdle = false;
         this.quietSince = now();
         givesUpAt ??= now() + OUTAGE_MS;
-        if (asSimpulError(error).code === "scope_missing" || now() >= givesUpAt) throw error;
+        const lacksScope = error instanceof SimpulError && error.code === "scope_missing"; // a database may fail too
+        if (lacksScope || now() >= givesUpAt) throw error;
       }
       await sleep(POLL_MS, this.stopping);
     }
   }
 
-  /** No job starts until this has succeeded. An empty undeliver needs `queue:consume`, and changes nothing. */
+  /** No job starts until this has succeeded. A request with an empty list needs its scope, and changes nothing. */
   private async requireScopes(): Promise<void> {
     for (const worker of this.workers) worker.allowStarts(false);
     for (const { source, fetchError } of this.activities()) {
       if (fetchError) throw fetchError;
       await this.transport.post("/queue/undeliver", { ...source, receipts: [] }, this.sendOptions);
       await this.readState(source);
+      if (this.relays.isEmpty) continue;
+      await this.transport.post("/queue/publish", { topic: source.topic, messages: [] }, this.sendOptions);
     }
     for (const worker of this.workers) worker.allowStarts(true);
   }
@@ -158,6 +169,10 @@ export class Burst {
         `${total("waiting")} behind other jobs.`,
     );
   }
+}
+
+function unpausedTopics(states: TopicState[]): string[] {
+  return states.filter(({ settings }) => !settings.paused_out).map(({ topic }) => topic);
 }
 
 function hasDueWork({ ready, rate_held, child_check, settings }: TopicState): boolean {

@@ -11,7 +11,7 @@ import { traceLines } from "../common/error-text";
 import { Retry, SimpulError } from "../common/errors";
 import type { WorkerRequests } from "../queue/worker-requests";
 import type { RunSettings } from "../steps/run";
-import { jobStorage } from "../tasks/message";
+import { jobStorage, type Message } from "../tasks/message";
 import { workerSlots } from "../tasks/result-waits";
 import { CLEANUP_TIMEOUT_MS } from "../transport/transport";
 import { BlockedLoop } from "./blocked-loop";
@@ -47,6 +47,8 @@ export interface DispatcherSettings extends RunSettings {
   bulk: BulkSettings | undefined;
   emit: Emit;
   onError: (error: unknown) => void;
+  /** Gets each job whose end the cluster has confirmed, with the time in seconds since 1970 if that was earlier. */
+  onEnded: (id: string, endedAt?: number) => void;
 }
 
 export class Dispatcher {
@@ -77,7 +79,7 @@ export class Dispatcher {
     this.buffer = bulk ? new BulkBuffer(requests, bulk) : new DeliveryBuffer();
     this.leases = new Leases(requests, visibilityMs, () => this.changed.notify());
     this.reports = new TaskReports(requests.source.topic);
-    this.settler = new Settler(requests, this.leases, settings.onError, (event, ...args) => {
+    this.settler = new Settler(requests, this.leases, settings.onError, settings.onEnded, (event, ...args) => {
       const [message, error] = args;
       if (event === "completed") this.reports.addOutcome(message, "done");
       else if (!(error instanceof Retry) || error.countAttempt) this.reports.addOutcome(message, "failed");
@@ -207,6 +209,9 @@ export class Dispatcher {
       this.leases.add(delivery, fetched.requestedAt);
       this.buffer.deliveries.push(delivery);
       if (delivery.mustRunAlone) this.alone = delivery;
+      // A cleanup is published when its job ends, which no worker may have seen.
+      const undone = undoneBy(delivery.message);
+      if (undone !== undefined) this.settings.onEnded(undone, delivered.message.ts);
     }
     if (this.isStopping) void this.settler.requeue(this.buffer.takeAll());
     this.changed.notify();
@@ -317,4 +322,9 @@ export class Dispatcher {
     this.changed.notify();
     return true;
   }
+}
+
+/** The id of the job that this message undoes. In a `dead_letter_topic`, a cleanup is an ordinary message. */
+function undoneBy({ headers }: Message): string | undefined {
+  return "cleanup-cause" in headers && !("dead-topic" in headers) ? headers["cleanup-of"] : undefined;
 }

@@ -18,6 +18,7 @@ const BATCH_MAX = 1_000;
 const RESULT_BYTES_MAX = 1024 * 1024;
 /** How long an ack waits for others while prefetched messages keep the worker busy. */
 const GATHER_MS = 20;
+const FINAL_STATES: unknown[] = ["dead", "cancelled", "expired"];
 /** Kubernetes kills a program 30 s after its SIGTERM. */
 export const TIMEOUT_MS = 25_000;
 
@@ -53,6 +54,7 @@ export class Settler {
     private readonly leases: Leases,
     /** Gets each unexpected error of a job before the cluster does, and so before its topic is idle. */
     private readonly onError: (error: unknown) => void,
+    private readonly onEnded: (id: string) => void,
     private readonly emit: Emit,
   ) {}
 
@@ -80,6 +82,7 @@ export class Settler {
     try {
       const state = await reportFailure(this.requests, message, error, TIMEOUT_MS);
       const dead = state === "dead";
+      if (FINAL_STATES.includes(state)) this.onEnded(message.id);
       if (dead) log.error(`${failed} and is now a dead letter. Redrive it to retry it.`, traceLines(error));
       else if (!isExpected) log.warn(`${failed}:`, traceLines(error));
       if (state !== "cancelled") this.emit("failed", message, error, { dead });
@@ -105,6 +108,7 @@ export class Settler {
     };
     try {
       const { state } = await this.requests.post("/queue/nack", request, { timeoutMs: TIMEOUT_MS });
+      if (FINAL_STATES.includes(state)) this.onEnded(message.id);
       if (error && state !== "cancelled") this.emit("failed", message, error, { dead: state === "dead" });
     } catch (refusal) {
       this.warnOfRedelivery([delivery], refusal);
@@ -165,9 +169,12 @@ export class Settler {
       const response = await this.requests.postMembers("/queue/ack", members, { timeoutMs: TIMEOUT_MS });
       // already_acked: by an earlier attempt of this request, or by the function itself.
       const refusals = (response as Schemas["BatchAcked"]).refused.filter(({ code }) => code !== "already_acked");
+      // That is also the code for a job that Redis has lost, so it confirms no end.
+      const unconfirmed = new Set((response as Schemas["BatchAcked"]).refused.map(({ receipt }) => receipt));
       const refused = new Map(refusals.map(({ receipt, detail }) => [receipt, detail]));
       for (const { delivery, result } of batch) {
         const detail = refused.get(delivery.message.receipt);
+        if (!unconfirmed.has(delivery.message.receipt)) this.onEnded(delivery.message.id);
         if (detail === undefined) this.emit("completed", delivery.message, result);
         else this.requests.log.warn(`${delivery.label} has completed, but may be delivered again: ${detail}`);
       }

@@ -1,0 +1,97 @@
+/** Jobs that commit or roll back with the program's PostgreSQL transaction. */
+
+import { hide } from "../common/hide";
+import { checkOptions } from "../common/options";
+import { executorOf, type OutboxDatabase, poolOf, survivePoolErrors } from "../outbox/database";
+import { LocationCheck } from "../outbox/location";
+import { RowPublisher } from "../outbox/publishing";
+import { inBackground, Queries } from "../outbox/queries";
+import { checkKeep, KEEP_MS, newRow } from "../outbox/rows";
+import { Store, Table } from "../outbox/store";
+import { Sweeper } from "../outbox/sweeper";
+import { checkCall, type TaskCall } from "../tasks/task-call";
+import type { Context } from "./context";
+import { Job } from "./job";
+import { warnOfOwnId } from "./own-id";
+
+export interface OutboxOptions {
+  /** Default: simpul_outbox. */
+  tableName?: string;
+  /** Pins the table to one schema, whichever a transaction selects. */
+  schema?: string;
+  /** The least time for which a job is kept after its end, from two hours to a year. Default: a day. */
+  keepMs?: number;
+}
+
+/** By client, pool and options. A program that calls `sp.outbox` for each request still gets one relay. */
+const opened = new WeakMap<Context, Map<OutboxDatabase, Map<string, Outbox>>>();
+
+/** @internal */
+export function openOutbox(context: Context, pool: OutboxDatabase, options: OutboxOptions): Outbox {
+  checkOptions(options, ["tableName", "schema", "keepMs"]);
+  const table = new Table(options.tableName ?? "simpul_outbox", options.schema ?? undefined);
+  const keepMs = checkKeep(options.keepMs ?? KEEP_MS);
+  const byPool = opened.get(context) ?? new Map<OutboxDatabase, Map<string, Outbox>>();
+  const byOptions = byPool.get(pool) ?? new Map<string, Outbox>();
+  const key = `${table.name} ${keepMs}`;
+  const outbox = byOptions.get(key) ?? new Outbox(context, pool, table, keepMs);
+  opened.set(context, byPool.set(pool, byOptions.set(key, outbox)));
+  return outbox;
+}
+
+/** A committed job runs at least once, and an uncommitted one never. The client's workers run the relay. */
+export class Outbox {
+  /** Creates the table and its index, for your migrations. */
+  readonly createSql: string;
+  private readonly store: Store;
+  private readonly publisher: RowPublisher;
+  private readonly location: LocationCheck;
+
+  /** @internal */
+  constructor(
+    private readonly context: Context,
+    private readonly pool: OutboxDatabase,
+    private readonly table: Table,
+    keepMs: number,
+  ) {
+    const { transport, publishers, relays, log } = context;
+    const queries = new Queries(poolOf(pool), log);
+    this.createSql = table.createSql;
+    this.store = new Store(table, (sql, values) => queries.run(sql, values));
+    this.publisher = new RowPublisher(transport, publishers, keepMs);
+    this.location = new LocationCheck(() => table.locate((sql, values) => queries.runPlain(sql, values)), log);
+    survivePoolErrors(pool, log);
+    relays.add({ transport, table, queries, publisher: this.publisher });
+    hide(this, "context", "pool", "table", "store", "publisher", "location");
+  }
+
+  /**
+   * Adds the job of `tasks.call(…)` to a transaction, and sends nothing to the cluster. Await it before the commit, and
+   * call the job's methods only after it. Throws TypeError for a job that the cluster would refuse.
+   */
+  async enqueue<Result>(
+    transaction: OutboxDatabase,
+    call: TaskCall<Result>,
+    options: { id?: string } = {},
+  ): Promise<Job<Result>> {
+    checkCall(call, "job of an outbox");
+    checkOptions(options, ["id"]);
+    if (transaction === this.pool) {
+      throw new TypeError(
+        "enqueue got the pool of sp.outbox(), which would commit the job at once. Pass your transaction instead.",
+      );
+    }
+    const execute = executorOf(transaction);
+    const row = newRow(this.context, call, options.id);
+    void this.location.compare(await this.table.insert(execute, row));
+    const { topic, id, enqueuedAt } = row;
+    warnOfOwnId(this.context.log, topic, { id, duplicate: true }); // the calling job's own id is always in use
+    const publish = () => this.publisher.publishCommitted(this.store, { topic, id, enqueuedAt });
+    return new Job(this.context, topic, id, { publish });
+  }
+
+  /** Checks the rows of all topics now, as a relay does. Throws what keeps a job from being published. */
+  flush(): Promise<void> {
+    return inBackground(() => new Sweeper(this.context.transport, this.store, this.publisher).sweepAll("all"));
+  }
+}

@@ -1,0 +1,170 @@
+/** Runs SQL through the program's own driver or ORM. Each is recognized by its methods, so none is imported. */
+
+import { errorSummary } from "../common/error-text";
+import type { Logger } from "../common/log";
+
+/** Runs `sql` with `values` as `$1`, `$2` and so on. Resolves to the rows, or to an object with `rows`. */
+type QueryFunction = (sql: string, values: string[]) => PromiseLike<unknown>;
+type Method = (...args: never[]) => unknown;
+
+/** A pool or a transaction of pg, postgres.js, Drizzle, Kysely or Prisma. For any other library, a function. */
+export type OutboxDatabase =
+  | QueryFunction
+  | { query: Method }
+  | { unsafe: Method }
+  | { execute: Method; transaction: Method }
+  | { executeQuery: Method }
+  | { $queryRawUnsafe: Method };
+
+/** All values are text, because libraries disagree on how they send arrays, numbers and JSON. */
+export type Execute = <Row>(sql: string, ...values: string[]) => Promise<Row[]>;
+
+/** Runs queries on one connection of a pool. Where the library allows it, `signal` closes that connection. */
+type Borrow = <Result>(work: (execute: Execute) => Promise<Result>, signal: AbortSignal) => Promise<Result>;
+
+export interface Pool {
+  /** Each query commits by itself. */
+  autocommit: Borrow;
+  /** Undefined if the library is unknown. */
+  transaction: Borrow | undefined;
+}
+
+type Library = "Prisma" | "postgres.js" | "Kysely" | "Drizzle" | "pg" | "function";
+type Methods = Record<string, (...args: unknown[]) => never>;
+
+interface PgEmitter {
+  on(event: "error", listener: (error: unknown) => void): unknown;
+  off(event: "error", listener: (error: unknown) => void): unknown;
+}
+
+interface PgPool extends PgEmitter {
+  connect(): Promise<PgEmitter & { query: QueryFunction; release(destroy: boolean): void }>;
+  listenerCount(event: "error"): number;
+}
+
+/** Prisma's defaults of a few seconds would end a query before the relay's own timeout does. */
+const PRISMA_TIMEOUTS = { maxWait: 60_000, timeout: 600_000 };
+
+export function executorOf(database: OutboxDatabase): Execute {
+  const query = queryOf(database);
+  return async <Row>(sql: string, ...values: string[]) => {
+    const result = await query(sql, values);
+    const rows = Array.isArray(result) ? result : (result as { rows?: unknown } | undefined)?.rows;
+    if (!Array.isArray(rows)) throw new TypeError("The outbox's query function must run its SQL, and return the rows.");
+    return rows as Row[];
+  };
+}
+
+export function poolOf(database: OutboxDatabase): Pool {
+  const pgPool = pgPoolOf(database);
+  if (pgPool) return borrowingFrom(pgPool);
+  const execute = executorOf(database);
+  const begin = beginOf(database);
+  return {
+    autocommit: (work) => work(execute),
+    transaction: begin && ((work) => begin((transaction) => work(executorOf(transaction)))),
+  };
+}
+
+/**
+ * A pool of pg ends the process if an idle connection breaks and nobody listens. The relay's polls always leave such a
+ * connection, so a restart of the database would interrupt all jobs of the worker.
+ */
+export function survivePoolErrors(database: OutboxDatabase, log: Logger): void {
+  const pool = pgPoolOf(database);
+  if (pool?.listenerCount("error") !== 0) return;
+  pool.on("error", (error) => log.warn(`The outbox's pool has lost an idle connection: ${errorSummary(error)}`));
+}
+
+function libraryOf(database: OutboxDatabase): Library {
+  const members = Object(database) as Record<string, unknown>;
+  const has = (method: string) => typeof members[method] === "function";
+  if (has("$queryRawUnsafe")) return "Prisma";
+  if (has("unsafe")) return "postgres.js";
+  if (has("executeQuery")) return "Kysely";
+  if (has("execute") && has("selectDistinctOn")) return "Drizzle";
+  if (has("query")) return "pg";
+  if (typeof database === "function") return "function";
+  throw new TypeError(
+    "The outbox needs a pool or a transaction of pg, postgres.js, Drizzle, Kysely or Prisma on PostgreSQL. " +
+      "For another library, pass a function (sql, values) that returns the rows.",
+  );
+}
+
+function queryOf(database: OutboxDatabase): QueryFunction {
+  const methods = database as unknown as Methods;
+  switch (libraryOf(database)) {
+    case "Prisma":
+      return (sql, values) => methods.$queryRawUnsafe!(sql, ...values);
+    case "postgres.js":
+      return (sql, values) => methods.unsafe!(sql, values);
+    case "Kysely":
+      return (sql, parameters) => {
+        const plain: Methods = methods.withoutPlugins?.() ?? methods; // a plugin may parse a job's JSON
+        const query = { kind: "RawNode", sqlFragments: [sql], parameters: [] };
+        return plain.executeQuery!({ sql, parameters, query, queryId: { queryId: "simpul" } });
+      };
+    case "Drizzle":
+      return (sql, params) => methods.execute!({ getSQL: () => ({ toQuery: () => ({ sql, params }) }) });
+    case "pg":
+      return (sql, values) => methods.query!(sql, values);
+    case "function":
+      return database as QueryFunction;
+  }
+}
+
+type Begin = <Result>(work: (transaction: OutboxDatabase) => Promise<Result>) => Promise<Result>;
+
+function beginOf(database: OutboxDatabase): Begin | undefined {
+  const methods = database as unknown as Methods;
+  switch (libraryOf(database)) {
+    case "Prisma":
+      return (work) => methods.$transaction!(work, PRISMA_TIMEOUTS);
+    case "postgres.js":
+      return (work) => methods.begin!(work);
+    case "Kysely":
+      return (work) => (methods.transaction!() as Methods).execute!(work);
+    case "Drizzle":
+      // On a single client of pg, the relay's COMMIT could end a transaction of the program.
+      return "query" in Object(methods.$client) ? undefined : (work) => methods.transaction!(work);
+    default:
+      return undefined;
+  }
+}
+
+/** Drizzle exposes its driver's pool as `$client`. */
+function pgPoolOf(database: OutboxDatabase): PgPool | undefined {
+  const pool: unknown = libraryOf(database) === "Drizzle" ? (database as { $client?: unknown }).$client : database;
+  const { connect, idleCount } = Object(pool) as Record<string, unknown>;
+  return typeof connect === "function" && typeof idleCount === "number" ? (pool as PgPool) : undefined;
+}
+
+function borrowingFrom(pool: PgPool): Pool {
+  const autocommit: Borrow = async (work, signal) => {
+    const client = await pool.connect();
+    let [isReusable, fail] = [true, (error: unknown): void => void error];
+    const broken = new Promise<never>((_, reject) => (fail = reject));
+    const onAbort = () => fail(signal.reason);
+    client.on("error", fail); // the pool listens only to idle connections
+    signal.addEventListener("abort", onAbort);
+    try {
+      signal.throwIfAborted();
+      isReusable = false;
+      const result = await Promise.race([work(executorOf(client)), broken]);
+      isReusable = true;
+      return result;
+    } finally {
+      signal.removeEventListener("abort", onAbort);
+      client.off("error", fail);
+      client.release(!isReusable); // closing it also rolls back
+    }
+  };
+  const transaction: Borrow = (work, signal) =>
+    autocommit(async (execute) => {
+      await execute("BEGIN");
+      const result = await work(execute);
+      await execute("COMMIT");
+      return result;
+    }, signal);
+  return { autocommit, transaction };
+}

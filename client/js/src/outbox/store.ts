@@ -1,0 +1,152 @@
+/**
+ * The statements of the outbox on PostgreSQL. The table is that of `simpul.sqlalchemy`.
+ *
+ * Results have names of one word, because programs convert them to camel case. Each parameter is cast to text first, or
+ * postgres.js would encode it a second time.
+ */
+
+import type { Execute } from "./database";
+import type { Row } from "./rows";
+
+/** Runs a statement that commits by itself. */
+export type Query = <Result>(sql: string, values: string[]) => Promise<Result[]>;
+
+export interface StoredRow extends Row {
+  /** Nobody has published or checked it yet. */
+  isNew: boolean;
+}
+
+/** Where a connection finds the table. `schema` is null if it finds none. */
+export interface Location {
+  database: string;
+  schema: string | null;
+}
+
+interface ReadRow extends Pick<Row, "id" | "nonce" | "job"> {
+  enqueued: number;
+  checked: number;
+  /** The connection's transaction, if it has written anything. */
+  transaction: string | null;
+}
+
+const LOCATION =
+  "current_database()::text AS database, (SELECT nspname::text FROM pg_catalog.pg_class own " +
+  "JOIN pg_catalog.pg_namespace n ON n.oid = relnamespace WHERE own.oid = to_regclass($1::text)) AS schema";
+const GIVEN = "json_to_recordset($2::text::json) AS given(id text, nonce text, time float8)";
+
+export class Table {
+  /** Quoted, and with its schema if it is pinned to one. */
+  readonly name: string;
+  readonly createSql: string;
+
+  constructor(name: string, schema: string | undefined) {
+    this.name =
+      schema === undefined ? quoted("tableName", name) : `${quoted("schema", schema)}.${quoted("tableName", name)}`;
+    this.createSql = `CREATE TABLE IF NOT EXISTS ${this.name} (
+  topic varchar(512) NOT NULL,
+  id varchar(512) NOT NULL,
+  nonce varchar(16) NOT NULL,
+  job text NOT NULL,
+  enqueued_at double precision NOT NULL,
+  check_at double precision NOT NULL,
+  PRIMARY KEY (topic, id, nonce)
+);
+CREATE INDEX IF NOT EXISTS ${quoted("tableName", `ix_${name}_check_at`)} ON ${this.name} (check_at);
+`;
+  }
+
+  /** No driver has an event for its commit, so the row is due at once. Returns where it was written. */
+  async insert(transaction: Execute, { topic, id, nonce, job, enqueuedAt }: Row): Promise<Location> {
+    const sql =
+      `INSERT INTO ${this.name} (topic, id, nonce, job, enqueued_at, check_at) ` +
+      `VALUES ($2::text, $3::text, $4::text, $5::text, $6::text::float8, $6::text::float8) RETURNING ${LOCATION}`;
+    const [location] = await transaction<Location>(sql, this.name, topic, id, nonce, job, String(enqueuedAt));
+    if (!location) throw new TypeError("The outbox's query function must run its SQL, and return the rows.");
+    return location;
+  }
+
+  async locate(query: Query): Promise<Location> {
+    return (await query<Location>(`SELECT ${LOCATION}`, [this.name]))[0]!;
+  }
+}
+
+/** The queries of a relay. `before` selects the rows whose check is due by then; Infinity selects all. */
+export class Store {
+  private readonly table: string;
+
+  constructor(
+    table: Table,
+    private readonly query: Query,
+  ) {
+    this.table = table.name;
+  }
+
+  /** The ids by topic, oldest first. Transactions commit out of order, so there is no cursor. */
+  async due(topics: readonly string[] | "all", before: number): Promise<Map<string, string[]>> {
+    const filter = topics === "all" ? "" : "AND topic = ANY(ARRAY(SELECT json_array_elements_text($2::text::json)))";
+    const sql = `SELECT topic, id FROM ${this.table} WHERE check_at <= $1::text::float8 ${filter} ORDER BY enqueued_at`;
+    const values = topics === "all" ? [String(before)] : [String(before), JSON.stringify(topics)];
+    const byTopic = new Map<string, Set<string>>();
+    for (const { topic, id } of await this.query<Pick<Row, "topic" | "id">>(sql, values)) {
+      byTopic.set(topic, (byTopic.get(topic) ?? new Set<string>()).add(id));
+    }
+    return new Map(Array.from(byTopic, ([topic, ids]) => [topic, [...ids]]));
+  }
+
+  /** The committed rows with these ids, oldest first. */
+  async read(topic: string, ids: readonly string[], before: number): Promise<StoredRow[]> {
+    const sql =
+      "SELECT own.id, own.nonce, own.job, own.enqueued_at AS enqueued, own.check_at AS checked, " +
+      `txid_current_if_assigned()::text AS transaction FROM ${this.joined("*", "OFFSET 0")} ` +
+      "WHERE own.check_at <= given.time ORDER BY own.enqueued_at";
+    const given = ids.map((id) => ({ id, time: String(before) }));
+    const rows = await this.query<ReadRow>(sql, [topic, JSON.stringify(given)]);
+    if (rows.some(({ transaction }) => transaction)) {
+      throw new Error("its connection is in a transaction, whose rows may be rolled back. Give sp.outbox() a pool");
+    }
+    return rows.map(({ id, nonce, job, enqueued, checked }) => {
+      return { topic, id, nonce, job, enqueuedAt: Number(enqueued), isNew: checked === enqueued };
+    });
+  }
+
+  /** Sets the time of the next check for each row. */
+  postpone(topic: string, checkAt: ReadonlyMap<Row, number>): Promise<void> {
+    const given = Array.from(checkAt, ([{ id, nonce }, time]) => ({ id, nonce, time }));
+    const statement = `UPDATE ${this.table} own SET check_at = locked.time FROM`;
+    return this.change(statement, "nonce = given.nonce", topic, given);
+  }
+
+  /** Deletes exactly these rows. Others may have the same id. */
+  delete(topic: string, rows: readonly Row[]): Promise<void> {
+    const given = rows.map(({ id, nonce }) => ({ id, nonce }));
+    return this.change(`DELETE FROM ${this.table} own USING`, "nonce = given.nonce", topic, given);
+  }
+
+  /** A row that was enqueued after the end is left to the sweeps: it may be a new job with the same id. */
+  deleteEnded(topic: string, ended: readonly { id: string; time: number }[]): Promise<void> {
+    return this.change(`DELETE FROM ${this.table} own USING`, "enqueued_at <= given.time", topic, ended);
+  }
+
+  /**
+   * Joins each given id with its rows. `ending` has OFFSET or FOR UPDATE, which forces one index lookup for each id. The
+   * table is usually empty when it is analyzed, so a plain join would compare each id with each row of a backlog.
+   */
+  private joined(columns: string, ending: string): string {
+    const rows = `SELECT ${columns} FROM ${this.table} WHERE topic = $1::text AND id = given.id ${ending}`;
+    return `${GIVEN}, LATERAL (${rows}) own`;
+  }
+
+  /** Skips the rows that another relay is changing, so that relays neither wait nor deadlock. */
+  private async change(statement: string, condition: string, topic: string, given: readonly object[]): Promise<void> {
+    if (given.length === 0) return;
+    const rows = this.joined("tableoid AS relation, ctid AS tuple", `AND ${condition} FOR UPDATE SKIP LOCKED`);
+    const locked = `SELECT own.relation, own.tuple, given.time FROM ${rows}`;
+    const isLocked = "own.tableoid = locked.relation AND own.ctid = locked.tuple";
+    await this.query(`${statement} (${locked}) locked WHERE ${isLocked}`, [topic, JSON.stringify(given)]);
+  }
+}
+
+function quoted(option: string, name: string): string {
+  if (typeof name !== "string" || name === "") throw new TypeError(`${option}: expected a name, as a string`);
+  return `"${name.replaceAll('"', '""')}"`;
+}

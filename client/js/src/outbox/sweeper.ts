@@ -1,0 +1,126 @@
+/** Compares rows with the cluster: publishes the jobs that it lacks, and deletes the rows of those that have ended. */
+
+import { now } from "../common/clock";
+import type { Transport } from "../transport/transport";
+import { Lookup } from "./lookup";
+import { isBadRow, type Missing, type RowPublisher } from "./publishing";
+import { isExpired, labelOf, nextCheckAt, type Row, type StoredJob, storedJob } from "./rows";
+import type { Store, StoredRow } from "./store";
+
+export const BATCH_SIZE = 100;
+const SMALL_JOBS_BATCH_SIZE = 500;
+const SMALL_JOB_LENGTH = 10_000;
+const CONCURRENT_LOOKUPS = 8;
+/** How often a sweep continues after its topic's refusal, for the rows of ended jobs behind the refused ones. */
+const REFUSED_SWEEP_INTERVAL_MS = 5 * 60_000;
+
+interface Findings {
+  /** The next check of each row whose job has not ended. */
+  checkAt: Map<Row, number>;
+  /** Those of them whose jobs the cluster lacks, oldest first. */
+  missing: Missing[];
+}
+
+export class Sweeper {
+  /** The topics that refused rows in their last sweep, each with the time until which a refusal ends a sweep. */
+  private readonly refusing = new Map<string, number>();
+
+  constructor(
+    private readonly transport: Transport,
+    private readonly store: Store,
+    private readonly publisher: RowPublisher,
+    private readonly signal?: AbortSignal,
+  ) {}
+
+  /** Checks all rows of these topics. Throws the first problem, after it has served the other topics. */
+  async sweepAll(topics: readonly string[] | "all"): Promise<void> {
+    const problems: unknown[] = [];
+    for (const [topic, ids] of await this.store.due(topics, Infinity)) {
+      const problem = await this.sweep(topic, ids, Infinity, true).catch((error: unknown) => error);
+      if (problem) problems.push(problem);
+    }
+    if (problems.length > 0) throw problems[0];
+  }
+
+  /**
+   * Checks the rows that are due by `before`. Returns why the topic has not taken all jobs, whose rows are then due.
+   * `mayBeLast`: no later sweep can be relied on to notice the end of a job.
+   */
+  async sweep(topic: string, ids: readonly string[], before: number, mayBeLast = false): Promise<Error | undefined> {
+    const lookup = new Lookup(this.transport, topic, this.signal);
+    const stopsAtRefusal = now() < (this.refusing.get(topic) ?? -Infinity);
+    let refusal: Error | undefined;
+    let [start, size, hasListed] = [0, BATCH_SIZE, false];
+    while (start < ids.length) {
+      if (refusal && stopsAtRefusal) return refusal;
+      this.signal?.throwIfAborted();
+      // Reading each batch anew skips the rows that another relay has checked in the meantime.
+      const rows = await this.store.read(topic, ids.slice(start, start + size), before);
+      // A new job is almost never in the cluster, and publishing it twice is harmless.
+      const skipsNew = !mayBeLast && !refusal && !this.refusing.has(topic);
+      // Not for the first batch, because a full topic ends the sweep there.
+      if (start > 0 && !hasListed && rows.some(({ isNew }) => !(isNew && skipsNew))) {
+        await lookup.listPending(ids.length - start);
+        hasListed = true;
+      }
+      start += size;
+      const areSmall = rows.length > 0 && rows.every(({ job }) => job.length <= SMALL_JOB_LENGTH);
+      size = areSmall ? SMALL_JOBS_BATCH_SIZE : BATCH_SIZE;
+      refusal = await this.settle(topic, rows, await this.lookUp(lookup, rows, skipsNew), { lookup, before, refusal });
+    }
+    if (!refusal) this.refusing.delete(topic);
+    else this.refusing.set(topic, ids.length > BATCH_SIZE ? now() + REFUSED_SWEEP_INTERVAL_MS : -Infinity);
+    return refusal;
+  }
+
+  /** Deletes, publishes and postpones the rows of one batch. Returns the sweep's refusal, if it has one by now. */
+  private async settle(
+    topic: string,
+    rows: Row[],
+    { checkAt, missing }: Findings,
+    { lookup, before, refusal }: { lookup: Lookup; before: number; refusal: Error | undefined },
+  ): Promise<Error | undefined> {
+    const ended = rows.filter((row) => !checkAt.has(row));
+    await this.store.delete(topic, ended);
+    let handled = 0;
+    if (missing.length > 0 && !refusal) ({ handled, refusal } = await this.publisher.publishMissing(lookup, missing));
+    for (const { row } of missing.slice(handled)) {
+      if (before === Infinity) checkAt.set(row, 0);
+      else checkAt.delete(row);
+    }
+    await this.store.postpone(topic, checkAt);
+    return refusal;
+  }
+
+  private async lookUp(lookup: Lookup, rows: StoredRow[], skipsNew: boolean): Promise<Findings> {
+    const [unchecked, checkAt, missing] = [rows.toReversed(), new Map<Row, number>(), new Map<Row, StoredJob>()];
+    const check = async (row: StoredRow, job: StoredJob) => {
+      const hasExpired = isExpired(row, job);
+      const hasEnded = row.isNew && skipsNew && !hasExpired ? undefined : await lookup.hasEnded(row.id);
+      if (hasEnded === undefined && hasExpired) {
+        this.transport.log.warn(`${labelOf(row)} has expired in the outbox, and is not published.`);
+      } else if (!hasEnded) {
+        checkAt.set(row, nextCheckAt(row, job));
+        if (hasEnded === undefined) missing.set(row, job);
+      }
+    };
+    const work = async () => {
+      for (let row = unchecked.pop(); row; row = unchecked.pop()) {
+        let job: StoredJob | undefined;
+        try {
+          job = storedJob(row);
+          await check(row, job);
+        } catch (error) {
+          if (job && !isBadRow(error)) {
+            unchecked.length = 0;
+            throw error;
+          }
+          this.publisher.logBadRow(row, error);
+          checkAt.set(row, nextCheckAt(row));
+        }
+      }
+    };
+    await Promise.all(Array.from({ length: CONCURRENT_LOOKUPS }, work));
+    return { checkAt, missing: rows.filter((row) => missing.has(row)).map((row) => ({ row, job: missing.get(row)! })) };
+  }
+}

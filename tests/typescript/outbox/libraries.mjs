@@ -1,0 +1,69 @@
+// How each library opens a pool of `max` connections, and runs a transaction. `run` takes SQL without parameters.
+import pg from "pg";
+
+function withPg(url, max) {
+  const pool = new pg.Pool({ connectionString: url, max });
+  async function transaction(work) {
+    const client = await pool.connect();
+    try {
+      await client.query("BEGIN");
+      const result = await work(client);
+      await client.query("COMMIT");
+      return result;
+    } catch (error) {
+      await client.query("ROLLBACK");
+      throw error;
+    } finally {
+      client.release();
+    }
+  }
+  return { pool, transaction, run: (on, sql) => on.query(sql), close: () => pool.end() };
+}
+
+async function withPostgresJs(url, max, options = { transform: "camel" }) {
+  const { default: postgres } = await import("postgres");
+  const pool = postgres(url, { max, prepare: false, onnotice() {}, transform: postgres[options.transform] });
+  const close = () => pool.end({ timeout: 0 });
+  return { pool, transaction: (work) => pool.begin(work), run: (on, sql) => on.unsafe(sql), close };
+}
+
+function withDrizzle(pool, { close }) {
+  return { pool, transaction: (work) => pool.transaction(work), run: (on, sql) => on.execute(sql), close };
+}
+
+export const LIBRARIES = {
+  pg: withPg,
+  "postgres.js": withPostgresJs,
+  async "Drizzle on pg"(url, max) {
+    const { drizzle } = await import("drizzle-orm/node-postgres");
+    const driver = withPg(url, max);
+    return withDrizzle(drizzle(driver.pool), driver);
+  },
+  async "Drizzle on postgres.js, with a replica"(url, max) {
+    const { drizzle } = await import("drizzle-orm/postgres-js");
+    const { withReplicas } = await import("drizzle-orm/pg-core");
+    const driver = await withPostgresJs(url, max, {});
+    return withDrizzle(withReplicas(drizzle(driver.pool), [drizzle.mock()]), driver);
+  },
+  async Kysely(url, max) {
+    const { CamelCasePlugin, Kysely, ParseJSONResultsPlugin, PostgresDialect, sql } = await import("kysely");
+    const driver = withPg(url, max);
+    const plugins = [new CamelCasePlugin(), new ParseJSONResultsPlugin()];
+    const pool = new Kysely({ dialect: new PostgresDialect({ pool: driver.pool }), plugins });
+    const transaction = (work) => pool.transaction().execute(work);
+    return { pool, transaction, run: (on, text) => sql.raw(text).execute(on), close: driver.close };
+  },
+  async Prisma(url, max) {
+    const { PrismaPg } = await import("@prisma/adapter-pg");
+    const { PrismaClient } = await import("@prisma/client");
+    const pool = new PrismaClient({ adapter: new PrismaPg({ connectionString: url, max }) }).$extends({});
+    const transaction = (work) => pool.$transaction(work, { maxWait: 60_000, timeout: 60_000 });
+    return { pool, transaction, run: (on, sql) => on.$executeRawUnsafe(sql), close: () => pool.$disconnect() };
+  },
+  function(url, max) {
+    const driver = withPg(url, max);
+    const asFunction = (on) => async (sql, values) => (await on.query(sql, values)).rows;
+    const transaction = (work) => driver.transaction((client) => work(asFunction(client)));
+    return { pool: asFunction(driver.pool), transaction, run: (on, sql) => on(sql), close: driver.close };
+  },
+};
