@@ -6,8 +6,9 @@ import socket
 from collections.abc import Iterator
 
 import pytest
-from simpul import JobCancelled, Simpul
+from simpul import JobCancelled, MessageUnknown, Simpul
 
+from tests.harness.databases.postgres import postgres_server
 from tests.harness.manual_pages import table
 from tests.harness.support import DEADLINE_S, call, free_port, redis_server, shared_cluster, wait_until
 from tests.typescript.frameworks.projects import GUIDE, Project, project
@@ -41,20 +42,32 @@ def enqueue_welcome(sp: Simpul, to: str):
     return sp.enqueue("mails", "welcome", [to, "en"], keep=3600)
 
 
+def is_published(job) -> bool:
+    try:
+        job.status()
+    except MessageUnknown:
+        return False
+    return True
+
+
 def sign_up(sp: Simpul, port: int, email: str, cookie: str = ""):
     """The job that a request to the application enqueues."""
     headers = {"content-type": "application/json", "cookie": cookie}
     response = call(f"http://127.0.0.1:{port}/signup", "POST", {"email": email}, headers)
     assert response.status in (200, 201), response
-    return sp.job("mails", response.json["id"])
+    job = sp.job("mails", response.json["id"])
+    wait_until(lambda: is_published(job), "the job to be published")
+    return job
 
 
 class TestNext:
     @pytest.fixture(scope="class")
     @classmethod
     def app(cls, url) -> Iterator[Project]:
-        with project("next", url) as app:
+        with project("next", url) as app, postgres_server() as port:
             app.add_examples("Next.js")
+            app.variables["DATABASE_URL"] = f"postgresql://postgres@127.0.0.1:{port}/postgres"
+            app.run("node --import tsx migrate.ts")
             yield app
 
     @pytest.fixture(scope="class")
