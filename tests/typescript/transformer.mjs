@@ -313,7 +313,7 @@ test("beside an unknown class, toJSON and registered classes apply, and lost met
 });
 
 for (const [title, make, reason] of [
-  ["holds a function", () => new Row({ id: 1n, parse: echo }), /Convert the value/],
+  ["holds a function", () => new Row({ id: 1n, parse: echo }), /return plain data/],
   ["is too large", () => "x".repeat(300_000), /return a reference/],
 ]) {
   test(`a result that ${title} is refused with the way out`, (t) => assert.rejects(throughJob(t, make), reason));

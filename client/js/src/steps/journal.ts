@@ -187,7 +187,8 @@ export class Journal {
       this.size.add(name, bytes);
       members += json;
     } catch (error) {
-      throw new Reject(`result of step ${name} cannot be stored: ${errorSummary(error)}`);
+      const advice = error instanceof TypeError ? " Let the step return plain data, such as the rows of a query." : "";
+      throw new Reject(`result of step ${name} cannot be stored: ${errorSummary(error)}${advice}`);
     }
     return new Promise((resolve, reject) => {
       if (this.pending.push({ name, members, runMs, resolve, reject }) === 1) void this.storePending();
