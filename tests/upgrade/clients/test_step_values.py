@@ -7,10 +7,11 @@ import sys
 from pathlib import Path
 
 import pytest
+from simpul import Simpul
 
 from tests.harness.network.chat_completions import ChatServer, completion
 from tests.harness.nodes.releases import COMMITS, Release
-from tests.harness.support import PATIENT, START_MOST_S, NodeProcess, RedisServer, running
+from tests.harness.support import DEADLINE_S, PATIENT, START_MOST_S, NodeProcess, RedisServer, running
 
 WORKER = """
 import json, sys, threading
@@ -67,3 +68,13 @@ def test_replay_by_the_other_release_gets_the_same_models(tmp_path: Path, server
             seen.append(json.loads(output.splitlines()[0]))
     assert (seen[0], len(provider.requests)) == (seen[1], 4)
     assert ("refusal" in seen[0][0][0]) == (first == "0.13.0")
+
+
+@pytest.mark.release
+def test_status_falls_back_on_a_node_that_always_sends_the_results_of_steps(
+    tmp_path: Path, server: RedisServer, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("simpul.tasks.jobs._old_nodes.until", 0.0)
+    node = Release(COMMITS["0.13.0"], tmp_path).install(NodeProcess(tmp_path, server.url, **PATIENT))
+    with running([node]), Simpul(node.url, timeout=DEADLINE_S) as sp:
+        assert sp.enqueue("reports", "report").status().state == "ready"
