@@ -1,6 +1,7 @@
 """Descriptions of the faults that keep the cluster from working."""
 
 import msgspec
+from simpul.common.shell_command import shell_command
 
 from simpul_server.cluster.guidance import page_about
 from simpul_server.cluster.nodes import ClusterNode
@@ -148,5 +149,6 @@ def _is_displaced(listed_as: str) -> bool:
 
 def _displaced_voter(name: str, url: str) -> ClusterFault:
     detail = f"The voter {name} is unreachable from the leader, and another node waits at its address."
-    action = f"Give that node its vote: simpul members promote {url} --in-place-of {url}"
+    command = shell_command("simpul members promote", url, options=("--in-place-of", url))
+    action = f"Give that node its vote: `{command}`"
     return ClusterFault(["locks"], detail, action, "docs/operate/nodes.md#replace-a-host-that-is-gone")

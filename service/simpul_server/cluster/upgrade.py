@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 import msgspec
+from simpul.common.shell_command import shell_command
 
 from simpul_server.store.lua_build.lua_header import SYNTAX_ERROR
 
@@ -65,7 +66,8 @@ def activation_obstacle(nodes: Sequence[Installation]) -> UnfinishedUpgrade | No
             actions.append(f"Start {node.name}, or replace it.")
         else:
             details.append(f"The learner {node.name} is unreachable from the leader, so its release is unknown.")
-            actions.append(f"Start {node.name}, or if it is gone, run `simpul members remove {node.url}`.")
+            command = shell_command("simpul members remove", node.url)
+            actions.append(f"Start {node.name}, or if it is gone, run `{command}`.")
     if len(names_by_set) > 1:
         sets = "; ".join(f"{version} on {', '.join(names)}" for version, names in names_by_set.items())
         details.append(f"The nodes have different script sets installed: {sets}.")
