@@ -51,6 +51,7 @@ CHANGES: dict[str | tuple[str, str], dict[str, Any]] = {
     "/queue/subscribe": {"topic": "t2"},
     "/queue/unsubscribe": {"topic": "t3"},
     "/cache/get": {"key": "k3", "fill_ms": 1_000},
+    ("/cache/get", "`refresh`"): {"fill_ms": 1_000, "refresh": True},
     "/cache/touch": {"ttl_ms": 2 * HOUR_MS},
     "/cache/rate-limit": {"per_ms": HOUR_MS},
     ("/cache/rate-limit", "for a count that exists, or with `per_ms` of up to a minute"): {"per_ms": LEASE_MS_SHORT},
