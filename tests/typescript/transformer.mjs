@@ -269,7 +269,7 @@ async function throughJob(t, make, transformer = superjson) {
     async run() {
       seen.push(await currentJob().step("save", make));
       await currentJob().sleep("nap", 200);
-      return seen.at(-1);
+      return make();
     },
   });
   const result = await (await tasks.enqueue("run", [])).result();

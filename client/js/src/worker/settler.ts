@@ -5,12 +5,11 @@ import { nextIteration, waitAtMost } from "../common/clock";
 import { Condition } from "../common/condition";
 import { errorSummary, traceLines } from "../common/error-text";
 import { asSimpulError, Reject, Retry, SimpulError } from "../common/errors";
-import { resultToJson } from "../common/jsonified";
 import { newRequestId } from "../common/names";
 import type { WorkerRequests } from "../queue/worker-requests";
 import { ERROR_LENGTH_MAX, reportFailure } from "../tasks/failure";
 import type { Message } from "../tasks/message";
-import { wrap } from "../tasks/transformer";
+import { encodeResult } from "../tasks/transformer";
 import type { Delivery } from "./delivery";
 import type { Leases } from "./leases";
 
@@ -64,7 +63,7 @@ export class Settler {
     const isEmpty = result === undefined && !transformer;
     if (isEmpty) return this.enqueue({ delivery, result, json: "null", bytes: 0 }, mayWait);
     try {
-      const json = resultToJson(wrap(transformer, result), this.requests.log, `${delivery.message.task}`);
+      const json = encodeResult(transformer, result, this.requests.log, `${delivery.message.task}`);
       const bytes = Buffer.byteLength(json);
       if (bytes > RESULT_BYTES_MAX) throw new RangeError(`${bytes} bytes exceed the limit of ${RESULT_BYTES_MAX}`);
       this.enqueue({ delivery, result, json, bytes }, mayWait);
