@@ -26,6 +26,7 @@ FURTHER_SCRIPTS = {
     "/queue/delete": "queue.purge queue.drop_task_counts",
     "/queue/pause": "queue.configure",
     "/queue/publish": "queue.publish queue.publish_each queue.fan_out queue.coalesce",
+    "/queue/purge": "queue.drop_streams",
     "/queue/redrive": "queue.claim queue.move_in queue.end_claim",
     "/queue/settings": "queue.configure",
     "/queue/steps": "queue.admit",
