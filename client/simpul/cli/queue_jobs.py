@@ -92,6 +92,38 @@ def find(
         sys.exit(1 if state in _ENDED else EXIT_PENDING)
 
 
+@click.command()
+@click.argument("topic")
+@click.argument("job_id", metavar="ID")
+@click.option("--after", metavar="ITEM", help="Continue after the item with this id, which --json shows.")
+@subscription_option
+@url_option
+@json_option
+def stream(
+    topic: str, job_id: str, after: str | None, subscription: str | None, url: str | None, as_json: bool
+) -> None:
+    """Follow what a job emits, until it ends.
+
+    Strings are printed as they are, and other values as lines of JSON. Gaps and void output are reported on the
+    standard error. The exit code is 1 if the job has not ended as done.
+
+    \b
+    Example:
+      simpul queue stream chats chat-7
+    """
+    from simpul.cli.stream_output import StreamPrinter  # noqa: PLC0415
+    from simpul.tasks.stream import StreamReader  # noqa: PLC0415
+
+    source = topic_of(topic, subscription, url)
+    reader, printer = StreamReader(source, job_id, after), StreamPrinter(as_json=as_json)
+    try:
+        while items := source._client._run(reader.next_items()):
+            for item in items:
+                printer.show(item)
+    finally:
+        printer.end_line()
+
+
 def _steps(response: bytes) -> list[Step]:
     from simpul.api_types import Found  # noqa: PLC0415
 
@@ -338,4 +370,4 @@ def unschedule(topic: str, name: str, url: str | None) -> None:
         raise click.ClickException(f"{topic!r} has no schedule {name!r}. `simpul queue schedules` lists them.")
 
 
-COMMANDS = (find, signal, cancel, kick, batch, workers, schedules, run_schedule, unschedule)
+COMMANDS = (find, stream, signal, cancel, kick, batch, workers, schedules, run_schedule, unschedule)
