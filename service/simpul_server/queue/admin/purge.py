@@ -94,7 +94,7 @@ async def _purge_ids(queues: QueueContext, request: PurgeRequest, caller: Caller
     return Purged(reply.removed, reply.more == 1, inflight or UNSET, elsewhere)
 
 
-async def _purge(queues: QueueContext, request: PurgeRequest, items: list[bytes], state: str | bytes) -> Reply:
+async def _purge(queues: QueueContext, request: PurgeRequest, items: list[str], state: str | bytes) -> Reply:
     reply = await queues.call(PURGE, request, items=items, state=state)
     await drop_streams(queues.topics, queues.topics.get(request.topic, request.subscription), reply)
     return reply
