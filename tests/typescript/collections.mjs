@@ -37,6 +37,11 @@ const CALLS = {
     (await topic.publishMany(select(names.map((data) => ({ data }))))).length,
   enqueueMany: async ({ tasks, names }, select) =>
     (await tasks.enqueueMany("run", select(names.map((name) => ({ args: [name] }))))).length,
+  kick: async ({ topic, names }, select) => {
+    const delayed = names.map((name) => `${name} later`);
+    await topic.publishMany(delayed.map((id) => ({ data: 1, id, delayMs: 3_600_000 })));
+    return await topic.kick(select(delayed));
+  },
   "purge({ ids })": ({ topic, names }, select) => topic.purge({ ids: select(names) }),
   "purge(ids)": ({ topic, names }, select) => topic.purge(select(names)),
   "redrive({ ids })": async ({ topic, names }, select) => (await topic.redrive({ ids: select(names) })).redriven,

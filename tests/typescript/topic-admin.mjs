@@ -37,6 +37,14 @@ test("purge and redrive split 1,500 ids, and an error says how many were done", 
   await assert.rejects(topic.purge(around("d", "")), ({ fields }) => fields.purged === 1);
 });
 
+test("kick needs ids, and makes only those messages ready", async (t) => {
+  const topic = client(t).sp.topic("kicked");
+  await topic.publishMany([..."abc"].map((id) => ({ data: 1, id, delayMs: 3_600_000 })));
+  for (const mistake of [undefined, null, "a", {}, { ids: "a" }]) await assert.rejects(topic.kick(mistake), TypeError);
+  assert.equal(await topic.kick({ ids: ["a", ...range(1498).map(String), "b"] }), 2);
+  assert.deepEqual([await topic.kick([]), (await topic.counts()).delayed], [0, 1]);
+});
+
 test("redrive continues only for the letters that were left at first", async (t) => {
   const { address, requests } = await mockNode(t, () => [200, { redriven: 2, left: 4, more: true }]);
   assert.equal((await client(t, { urls: address }).sp.topic("grave").redrive()).redriven, 6);

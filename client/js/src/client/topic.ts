@@ -6,6 +6,7 @@ import { hide } from "../common/hide";
 import { newRequestId } from "../common/names";
 import { checkOptions, checkPositiveInteger, isCollection } from "../common/options";
 import { logHints, noteSubscriptions } from "../queue/hints";
+import { kick } from "../queue/kick";
 import { listSchedules } from "../queue/listings";
 import { encodeMessage, type Published, type PublishOptions } from "../queue/outgoing";
 import { purge } from "../queue/purge";
@@ -203,6 +204,17 @@ export class Topic<Data = unknown> {
     ) as Schemas["PurgeRequest"];
     if (target.ids?.length === 0) return 0;
     return await purge(this.context.transport, { ...this.source, ...target });
+  }
+
+  /**
+   * Makes the delayed messages with these ids ready now, and returns how many. This does not end a sleep or a wait of
+   * a durable job: that job is counted, runs, and is delayed again.
+   */
+  async kick(which: Ids | { ids: Ids }): Promise<number> {
+    const isObject = typeof which === "object" && which !== null;
+    const { ids }: { ids?: unknown } = isObject ? selection(which, ["ids"]) : {};
+    if (!Array.isArray(ids)) throw new TypeError('kick takes a list of ids: kick(["reminder-7"])');
+    return await kick(this.context.transport, this.source, ids as string[]);
   }
 
   /** Makes dead letters ready again. Takes options, or only the ids. An empty list of ids redrives nothing. */

@@ -1,4 +1,4 @@
-/** Splits the ids of a purge or a redrive into requests. */
+/** Splits the ids of a purge, a redrive or a kick into requests. */
 
 import { SimpulError } from "../common/errors";
 
@@ -16,7 +16,7 @@ export function partsOf<Request extends { ids?: string[] | null }>(request: Requ
 }
 
 /** The error with what the earlier requests of its call have done. */
-export function withProgress(error: unknown, field: "purged" | "redriven", done: number): unknown {
+export function withProgress(error: unknown, field: "purged" | "redriven" | "kicked", done: number): unknown {
   if (!done || !(error instanceof SimpulError)) return error;
   const detail = `${done} message(s) were ${field}, and then a request failed: ${error.detail}`;
   const extended = new SimpulError(error.code, detail, error.action, { ...error.fields, [field]: done });

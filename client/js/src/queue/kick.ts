@@ -1,0 +1,21 @@
+/** Makes delayed messages ready now. */
+
+import { newRequestId } from "../common/names";
+import type { Transport } from "../transport/transport";
+import { logHints } from "./hints";
+import { partsOf, withProgress } from "./id-parts";
+import type { Source } from "./source";
+
+export async function kick(transport: Transport, source: Source, ids: string[]): Promise<number> {
+  let kicked = 0;
+  try {
+    for (const part of partsOf({ ...source, ids })) {
+      const response = await transport.post("/queue/kick", { ...part, request_id: newRequestId() });
+      kicked += response.kicked;
+      logHints(transport.log, "kick", source, response);
+    }
+  } catch (error) {
+    throw withProgress(error, "kicked", kicked);
+  }
+  return kicked;
+}
