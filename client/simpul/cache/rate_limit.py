@@ -12,7 +12,7 @@ import msgspec
 from simpul import api_types
 from simpul.cache.rate_receipt import WithReceipt, attach_receipt, corrections
 from simpul.common.name_template import fitted
-from simpul.common.payload import plain
+from simpul.common.payload import decode, encode, plain
 from simpul.common.seconds import Seconds, seconds_to_wait, to_ms
 from simpul.common.warn_once import warn_once
 from simpul.common.whole_number import whole_number
@@ -117,7 +117,7 @@ def correct_rate_limit(receipt: str | None, cost: float, name: str | None) -> Fl
     cost = whole_number("cost", cost)
     if cost < 0:
         raise ValueError(f"cost: {cost} is negative. Give the real cost, not its difference from the estimate.")
-    sent_name = None if name is None else msgspec.to_builtins(_fitted_key(name))
+    sent_name = None if name is None else decode(encode(_fitted_key(name)))
     changes = []
     for request in corrections(receipt, cost, sent_name):
         try:
@@ -131,7 +131,8 @@ def correct_rate_limit(receipt: str | None, cost: float, name: str | None) -> Fl
             warn_once(
                 None,
                 "A correction of the rate limit %r refunded nothing, so the estimate may count until its window ends. "
-                "Correct within 10 minutes of the call, or raise SIMPUL_OUTCOME_KEEP_MS on the nodes.",
+                "Correct within 10 minutes of the call, or raise SIMPUL_OUTCOME_KEEP_MS on the nodes. A timely refund "
+                "gets nothing after a reset, or if waiting callers have reserved a whole window ahead.",
                 request.key,
             )
         changes.append(applied)

@@ -37,6 +37,7 @@ class BulkOptions:
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "max", whole_number("max", self.max))
+        object.__setattr__(self, "linger_s", float(self.linger_s))
         if not 1 <= self.max <= CONSUME_BATCH_MAX:
             raise ValueError(f"max: {self.max} is not between 1 and {CONSUME_BATCH_MAX}")
         if not 0 <= self.linger_s < math.inf:

@@ -21,7 +21,7 @@ class StopOptions(NamedTuple):
     def checked(cls, stop_timeout: Seconds | None, burst: bool) -> StopOptions:
         """Raises TypeError or ValueError."""
         require_bool("burst", burst)
-        timeout_s = None if stop_timeout is None else require_seconds(stop_timeout)
+        timeout_s = None if stop_timeout is None else float(require_seconds(stop_timeout))
         if timeout_s is not None and timeout_s < 0:
             raise ValueError(f"stop_timeout: {timeout_s:g} is below 0 seconds. None sets no limit")
         return cls(timeout_s, burst)

@@ -4,6 +4,7 @@ import copy
 import dataclasses
 import enum
 import json
+from pathlib import Path
 from uuid import uuid4
 
 import msgspec
@@ -50,7 +51,7 @@ def test_correction_changes_each_limit_of_its_name_and_no_other(sp, name):
 
 
 def test_correction_takes_any_key_and_name_that_the_admission_took(sp, name):
-    for key in (uuid4(), name() + '"\n\ud800', name() + "é" * 600):
+    for key in (uuid4(), Path(name()), name() + '"\n\ud800', name() + "é" * 600):
         verdict = sp.rate_limits(key, [RateLimit(5, per=DAY_S, name=key)])
         assert sp.correct_rate_limit(verdict.receipt, cost=0, name=key) == -1
 
@@ -161,6 +162,10 @@ def test_typescript_corrects_costs_and_shares_receipts_with_python(sp, name, url
           receipt.admitted_ms -= 660_000;
           assert.equal(await sp.correctRateLimit(JSON.stringify(receipt), { cost }), 0);
           assert.equal(warnings.filter((line) => line.includes("refunded nothing")).length, count);
+        }
+        for (const name of [null, new Date(0)]) {
+          const { receipt } = await sp.rateLimits(`${key} names`, [{ limit: 10, perMs, name }]);
+          assert.equal(await sp.correctRateLimit(receipt, { cost: 0, name }), -1);
         }
         console.log(single.receipt);
         await sp.close();

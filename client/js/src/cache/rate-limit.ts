@@ -131,8 +131,10 @@ export async function correctRateLimit(
   checkOptions(options, ["cost", "name"]);
   const { cost, name } = options;
   if (!Number.isInteger(cost) || cost < 0) throw new TypeError(`cost: ${cost} is not an integer of 0 or more`);
+  // The receipt has the name as JSON, which matters for null and for an object with `toJSON`.
+  const sentName = (JSON.parse(JSON.stringify(fittedName(name) ?? null)) as string | null) ?? undefined;
   let largest = 0;
-  for (const request of corrections(receipt, cost, fittedName(name))) {
+  for (const request of corrections(receipt, cost, sentName)) {
     const { applied } = await transport
       .post("/cache/correct-rate-limit", request, { idReusedForMs: Infinity })
       .catch(explainOldNodes("correctRateLimit", "0.13.0"))
@@ -140,7 +142,8 @@ export async function correctRateLimit(
     if (request.change < 0 && applied === 0 && request.per_ms > REFUNDABLE_MS) {
       transport.log.warnOnce(
         `A correction of the rate limit ${request.key} refunded nothing, so the estimate may count until its window ` +
-          "ends. Correct within 10 minutes of the call, or raise SIMPUL_OUTCOME_KEEP_MS on the nodes.",
+          "ends. Correct within 10 minutes of the call, or raise SIMPUL_OUTCOME_KEEP_MS on the nodes. A timely " +
+          "refund gets nothing after a reset, or if waiting callers have reserved a whole window ahead.",
         "late refund",
       );
     }
