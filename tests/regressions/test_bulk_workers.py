@@ -6,30 +6,40 @@ from tests.client.worker.program.shop import log_at_exit
 
 pytestmark = pytest.mark.slow
 
-COPIES_HEADERS = """
+COMPARES_HEADERS = """
 import assert from "node:assert/strict";
 import { currentJob, Simpul } from "simpul";
 
 const sp = new Simpul({ timeoutMs: 60_000 });
 const topic = sp.topic(process.env.TOPIC);
-await topic.publishMany(["a", "b"].map((tenant) => ({ data: 1, headers: { tenant, region: "eu" } })));
-const seen = [];
-sp.aroundJob((job, run) => seen.push(job.headers, structuredClone(job.headers), { ...job.headers }) && run());
-topic.bulkWorker(() => assert.deepEqual(currentJob().headers, { region: "eu" }), { max: 2, lingerMs: 60_000 });
-await sp.runWorkers({ burst: true });
+const checked = [];
+for (const shared of [{ region: "eu" }, {}]) {
+  const check = ({ headers }) => {
+    assert.deepEqual([headers, structuredClone(headers), "tenant" in headers], [shared, shared, false]);
+    return checked.push(headers);
+  };
+  await topic.publishMany(["a", "b"].map((tenant) => ({ data: 1, headers: { tenant, ...shared } })));
+  const removeHook = sp.aroundJob((job, run) => check(job) && run());
+  let worker;
+  check(await new Promise((resolve) => (worker = topic.bulkWorker(() => resolve(currentJob()), { max: 2 }))));
+  await worker.stop();
+  removeHook();
+}
 await sp.close();
-assert.deepEqual(seen, Array(3).fill({ region: "eu" }));
+assert.equal(checked.length, 4);
 """
 SERIALIZES_HEADERS = """
-import json, pickle, msgspec
+import contextlib, marshal, yaml
 sp = Simpul(timeout=60)
+
+@sp.around_job
+def audit(job):
+    note((type(job.headers) is dict, yaml.safe_load(yaml.safe_dump(job.headers))))
+    return contextlib.nullcontext()
 
 @sp.topic(TOPIC).bulk_worker(max=2, linger=60)
 def store(messages):
-    headers = current_job().headers
-    for copy in (json.loads(json.dumps(headers)), pickle.loads(pickle.dumps(headers)), msgspec.to_builtins(headers)):
-        note(copy)
-    note(headers)
+    note(marshal.loads(marshal.dumps(current_job().headers)))
 """
 NACKS = """
 sp = Simpul(timeout=60)
@@ -42,14 +52,15 @@ def refuse(message):
 
 
 def test_typescript_program_compares_and_clones_the_headers_of_a_mixed_list(run_javascript):
-    run_javascript(COPIES_HEADERS)
+    run_javascript(COMPARES_HEADERS)
 
 
-def test_python_program_serializes_the_headers_of_a_mixed_list(shop):
+@pytest.mark.parametrize("shared", [{"region": "eu"}, {}])
+def test_python_program_serializes_the_headers_of_a_mixed_list(shop, shared):
     for tenant in "ab":
-        shop.topic.publish(1, headers={"tenant": tenant, "region": "eu"})
+        shop.topic.publish(1, headers={"tenant": tenant, **shared})
     log_at_exit(shop.start(SERIALIZES_HEADERS, "--burst"))
-    assert shop.ledger() == ["{'region': 'eu'}"] * 4
+    assert shop.ledger() == [str((True, shared)), str(shared)]
 
 
 def test_nack_of_a_plain_worker_has_no_delay(shop):

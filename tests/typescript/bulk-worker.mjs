@@ -173,22 +173,25 @@ test("a burst runs hooks once for each call, with the shared headers, and refuse
   assert.deepEqual(seen, [{ region: "eu" }, "locked"]);
 });
 
-for (const [how, read, warnings] of [
-  ["a property", (job) => job.headers.tenant, 1],
-  ["in", (job) => assert.ok(!("tenant" in job.headers)), 1],
-  ["currentJob()", () => currentJob().headers.tenant, 1],
-  ["a shared or absent header", (job) => assert.deepEqual([job.headers.region, job.headers.x], ["eu", undefined]), 0],
-  ["all headers", (job) => assert.equal(JSON.stringify(job.headers), '{"region":"eu"}'), 0],
+const readTenant = (job) => job.headers.tenant;
+for (const [how, hook, shared, warnings] of [
+  ["reads the tenant", readTenant, {}, 1],
+  ["reads currentJob()", () => readTenant(currentJob()), {}, 1],
+  ["reads the tenant beside a header of Simpul", readTenant, { batch: "1" }, 1],
+  ["reads a shared header", (job) => assert.equal(job.headers.region, "eu"), { region: "eu" }, 0],
+  ["replaces the headers", (job) => assert.equal(Object.assign(job, { headers: { a: "1" } }).headers.a, "1"), {}, 0],
+  ["only publishes", (_, results) => results.publish(1), {}, 0],
 ]) {
-  test(`a hook that reads ${how} of a list with two tenants gets ${warnings} warnings`, async (t) => {
+  test(`a hook that ${how} in a list with two tenants gets ${warnings} warnings`, async (t) => {
     const { sp, log, topic, calls, start, reaches } = await backlog(t, 0);
-    const headers = [undefined, "a", "a", "b"].map((tenant, id) => ({ tenant, region: "eu", "parent-id": `${id}` }));
+    const headers = [undefined, "a", "a", "b"].map((tenant, id) => ({ tenant, ...shared, "parent-id": `${id}` }));
     await topic.publishMany(headers.map((headers) => ({ data: 1, headers })));
-    sp.aroundJob((job, run) => {
-      read(job);
+    const results = sp.topic(`${topic.name} results`);
+    sp.aroundJob(async (job, run) => {
+      await hook(job, results);
       return run();
     });
-    start(async () => void (await sp.topic(`${topic.name} results`).publish(1)), { max: 2 });
+    start(async () => void (await results.publish(1)), { max: 2 });
     await reaches({});
     assert.deepEqual([calls.length, log.warnings.length], [2, warnings]);
     for (const line of log.warnings) assert.match(line, /do not share the header "tenant"/);

@@ -273,7 +273,7 @@ class Attempt:
         if not members:
             return
         shared = self.message
-        shared.headers = shared_headers(shared.topic, [member.message.headers for member in members])
+        shared.headers = shared_headers([member.message.headers for member in members])
         if any(member.message.key != shared.key for member in members):
             shared.key = None
         for attempt in (self, *members):

@@ -2,57 +2,36 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
-from typing import Any
+import re
+from collections.abc import Sequence
 
 from simpul.common.warn_once import warn_once
-from simpul.transport.tracing import MESSAGE_HEADER
 
-_READ_BY_CLIENT = {MESSAGE_HEADER, "parent-id", "cleanup-of", "cleanup-cause", "dead-topic"}
-"""The client reads these in every job, so a read is no mistake of the program."""
-
-
-class _SharedHeaders(dict[str, str]):
-    """Warns when the program asks for a header that was left out, such as the tenant."""
-
-    def __init__(self, shared: dict[str, str], unshared: Collection[str], topic: str) -> None:
-        super().__init__(shared)
-        self._unshared = unshared
-        self._topic = topic
-
-    def _warn_if_unshared(self, name: object) -> None:
-        if name in self._unshared and not super().__contains__(name):
-            warn_once(
-                (self._topic, name),
-                "%s: the messages of a bulk call do not share the header %r, so hooks and current_job() do not get it. "
-                "Read `message.headers` of each message in the function.",
-                *(self._topic, name),
-            )
-
-    def __missing__(self, name: str) -> str:
-        self._warn_if_unshared(name)
-        raise KeyError(name)
-
-    def __contains__(self, name: object) -> bool:
-        self._warn_if_unshared(name)
-        return super().__contains__(name)
-
-    def get(self, name: str, default: Any = None, /) -> Any:
-        self._warn_if_unshared(name)
-        return super().get(name, default)
-
-    def pop(self, name: str, /, *default: Any) -> Any:
-        self._warn_if_unshared(name)
-        return super().pop(name, *default)
-
-    def __reduce__(self) -> tuple[Any, ...]:
-        """A copy or a pickle is a plain dict."""
-        return dict, (dict(self),)
+_BUILT_IN = re.compile(
+    r"trace(parent|state)|baggage|schedule(d-ms)?|batch|(batch|cleanup|dead|parent|sentry|simpul)-.*"
+)
+"""The headers that Simpul and tracing libraries set."""
 
 
-def shared_headers(topic: str, headers_of_members: Sequence[dict[str, str]]) -> dict[str, str]:
+def shared_headers(headers_of_members: Sequence[dict[str, str]]) -> dict[str, str]:
     shared = headers_of_members[0]
     for headers in headers_of_members:
         shared = {name: value for name, value in shared.items() if headers.get(name) == value}
-    unshared = set[str]().union(*headers_of_members).difference(shared, _READ_BY_CLIENT)
-    return _SharedHeaders(shared, unshared, topic) if unshared else shared
+    return shared
+
+
+def warn_if_none_is_shared(topic: str, shared: dict[str, str], headers_of_members: Sequence[dict[str, str]]) -> None:
+    """Call this when the program reads the headers of a bulk call.
+
+    They must stay a plain dict for serializers, so it is unknown which name the program looks up. If the messages share
+    any of the program's headers, it may be that one.
+    """
+    names = sorted(name for name in set[str]().union(*headers_of_members) if not _BUILT_IN.fullmatch(name))
+    if names and shared.keys().isdisjoint(names):
+        warn_once(
+            topic,
+            "%s: the messages of a bulk call do not share the header %s, so hooks and current_job() do not get it. "
+            "Read `message.headers` of each message in the function.",
+            topic,
+            " or ".join(map(repr, names)),
+        )

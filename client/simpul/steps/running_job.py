@@ -6,6 +6,7 @@ import asyncio
 import inspect
 import threading
 from collections.abc import Awaitable, Callable, Iterable
+from functools import cached_property
 from typing import Any, Literal, NamedTuple, ParamSpec, TypeVar, cast, overload
 
 from simpul.api_types import PROGRESS_BYTES_MAX
@@ -17,6 +18,7 @@ from simpul.former_modules import pickled_by_former_name
 from simpul.lock import lock_calls
 from simpul.queue.message import cancelled as cancel  # noqa: F401 - was here in 0.6.0
 from simpul.queue.message import task_name_of
+from simpul.queue.shared_headers import warn_if_none_is_shared
 from simpul.steps.activities import CHILDREN, WAIT_FOR_ANY, Activity, enclosing_steps
 from simpul.steps.children import ChildCalls
 from simpul.steps.cleanup import store_cleanup
@@ -66,9 +68,17 @@ class RunningJob:
         self.attempt = message.attempt
         """1 for the first attempt."""
         self.key = message.key
-        self.headers = message.headers
+        if not attempt.has_several_messages:
+            self.headers = message.headers
         self.worker = attempt.worker_name
         """The name under which the worker is listed."""
+
+    @cached_property
+    def headers(self) -> dict[str, str]:
+        """The headers of the message. In a bulk call, only those that all its messages share."""
+        headers_of_members = [member.message.headers for member in self._attempt.members]
+        warn_if_none_is_shared(self.topic, self.message.headers, headers_of_members)
+        return self.message.headers
 
     @property
     def _steps(self) -> Steps:
@@ -84,9 +94,10 @@ class RunningJob:
     @property
     def batch(self) -> BatchEnd | None:
         """For the `then` job of a batch: how its jobs have ended. None for any other job."""
-        if "batch-total" not in self.headers:
+        headers = self.message.headers
+        if "batch-total" not in headers:
             return None
-        return BatchEnd(self.headers["batch"], int(self.headers["batch-total"]), int(self.headers["batch-failed"]))
+        return BatchEnd(headers["batch"], int(headers["batch-total"]), int(headers["batch-failed"]))
 
     @property
     def is_cancelled(self) -> bool:

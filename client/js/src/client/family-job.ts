@@ -2,9 +2,11 @@
 
 import type { FamilyJob } from "../queue/publisher";
 import { jobStorage } from "../tasks/message";
+import { headersOf } from "../worker/shared-headers";
 
 /** @internal The calling job, if it is a cleanup or a child. */
 export function currentFamilyJob(): FamilyJob | undefined {
   const job = jobStorage.getStore();
-  return job && ("cleanup-of" in job.headers || "parent-id" in job.headers) ? job : undefined;
+  const headers = job && headersOf(job);
+  return headers && ("cleanup-of" in headers || "parent-id" in headers) ? job : undefined;
 }

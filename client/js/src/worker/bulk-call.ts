@@ -8,7 +8,7 @@ import type { WorkerRequests } from "../queue/worker-requests";
 import type { RunSettings } from "../steps/run";
 import type { BulkMessage, Message } from "../tasks/message";
 import { Delivery } from "./delivery";
-import { sharedHeaders, stopWatching } from "./shared-headers";
+import { sharedHeaders, warnIfNoneIsShared } from "./shared-headers";
 
 const NO_LEASE = { flushProgress: () => undefined };
 
@@ -28,7 +28,9 @@ export class BulkCall extends Delivery {
     requests: WorkerRequests,
     private readonly deliveries: Delivery[],
   ) {
-    super(requests, sharedBy(deliveries, requests.log), deliveries[0]!.fetchedAt, NO_LEASE);
+    const messages = deliveries.map(({ message }) => message);
+    super(requests, sharedBy(messages), deliveries[0]!.fetchedAt, NO_LEASE);
+    warnIfNoneIsShared(this.message, messages, requests.log);
   }
 
   override get members(): Delivery[] {
@@ -42,7 +44,6 @@ export class BulkCall extends Delivery {
 
   override start(settings: RunSettings): Promise<unknown> {
     const handler = (job: Message) => {
-      stopWatching(this.message.headers);
       const messages = this.members.map((member) => this.messageOf(member));
       return settings.handler(job, messages);
     };
@@ -92,13 +93,12 @@ export class BulkCall extends Delivery {
 }
 
 /** What hooks and `currentJob()` see: the first message, with only the key and the headers that all have. */
-function sharedBy(deliveries: Delivery[], log: Logger) {
-  const messages = deliveries.map(({ message }) => message);
+function sharedBy(messages: Message[]) {
   const { id, receipt, attempt, data, key } = messages[0]!;
   const message = {
     data,
     key: messages.every((other) => other.key === key) ? key : undefined,
-    headers: sharedHeaders(messages, log),
+    headers: sharedHeaders(messages),
   };
   return { id, receipt, attempt, message };
 }

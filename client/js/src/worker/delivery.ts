@@ -10,6 +10,7 @@ import { Steps } from "../steps/steps";
 import type { Message, RetryingOptions } from "../tasks/message";
 import { isTransformedJob, type Transformer } from "../tasks/transformer";
 import { CLEANUP_TIMEOUT_MS } from "../transport/transport";
+import { headersOf } from "./shared-headers";
 
 const PROGRESS_BYTES_MAX = 16 * 1024;
 const PROGRESS_ADVICE = "In an event handler or a timer, write `if (!job.signal.aborted) job.progress(value)`.";
@@ -129,7 +130,8 @@ export class Delivery {
   }
 
   async mayPrecedeCleanup(): Promise<boolean> {
-    const { headers, receipt } = this.message;
+    const { receipt } = this.message;
+    const headers = headersOf(this.message);
     if (this.isInSaga || ("cleanup-cause" in headers && !("dead-topic" in headers))) return true;
     if (!("parent-id" in headers)) return false;
     return await this.requests.post("/queue/steps", { receipt }).then(

@@ -3,40 +3,46 @@
 import type { Logger } from "../common/log";
 import type { Message } from "../tasks/message";
 
-/** The client reads these in every job, so a read is no mistake of the program. */
-const READ_BY_CLIENT = ["traceparent", "parent-id", "cleanup-of", "cleanup-cause", "dead-topic"];
+/** The headers that Simpul and tracing libraries set. */
+const BUILT_IN = /^(trace(parent|state)|baggage|schedule(d-ms)?|batch|(batch|cleanup|dead|parent|sentry|simpul)-.*)$/;
 
-/** @internal Until `stopWatching`, it warns when a hook asks for a header that was left out, such as the tenant. */
-export function sharedHeaders(messages: Message[], log: Logger): Record<string, string> {
-  const { topic, headers } = messages[0]!;
+/** The headers of each call that warns when the program reads them. */
+const watched = new WeakMap<Message, Message["headers"]>();
+
+/** @internal */
+export function sharedHeaders(messages: Message[]): Record<string, string> {
   const isShared = ([name, value]: [string, string]) => messages.every((message) => message.headers[name] === value);
-  const shared = Object.fromEntries(Object.entries(headers).filter(isShared));
-  const unshared = new Set(messages.flatMap((message) => Object.keys(message.headers)));
-  for (const name of [...Object.keys(shared), ...READ_BY_CLIENT]) unshared.delete(name);
-  if (unshared.size === 0) return shared;
-
-  const warnIfUnshared = (name: string | symbol) => {
-    if (typeof name !== "string" || !unshared.has(name) || !log.isFirst("unshared header", `${topic} ${name}`)) return;
-    log.warn(
-      `${topic}: the messages of a bulk call do not share the header ${JSON.stringify(name)}, so hooks and ` +
-        "currentJob() do not get it. Read `headers` of each message in the function.",
-    );
-  };
-  // Only reads of missing names reach the prototype. If the object itself were a proxy, `structuredClone` would throw.
-  const watcher = new Proxy(Object.prototype, {
-    get(target, name, receiver): unknown {
-      warnIfUnshared(name);
-      return Reflect.get(target, name, receiver);
-    },
-    has(target, name) {
-      warnIfUnshared(name);
-      return Reflect.has(target, name);
-    },
-  });
-  return Object.setPrototypeOf(shared, watcher) as Record<string, string>;
+  return Object.fromEntries(Object.entries(messages[0]!.headers).filter(isShared));
 }
 
-/** @internal Makes the headers a plain object again, because strict comparisons include the prototype. */
-export function stopWatching(headers: object): void {
-  Object.setPrototypeOf(headers, Object.prototype);
+/**
+ * @internal Warns when the program reads the headers of a bulk call, and gets none of those that it has set.
+ *
+ * They must stay a plain object for comparisons and serializers, so it is unknown which name the program looks up. If
+ * the messages share any of the program's headers, it may be that one.
+ */
+export function warnIfNoneIsShared(call: Message, messages: Message[], log: Logger): void {
+  const { topic, headers } = call;
+  const allNames = new Set(messages.flatMap((message) => Object.keys(message.headers)));
+  const names = [...allNames].filter((name) => !BUILT_IN.test(name)).sort();
+  if (names.length === 0 || names.some((name) => Object.hasOwn(headers, name))) return;
+
+  const get = () => {
+    const current = watched.get(call);
+    if (current === headers && log.isFirst("unshared header", topic)) {
+      const quoted = names.map((name) => JSON.stringify(name)).join(" or ");
+      log.warn(
+        `${topic}: the messages of a bulk call do not share the header ${quoted}, so hooks and currentJob() do not ` +
+          "get it. Read `headers` of each message in the function.",
+      );
+    }
+    return current;
+  };
+  watched.set(call, headers);
+  Object.defineProperty(call, "headers", { get, set: (value: Message["headers"]) => watched.set(call, value) });
+}
+
+/** @internal For the client's own reads, which must not cause that warning. */
+export function headersOf(job: Message): Message["headers"] {
+  return watched.get(job) ?? job.headers;
 }

@@ -1,11 +1,10 @@
 """Bulk workers in threads and in tasks, on real nodes."""
 
 import asyncio
-import copy
-import pickle
 import threading
-from contextlib import contextmanager, nullcontext, suppress
+from contextlib import contextmanager, nullcontext
 from datetime import timedelta
+from decimal import Decimal
 
 import pytest
 from simpul import AlreadyDone, AsyncSimpul, Reject, Retry, current_job
@@ -96,10 +95,18 @@ async def test_backlog_is_handled_in_full_lists_in_order_without_warnings(rows, 
     assert "concurrency" not in caplog.text
 
 
-async def test_short_list_runs_after_the_linger(rows):
+@pytest.mark.parametrize("linger", [timedelta(milliseconds=10), Decimal("0.01")])
+async def test_short_list_runs_after_the_linger(rows, linger):
     rows.topic.publish_many([1, 2])
-    await rows.handle_all(linger=timedelta(milliseconds=10))
+    await rows.handle_all(linger=linger)
     assert rows.calls == [[1, 2]]
+
+
+def test_running_workers_takes_a_decimal_stop_timeout(rows, sp):
+    rows.topic.publish(1)
+    sp.topic(rows.topic.name).bulk_worker(linger=0)(lambda _: rows.may_return.set())
+    with sp.running_workers(stop_timeout=Decimal(60)):
+        assert rows.may_return.wait(60)
 
 
 @pytest.mark.parametrize("size", [3, 3.0])
@@ -358,46 +365,39 @@ async def test_hook_sees_only_shared_headers_so_mixed_tenants_run_alone(rows, sp
 
 
 @pytest.mark.parametrize(
-    "read",
+    ("first", "second", "warnings"),
     [
-        pytest.param(lambda job: job.headers.get("tenant", "nobody"), id="get"),
-        pytest.param(lambda job: job.headers["tenant"], id="index"),
-        pytest.param(lambda job: "tenant" in job.headers, id="in"),
-        pytest.param(lambda job: job.headers.pop("tenant", None), id="pop"),
-        pytest.param(lambda job: job.message.headers.get("tenant"), id="message"),
+        pytest.param({"tenant": "a"}, {"tenant": "b"}, 1, id="two tenants"),
+        pytest.param({}, {"tenant": "b"}, 1, id="one without a tenant"),
+        pytest.param({"tenant": "a", "batch": "1"}, {"tenant": "b", "batch": "1"}, 1, id="shared header of Simpul"),
+        pytest.param({"tenant": "a", "request": "1"}, {"tenant": "a", "request": "2"}, 0, id="one tenant"),
+        pytest.param({"traceparent": "1", "scheduled-ms": "1"}, {"dead-id": "2"}, 0, id="headers of Simpul"),
     ],
 )
-@pytest.mark.parametrize("tenants", [("a", "b"), (None, "b")])
-async def test_hook_that_reads_an_unshared_header_gets_one_warning(rows, sp, read, tenants, caplog):
+async def test_hook_that_gets_no_header_of_a_mixed_list_gets_one_warning(rows, sp, *, first, second, warnings, caplog):
     @sp.around_job
     def as_tenant(job):
-        with suppress(KeyError):
-            read(job)
-        return nullcontext()
+        return nullcontext(job.headers.get("tenant", "nobody"))
 
-    for tenant in tenants * 2:
-        rows.topic.publish(1, headers=tenant and {"tenant": tenant})
+    for headers in (first, second) * 2:
+        rows.topic.publish(1, headers=headers)
     await rows.handle_all(max=2)
     assert rows.sizes == [2, 2]
-    assert caplog.text.count("do not share the header 'tenant'") == 1
+    assert caplog.text.count("do not share") == caplog.text.count("do not share the header 'tenant'") == warnings
 
 
-async def test_unshared_headers_cause_no_warning_unless_the_program_reads_them_from_the_job(rows, sp, name, caplog):
+async def test_unshared_headers_cause_no_warning_unless_the_program_reads_those_of_the_job(rows, sp, name, caplog):
     seen = []
 
     def work(messages):
-        headers = current_job().headers
-        seen.extend([headers.get("region"), headers.get("absent"), [message.headers["tenant"] for message in messages]])
-        seen.extend([headers, copy.deepcopy(headers), pickle.loads(pickle.dumps(headers))])  # noqa: S301
-        sp.topic(name()).publish(headers, headers=headers)
-        current_job().message.ack()
+        seen.extend([current_job().batch, *(message.headers["tenant"] for message in messages)])
+        sp.topic(name()).publish(1)
 
+    sp.around_job(lambda job: nullcontext(job.topic))
     for tenant in "ab":
-        own = dict.fromkeys(("tenant", "traceparent", "parent-id"), tenant)
-        rows.topic.publish(1, headers={"region": "eu", **own})
+        rows.topic.publish(1, headers={"tenant": tenant})
     await rows.handle_all(work, max=2)
-    assert seen == ["eu", None, ["a", "b"], *[{"region": "eu"}] * 3]
-    assert (rows.sizes, rows.dead()) == ([2], [])
+    assert seen == [None, "a", "b"]
     assert "do not share" not in caplog.text
 
 
