@@ -1,7 +1,6 @@
 --- cache.put_with_options: store a value with tags, a stale period or a fill token, or store that there is no value.
 -- Promises: the same as cache.put. With fill_token, the value is stored only if that fill lease is the key's latest and the key
---   was neither written nor removed since the lease was granted, nor one of the tags removed. A put with if_version stores
---   no computing time, so no reader gets a lease to refresh that value early.
+--   was neither written nor removed since the lease was granted, nor one of the tags removed.
 -- KEYS: fence versions entry names evictable evictable_tags outcome? tag+
 -- ARGV:
 --   value?: opaque bytes, empty = store that there is no value
@@ -13,11 +12,13 @@
 --   evictable=0: 1 = the value, and the outcome of the request, may be evicted (see cache/lib/evictable)
 --   skip=0: 1 = there is no room: after the same checks, remove the old value instead of storing one. No outcome is kept
 --   keep_ttl=0: 1 = the lifetime and the stale period of a fresh value stay, and ttl_ms applies only if there is none
+--   guarded=0: 1 = a put of get_or_put. With fill_token it stores no computing time, so no reader refreshes the value early.
+--     Without one, a value only replaces a record that there is none, unless a guarded put stored that to free waiters
 -- Replies:
 --   OK version: stored; 0 = skipped
 --   VERSION_MISMATCH version:digits: the key has this version, 0 = it does not exist
 --   FILL_SUPERSEDED: the lease expired, a later one was granted, the key was written or removed, or a tag
---     was removed. Also for a record that there is no value, with if_version 0 and no token, while a refresh has the lease
+--     was removed. Also for a guarded put without a token: its value has no such record to replace, or its record would end a refresh
 --   KEY_ABSENT: with keep_ttl and without ttl_ms, there is no fresh value
 -- Complexity: O(t log n) with t tags, at most 16, of n keys each
 local CacheReply = require("cache.lib.cache_reply")
@@ -40,6 +41,7 @@ if early_reply then
 end
 -- With a fill lease: delta_ms is the time since it was granted, and lease_version the partition's version at that time.
 local entry, value, fill_token, delta_ms, lease_version = KEYS.entry, ARGV.value, ARGV.fill_token, 0, nil
+local is_guarded = ARGV.guarded == "1"
 if ARGV.if_version ~= "" then
   local mismatch = Entry.version_against(entry, ARGV.if_version)
   if mismatch then
@@ -53,12 +55,14 @@ if fill_token ~= "" then
   end
   lease_version = string.match(token, Entry.fill_token_version_pattern) or "0" -- a token of layout 2 has no version
   delta_ms = math.max(Clock.now_ms() - string.match(token, Entry.fill_token_time_pattern), 0)
-elseif value == "" and ARGV.if_version == "0" then
+elseif is_guarded and value == "" then
   -- Clients send this after a refused fill, to free its waiters. It must not end the refresh that superseded that fill.
   local token = Entry.fill_token(Entry.read_head(entry))
   if token and string.find(token, Entry.refresh_token_pattern) then
     return { FILL_SUPERSEDED }
   end
+elseif is_guarded and not string.find(Entry.read_head(entry), Entry.plain_absence_pattern) then
+  return { FILL_SUPERSEDED }
 end
 if CounterLoss.is_lost(counter, ARGV.fence) then
   return { FENCE_MISSING }
@@ -91,8 +95,11 @@ if ARGV.keep_ttl == "1" then
     return { KEY_ABSENT }
   end
 end
-if ARGV.if_version ~= "" then
+if is_guarded then
   delta_ms = 0
+  if value == "" then
+    fresh_until = Clock.now_ms() + ttl_ms -- see Entry.plain_absence_pattern
+  end
 end
 local version, numeral = Entry.next_version(KEYS.versions)
 -- The head is the version, and marks if the entry needs any (see cache/lib/entry).

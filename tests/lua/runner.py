@@ -998,6 +998,7 @@ class Runner:
         stale_ms: int = 0,
         fill_token: str = "",
         keep_ttl: int = 0,
+        guarded: int = 0,
         request_id: str = "",
         fingerprint: str | None = None,
     ) -> Reply:
@@ -1005,7 +1006,7 @@ class Runner:
         keys = [known[declared.name] for declared in script.keys if not declared.repeats]
         of_request = (f"of-{request_id}" if request_id else "") if fingerprint is None else fingerprint
         given = {"fence": self.fence, "channel": CHANNEL, "value": value, "ttl_ms": ttl_ms, "if_version": if_version}
-        given |= {"stale_ms": stale_ms, "fill_token": fill_token, "name": key, "keep_ttl": keep_ttl}
+        given |= {"stale_ms": stale_ms, "fill_token": fill_token, "name": key, "keep_ttl": keep_ttl, "guarded": guarded}
         given |= {"fingerprint": of_request, "keep_ms": self.keep_ms}
         argv = [given.get(declared.name, 0) for declared in script.args]
         reply = self.evalsha(script, [*keys, *(self.key("tag", tag) for tag in tags)], argv)

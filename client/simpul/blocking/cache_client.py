@@ -188,39 +188,7 @@ class CacheClient(BaseClient):
         if read.found and not refresh:
             return decode(read.value, type)
         fill = filling.Fill(self._cache_writer, key, read, compute_s, has_waited=has_waited, is_refresh=refresh)
-        return self._compute(fill, make, ttl, type, is_evictable=lambda _: evictable, is_constant=False)
-
-    def _get_or_set(
-        self,
-        key: str,
-        make: Callable[[], Any],
-        *,
-        ttl: Seconds | None,
-        compute: Seconds,
-        kind: Any,
-        strong: bool,
-        is_evictable: Callable[[Any], bool],
-        is_constant: bool,
-    ) -> Any:
-        """`get_or_put` for Django's backend, whose integers are not evictable, and whose default may be a constant."""
-        compute_s = to_seconds(compute)
-        lookup = filling.value_or_lease(self._cache_reader, key, compute_s, strong=strong, refresh=False)
-        read, has_waited = self._run(lookup)
-        if read.found:
-            return decode(read.value, kind)
-        fill = filling.Fill(self._cache_writer, key, read, compute_s, has_waited=has_waited, is_refresh=False)
-        return self._compute(fill, make, ttl, kind, is_evictable=is_evictable, is_constant=is_constant)
-
-    def _compute(
-        self,
-        fill: filling.Fill,
-        make: Callable[[], Any],
-        ttl: Seconds | Callable[[Any], Seconds] | None,
-        kind: Any,
-        *,
-        is_evictable: Callable[[Any], bool],
-        is_constant: bool,
-    ) -> Any:
+        storage = filling.Storage.of(evictable)
         try:
             value = make()
             if callable(ttl):
@@ -228,7 +196,8 @@ class CacheClient(BaseClient):
                 if ttl <= 0:
                     self._run(fill.leave_unstored())
                     return value
-            storing = fill.store(value, ttl, kind, evictable=is_evictable(value), make=make, is_constant=is_constant)
+            evictable = storage.is_evictable(value)
+            storing = fill.store(value, ttl, type, evictable=evictable, make=make, is_constant=storage.is_constant)
             return self._run(storing)
         except BaseException:
             with shielded():

@@ -166,9 +166,17 @@ def put_absence(key: str, ttl: Seconds, fill_token: str) -> PutRequest:
     return PutRequest(key=key, negative_ttl_ms=to_ms(ttl), fill_token=fill_token, request_id=new_request_id())
 
 
+def guarded_id() -> str:
+    """The request id of a put that relies on what `get_or_put` read: a lease, or a record that there is no value.
+
+    Nodes recognize the prefix (`guarded` in lua/cache/put_with_options.lua). Those before 0.14.0 ignore it.
+    """
+    return "simpul-guarded:" + new_request_id()
+
+
 def put_absence_unless_there(key: str, ttl: Seconds) -> PutRequest:
     """The same for a caller that has lost its lease. It is refused if the key has a value or is being refreshed."""
-    return PutRequest(key=key, negative_ttl_ms=to_ms(ttl), if_version=0, request_id=new_request_id())
+    return PutRequest(key=key, negative_ttl_ms=to_ms(ttl), if_version=0, request_id=guarded_id())
 
 
 def release_lease(key: str, fill_token: str) -> Call:

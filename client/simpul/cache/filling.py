@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Hashable
 from contextlib import suppress
+from dataclasses import dataclass
 from typing import Any, cast
 
 import msgspec
@@ -22,7 +23,6 @@ from simpul.common.warn_once import has_warned, warn_once
 from simpul.error import SimpulError
 from simpul.errors import FillSuperseded, VersionMismatch
 from simpul.transport.call import Flow, Reply
-from simpul.transport.request_id import new_request_id
 
 UNSTORED_S = 1.0
 """For how long callers compute a value in parallel after two results in a row were not to be stored."""
@@ -53,6 +53,26 @@ def value_or_lease(
     if read.found:
         yield from release_lease(key, read)  # a value of `cached` may come with a lease to renew it early
     return read, has_waited
+
+
+@dataclass(frozen=True)
+class Storage:
+    """How to store a value. Django's backend passes this as the `evictable` of `get_or_put`, the method that programs
+    wrap."""
+
+    may_evict: bool
+    is_evictable: Callable[[Any], bool]
+    is_constant: bool
+    """The value was known before the read, so no removal since then can have outdated it."""
+
+    def __bool__(self) -> bool:
+        return self.may_evict
+
+    @staticmethod
+    def of(evictable: bool | Storage) -> Storage:
+        if isinstance(evictable, Storage):
+            return evictable
+        return Storage(bool(evictable), lambda _: bool(evictable), is_constant=False)
 
 
 class Fill:
@@ -92,10 +112,7 @@ class Fill:
     def store(
         self, value: Any, ttl: Seconds | None, kind: Any, *, evictable: bool, make: object, is_constant: bool
     ) -> Flow[Any]:
-        """Returns the caller's result: its own value, or that of a write that came before a fill.
-
-        `is_constant`: the value was known before the read, so no removal since then can have outdated it.
-        """
+        """Returns the caller's result: its own value, or that of a write that came before a fill."""
         request = cache_calls.put_request(self._key, value, ttl=ttl, if_version=0)
         _warn_of_change(self._key, value, cast(msgspec.Raw, request.value), kind, make)
         try:
@@ -109,30 +126,28 @@ class Fill:
         return value
 
     def _put_unless_removed(self, request: PutRequest, *, evictable: bool) -> Flow[None]:
-        """Only a running lease shows a removal. So a slower value, or one without a lease, is stored unless the key has
-        a value. Raises VersionMismatch if it has."""
-        if self._read.fill_token is not None:
+        """Only the loss of a running lease, or of a record that there is no value, shows a removal. So a slower value,
+        or one with neither, is stored unless the key has a value. Raises VersionMismatch if it has."""
+        if self._read.fill_token is not None or self._read.absent:
             is_in_time = steady_s() < self._lease_ends_at
             try:
-                yield from self._put_with_lease(request, evictable=evictable)
+                yield from self._put_guarded(request, evictable=evictable)
             except FillSuperseded:
                 if is_in_time:
                     yield from self._free_waiters_after_refusal()
                     return
             else:
                 return
-        elif self._read.absent:
-            return
         yield from self._writer.write(request, evictable=evictable, lane="fills")
 
-    def _put_with_lease(self, request: PutRequest, *, evictable: bool) -> Flow[None]:
-        """The put always names a version. Then nodes offer no early refresh of the value, so its hits write nothing."""
+    def _put_guarded(self, request: PutRequest, *, evictable: bool) -> Flow[None]:
+        """Nodes offer no early refresh of the value, so its hits write nothing."""
 
         def put(if_version: int) -> Flow[Reply]:
-            leased = msgspec.structs.replace(
-                request, if_version=if_version, fill_token=self._read.fill_token, request_id=new_request_id()
+            guarded = msgspec.structs.replace(
+                request, if_version=if_version, fill_token=self._read.fill_token, request_id=cache_calls.guarded_id()
             )
-            return self._writer.write(leased, evictable=evictable, lane="fills")
+            return self._writer.write(guarded, evictable=evictable, lane="fills")
 
         try:
             yield from put(self._read.version)
@@ -143,7 +158,7 @@ class Fill:
 
     def _free_waiters_after_refusal(self) -> Flow[None]:
         """A removal lets only one waiter go on. After two fills in a row without a value, all compute in parallel."""
-        if self._has_waited:
+        if self._has_waited and self._read.fill_token is not None:
             absence = cache_calls.put_absence_unless_there(self._key, UNSTORED_S)
             with suppress(SimpulError):
                 yield from self._writer.write(absence, evictable=True, is_optional=True, lane="fills")

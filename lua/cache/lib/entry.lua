@@ -24,6 +24,8 @@ Entry.fresh_marks_format = "~%.0f.0..0.0"
 Entry.value_head_format = "%s~%.0f.%.0f..0.0"
 -- Formats fresh_until, delta_ms and the version of a record that there is no value.
 Entry.absent_head_format = "0~%.0f.%.0f..0.%s"
+-- Matches such a record without a fresh_until. The record that frees the waiters of a refused fill has one.
+Entry.plain_absence_pattern = "^0~0%.%d+%.[^.]*%.%d+%.[1-9]"
 
 -- The token of a fill lease has the time of its grant, the version of the last write before that, and a random text.
 Entry.fill_token_format = "%.0f-%s-%s"

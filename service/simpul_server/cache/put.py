@@ -28,6 +28,7 @@ from simpul_server.error_registry import (
 )
 from simpul_server.keys import Place
 from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 
@@ -73,12 +74,20 @@ class PutDone(msgspec.Struct, kw_only=True):
 
 _NO_VALUE = b""
 _JSON_NULL = Raw(b"null")
+_GUARDED_ID_PREFIX = "simpul-guarded:"
+"""Marks the puts of `get_or_put` (`guarded` in the script). Earlier nodes would refuse a field, but ignore this."""
+_REFRESH_TOKEN_SUFFIX = "-r"  # noqa: S105 - Entry.refresh_suffix
+
+
+def _may_be_skipped(request: PutRequest) -> bool:
+    """A skipped write removes the old value, which a refresh must keep. So a refresh is new work."""
+    return request.evictable is True and not (request.fill_token or "").endswith(_REFRESH_TOKEN_SUFFIX)
 
 
 @operation(
     STORED,
     name="putValue",
-    memory=NEW_WORK.unless("`evictable`", CACHE, lambda request: request.evictable is True),
+    memory=NEW_WORK.unless("`evictable`", CACHE, _may_be_skipped),
     needs=(Need("cache:write", "key"), Need("cache:write", "tags")),
     errors=(PayloadTooLarge, StoreNearlyFull, VersionMismatch, FillSuperseded, KeyAbsent),
     refusal={"ok": False},
@@ -102,25 +111,27 @@ async def put(caches: CacheContext, request: PutRequest) -> PutDone:
         "if_version": b"" if request.if_version is None else request.if_version,
     }
     needs_more = is_evictable or not value or request.tags or request.stale_ms or request.fill_token or request.keep_ttl
+    is_guarded = (request.request_id or "").startswith(_GUARDED_ID_PREFIX)
     if caches.filler.parked and caches.scripts.takes_calls(partition):
         caches.filler.watches.wake_early(entry_key)
     reply = None
-    if not needs_more and not caches.key_names.are_kept(partition.number):
+    if not needs_more and not is_guarded and not caches.key_names.are_kept(partition.number):
         reply = await caches.scripts.call(PUT, place, identity, **given)
     if reply is None or (reply.is_ok and not reply.version):
         given["stale_ms"] = request.stale_ms or 0
         given["fill_token"] = request.fill_token or b""
         given["keep_ttl"] = int(request.keep_ttl is True)
+        given["guarded"] = int(is_guarded and caches.scripts.supports(capabilities.GUARDED_PUTS))
         given["name"] = key if request.tags else b""
         given["keys"] = tag_keys(partition, request.tags)
         if request.tags:
             caches.tags.wrote(given["keys"])
         call = partial(_call, caches, place, identity, given)
-        if is_evictable:
+        if _may_be_skipped(request):
             size_bytes = stored_size(entry_key, value)
             reply = await write_or_skip(caches, PUT_WITH_OPTIONS, partition, size_bytes, call)
         else:
-            reply = await call(PUT_WITH_OPTIONS)
+            reply = await call(PUT_WITH_OPTIONS, evictable=int(is_evictable))
     if reply.is_ok and is_evictable:
         caches.wrote_evictable(partition, entry_key, reply.version)
         return PutDone(version=reply.version, skipped=UNSET if reply.version else True)

@@ -47,3 +47,12 @@ def test_keep_ttl_drops_the_local_copy(urls, name):
         assert sp.get(key) == 1
         sp.put(key, 2, keep_ttl=True)
         assert sp.get(key) == 2
+
+
+def test_keep_ttl_is_refused_in_an_atomic_group(sp, nodes, name):
+    sp.put(key := name(), 1)
+    refusal = nodes[0].post("/atomic", {"operations": [{"op": "cache.put", "key": key, "value": 2, "keep_ttl": True}]})
+    assert (refusal.json["code"], "keep_ttl" in refusal.json["detail"]) == ("field_unknown", True)
+    with pytest.raises(TypeError, match="keep_ttl"), sp.atomic() as group:
+        group.put(key, 2, keep_ttl=True)
+    assert sp.get(key, strong=True) == 1

@@ -53,6 +53,14 @@ async def test_next_value_is_stored_after_a_removal(client, sp, name, options):
     assert (results, sp.get(key, strong=True)) == ([1, 2], 2)
 
 
+@pytest.mark.parametrize("is_removed", [False, True])
+def test_value_replaces_a_recorded_absence_unless_that_is_removed_meanwhile(sp, nodes, name, is_removed):
+    key = name()
+    nodes[0].ok("/cache/put", key=key, negative_ttl_ms=600_000, if_version=0)
+    assert sp.get_or_put(key, lambda: sp.invalidate(key if is_removed else name()), compute=60, strong=True) == 0
+    assert sp.get(key, strong=True) == (None if is_removed else 0)
+
+
 def test_value_that_takes_longer_than_compute_is_stored(sp, name, client_clock):
     key = name()
 

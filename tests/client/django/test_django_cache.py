@@ -13,6 +13,7 @@ from typing import Any
 import pytest
 from django.core.exceptions import ImproperlyConfigured
 from simpul import Simpul
+from simpul.cache.cache_calls import guarded_id
 from simpul.django.cache import SimpulCache
 from simpul.django.cache_keys import KeyPattern
 from simpul.django.checks import check_settings
@@ -200,5 +201,5 @@ def test_get_or_set_stores_a_constant_while_computed_values_are_not_stored(
     caches: list[SimpulCache], nodes: list[NodeProcess]
 ) -> None:
     cache = caches[0]
-    nodes[0].ok("/cache/put", key=cache._name("visits", None), negative_ttl_ms=600_000)
+    nodes[0].ok("/cache/put", key=cache._name("visits", None), negative_ttl_ms=600_000, request_id=guarded_id())
     assert (cache.get_or_set("visits", lambda: 5), cache.get_or_set("visits", 0), cache.incr("visits")) == (5, 0, 1)

@@ -111,3 +111,14 @@ def test_client_gets_one_warning_and_no_error_when_other_data_leaves_no_room(
             client.put("k", 6, evictable=True)
     (logged,) = [record for record in caplog.records if record.name == "simpul" and record.levelname != "DEBUG"]
     assert "Redis has no room" in logged.getMessage()
+
+
+@pytest.mark.slow
+def test_refresh_that_finds_no_room_is_refused_and_keeps_the_old_value(tmp_path: Path, server: RedisServer) -> None:
+    with ballasted_node(tmp_path, server) as node:
+        node.ok("/cache/put", key="k", value=1)
+        token = node.ok("/cache/get", key="k", fill_ms=60_000, refresh=True)["fill_token"]
+        with filled_to(server, node, 87):
+            put = {"key": "k", "value": 2, "ttl_ms": 600_000, "evictable": True, "fill_token": token}
+            assert node.post("/cache/put", put).json.get("code") == "store_nearly_full"
+            assert node.ok("/cache/get", key="k", consistency="strong")["value"] == 1

@@ -87,10 +87,19 @@ def test_keep_ttl_counts_a_stale_value_as_missing(run: Runner) -> None:
     assert 0 < run.redis.pttl(run.key("entry", "a")) <= 60_000
 
 
-def test_only_a_conditional_absence_yields_to_a_refresh(run: Runner) -> None:
+def test_only_a_guarded_absence_yields_to_a_refresh(run: Runner) -> None:
     run.granted_fill("a")
-    assert run.put_with_options("a", b"", 1_000, if_version=0).code == "ok"
-    for value, if_version in ((b"", ""), (b"v", 0)):
+    assert run.put_with_options("a", b"", 1_000, if_version=0, guarded=1).code == "ok"
+    for value, if_version in ((b"", ""), (b"", 0), (b"v", 0)):
         run.call("cache.get_or_lease", "a", fill_ms=60_000, stale_ms=0, nonce="a1", early=1, refresh=1)
-        assert run.put_with_options("a", b"", 1_000, if_version=0).code == "fill_superseded"
+        assert run.put_with_options("a", b"", 1_000, if_version=0, guarded=1).code == "fill_superseded"
         assert run.put_with_options("a", value, 1_000, if_version).code == "ok"
+
+
+def test_guarded_value_without_a_token_replaces_only_an_unguarded_absence(run: Runner) -> None:
+    run.granted_fill("leased")
+    run.put_with_options("guarded", b"", 600_000, if_version=0, guarded=1)
+    run.put_with_options("plain", b"", 600_000, if_version=0)
+    keys = ("missing", "leased", "guarded", "plain")
+    codes = [run.put_with_options(key, b"v", if_version=0, guarded=1).code for key in keys]
+    assert codes == ["fill_superseded"] * 3 + ["ok"]

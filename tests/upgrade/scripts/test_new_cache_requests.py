@@ -93,3 +93,18 @@ def test_fills_of_0_13_0_see_a_removal_and_keep_ttl_and_refresh_name_the_release
             with pytest.raises(SimpulError, match=r"needs release 0\.14\.0.*Upgrade"):
                 call()
         assert sp.get("filled", strong=True) == 1
+
+
+@pytest.mark.parametrize("older", ["node", "scripts"])
+def test_0_13_0_reads_the_lease_of_a_refresh_and_the_record_that_frees_waiters(tmp_path, server, older):
+    node, token = node_with(older, COMMITS["0.13.0"], tmp_path, server), "1-1-0123456789abcdef-r"
+    with running([node]), Simpul(node.url) as sp:
+        redis, later_ms = server.kept_client(), 2**43
+        version = sp.put("refreshed", 1)
+        sp.put("absent", 1)
+        redis.set(*redis.keys("simpul:*:refreshed"), f"{version}~0.0.{token}.{later_ms}.0 1")
+        redis.set(*redis.keys("simpul:*:absent"), f"0~{later_ms}.0..0.{version}.e ", px=600_000)
+        assert sp.get_or_put("refreshed", pytest.fail, strong=True) == 1
+        node.ok("/cache/put", key="refreshed", value=2, fill_token=token)
+        assert sp.get_or_put("absent", lambda: 3, strong=True) == 3
+        assert sp.get_many(["refreshed", "absent"], strong=True) == {"refreshed": 2, "absent": 3}

@@ -186,7 +186,9 @@ export class Filler {
       );
     } else if (hasWaited) {
       // A removal lets only one waiter go on. After two fills in a row without a value, all compute in parallel.
-      const request = { key, negative_ttl_ms: UNSTORED_MS, if_version: 0, request_id: newRequestId() };
+      // Nodes recognize the prefix of the id (`guarded` in lua/cache/put_with_options.lua).
+      const request_id = `simpul-guarded:${newRequestId()}`;
+      const request = { key, negative_ttl_ms: UNSTORED_MS, if_version: 0, request_id };
       await this.transport.post("/cache/put", request, { failFast: true }).catch(asSimpulError);
     }
   }

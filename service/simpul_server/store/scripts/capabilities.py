@@ -80,3 +80,4 @@ PURGE_OF_MOVED_LETTERS = Capability("0.13.0", "queue.undo_children")
 ADMISSION_TIMES = Capability("0.13.0", "cache.rate_limits_with_time")
 
 CLEANUP_EXPORT = Capability("0.14.0", "queue.export", "only_cleanups")
+GUARDED_PUTS = Capability("0.14.0", "cache.put_with_options", "guarded")
