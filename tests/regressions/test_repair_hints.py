@@ -99,3 +99,11 @@ def test_purge_still_warns_of_a_subscription_that_the_program_has_not_seen(shop:
     shop.topic.subscribe("archive")
     (line,) = log_of(shop, "topic.status()\ntopic.subscribe('newer')\ntopic.purge()")
     assert "does not reach the subscriptions" in line
+
+
+def test_redrive_still_warns_of_moved_letters_after_the_subscriptions_were_listed(shop: Shop) -> None:
+    """Since 0.13.0."""
+    move_jobs(shop, "a")
+    shop.topic.subscribe("archive")
+    (line,) = log_of(shop, "topic.status()\ntopic.redrive()")
+    assert f"{shop.topic.name}-dead" in line

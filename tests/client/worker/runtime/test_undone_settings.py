@@ -56,6 +56,14 @@ def test_tasks_that_agree_and_overrides_without_a_task_do_not_warn(sp, caplog, m
     assert caplog.messages == []
 
 
+def test_task_that_is_defined_again_without_its_setting_no_longer_conflicts(sp, caplog, monkeypatch):
+    monkeypatch.setattr("sys.ps1", ">>> ", raising=False)
+    sp.task(sp.topic("shop", backoff=2), name="a")(noop)
+    sp.task("shop", name="a")(noop)
+    sp.task(sp.topic("shop", backoff=3), name="b")(noop)
+    assert caplog.messages == []
+
+
 def test_advice_for_a_setting_in_the_decorator_names_a_second_topic(sp):
     with pytest.raises(TypeError, match="second topic"):
         sp.task("shop", max_deliveries=1)
