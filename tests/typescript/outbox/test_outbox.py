@@ -52,6 +52,10 @@ def test_relay_follows_the_rules_of_the_outbox(folder: Path, env: dict[str, str]
     run_suite("relay.mjs", folder=folder, env=env)
 
 
+def test_steps_store_the_results_of_the_libraries(folder: Path, env: dict[str, str]) -> None:
+    run_suite("step-results.mjs", folder=folder, env=env)
+
+
 def test_outbox_loses_no_job_under_faults(folder: Path, env: dict[str, str], tmp_path: Path) -> None:
     with redis_server(tmp_path / "redis") as redis, cluster(tmp_path, redis.url, 1) as (node,):
         run_suite("faults.mjs", folder=folder, env=env | {"SIMPUL_URL": node.url, "REDIS_PORT": str(redis.port)})
