@@ -20116,6 +20116,10 @@ components:
         in_saga:
           type: boolean
           description: True if the job holds a cleanup, or if its parent was in a saga when it called the job.
+        children_may_share_key:
+          type: boolean
+          description: True if the topic has `key_hold=while_running`. Only then may a child have the job's topic and ordering
+            key.
         has_stream:
           type: boolean
           description: True if the job has emitted. Then emit `begin` for each step that runs.

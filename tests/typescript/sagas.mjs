@@ -199,6 +199,7 @@ test("invalid calls and options throw before anything is sent", async (t) => {
     const { child, children, onFailure, retrying } = currentJob();
     const [own, other] = [tasks, sp.tasks("other")].map((topic) => topic.call("a", []));
     for (const [call, message] of [
+      [() => child("a", tasks.call("a", [], { key: "k" })), /parent's topic and key/],
       [() => child("a", () => 1), /is a call of a task/],
       [() => children("a", own), /an array/],
       [() => children("a", [own, other]), /for each topic/],

@@ -61,7 +61,7 @@ class ChildCalls:
         ChildCalls.count += 1
 
     def run(self, step: Activity) -> Flow[list[Any]]:
-        if (stored := (yield from self._steps.begin(step))) is not None:
+        if (stored := (yield from self._steps.begin(step, self._check_keys))) is not None:
             return self._replay(step, stored)
         with self._steps.running(step):
             if step.name in self._steps.journal.still_waiting:
@@ -73,6 +73,20 @@ class ChildCalls:
         self._steps.backlog.on_outcome(progress.step)
         self._steps.journal_size.on_stored(progress.step)
         return (yield from self._steps.conclude(step, lambda: self._outcomes(progress.step)))
+
+    def _check_keys(self, step: Activity) -> None:
+        """A node's refusal would end the job at once. This error may be caught, and leaves retries for a fix."""
+        parent, journal = self._attempt.message, self._steps.journal
+        earlier = journal.earlier_steps.get(step.name)
+        if journal.children_may_share_key or (earlier and earlier.children):
+            return
+        keys = (origin.options.get("key") for origin in self._origins if origin)
+        if self._topic == parent.topic and parent.key is not None and parent.key in keys:
+            raise ValueError(
+                f"A child with its parent's topic and ordering key {parent.key!r} would wait for the parent forever. "
+                f"Give it another key, such as {parent.key + '/children'!r}, or none. Or set "
+                'key_hold="while_running", which allows it since release 0.14.0 of the nodes and their scripts.'
+            )
 
     def _await_earlier_events(self, step: Activity) -> Flow[None]:
         try:

@@ -38,6 +38,8 @@ class Journal:
         """The steps that wait for their next attempt or their children."""
         self.still_waiting: set[str] = set()
         """The steps whose children this run need not check."""
+        self.children_may_share_key = False
+        """Whether a child may have the topic and the ordering key of this job."""
         self.positions: dict[str, int] = {}
         """The position of each step that has ended."""
         self.signals: dict[str, msgspec.Raw] = {}
@@ -54,6 +56,7 @@ class Journal:
         self.earlier_steps = {step.name: step for step in stored.steps}
         self.open_steps = {step.name: step for step in stored.steps if is_open(step)}
         self.still_waiting = set(stored.still_waiting or ())
+        self.children_may_share_key = bool(stored.children_may_share_key)
         ended = (step.name for step in stored.steps if step.state not in ("sleeping", "waiting"))
         self.positions.update((name, position) for position, name in enumerate(ended))
         self.signals = {signal.name: signal.data for signal in stored.signals}

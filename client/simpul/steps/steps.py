@@ -101,10 +101,15 @@ class Steps:
 
     # -- steps and cleanups
 
-    def begin(self, step: Activity) -> Flow[Step | None]:
-        """Returns the stored step. Without one that has ended, the step is running, and `running` must follow."""
+    def begin(self, step: Activity, check: Callable[[Activity], None] | None = None) -> Flow[Step | None]:
+        """Returns the stored step. Without one that has ended, the step is running, and `running` must follow.
+
+        `check` may refuse the step once the journal is loaded. Its name then stays unused.
+        """
         try:
             yield from self._prepare(step)
+            if check:
+                check(step)
             if self._may_overtake_replay(step):
                 yield from self.idleness.until_quiet(step)
             stored = self._names.reserve(step)

@@ -6,8 +6,8 @@
 --   delivery: attempt and time of its delivery
 --   generation: generation of its delivery
 -- Replies:
---   OK journal:bytes now_ms? in_saga? has_stream?: see queue/lib/steps/journal_entry; Redis time; 1 if its parent was in a saga;
---     1 if it has emitted
+--   OK journal:bytes now_ms? in_saga? has_stream? frees_slots?: see queue/lib/steps/journal_entry; Redis time; 1 if its parent
+--     was in a saga; 1 if it has emitted; 1 if key_hold is while_running
 -- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
 -- Retry: always safe
 local Memory = require("lib.memory")
@@ -34,7 +34,8 @@ if not journal then
 end
 local job = JobRecord.parse(packed_job)
 local in_saga = Children.is_child_id(ARGV.id) and job.in_saga
-if job.has_stream then
-  return { OK, journal or "", queue.now_ms, in_saga and 1 or 0, 1 }
+local frees_slots = Queue.frees_key_slots(queue)
+if job.has_stream or frees_slots then
+  return { OK, journal or "", queue.now_ms, in_saga and 1 or 0, job.has_stream and 1 or 0, frees_slots and 1 or nil }
 end
 return { OK, journal or "", queue.now_ms, in_saga and 1 or nil }

@@ -1,4 +1,4 @@
-"""Workers of this checkout and of 0.13.0 finish each other's jobs, whose steps have returned the models of an SDK."""
+"""Workers of this checkout and of 0.13.0 finish each other's jobs, whose steps have returned library objects."""
 
 import json
 import os
@@ -7,11 +7,12 @@ import sys
 from pathlib import Path
 
 import pytest
-from simpul import Simpul
+from simpul import Simpul, current_job
 
 from tests.harness.network.chat_completions import ChatServer, completion
 from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, PATIENT, START_MOST_S, NodeProcess, RedisServer, running
+from tests.typescript.package import SOURCES, built, bundle_client, run
 
 WORKER = """
 import json, sys, threading
@@ -68,6 +69,78 @@ def test_replay_by_the_other_release_gets_the_same_models(tmp_path: Path, server
             seen.append(json.loads(output.splitlines()[0]))
     assert (seen[0], len(provider.requests)) == (seen[1], 4)
     assert ("refusal" in seen[0][0][0]) == (first == "0.13.0")
+
+
+TYPESCRIPT_WORKERS = """
+import assert from "node:assert/strict";
+import { createRequire } from "node:module";
+import superjson from "superjson";
+
+const [old, current] = process.argv.slice(1).map(createRequire(import.meta.url));
+
+class Row {
+  constructor(fields) {
+    Object.assign(this, fields);
+  }
+}
+
+/** What the step returns in the first release, and in a replay by the second. */
+async function replay(releases, value) {
+  const [topic, seen] = [crypto.randomUUID(), []];
+  for (const { currentJob, Simpul } of releases) {
+    const sp = new Simpul({ timeoutMs: 60_000 });
+    const tasks = sp.tasks(topic, { keepMs: 600_000, transformer: superjson });
+    const job = await tasks.enqueue("run", [], { id: "j" });
+    if (seen.length > 0) await job.signal("deployed");
+    tasks.worker({
+      async run() {
+        seen.push(await currentJob().step("save", () => (seen.length > 0 ? "repeated" : value)));
+        await currentJob().waitFor("deployed");
+      },
+    });
+    await sp.runWorkers({ burst: true });
+    await sp.close();
+  }
+  return seen;
+}
+
+const at = new Date(0);
+for (const [releases, value, expected] of [
+  [[old, current], [new Row({ at }), at, 1n], [{ at: at.toJSON() }, at, 1n]],
+  [[current, old], [new Row({ at }), at, 1n], [{ at: at.toJSON() }, at, 1n]],
+  [[current, old], [new Row({ at, numUpdatedRows: 1n })], [{ at, numUpdatedRows: 1n }]],
+]) {
+  assert.deepEqual(await replay(releases, value), [expected, expected]);
+}
+"""
+
+
+@pytest.mark.release
+def test_typescript_replay_by_the_other_release_gets_the_same_values(tmp_path: Path, server: RedisServer) -> None:
+    current, old = built(), tmp_path / "old.cjs"
+    bundle_client(Release(COMMITS["0.13.0"], tmp_path).tree, old)
+    with running([node := NodeProcess(tmp_path, server.url, **PATIENT)]):
+        env = os.environ | {"SIMPUL_URL": node.url}
+        run("node", "--input-type=module", "-e", TYPESCRIPT_WORKERS, old, current, cwd=SOURCES, env=env)
+
+
+@pytest.mark.release
+def test_child_with_its_parents_key_is_a_value_error_on_a_node_that_never_allows_it(
+    tmp_path: Path, server: RedisServer
+) -> None:
+    node = Release(COMMITS["0.13.0"], tmp_path).install(NodeProcess(tmp_path, server.url, **PATIENT))
+    with running([node]), Simpul(node.url, timeout=DEADLINE_S) as sp:
+        sp.topic("documents", key_hold="while_running")
+
+        @sp.task("documents", keep=3600)
+        def scan() -> None:
+            with pytest.raises(ValueError, match=r"since release 0\.14\.0"):
+                current_job().child("page", scan.options(key="acme").call())
+
+        job = scan.options(key="acme").enqueue()
+        with sp.running_workers():
+            job.result(DEADLINE_S)
+        assert job.status().steps == {}
 
 
 @pytest.mark.release

@@ -27,6 +27,7 @@ export class Children {
   private readonly digest: string;
   /** For each call. */
   private readonly isTransformed: boolean[];
+  private readonly needsKeyOfParent: boolean;
 
   constructor(
     context: EncodingContext,
@@ -39,8 +40,22 @@ export class Children {
     this.topic = checkedTopic(calls, parent);
     this.messages = calls.map(({ data, options }) => encodeMessage(context, this.topic, data, options).json);
     this.isTransformed = calls.map(({ data }) => isTransformedJob(data));
+    const { topic, key } = parent.message;
+    this.needsKeyOfParent =
+      this.topic === topic && key !== undefined && calls.some(({ options }) => options.key === key);
     const json = JSON.stringify([this.topic, calls.map(({ data }) => ({ ...data, kwargs: data.kwargs ?? {} }))]);
     this.digest = createHash("sha256").update(json).digest("hex").slice(0, 32); // as in Python
+  }
+
+  /** A node's refusal would end the job at once. This error may be caught, and leaves retries for a fix. */
+  checkKeys(journal: Journal): void {
+    if (!this.needsKeyOfParent || journal.childrenMayShareKey || journal.hasBegunChildren(this.name)) return;
+    const { key } = this.parent.message;
+    throw new TypeError(
+      `A child with its parent's topic and key "${key}" would wait for the parent forever. Use another key, such as ` +
+        `"${key}/children". Or set key_hold=while_running, which allows it since release 0.14.0 of the nodes and ` +
+        "their scripts.",
+    );
   }
 
   /** Enqueues the children that are missing, and collects the outcomes if all have ended. */

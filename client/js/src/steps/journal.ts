@@ -57,6 +57,8 @@ export class Journal {
   failure: SimpulError | undefined;
   /** The steps whose children this run need not check. */
   stillWaiting = new Set<string>();
+  /** Whether a child may have the topic and the ordering key of this job. */
+  childrenMayShareKey = false;
   /** Whether a failure of the job would undo its work. */
   wouldBeUndone = false;
   /** Whether a request of this job has had `others`, so that all must. Undefined if the nodes are older than 0.9.0. */
@@ -107,6 +109,11 @@ export class Journal {
   /** Whether an earlier run has started this sleep, or the timeout of this wait. */
   hasStartedTimer(name: string): boolean {
     return Boolean(this.steps.get(name.toWellFormed())?.until_ms);
+  }
+
+  /** Whether an earlier run has begun this call of children. */
+  hasBegunChildren(name: string): boolean {
+    return Boolean(this.steps.get(name.toWellFormed())?.children);
   }
 
   /** Reads the journal once. Returns a delay if the job must not begin now, because Redis is nearly full. */
@@ -327,6 +334,7 @@ export class Journal {
       const holdsCleanup = cleanups.some(({ released }) => !released);
       this.wouldBeUndone = holdsCleanup || (response.in_saga === true && steps.length > 0);
       this.stillWaiting = new Set(response.still_waiting);
+      this.childrenMayShareKey = response.children_may_share_key ?? false;
       const clockOffset = now() - now_ms;
       let position = 0;
       for (const step of steps) {

@@ -98,7 +98,7 @@ export class Steps {
   async children(name: string, calls: readonly TaskCall[], options: { returnFailures?: boolean } = {}) {
     checkOptions(options, ["returnFailures"]);
     const children = new Children(this.context, this.run.owner, name, calls, options.returnFailures ?? false);
-    const concluded = await this.openStep("call of children", name, async (scope, stored) => {
+    const work = async (scope: Scope, stored?: StoredStep) => {
       const pause: Pause = { name, kind: "children" };
       const isStillWaiting = this.journal.stillWaiting.has(name);
       if (stored && !isStillWaiting) await this.openCalls.awaitEarlierEvents(scope, pause);
@@ -111,7 +111,8 @@ export class Steps {
         return (await this.openCalls.awaitOutcome(scope, { ...pause, duration_ms: check_in_ms }))!;
       this.journal.backlog.onOutcome(step);
       return step;
-    });
+    };
+    const concluded = await this.openStep("call of children", name, work, () => children.checkKeys(this.journal));
     const outcomes = children.outcomes(concluded);
     return this.readOrMisfit(() => children.unwrapResults(outcomes, concluded, this.run.settings.transformers));
   }
@@ -323,11 +324,20 @@ export class Steps {
     });
   }
 
-  /** Replays the step of this name if it is concluded. Otherwise calls `work`, with what is stored of the step. */
-  private openStep(kind: StepKind, name: string, work: (scope: Scope, stored?: StoredStep) => Promise<Step>) {
+  /**
+   * Replays the step of this name if it is concluded. Otherwise calls `work`, with what is stored of the step.
+   * `check` may refuse the step once the journal is loaded. Its name then stays unused.
+   */
+  private openStep(
+    kind: StepKind,
+    name: string,
+    work: (scope: Scope, stored?: StoredStep) => Promise<Step>,
+    check?: () => void,
+  ) {
     checkName(name, "step");
     this.replayCheck.onCall(name);
     return this.open(kind, name, async (scope) => {
+      check?.();
       const mismatch = this.journal.kindMismatch(name, kind);
       if (mismatch) return this.misfits.onEntryError(scope, mismatch);
       if (kind === "sleep" && this.journal.isUsed(name)) return this.refuseRepeatedSleep(scope);

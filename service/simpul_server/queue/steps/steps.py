@@ -46,6 +46,8 @@ class RunJournal(Journal):
     """Steps whose children have not ended. This run may suspend for them without /queue/children."""
     in_saga: bool | UnsetType = UNSET
     """True if the job holds a cleanup, or if its parent was in a saga when it called the job."""
+    children_may_share_key: bool | UnsetType = UNSET
+    """True if the topic has `key_hold=while_running`. Only then may a child have the job's topic and ordering key."""
     has_stream: bool | UnsetType = UNSET
     """True if the job has emitted. Then emit `begin` for each step that runs."""
     stale_steps: list[str | None] | UnsetType = UNSET
@@ -77,6 +79,7 @@ async def steps(queues: QueueContext, request: StepsRequest) -> RunJournal:
     now_ms = reply.now_ms if is_retrying or reply.in_saga else UNSET
     journal = RunJournal(**msgspec.structs.asdict(stored), now_ms=now_ms)
     journal.in_saga = bool(reply.in_saga or stored.cleanups) or UNSET
+    journal.children_may_share_key = bool(reply.frees_slots) or UNSET
     if reply.has_stream:
         journal.has_stream = True
         journal.stale_steps = await _stale_steps(queues, request, stored) or UNSET

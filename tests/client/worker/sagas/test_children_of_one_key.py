@@ -4,6 +4,7 @@ import threading
 
 import pytest
 from simpul import current_job
+from simpul.api_types import RunJournal
 from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained
@@ -80,3 +81,24 @@ def test_cancelled_saga_is_undone_in_order(sp: SimpulFixture) -> None:
     job.cancel()
     sp.drain()
     assert ledger == ["free room", "refund"]
+
+
+def test_replay_gets_its_children_after_a_rollback_of_the_nodes(
+    sp: SimpulFixture, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    sp.topic("documents", key_hold="while_running")
+    page = sp.task("documents", name="page")(lambda: 7)
+
+    @sp.task("documents", keep=3600)
+    def scan() -> int:
+        result = current_job().child("page", page.options(key="acme").call())
+        current_job().sleep("nap", 60)
+        return result
+
+    job = scan.options(key="acme").enqueue()
+    sp.drain()
+    # Nodes of 0.13.0 never send the field.
+    monkeypatch.setattr(RunJournal, "children_may_share_key", None)
+    sp.advance(60)
+    sp.drain()
+    assert job.result(0) == 7
