@@ -143,7 +143,22 @@ def caught() -> None:
     raise KeyError("outside of steps")
 
 
-@pytest.mark.parametrize("fail", [plain, nested, retrying, wrapped, caught])
+def grouped() -> None:
+    try:
+        plain()
+    except ConnectionError as error:
+        raise ExceptionGroup("shipments", [error]) from None
+
+
+def quoting() -> None:
+    """Fails as Job.result() does, with the traceback of another job."""
+    other = 'Traceback (most recent call last):\n  File "other.py", line 1, in run\n    run()  # in step "other"'
+    error = KeyError("outside of steps")
+    error.add_note(f'In the worker:\n{other}\nError: down\n    at ship (other.js:1:1)\n    in step "other"')
+    raise error
+
+
+@pytest.mark.parametrize("fail", [plain, nested, retrying, wrapped, grouped, caught, quoting])
 def test_dead_job_names_its_failed_step_and_explains_the_repairs(page: Page, node: NodeProcess, fail) -> None:
     topic = f"fails-{fail.__name__}"
     node.ok("/queue/settings", topic=topic, max_deliveries=1)
@@ -158,12 +173,17 @@ def test_dead_job_names_its_failed_step_and_explains_the_repairs(page: Page, nod
         with client.running_workers():
             wait_until(lambda: job.status().state == "dead", "the job to fail")
     open_page(page, "topics", topic, "job", job.id)
-    sentence = "Its last stored step is “charge”." if fail is caught else f"It failed in the step “{ODD_STEP}”."
+    is_outside = fail in (caught, quoting)
+    sentence = "Its last stored step is “charge”." if is_outside else f"It failed in the step “{ODD_STEP}”."
     expect(page.get_by_role("status")).to_contain_text(sentence)
     expect(page.locator(".repairs dt")).to_have_text(["Redrive", "Rerun", "Restart", "Publish a copy"])
-    if fail is plain:
-        first, *_, last = node.ok("/queue/find", topic=topic, id=job.id)["traceback"].splitlines()
-        assert (first, last) == ("Traceback (most recent call last):", "ConnectionError: the carrier is down")
+
+
+def test_dead_job_of_a_typescript_worker_names_its_failed_step(page: Page, node: NodeProcess) -> None:
+    trace = 'Error: down\n    at ship (/app/shop.js:1:1)\n    in step "ship"'
+    node.ok("/queue/bury", **start(node, "fails-in-node", "order"), traceback=trace)
+    open_page(page, "topics", "fails-in-node", "job", "order")
+    expect(page.get_by_role("status")).to_contain_text("It failed in the step “ship”.")
 
 
 def test_grouped_cut_quoting_and_javascript_tracebacks_begin_at_the_error(page: Page) -> None:

@@ -32,17 +32,17 @@ test("a job skips stored steps, and its suspension passes catch and uses no atte
 
 test("the stored traceback names the step that threw the job's error", async (t) => {
   const ship = () => Promise.reject(new Error("the carrier\nis down"));
-  const lineAfter = async (run) => {
+  const stepAfter = async (run) => {
     const { job } = await durable(t, run);
     await assert.rejects(job.result());
-    return /\n {4}in step (.*)\n {4}at /.exec((await job.status()).traceback)?.[1];
+    return /\n {4}in step (.*)$/.exec((await job.status()).traceback)?.[1];
   };
   const reject = (cause) => Promise.reject(new Reject("gave up", { cause }));
   assert.equal(
-    await lineAfter(({ step }) => step("outer", () => step('ship "$&"', ship)).catch(reject)),
+    await stepAfter(({ step }) => step("outer", () => step('ship "$&"', ship)).catch(reject)),
     '"ship \\"$&\\""',
   );
-  assert.equal(await lineAfter(({ step }) => step("ship", ship).catch(() => reject())), undefined);
+  assert.equal(await stepAfter(({ step }) => step("ship", ship).catch(() => reject())), undefined);
 });
 
 test("a run that could not store a step begins no other", async (t) => {

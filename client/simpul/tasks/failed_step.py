@@ -1,4 +1,4 @@
-"""Names the step that raised a job's error in the traceback that nodes store. The console reads that line.
+"""Names the step that raised a job's error in the traceback that nodes store. The console reads that name.
 
 The journal has only the failures of retrying steps.
 """
@@ -6,6 +6,7 @@ The journal has only the failures of retrying steps.
 from __future__ import annotations
 
 import json
+import re
 from weakref import WeakKeyDictionary
 
 import msgspec
@@ -13,6 +14,8 @@ import msgspec
 from simpul.api_types import TRACEBACK_CHARS_MAX
 from simpul.queue.failure import Failure, encodable
 from simpul.queue.message import Attempt
+
+_FRAME = re.compile(r'^(?P<margin>[ |]+)File ".*(?P<source>\n(?P=margin)  .*)?', re.MULTILINE)
 
 _steps: WeakKeyDictionary[Attempt, str] = WeakKeyDictionary()
 
@@ -22,10 +25,21 @@ def record_failed_step(attempt: Attempt, step: str) -> None:
 
 
 def with_failed_step(failure: Failure, attempt: Attempt) -> Failure:
-    """The traceback keeps its first line and its last, which programs read."""
     step = _steps.pop(attempt, None)
     if step is None or not failure.traceback:
         return failure
-    line = encodable(f"    in step {json.dumps(step, ensure_ascii=False)}\n")
-    title, newline, frames = failure.traceback[len(line) - TRACEBACK_CHARS_MAX :].partition("\n")
-    return msgspec.structs.replace(failure, traceback=title + newline + line + frames) if newline else failure
+    comment = encodable(f"# in step {json.dumps(step, ensure_ascii=False)}")
+    return msgspec.structs.replace(failure, traceback=_with_comment(failure.traceback, comment))
+
+
+def _with_comment(traceback: str, comment: str) -> str:
+    """Programs parse tracebacks, so the comment joins the first frame's source. If nodes would cut off the beginning,
+    the comment replaces it.
+    """
+    if frame := _FRAME.search(traceback):
+        gap = "  " if frame["source"] else f"\n{frame['margin']}  "
+        commented = traceback[: frame.end()] + gap + comment + traceback[frame.end() :]
+        if len(commented) <= TRACEBACK_CHARS_MAX:
+            return commented
+    first_line = f"{comment}\n"
+    return first_line + traceback[len(first_line) - TRACEBACK_CHARS_MAX :]

@@ -13,11 +13,13 @@ export function recordFailedStep(error: unknown, step: string): void {
   if (isObject(error) && !steps.has(error)) steps.set(error, step);
 }
 
-/** The line stands before the first frame. An error object may be thrown again, so its step is forgotten. */
-export function withFailedStep(traceback: string, error: unknown): string {
+/**
+ * The last line of the traceback, or no text. Programs take the lines after the message for the innermost frames.
+ * An error object may be thrown again, so its step is forgotten.
+ */
+export function takeFailedStepLine(error: unknown): string {
   const causes = causesOf(error).filter(isObject);
   const step = causes.map((cause) => steps.get(cause)).find((name) => name !== undefined);
   for (const cause of causes) steps.delete(cause);
-  if (step === undefined) return traceback;
-  return traceback.replace(/(?=\n {4}at )|$/, () => `\n    in step ${JSON.stringify(step)}`);
+  return step === undefined ? "" : `\n    in step ${JSON.stringify(step)}`;
 }

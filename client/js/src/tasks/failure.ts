@@ -7,7 +7,7 @@ import { asSimpulError, Reject, Retry, SimpulError, storedFailureIn } from "../c
 import { newRequestId } from "../common/names";
 import { wholeMs } from "../common/options";
 import type { WorkerRequests } from "../queue/worker-requests";
-import { withFailedStep } from "./failed-step";
+import { takeFailedStepLine } from "./failed-step";
 import type { Message } from "./message";
 
 /** The delay after the first failure, unless the topic has a backoff. It doubles up to about an hour. */
@@ -41,8 +41,9 @@ export async function reportFailure(
     return (await requests.post("/queue/nack", { ...common, ...retryFields(error, attempt) }, { timeoutMs })).state;
   };
   try {
+    const stepLine = takeFailedStepLine(error);
     // A node would keep the end, but in JavaScript the innermost frames come first.
-    return await send(withFailedStep(errorTrace(error), error).slice(0, TRACEBACK_LENGTH_MAX));
+    return await send(errorTrace(error).slice(0, TRACEBACK_LENGTH_MAX - stepLine.length) + stepLine);
   } catch (refusal) {
     if (asSimpulError(refusal).fields.field !== "traceback") throw refusal;
     return send(); // a node of release 0.2.0

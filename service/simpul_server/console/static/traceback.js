@@ -1,7 +1,6 @@
 // A traceback that begins at the error, without the frames of Simpul's clients.
 
 import { html } from "./vendor/htm-preact.js";
-import { STEP_LINE } from "./failed-step.js";
 import { Whole } from "./parts.js";
 
 const PYTHON_TITLE = /^(Exception Group )?Traceback \(most recent call last\):\n/;
@@ -36,7 +35,7 @@ function reversedChain(text) {
 
 /** Only Python prints the error last. The text of other languages keeps its order. */
 export function errorFirst(traceback) {
-  const text = `${traceback.replace(STEP_LINE, "").trimEnd()}\n`;
+  const text = `${traceback.trimEnd()}\n`;
   if (JAVASCRIPT_FRAME.test(text) && !PYTHON_TITLE.test(text)) return text.split("\n").filter(isUsersFrame).join("\n");
   if (GROUP_DIVIDER.test(text)) {
     const members = text.split(GROUP_DIVIDER).filter(Boolean);
