@@ -103,6 +103,24 @@ def test_dead_letter_topic_redrives_one_letter_the_selected_ones_or_all(page: Pa
         node.ok("/queue/delete", topic=topic)
 
 
+def test_page_of_a_moved_job_explains_only_what_works_there(page: Page, node: NodeProcess) -> None:
+    node.ok("/queue/settings", topic="moves", dead_letter_topic="moved")
+    delivery = start(node, "moves", "order")
+    node.ok("/queue/step", **delivery, name="charge", result=1)
+    node.ok("/queue/bury", **delivery)
+    wait_until(lambda: ready_count(node, "moved") == 1, "the move")
+    open_page(page, "topics", "moved")
+    page.get_by_role("link", name="order~").click()
+    page.get_by_role("button", name="Publish a copy").click()
+    confirm(page, "Publish a copy", "Published as")
+    _, copy = node.ok("/queue/peek", topic="moved")["messages"]
+    assert node.ok("/queue/redrive", topic="moved", ids=[copy["id"]])["redriven"] == 0
+    expect(page.locator(".repairs")).to_contain_text("No redrive takes it")
+    expect(page.locator(".repairs dt")).to_have_text(["Redrive", "Restart", "Publish a copy"])
+    for topic in ("moves", "moved"):
+        node.ok("/queue/delete", topic=topic)
+
+
 def test_dead_letters_show_their_ordering_key_and_those_behind_it_are_redriven(page: Page, node: NodeProcess) -> None:
     def bury(name: str) -> None:
         node.ok("/queue/publish", topic="keyed", id=name, key="merchant-7", data=1)

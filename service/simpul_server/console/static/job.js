@@ -126,7 +126,7 @@ function redriveEffectOf({ journal }) {
 }
 
 function copyEffectOf(about, job) {
-  if (isMovedLetter(job, job.state)) return "adds a second letter to this topic. A redrive of both does the work twice.";
+  if (isMovedLetter(job, job.state)) return `adds an ordinary message to this topic. No redrive takes it, so it does not reach ${titleOf(sourceOf(job))}.`;
   const reach = about.subscription ? " in every subscription" : "";
   return `makes a new job${reach}, which does all the work again.${isRedrivable(job) ? " This dead letter stays." : ""}`;
 }
@@ -137,7 +137,7 @@ function Repairs({ about, job }) {
   if (!isDead && UNFINISHED.includes(job.state)) return null;
   const lines = [
     isDead && ["Redrive", redriveEffectOf(job)],
-    job.journal?.steps.length > 0 && ["Rerun", "at a step of the history, runs that step and the later ones again. It first checks whether it can."],
+    job.journal?.steps.length > 0 && !isMovedLetter(job, job.state) && ["Rerun", "at a step of the history, runs that step and the later ones again. It first checks whether it can."],
     isDead && job.journal && ["Restart", "runs this job from its beginning. Every step runs again."],
     ["Publish a copy", copyEffectOf(about, job)],
   ];
