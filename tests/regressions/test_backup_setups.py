@@ -1,5 +1,6 @@
-"""Set-ups in which the backups and the chart's scripts of 0.12.0 worked."""
+"""Set-ups in which the backups and the chart's scripts of earlier releases worked."""
 
+import re
 import select
 import shutil
 import socket
@@ -10,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from tests.docs.procedures.conftest import backup, redis_files, terminal, volume, volume_pod
-from tests.docs.procedures.terminal import FLAVOUR, Terminal, stored_keys
+from tests.docs.procedures.terminal import FLAVOUR, Terminal, prepare_hosts, stored_keys
 from tests.harness.nodes.releases import Release
 from tests.harness.support import ROOT, NodeProcess
 
@@ -52,3 +53,33 @@ def test_chart_restore_works_without_room_for_a_pod_beside_redis(
 ) -> None:
     terminal.succeed(f"{scripts}/restore-redis $NAME backup/redis.rdb", FULL=limit)
     assert stored_keys(volume) == [b"saved"]
+
+
+def test_chart_restore_works_if_only_the_machines_of_redis_still_have_its_image(
+    terminal: Terminal, volume: Path, scripts: Path
+) -> None:
+    terminal.succeed(f"{scripts}/restore-redis $NAME backup/redis.rdb", UNPULLABLE="redis-pods")
+    assert stored_keys(volume) == [b"saved"]
+
+
+def test_chart_restore_keeps_a_node_selector_that_ends_in_image(
+    terminal: Terminal, volume: Path, scripts: Path
+) -> None:
+    selector = "  nodeSelector:\n    eks.amazonaws.com/nodegroup-image: ami-1\n"
+    manifest = terminal.site / "pod.yaml"
+    manifest.write_text(manifest.read_text().replace("\nspec:\n", f"\nspec:\n{selector}"))
+    terminal.succeed(f"{scripts}/restore-redis $NAME backup/redis.rdb")
+    created = (terminal.site / "created.yaml").read_text()
+    assert created.count(selector) == created.count("kind: Pod")
+
+
+@pytest.mark.needs_server("redis-8")
+def test_hosts_restore_with_a_locale_that_ssh_passes_on_and_the_host_lacks(
+    terminal: Terminal, redis_files: Path, release: Release | None
+) -> None:
+    manual = ((release.tree if release else ROOT) / "docs/operate/backup.md").read_text()
+    (prepare,) = re.findall(r"^\(for host in.*?^done\)", manual, re.MULTILINE | re.DOTALL)
+    folder, *_ = prepare_hosts(terminal, redis_files)
+    terminal.use_server("redis-8")
+    terminal.succeed(prepare, LC_ALL="xx_XX.UTF-8")
+    assert (folder / "restored").exists()

@@ -20,6 +20,11 @@ is_full() {
     [ "${FULL:-}" = "$1" ] && [ "$(< replicas)" != 0 ]
 }
 
+# No registry has the image $UNPULLABLE, and the last pod that was created asks for it.
+lacks_image() {
+    [ -n "${UNPULLABLE:-}" ] && grep " image: " created.yaml | tail -n 1 | grep -q "$UNPULLABLE"
+}
+
 run_in() {
     cd "$1"
     shift
@@ -37,8 +42,10 @@ case $call in
     "kubectl get job"*) echo "${JOB_CONDITIONS:-SuccessCriteriaMet Complete}" ;;
     "kubectl scale statefulset/$NAME-redis"*) echo "${3#*=}" > replicas ;;
     "kubectl create job"*) echo job.batch/now ;;
-    "kubectl wait"*Ready*) ! is_full machine ;;
-    "kubectl events"*) if is_full machine; then echo "Warning FailedScheduling: Insufficient memory"; fi ;;
+    "kubectl wait"*Ready*) ! is_full machine && ! lacks_image ;;
+    "kubectl events"*)
+        if is_full machine; then echo "Warning FailedScheduling: Insufficient memory"; fi
+        if lacks_image; then echo "Warning Failed: Error: ErrImagePull"; fi ;;
     "kubectl create -f"*)
         if is_full quota; then
             echo "pods is forbidden: exceeded quota" >&2

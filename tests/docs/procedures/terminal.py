@@ -2,6 +2,7 @@
 
 import itertools
 import os
+import shutil
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -97,3 +98,8 @@ class Terminal:
                 continue
             assert pasted.exit_code != 0, f"the block ignores a failure of {pasted.calls[number - 1]}"
             yield pasted
+
+
+def prepare_hosts(terminal: Terminal, redis_files: Path) -> list[Path]:
+    hosts = (terminal.site / f"hosts/10.0.0.{number}" for number in (1, 2, 3))
+    return [shutil.copytree(redis_files, host / "var/lib/simpul-redis") for host in hosts]

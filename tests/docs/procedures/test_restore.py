@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.docs.procedures.terminal import FLAVOUR, NAME, Terminal, block, contents, stored_keys
+from tests.docs.procedures.terminal import FLAVOUR, NAME, Terminal, block, contents, prepare_hosts, stored_keys
 from tests.harness.manual_pages import page
 from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import redis_server
@@ -24,11 +24,6 @@ def replicas(terminal: Terminal) -> int:
 
 def created_pods(terminal: Terminal) -> list[dict]:
     return list(filter(None, yaml.safe_load_all((terminal.site / "created.yaml").read_text())))
-
-
-def prepare_hosts(terminal: Terminal, redis_files: Path) -> list[Path]:
-    hosts = (terminal.site / f"hosts/10.0.0.{number}" for number in (1, 2, 3))
-    return [shutil.copytree(redis_files, host / "var/lib/simpul-redis") for host in hosts]
 
 
 @pytest.fixture
@@ -82,13 +77,13 @@ def test_chart_restore_refuses_a_truncated_file_without_room_for_a_temporary_pod
     assert replicas(terminal) == 1
 
 
-@pytest.mark.parametrize("full", ["", "quota"])
+@pytest.mark.parametrize("obstacle", [{}, {"FULL": "quota"}, {"UNPULLABLE": "redis-pods"}], ids=str)
 @pytest.mark.usefixtures("valkey_and_newer_snapshot")
 def test_chart_restore_refuses_a_format_that_the_server_cannot_load(
-    terminal: Terminal, volume: Path, full: str
+    terminal: Terminal, volume: Path, obstacle: dict[str, str]
 ) -> None:
     before = contents(volume)
-    assert re.search(r"format REDIS00\d\d. Nothing was changed", terminal.fail(RESTORE, FULL=full).output)
+    assert re.search(r"format REDIS00\d\d. Nothing was changed", terminal.fail(RESTORE, **obstacle).output)
     assert (replicas(terminal), contents(volume)) == (1, before)
 
 
