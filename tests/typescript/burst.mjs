@@ -4,7 +4,7 @@ import { test } from "node:test";
 
 import { currentJob, Reject } from "simpul";
 
-import { client, closedAddress, gate, KEEP, mockNode, NEVER, recordingLog, shorten } from "./helpers.mjs";
+import { client, closedAddress, gate, internals, KEEP, mockNode, NEVER, recordingLog, shorten } from "./helpers.mjs";
 
 test("a burst runs children, parents, cleanups and jobs behind key_rate, and counts what it leaves", async (t) => {
   const [ledger, summaries] = [[], []];
@@ -72,4 +72,15 @@ test("a burst starts no job if the key lacks a scope for another topic", async (
   await assert.rejects(sp.runWorkers({ burst: true }), { code: "scope_missing" });
   assert.equal(handle.mock.callCount(), 0);
   assert.ok(requests.some(({ path, body }) => path === "/queue/undeliver" && body.receipts.includes("r")));
+});
+
+test("a burst without an outbox does not retry an error that is no SimpulError", async (t) => {
+  shorten(t, "worker/burst", "OUTAGE_MS", Infinity);
+  const { sp } = client(t);
+  const failure = new TypeError("not an outage");
+  t.mock.method(internals("worker/burst").Burst.prototype, "readState").mock.mockImplementationOnce(() => {
+    throw failure;
+  });
+  sp.topic("burst failing").worker(assert.fail);
+  await assert.rejects(sp.runWorkers({ burst: true }), failure);
 });

@@ -75,11 +75,12 @@ export class Burst {
         givesUpAt = undefined;
       } catch (error) {
         if (this.stopping.aborted) return;
+        const isClusterError = error instanceof SimpulError;
+        if (!isClusterError && this.relays.isEmpty) throw error; // otherwise it may be an outage of the database
         wasIdle = false;
         this.quietSince = now();
         givesUpAt ??= now() + OUTAGE_MS;
-        const lacksScope = error instanceof SimpulError && error.code === "scope_missing"; // a database may fail too
-        if (lacksScope || now() >= givesUpAt) throw error;
+        if ((isClusterError && error.code === "scope_missing") || now() >= givesUpAt) throw error;
       }
       await sleep(POLL_MS, this.stopping);
     }
