@@ -1,4 +1,5 @@
 // An application with an outbox in an empty database, and a topic of its own.
+import assert from "node:assert/strict";
 import { after } from "node:test";
 
 import pg from "pg";
@@ -51,6 +52,7 @@ export async function shop(t, { library = "pg", url = process.env.DATABASE_URL, 
   const db = await LIBRARIES[library](url, max);
   t.after(db.close);
   const outbox = sp.outbox(db.pool, options);
+  if (library === "Kysely") assert.match(log.warnings.shift(), /cannot reach the pool inside Kysely/);
   await db.run(db.pool, outbox.createSql);
   const tasks = sp.tasks(`shop ${process.pid} ${++topics}`);
   const ran = [];
