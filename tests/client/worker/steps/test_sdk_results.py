@@ -243,7 +243,9 @@ def test_other_invalid_results_are_rejected_in_every_run(
     assert run_twice(sp, body)[1] == [None, None]
 
 
-@pytest.mark.parametrize("kind", [ChatCompletionMessageToolCallUnion, ParsedChatCompletion[City]])
+@pytest.mark.parametrize(
+    "kind", [ChatCompletionMessage, ChatCompletionMessageToolCallUnion, ParsedChatCompletion[City]]
+)
 def test_stored_result_does_not_fit_another_sdk_model_after_a_deploy(
     sp: SimpulFixture, provider: Provider, kind: Any
 ) -> None:
