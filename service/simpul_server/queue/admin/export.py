@@ -36,6 +36,8 @@ _StoredPart = Literal["inflight", "delayed", "waiting", "urgent", "ready", "dead
 Part = Literal["inflight", "delayed", "waiting", "urgent", "ready", "released", "dead", "finished"]
 """In the order of reading. While deliveries are paused, messages move only to later parts, so none is missed.
 `released` are the cleanups of the jobs that have failed since the first page. They may be in a part that was read."""
+_AFTER_WAITING = b"\xff\xff"
+"""Sorts after every member of the waiting messages (`chain_field` in lua/queue/lib/storage/record.lua)."""
 _PARTS: tuple[Part, ...] = get_args(Part)
 _TIME_MS_MAX = 10**13 - 1
 """The record of a delivery has 13 digits for its time."""
@@ -124,8 +126,9 @@ class _Cursor(msgspec.Struct, array_like=True):
     place: Annotated[float, Meta(ge=0, le=2**53)] = 0
     began_ms: int = 0
     """Redis time of the first page. 0 with older scripts, which have no cleanups."""
-    released_in: Literal["waiting", "urgent"] = "waiting"
-    """Which part is read again for `released`. Nodes before 0.14.0 ignore it."""
+    urgent_member: bytes | None = None
+    """Replaces `member` while `released` reads the urgent messages. Nodes before 0.14.0 ignore it. They find nothing
+    after `_AFTER_WAITING` and go on to the next part, so nodes of both kinds cannot send an export back and forth."""
 
     def encode(self) -> str:
         return urlsafe_b64encode(msgspec.msgpack.encode(self)).decode()
@@ -168,11 +171,14 @@ async def _page_at(queues: QueueContext, topic: Topic, cursor: _Cursor) -> Expor
     """Empty parts are skipped."""
     while True:
         is_second_read = cursor.part == "released"
-        part = cursor.released_in if cursor.part == "released" else cursor.part
+        part: _StoredPart = "waiting" if cursor.part == "released" else cursor.part
+        member = cursor.member
+        if cursor.urgent_member is not None:
+            part, member = "urgent", cursor.urgent_member
         place = str(int(cursor.place)) if part == "ready" else repr(cursor.place)
         only_cleanups = 1 if is_second_read and queues.scripts.supports(capabilities.CLEANUP_EXPORT) else b""
         page = await queues.scripts.call(
-            EXPORT, topic, part=part, member=cursor.member, place=place, only_cleanups=only_cleanups
+            EXPORT, topic, part=part, member=member, place=place, only_cleanups=only_cleanups
         )
         cursor.began_ms = cursor.began_ms or page.now_ms
         messages = [_exported(topic, part, stored) for stored in page.messages]
@@ -181,7 +187,11 @@ async def _page_at(queues: QueueContext, topic: Topic, cursor: _Cursor) -> Expor
         with_stream = {stored.id for stored in page.messages if stored.job and _decode_job(stored.job).has_stream}
         streams = sum(message.id in with_stream for message in messages)
         if page.more:
-            cursor.member, cursor.place = page.member, float(page.place)
+            cursor.place = float(page.place)
+            if cursor.urgent_member is None:
+                cursor.member = page.member
+            else:
+                cursor.urgent_member = page.member
             return ExportedPage(messages, cursor.encode(), streams=streams)
         if cursor.part == _PARTS[-1]:
             return ExportedPage(messages, None, streams=streams)
@@ -196,8 +206,8 @@ def _is_cleanup_since(message: ExportedMessage, began_ms: int) -> bool:
 
 def _following(cursor: _Cursor) -> _Cursor:
     """The beginning of the next part."""
-    if cursor.part == "released" and cursor.released_in == "waiting":
-        return _Cursor("released", began_ms=cursor.began_ms, released_in="urgent")
+    if cursor.part == "released" and cursor.urgent_member is None:
+        return _Cursor("released", _AFTER_WAITING, began_ms=cursor.began_ms, urgent_member=b"")
     # The next page may come from an older node, which refuses a cursor with `released`.
     later_parts = _PARTS[_PARTS.index(cursor.part) + 1 :]
     part = next(part for part in later_parts if cursor.began_ms or part != "released")
