@@ -11,8 +11,10 @@ from typing import NamedTuple
 
 from msgspec import UNSET, UnsetType
 
+from simpul_server.api.scope import ANYBODY, Access
 from simpul_server.errors import SimpulError
 from simpul_server.queue.context import QueueContext
+from simpul_server.queue.elsewhere import may_see
 from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.topics import Topic
 from simpul_server.runtime import background
@@ -68,14 +70,17 @@ class ExpiryCheck:
         self._read = read
         await asyncio.sleep(0)  # the task sends its call
 
-    def warning(self, stored: Iterable[OutgoingMessage]) -> str | UnsetType:
-        """The warning for the first of the stored messages that expires before it is due."""
-        retention = self._retention()
+    def warning(self, stored: Iterable[OutgoingMessage], access: Access = ANYBODY) -> str | UnsetType:
+        """The warning for the first of the stored messages that expires before it is due.
+
+        A write that fans out must give its caller's `access`, because the warning may name a subscription.
+        """
+        retention, shows_name = self._retention(), may_see(access, self._topic.name)
         for message in filter(is_delayed, stored):
             delay_ms = message.delay_ms or 0
             if message.deliver_at_ms and retention.now_ms:
                 delay_ms = message.deliver_at_ms - retention.now_ms
-            if limit := _exceeded_limit(delay_ms, message.ttl_ms or 0, retention):
+            if limit := _exceeded_limit(delay_ms, message.ttl_ms or 0, retention, shows_name=shows_name):
                 return (
                     f"A message of {self._topic.name!r} {_CLIENTS_LOOK_FOR}, and is never delivered unless it is "
                     f"kicked: its delay is {_seconds(delay_ms)}, and {limit} counts from the publish. "
@@ -96,14 +101,15 @@ async def start_check(queues: QueueContext, topic: Topic, *, fans_out: bool = Fa
     return check
 
 
-def _exceeded_limit(delay_ms: int, ttl_ms: int, retention: _Retention) -> str | None:
+def _exceeded_limit(delay_ms: int, ttl_ms: int, retention: _Retention, *, shows_name: bool) -> str | None:
     if 0 < ttl_ms <= delay_ms:
         return f"its TTL of {_seconds(ttl_ms)}"
     if not 0 < retention.duration_ms <= delay_ms:
         return None
     if retention.subscription is None:
         return f"the topic's retention of {_seconds(retention.duration_ms)}"
-    return f"the retention of {_seconds(retention.duration_ms)} in the subscription {retention.subscription!r}"
+    subscription = f"the subscription {retention.subscription!r}" if shows_name else "one of its subscriptions"
+    return f"the retention of {_seconds(retention.duration_ms)} in {subscription}"
 
 
 def _seconds(duration_ms: int) -> str:

@@ -6,6 +6,7 @@ from typing import Annotated, Literal
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
+from simpul_server.api.caller import Caller
 from simpul_server.api.memory_classes import NEW_WORK
 from simpul_server.api.names import Name, RequestId, RequestIdentity, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
@@ -129,13 +130,13 @@ class PublishedBatch(msgspec.Struct, kw_only=True):
         ),
     ),
 )
-async def publish(queues: QueueContext, request: PublishRequest) -> Published | PublishedBatch:
+async def publish(queues: QueueContext, request: PublishRequest, caller: Caller) -> Published | PublishedBatch:
     """Publish one message in `data`, or a batch in `messages`.
 
     Either all messages are stored or none.
     """
     if isinstance(request.messages, list):
-        return await _publish_batch(queues, request, request.messages)
+        return await _publish_batch(queues, request, request.messages, caller)
     if not isinstance(request.data, msgspec.Raw):
         raise FieldMissing(field="data")
     if request.id is not None:
@@ -153,12 +154,12 @@ async def publish(queues: QueueContext, request: PublishRequest) -> Published | 
     if result != _STORED:
         return _published(message_id, result)
     if check:
-        return Published(ok=True, id=message_id, warning=check.warning([message]))
+        return Published(ok=True, id=message_id, warning=check.warning([message], caller.access))
     return Published(ok=True, id=message_id)
 
 
 async def _publish_batch(
-    queues: QueueContext, request: PublishRequest, messages: list[OutgoingMessage]
+    queues: QueueContext, request: PublishRequest, messages: list[OutgoingMessage], caller: Caller
 ) -> PublishedBatch:
     if _has_single_message_fields(request):
         raise FieldInvalid(
@@ -181,7 +182,7 @@ async def _publish_batch(
     response = PublishedBatch(ok=True, ids=ids, duplicates=[]) if stored == len(ids) else _published_batch(ids, results)
     if check:
         new = (message for message, result in zip(messages, results, strict=True) if result == _STORED)
-        response.warning = check.warning(new)
+        response.warning = check.warning(new, caller.access)
     return response
 
 

@@ -5,6 +5,8 @@ import time
 
 import pytest
 
+from simpul_server.api.caller import Caller
+from simpul_server.api.scope import Access, Scope
 from simpul_server.error_registry import StoreUnavailable
 from tests.harness.support import DEADLINE_S
 
@@ -109,3 +111,18 @@ async def test_concurrent_delayed_publishes_share_one_retention_read(direct_node
     responses = await asyncio.gather(*(publish(direct_node, delay_ms=2 * HOUR) for _ in range(20)))
     assert all("retention" in response["warning"] for response in responses)
     assert direct_node.scripts.calls.count("queue.retention") == 1
+
+
+@pytest.mark.parametrize("is_batch", [False, True])
+@pytest.mark.parametrize("verbs", [("publish",), ("publish", "read")], ids=str)
+async def test_warning_names_a_subscription_only_for_a_key_that_may_read_it(direct_node, verbs, is_batch) -> None:
+    class Publisher(Caller):
+        access = Access("publisher", [Scope(f"queue:{verb}", "t") for verb in verbs])
+
+    await direct_node.ask("/queue/subscribe", topic="t", subscription="payroll")
+    await direct_node.ask("/queue/settings", topic="t", subscription="payroll", retention_ms=HOUR)
+    message = {"data": 1, "delay_ms": 2 * HOUR}
+    fields = {"messages": [message]} if is_batch else message
+    warning = (await direct_node.ask("/queue/publish", Publisher(), topic="t", **fields))["warning"]
+    assert "the retention of 3600 s in " in warning
+    assert ("payroll" in warning) == ("read" in verbs)
