@@ -32,6 +32,16 @@ def test_later_option_still_overrides_that_of_an_alias(shop: Shop, node: NodePro
     assert queue(shop, node, "purge", "--yes", "--state", "ready", "--state", "dead").stdout == "1\n"
 
 
+def test_later_search_of_a_rerun_still_overrides_that_of_an_alias(shop: Shop, node: NodeProcess) -> None:
+    topic = shop.topic.name
+    node.ok("/queue/publish", topic=topic, id="j", data="refund")
+    delivery = {"topic": topic, "receipt": node.ok("/queue/consume", topic=topic)["receipt"]}
+    node.ok("/queue/step", **delivery, name="price", result=1)
+    node.ok("/queue/bury", **delivery)
+    queue(shop, node, "rerun", "--step", "price", "--search", "fulfil", "--search", "refund")
+    assert shop.topic.status().ready == 1
+
+
 def test_redrive_to_a_bounded_archive_still_drops_its_oldest(shop: Shop, node: NodeProcess) -> None:
     archive = f"{shop.topic.name}-archive"
     node.ok("/queue/settings", topic=archive, max_length=1, overflow="drop_oldest")
@@ -64,3 +74,8 @@ def test_first_declaration_and_resume_log_nothing(shop: Shop) -> None:
     assert log_of(shop, "sp.topic(TOPIC, key_concurrency=3).publish(1)") == []
     shop.topic.subscribe("held").pause()
     assert log_of(shop, "topic.resume()") == []
+
+
+def test_raising_a_declared_default_in_a_deploy_logs_nothing(shop: Shop) -> None:
+    for declared in (1, 3):
+        assert log_of(shop, f"sp.topic(TOPIC, key_concurrency={declared}).publish(1)") == []

@@ -10,7 +10,7 @@ from simpul.cli.output import echo
 _SELECTORS = frozenset(
     ("--group", "--key", "--only", "--reason", "--search", "--state", "--step", "--stored-before", "--subscription")
 )
-_REFUSED = {("cancel", "--key"), ("rerun", "--key"), ("rerun", "--search")}
+_REFUSED = {("cancel", "--key"), ("rerun", "--key")}
 """The others only warn, because a script may override the option of an alias."""
 
 

@@ -267,7 +267,7 @@ def test_resume_names_what_stays_paused_or_says_that_nothing_was(sp: Simpul, nam
     [
         ("cancel --key a --key b", 2),
         ("rerun --step s --key=a --key=b", 2),
-        ("rerun --step s --search a --search b", 2),
+        ("rerun --step s --search a --search b", 1),
         ("redrive --reason a --reason b", 0),
         ("purge --yes --state ready --state dead", 0),
         ("search --key a --key b", 0),
