@@ -1,6 +1,7 @@
 """The base class of every API error. The subclasses are generated from lua/errors.toml: error_registry.py."""
 
 import re
+from collections.abc import Mapping
 from typing import Any, ClassVar, Literal
 
 from simpul.common.shell_command import quoted
@@ -24,6 +25,10 @@ class SimpulError(Exception):
     detail_template: ClassVar[str]
     action: ClassVar[str]
     retry: ClassVar[Retry]
+    placeholders: Mapping[str, str] = {}
+    """What the texts for people show in place of some fields."""
+    remarks: tuple[str, ...] = ()
+    """Sentences that follow the detail."""
 
     def __init__(self, **fields: Any) -> None:
         super().__init__()
@@ -34,17 +39,21 @@ class SimpulError(Exception):
 
     @property
     def detail(self) -> str:
-        return self.detail_template.format(**self.fields)
+        return " ".join((self.detail_template.format(**self._shown_fields), *self.remarks))
 
     @property
     def advice(self) -> str:
         """What to do now: the `action` in the registry, for this case."""
         return "".join(map(self._filled, _COMMAND.split(self.action)))
 
+    @property
+    def _shown_fields(self) -> dict[str, Any]:
+        return {**self.fields, **self.placeholders}
+
     def _filled(self, template: str) -> str:
         if _COMMAND.fullmatch(template):
-            return template.format(**{name: quoted(str(value)) for name, value in self.fields.items()})
-        return template.format(**self.fields)
+            return template.format(**{name: quoted(str(value)) for name, value in self._shown_fields.items()})
+        return template.format(**self._shown_fields)
 
     @property
     def changed_nothing(self) -> bool:

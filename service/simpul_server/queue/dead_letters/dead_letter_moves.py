@@ -143,6 +143,9 @@ class DeadLetterMoves:
                         notes.add_child_topics(letter.child_topics)
                     if _ends_redrive(errors, to) or not search.advance(claim, has_errors=bool(errors)):
                         break
+        if errors:
+            destination, first_error = next(iter(errors.items()))
+            notes.refused.explain(first_error, destination, access, to)
         _raise_if_failed(list(errors.values()), search.moved)
         return search.moved
 

@@ -144,9 +144,7 @@ class _Redrive:
                 f"Dead children of the earlier run can still run, if you redrive {topics} "
                 "or a dead-letter topic to which they have moved. Purge those whose work the new run repeats."
             )
-        yield from self.notes.refused.warnings(self._caller.access)
-        if self.notes.refused and self._request.to is not None:
-            yield "The redrive has stopped at that refusal, so more may be left."
+        yield from self.notes.refused.warnings(self._caller.access, self._request.to)
         if self.blocked:
             yield (
                 f"{'Up to ' if self._request.ids is None else ''}{self.blocked} dead letter(s) wait behind an earlier "

@@ -15,6 +15,7 @@ _REASONS = {
     "scope_missing": "your API key may not publish there",
     "subscription_unknown": "their subscription no longer exists",
 }
+_PLACEHOLDERS = {"topic": "TOPIC", "name": "TOPIC", "subscription": "SUBSCRIPTION", "allow": "queue:publish:TOPIC"}
 
 
 class RefusedLetters:
@@ -29,13 +30,25 @@ class RefusedLetters:
     def add(self, ids: Iterable[str], destination: Topic, error: SimpulError) -> None:
         self._by_id.update(dict.fromkeys(ids, (destination, _REASONS.get(error.code, error.title))))
 
-    def warnings(self, access: Access) -> Iterator[str]:
+    def warnings(self, access: Access, to: str | None) -> Iterator[str]:
+        """`to`: the destination that the request names."""
         counts = Counter((_name_of(destination, access), reason) for destination, reason in self._by_id.values())
         shown = counts.most_common(_REFUSALS_SHOWN)
         for (name, reason), count in shown:
             yield f"{count} dead letter(s) stay here, refused by {name}: {reason}."
         if others := len(self) - sum(count for _, count in shown):
             yield f"Further topics have refused {others} more."
+        if counts and to is not None:
+            yield "The redrive has stopped at that refusal, so more may be left."
+
+    def explain(self, error: SimpulError, destination: Topic, access: Access, to: str | None) -> None:
+        """Add the counts to the refusal of a redrive that has moved nothing."""
+        if error.code not in _REASONS:
+            return
+        error.fields["refused"] = len(self)
+        error.remarks = tuple(self.warnings(access, to))
+        if to is None and not may_see(access, destination.name):
+            error.placeholders = _PLACEHOLDERS  # the fields stay, for programs and for the audit log
 
 
 def _name_of(destination: Topic, access: Access) -> str:

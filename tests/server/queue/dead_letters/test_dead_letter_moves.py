@@ -300,7 +300,8 @@ async def test_a_letter_whose_subscription_is_gone_stays(direct_node: DirectNode
     await send(direct_node, "t", "s")
     await direct_node.ask("/queue/unsubscribe", **asked)
     refused = await direct_node.refusal("/queue/redrive", topic=GRAVE)
-    assert (refused.code, refused.fields) == ("subscription_unknown", {"topic": "t", "subscription": "s"})
+    assert refused.code == "subscription_unknown"
+    assert refused.fields == {"topic": "t", "subscription": "s", "refused": 1}
     assert await found(direct_node, GRAVE) == ["m"]
 
 

@@ -4,6 +4,8 @@ from typing import Any
 
 import pytest
 
+from simpul_server.api.caller import Caller
+from simpul_server.api.scope import Access, Scope
 from tests.harness.in_process.direct_jobs import HOUR_MS, bury, deliver, drain
 from tests.harness.in_process.direct_node import DirectNode
 
@@ -63,3 +65,45 @@ async def test_redrive_counts_refusals_by_topic_and_only_the_named_letters_that_
     assert (response["redriven"], response["refused"], response["blocked"]) == (1, 1, 1)
     assert "refused by 'paused': publishing is paused there. 1 dead letter(s) wait behind" in response["warning"]
     assert await direct_node.ask("/queue/redrive", topic="grave", ids=["unknown"]) == {"redriven": 0, "left": 3}
+
+
+async def refuse_letters_of_hr(node: DirectNode, code: str) -> None:
+    queue = {"topic": "hr/t", "subscription": "hr/s"}
+    await node.ask("/queue/subscribe", **queue)
+    for _ in range(2):
+        await node.ask("/queue/publish", topic="hr/t", data=0)
+        await node.ask("/queue/bury", **queue, receipt=(await node.ask("/queue/consume", **queue))["receipt"])
+    await node.queues.moves.send_dead(node.queues.topics.get("hr/t", "hr/s"), "grave")
+    if code == "topic_paused":
+        await node.ask("/queue/pause", topic="hr/t", publish=True)
+    elif code == "topic_full":
+        await fill(node, "hr/t", room=0, subscription="hr/s")
+    elif code == "subscription_unknown":
+        await node.ask("/queue/unsubscribe", **queue)
+
+
+@pytest.mark.parametrize("code", ["topic_paused", "topic_full", "subscription_unknown", "scope_missing"])
+@pytest.mark.parametrize("may_read", [True, False])
+async def test_redrive_that_moves_nothing_counts_the_letters_and_names_only_readable_topics(
+    direct_node: DirectNode, code: str, may_read: bool
+) -> None:
+    scopes = [Scope("queue:manage", "grave"), Scope("queue:read", "hr/" if may_read else "grave")]
+    if code != "scope_missing":
+        scopes.append(Scope("queue:publish"))
+
+    class Operator(Caller):
+        access = Access("operator", scopes)
+
+    await refuse_letters_of_hr(direct_node, code)
+    error = await direct_node.refusal("/queue/redrive", Operator(), topic="grave")
+    assert (error.code, error.fields["refused"]) == (code, 2)
+    assert "2 dead letter(s) stay here, refused by" in error.detail
+    assert ("hr/" in str(error)) == may_read
+    assert "hr/t" in error.fields.values()
+
+
+async def test_refused_redrive_to_a_named_topic_says_that_more_may_be_left(direct_node: DirectNode) -> None:
+    await send_to_grave(direct_node, "t", "ab")
+    await direct_node.ask("/queue/pause", topic="other", publish=True)
+    error = await direct_node.refusal("/queue/redrive", topic="grave", to="other")
+    assert error.detail.endswith("paused there. The redrive has stopped at that refusal, so more may be left.")
