@@ -289,9 +289,12 @@ test("a write, a removal or a later refresh supersedes a refresh, and a refresh 
 
 for (const code of ["field_unknown", "script_absent"]) {
   test(`keepTtl and refresh name the release that they need after ${code}`, async (t) => {
-    const { cache } = await mocked(t, () => refusal(422, code));
-    await assert.rejects(cache.put("a", 1, { keepTtl: true }), /keepTtl needs release 0.14.0/);
-    await assert.rejects(cache.getOrPut("a", { refresh: true }, assert.fail), /refresh needs release 0.14.0/);
+    // The client retries script_absent until its timeout, because another node may have the scripts.
+    const { cache } = await mocked(t, () => refusal(422, code), { timeoutMs: 5000 });
+    await Promise.all([
+      assert.rejects(cache.put("a", 1, { keepTtl: true }), /keepTtl needs release 0.14.0/),
+      assert.rejects(cache.getOrPut("a", { refresh: true }, assert.fail), /refresh needs release 0.14.0/),
+    ]);
   });
 }
 
