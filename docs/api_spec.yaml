@@ -17754,6 +17754,7 @@ components:
       - begin
       - gap
       - value
+      description: 'What an item of a stream is: an emitted value, the beginning of a step''s output, or a mark of lost items.'
     MissedTicks:
       type: string
       enum:

@@ -13,7 +13,7 @@ import msgspec
 
 from simpul.api_types import STREAM_BYTES_MAX, STREAM_VALUE_BYTES_MAX, EmitRequest, Emitted, EmittedItem
 from simpul.common.payload import encode
-from simpul.errors import AlreadyAcked, MessageNotKept, NotFound, ReceiptExpired, ReceiptSuperseded
+from simpul.errors import AlreadyAcked, MessageNotKept, NotFound, ReceiptExpired, ReceiptSuperseded, SubscriptionUnknown
 from simpul.queue.message import Attempt
 from simpul.queue.settling import delivery_of
 from simpul.steps.effects import Wait, Waiters
@@ -27,6 +27,7 @@ _ITEM_BYTES = 40
 """What an item counts beside its value and its step. So a batch has fewer than 1000 items."""
 _GAP = EmittedItem(kind="gap")
 _NEEDS_UPGRADE = "emits values that are dropped, because streams need release 0.14.0 on all nodes, with its scripts."
+_DELIVERY_ENDED = (AlreadyAcked, ReceiptExpired, ReceiptSuperseded, SubscriptionUnknown)
 _background: set[asyncio.Task[None]] = set()
 """An event loop has only weak references to its tasks."""
 
@@ -255,7 +256,7 @@ class Emitter:
         if isinstance(error, MessageNotKept):
             self._attempt.warn_once("emits values that are dropped. A stream needs `keep` on the task or the topic.")
             self._turn_off()
-        elif isinstance(error, (AlreadyAcked, ReceiptExpired, ReceiptSuperseded)) or self._has_ended:
+        elif isinstance(error, _DELIVERY_ENDED) or self._has_ended:
             self._turn_off()
         elif isinstance(error, NotFound):
             self._attempt.warn_once(_NEEDS_UPGRADE)

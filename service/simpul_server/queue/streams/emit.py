@@ -12,8 +12,9 @@ from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
 from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
-from simpul_server.error_registry import MessageNotKept, PayloadTooLarge, ScriptAbsent
+from simpul_server.error_registry import AlreadyAcked, MessageNotKept, PayloadTooLarge, ScriptAbsent
 from simpul_server.limits import STREAM_BATCH_BYTES_MAX, STREAM_VALUE_BYTES_MAX
+from simpul_server.queue.admin.inspect import check_known
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.delivery import receipt_format
 from simpul_server.queue.fields import TOPIC_DEFAULT, Receipt
@@ -98,6 +99,9 @@ async def emit(queues: QueueContext, request: EmitRequest) -> Emitted:
             reply = await _append(queues, request, _ONLY_A_GAP)
     except ScriptAbsent:  # clients would retry that until their timeout
         return Emitted(True, "script_absent")
+    except AlreadyAcked:
+        await check_known(queues, topic)
+        raise
     if not reply.is_kept:
         raise MessageNotKept(topic=request.topic, id=job_id.decode())
     if not has_room:

@@ -14,6 +14,7 @@ READ_STREAM = Script("queue.read_stream")
 NULL = msgspec.Raw(b"null")
 
 ItemKind = Literal["value", "begin", "gap"]
+"""What an item of a stream is: an emitted value, the beginning of a step's output, or a mark of lost items."""
 Item = tuple[ItemKind, str | None, msgspec.Raw]
 """Kind, step and value."""
 
