@@ -5,6 +5,7 @@ import ast
 import inspect
 import textwrap
 from collections.abc import Iterator
+from functools import cached_property
 from typing import Any
 
 from simpul import error
@@ -143,7 +144,7 @@ def _attributes(kind: type[Any]) -> Iterator[tuple[str, str]]:
                 name = target.id if isinstance(target, ast.Name) else target.attr
                 yield name, _line(text.value) if isinstance(text, ast.Constant) else ""
     for name, member in vars(kind).items():
-        if isinstance(member, property):
+        if isinstance(member, property | cached_property):
             yield name, _line(_doc(member))
 
 
