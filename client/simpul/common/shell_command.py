@@ -20,10 +20,12 @@ def shell_command(command: str, *arguments: str, options: Sequence[str] = ()) ->
 
 def quoted(word: str) -> str:
     """One word of a command, for the shell of this system."""
-    if sys.platform == "win32":
-        return _quoted_on_windows(word)
+    return _quoted_on_windows(word) if sys.platform == "win32" else _quoted_on_unix(word)
+
+
+def _quoted_on_unix(word: str) -> str:
     if word.startswith("="):  # zsh would look for a program of that name
-        return f"'='{quoted(word[1:])}"
+        return f"'='{_quoted_on_unix(word[1:])}"
     runs = groupby(word, lambda character: character.isprintable() or character == "\n")
     return "".join((shlex.quote if is_shown else _as_printf)("".join(run)) for is_shown, run in runs) or "''"
 
