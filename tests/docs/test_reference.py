@@ -90,13 +90,14 @@ OTHER_WORDS = {
     *("cache_page", "get_or_set", "run_after", "simpul_worker", "KEY_PREFIX", "TEST_RUNNER"),
     *("ENQUEUE_ON_COMMIT", "INSTALLED_APPS", "SESSION_ENGINE", "cache_key_prefix", "delete_many", "set_many"),
     *("on_commit", "outbox_database", "outbox_keep", "outbox_schema", "task_enqueued", "get_result"),
-    *("call_command", "task_started", "task_finished", "post_save", "KEY_FUNCTION"),
+    *("call_command", "task_started", "task_finished", "post_save", "KEY_FUNCTION", "ATOMIC_REQUESTS"),
     # what django-redis and django-environ call things
     *("delete_pattern", "expire_at", "get_redis_connection", "ignore_key_check", "iter_keys", "pexpire_at"),
     *("incr_version", "key_prefix", "replace_ttl", "CACHE_URL", "CLIENT_CLASS", "IGNORE_EXCEPTIONS"),
     "SIMPUL_WORKER_STOP_TIMEOUT",
     "SIMPUL_WORKER_CHILD",  # what a worker sets for its children
     *("after_commit", "before_commit", "begin_nested", "schema_translate_map"),  # of SQLAlchemy
+    "model_construct",  # of Pydantic
     "binlog_format",  # of MySQL
     "search_path",  # of PostgreSQL
     "TYPE_CHECKING",  # of Python

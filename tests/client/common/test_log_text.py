@@ -8,7 +8,7 @@ from collections.abc import Callable
 
 import pytest
 from simpul import Simpul
-from simpul.cli.queue_transfer import export
+from simpul.cli.queue import queue
 from simpul.queue.failure import UnknownTask
 from simpul.queue.message import Attempt
 from simpul.worker.execution import logged_failure
@@ -66,6 +66,6 @@ def test_export_to_a_terminal_has_the_same_data_without_control_characters(
     screen, terminal = os.openpty()
     with open(screen, "rb") as shown, open(terminal, "w") as stdout:
         monkeypatch.setattr(sys, "stdout", stdout)
-        export.main([topic.name, "--url", urls[0]], standalone_mode=False)
+        queue.main(["export", topic.name, "--url", urls[0]], standalone_mode=False)
         line = next(line for line in shown if line.startswith(b'{"message"')).decode().rstrip()
     assert (line.isprintable(), json.loads(line)["message"]["data"]) == (True, text)

@@ -158,13 +158,15 @@ class Redis:
             return [b"", -1]
         return [b"=" if found.version == known else found.stored(), self._left_ms(found.ends_at)]
 
-    def _lease(self, key: bytes, values: Values, *, fill_ms: int, stale_ms: int, nonce: str, early: int) -> list[Any]:
+    def _lease(
+        self, key: bytes, values: Values, *, fill_ms: int, stale_ms: int, nonce: str, early: int, refresh: int
+    ) -> list[Any]:
         """What lua/cache/get_or_lease.lua does."""
         now, found, lease = self.clock.now, values.stored.get(key), self.leases.get(key)
         is_fresh = found is not None and found.is_fresh(now)
         shown = found.stored() if found and now < found.ends_at + stale_ms / 1000 else b""
         left_ms = self._left_ms(found.ends_at) if found and is_fresh else 0
-        is_leased = lease is not None and now < lease.ends_at
+        is_leased = lease is not None and now < lease.ends_at and not refresh
         if is_fresh and (is_leased or not early):
             return [b"fresh", left_ms, shown, b""]
         if lease and is_leased:
