@@ -11,6 +11,8 @@
 --   name?: name of the key, only if there are tags
 --   evictable=0: 1 = the value, and the outcome of the request, may be evicted (see cache/lib/evictable)
 --   skip=0: 1 = there is no room: after the same checks, remove the old value instead of storing one. No outcome is kept
+--   fingerprint?: of the request, empty without a request id. It is listed to keep its position
+--   keep_ms?: how long the outcome is kept, ms
 --   keep_ttl=0: 1 = the lifetime and the stale period of a fresh value stay, and ttl_ms applies only if there is none
 --   guarded=0: 1 = a put of get_or_put. With fill_token it stores no computing time, so no reader refreshes the value early.
 --     Without one, a value only replaces a record that there is none, unless a guarded put stored that to free waiters
