@@ -11,7 +11,8 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import NamedTuple
 
-COMMAND_S = 60.0
+COMMAND_S = 180.0
+"""Only a hang takes this long. A command may run all tests of a page, on cores that other tests use as well."""
 INTERRUPT = "^C"
 _PROMPT = "--- end of command ---"
 _END = re.compile(rb"\n" + re.escape(_PROMPT.encode()) + rb" (\d+)\n")
@@ -83,7 +84,7 @@ def run_until_interrupted(
         ["bash", "-c", f"exec {command}"], cwd=folder, env=dict(env), stdout=subprocess.PIPE, stderr=subprocess.STDOUT
     )
     assert process.stdout
-    timer = threading.Timer(3 * COMMAND_S, process.kill)
+    timer = threading.Timer(COMMAND_S, process.kill)
     timer.start()
     out = b""
     try:
