@@ -128,6 +128,7 @@ OPERATIONS = {
     "invalidate": lambda client, name: client.invalidate(name),
     "rate_limits": lambda client, name: client.rate_limits(name, [RateLimit(1, per=60)]),
     "correct_rate_limit": corrected_cost,
+    "kick": lambda client, name: client.topic(name).kick([name]),
     "rerun": lambda client, name: client.topic(name).rerun([name], step="step"),
     "search": lambda client, name: client.topic(name).search(name),
     "configure": lambda client, name: client.topic(name).configure(max_deliveries=3),
